@@ -441,6 +441,7 @@ OF_COMPONENT = {
                           "delay", "peer[0]", by="1ms"), *OF_FAMILY["delivery"],
                delivery("exactly_once", [{**LOSS, "probability": "50%"}], {"exactly_once": {"attempts": 1}}),
                with_check(delivery("exactly_once", [], star=NARROW), "conservation", within="200ms"),
+               delivery("exactly_once", [{"link": "partition", "agents": "peer[0]"}], stop_at="15s"),
                delivery("exactly_once atomic_broadcast", [], {"exactly_once": {"confirm": True}}, {"pattern": "all"}),
                delivery("exactly_once sequencer", [REORDER], {"exactly_once": {"confirm": True}}, {"pattern": "all"})]
        for check, layer in (("causal_order", "causal"), ("common_order", "sequencer"), ("conservation", "fifo"),

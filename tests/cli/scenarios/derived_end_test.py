@@ -1,0 +1,113 @@
+"""A run without `stop_at` ends neither before its checks are decided nor later than its own faults require."""
+
+import json
+import unittest
+
+import yaml
+from support import CHECK_FAILED, OK, CliTest
+
+LOAD = {"rate": "4/s", "duration": "4s"}
+SPLIT = {"link": "partition", "between": ["member[0..9]", "member[10..19]"], "at": "5s"}
+
+
+def members(stack, count, *others, **keys):
+    return [{"group": "member", "count": count, "stack": stack.split(), **keys}, *others]
+
+
+def replicas(protocol, count, **keys):
+    return members(protocol, count, {"group": "client", "stack": ["consensus_client"], "workload": LOAD}, **keys)
+
+
+def teams(work="50Mf"):
+    owner = {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 12, "layers": 2, "work": work}},
+             "workload": {"rate": "1/s", "duration": "10s"}}
+    return members("hierarchy_member", 13, owner, hierarchy_member={"structure": "teams"})
+
+
+def failed(result):
+    return [check["name"] for check in result["checks"] if check["verdict"] != "pass"]
+
+
+class DerivedEnd(CliTest):
+    def simulate(self, agents, *faults, code=OK, cause_runs=0, **keys):
+        file = self.write("s.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults, **keys}))
+        return self.run_json(file, "--no-trace", "--out", "out", "--cause-runs", cause_runs, code=code)
+
+    def progress_bound(self, *arguments, **keys):
+        self.simulate(*arguments, **keys)
+        checks = yaml.safe_load((self.folder / "out/scenario.yaml").read_text())["promised_checks"]
+        return next(check["progress"]["within"] for check in checks if "progress" in check)
+
+    def test_it_equals_the_stated_end(self):
+        for work in "104Gf", "106Gf":
+            owner = {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 4, "work": work}},
+                     "workload": {"requests": 1}}
+            agents = members("hierarchy_member", 5, owner)
+            derived, stated = self.simulate(agents), self.simulate(agents, stop_at="1h", stop_after_work="1s")
+            self.assertEqual(stated["fingerprint"], derived["fingerprint"])
+        self.assertGreater(self.simulate(agents, derived_waits="worst_case")["stopped_at_ns"], derived["stopped_at_ns"])
+
+    def test_it_waits_for_pending_suspicions(self):
+        for edition in 3, 4:
+            derived, late = (self.simulate(members("swim", 20), {**SPLIT, "lasts": "5s"}, code=CHECK_FAILED, edition=edition,
+                                           checks=[{"membership_accuracy": {"mode": "strict"}}], **end)["outcome"]["membership"]
+                             for end in ({}, {"stop_at": "3min"}))
+            self.assertEqual(late["false_deaths"], derived["false_deaths"])
+
+    def test_it_waits_for_the_deadline_of_a_place_in_the_tree(self):
+        for end in {}, {"stop_at": "60s"}:
+            result = self.simulate(teams(), {"link": "loss", "agents": "member[12]", "probability": "100%"}, code=CHECK_FAILED,
+                                   checks=[{"tree": {"outside": "50s"}}], **end)
+            self.assertEqual(["tree"], failed(result))
+
+    def test_a_failed_check_does_not_extend_it(self):
+        result = self.simulate(teams("500Gf"), checks=[{"completion": {"within": "5s"}}], code=CHECK_FAILED)
+        self.assertIn("completion", failed(result))
+        self.assertLess(result["sim_time_s"], 120)
+
+    def test_it_waits_for_a_task_that_exceeds_its_estimate(self):
+        job = {"graph": [{"name": "long", "work": "1Gf", "actual_work": "150Gf"}]}
+        owner = {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": job}, "workload": {"requests": 1}}
+        self.assertEqual(1, self.simulate(members("hierarchy_member", 3, owner))["work"]["jobs"]["completed"])
+
+    def test_only_a_receiver_that_returns_is_awaited(self):
+        peers = members("exactly_once traffic", 5, workload=LOAD, traffic={"pattern": "all"})
+        crash = {"behaviour": "crash", "agents": "member[1]", "at": "2s"}
+        actual, worst = self.simulate(peers, crash), self.simulate(peers, crash, derived_waits="worst_case")
+        self.assertEqual(worst["work"], actual["work"])
+        self.assertLess(5 * actual["stopped_at_ns"], worst["stopped_at_ns"])
+        returned = self.simulate(peers, {**crash, "behaviour": "crash_recover", "lasts": "60s"})
+        self.assertEqual(0, returned["work"]["messages"]["open"])
+
+    def test_scattered_faulty_leaders_cost_as_much_as_one(self):
+        scattered = [f"member[{rank}]" for rank in (1, 4, 7, 10, 13)]
+        for protocol in "pbft", "hotstuff", "tendermint", "raft":
+            one, five = (self.progress_bound(replicas(protocol, 16), {"behaviour": "crash", "agents": agents, "at": "1s"})
+                         for agents in (scattered[0], scattered))
+            self.assertEqual(one, five, protocol)
+
+    def test_a_row_of_faulty_leaders_passes(self):
+        for protocol in "pbft", "hotstuff", "tendermint", "simplex":
+            for fault in {"behaviour": "crash"}, {"link": "partition"}:
+                result = self.simulate(replicas(protocol, 16), {**fault, "agents": "member[0..4]", "at": "0s"})
+                self.assertEqual(1, result["performance"]["completed_share"], protocol)
+
+    def test_too_few_honest_views_do_not_end_a_row(self):
+        silent = {"behaviour": "silent", "agents": [f"member[{rank}]" for rank in (0, 2, 4, 6, 8)]}
+        result = self.simulate(replicas("hotstuff", 16, hotstuff={"reign": 1}), silent)
+        self.assertEqual(1, result["performance"]["completed_share"])
+
+    def test_swim_is_watched_for_the_members_that_crash(self):
+        faults = {"behaviour": "crash", "agents": "member[7]", "at": "5s"}, {"link": "loss", "probability": "1%"}
+        actual, worst = (self.simulate(members("swim", 20), *faults, derived_waits=waits) for waits in ("actual", "worst_case"))
+        self.assertEqual(worst["work"], actual["work"])
+        self.assertLess(4 * actual["stopped_at_ns"], worst["stopped_at_ns"])
+
+    def test_causes_are_tested_if_only_the_fault_gives_the_end(self):
+        result = self.simulate(members("swim", 20), SPLIT, code=CHECK_FAILED, cause_runs=10)
+        self.assertEqual("tested", result["cause_test"]["status"])
+        self.assertEqual([0], result["cause_test"]["checks"][0]["sufficient"])
+
+
+if __name__ == "__main__":
+    unittest.main()
