@@ -129,7 +129,7 @@ void derive_pbft_limits(Pbft::Options& options, const Deployment& deployment, co
   const std::uint64_t signatures = options.commits == CommitProof::macs ? 0 : 1;
   const Duration voting = without_latency(peers).all_to_all({.bytes = 120, .signatures = 1}) +
                           without_latency(peers).all_to_all({.bytes = 120, .signatures = signatures});
-  if (!derivation.given("pipeline") && !derivation.given("batch") && voting > Duration::zero())
+  if (!derivation.given("pipeline") && voting > Duration::zero())
     options.pipeline = static_cast<std::uint32_t>(std::clamp<std::int64_t>(1 + waiting / voting, 2, options.pipeline));
   derive_request_limit("batch", options.batch, deployment, derivation, options.pipeline);
 }

@@ -61,20 +61,26 @@ void note_capped_appends(const Raft::Options& options, const ClientLoad& load, D
 }
 
 /// Each append costs the leader a header and a reply for every follower. The limit on appends keeps that to a quarter
-/// of its time, as far as it leaves enough of them to fill the link. A limit that the user has set may need more.
+/// of its time, as far as it leaves enough of them to fill the link.
 void derive_raft_limits(Raft::Options& options, const Deployment& deployment, const Derivation& derivation) {
-  constexpr std::int64_t kAppendsMin = 3, kAppendsMax = 1024;
+  constexpr std::uint64_t kAppendsMin = 3, kAppendsMax = 1024;
   constexpr std::uint64_t kEmptyAppendBytes = 45;
   derive_request_limit("entries_per_append", options.entries_per_append, deployment, derivation);
   derive_request_limit("entries_in_flight", options.entries_in_flight, deployment, derivation);
-  for (const std::string_view limit : {"appends_in_flight", "entries_in_flight", "entries_per_append", "batch_bytes"})
-    if (derivation.given(limit)) return;
+  if (options.appends_in_flight) return;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const Duration each = std::max(
       {peers.senders.handling, peers.senders.transmission(kEmptyAppendBytes + peers.header_bytes), Duration(1)});
   const Duration round_trip = repeated(peers.typical + peers.hold, 2) + peers.receivers.sync;
-  options.appends_in_flight = static_cast<std::uint32_t>(std::clamp<std::int64_t>(
-      round_trip / 4 / repeated(each, std::max(peers.senders.count, 2U) - 1), kAppendsMin, kAppendsMax));
+  const std::uint32_t followers = std::max(peers.senders.count, 2U) - 1;
+  const auto affordable = static_cast<std::uint64_t>(round_trip / 4 / repeated(each, followers));
+  // More appends are needed if the user has made them small.
+  const std::uint64_t for_entries =
+      derivation.given("entries_per_append") ? kAppendsMax / options.entries_per_append : 0;
+  const std::uint64_t for_bytes =
+      options.batch_bytes ? bytes_within(peers.bandwidth, round_trip) / followers / options.batch_bytes->bytes : 0;
+  options.appends_in_flight =
+      static_cast<std::uint32_t>(std::min(std::max({kAppendsMin, affordable, for_entries, for_bytes}), kAppendsMax));
 }
 
 }  // namespace
