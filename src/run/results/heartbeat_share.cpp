@@ -1,4 +1,4 @@
-#include "run/judge/heartbeat_share.hpp"
+#include "run/results/heartbeat_share.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "run/judge/long_timers.hpp"
+#include "run/results/long_timers.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "run/judge/cost_notes.hpp"
+#include "run/results/cost_notes.hpp"
 
 #include <fmt/format.h>
 
