@@ -130,6 +130,8 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
   Duration window = plain;
   const Duration bidding = std::max(2 * (first + queue), in_rounds && thinking > options.round ? plain : Duration());
   derivation.at_least("bid_window", window, bidding + thinking, first, reason);
+  if (options.shortest_window && options.may_adapt_window())
+    derivation.at_least("bid_window", window, *options.shortest_window);
   if (window != plain) options.bid_window = window;
   const bool is_stated = derivation.given("bid_window") || (in_rounds && derivation.given("round"));
   if (options.adaptive_window && options.may_adapt_window() && !is_stated && !options.shortest_window)

@@ -97,8 +97,8 @@ const ParamTable& RegionsSection::params() {
           .add("names", &RegionsPlatform::names, "names of the regions; with `file`, those to take from it")
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
-          .add("hosts", &RegionsPlatform::hosts, "hosts per region; in edition 3 by default enough for one per agent",
-               kSomeHosts)
+          .add("hosts", &RegionsPlatform::hosts,
+               "hosts per region; from edition 3 on by default one for each of its agents", kSomeHosts)
           .only_if("sizes is not given")
           .add("sizes", &RegionsPlatform::sizes, "hosts of each region, in the order of the names; replaces `hosts`")
           .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)

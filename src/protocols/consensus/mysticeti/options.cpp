@@ -146,6 +146,7 @@ void Mysticeti::derive(Options& options, const Deployment& deployment, Derivatio
   const auto sending = [](const Options& timers) { return std::min(timers.timeout / 4, timers.resend / 2); };
   derive_batch_bytes(options.batch_bytes, peers,
                      load.open_loop ? std::max(sending({}), empty_round + growth) : sending(options));
+  note_capped_batch("batch", options.batch, options.batch_bytes, load, derivation);
   if (busy && options.batch_bytes && !derivation.given("batch_bytes"))  // only whole requests fill a block
     options.batch_bytes->bytes += load.arrival_bytes - 1 - (options.batch_bytes->bytes - 1) % load.arrival_bytes;
   derive_gc_depth(options, deployment, peers.round_trip() + exchange + one_request, derivation);

@@ -133,6 +133,17 @@ void add_care(Params<MemberOptions>& table) {
       .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }
 
+void note_partial_hysteresis(const MemberOptions& options, const Group& group, Diagnostics& diagnostics) {
+  if (!options.switch_roles || options.roles.size() < 2 || options.hysteresis == MemberOptions().hysteresis) return;
+  const std::string path = fmt::format("agents.{}.{}.hysteresis", group.name, group.protocol);
+  diagnostics.note(
+      "option_advice",
+      fmt::format(
+          "`{}` limits redesigns, but not changes of roles: with `switch_roles`, idle workers change theirs at once",
+          path),
+      {{"option", path}});
+}
+
 }  // namespace
 
 const ParamTable& MachineSection::params() {
@@ -295,6 +306,7 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   if (options.speed.flops != MemberOptions().speed.flops)
     no_effect("speed",
               "has no effect: every member declares the speed of its host, or `machine.speed` if that is given");
+  note_partial_hysteresis(options, deployment.group, diagnostics);
   const std::size_t skills = roles_of(options).size() + 1;
   for (const ProfileSection& profile : options.profiles) {
     if (profile.first >= members)
