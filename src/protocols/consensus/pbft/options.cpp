@@ -139,6 +139,7 @@ void derive_pbft_limits(Pbft::Options& options, const Deployment& deployment, co
 void Pbft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
+  note_capped_option("pipeline", options.pipeline, "window", options.window, derivation);
   if (options.derive_limits == true) derive_pbft_limits(options, deployment, derivation);
   const Duration prepares = peers.all_to_all({.bytes = 120, .signatures = 1});
   const std::uint32_t n = deployment.group.agents.count;
