@@ -27,6 +27,11 @@ class ByzantineMinority(AllocationTest):
                                                    faults=[{"behaviour": "equivocate", "agents": "member[3]"}]))
         self.assertEqual({"member[3]"}, accused(report))
 
+    def test_a_manager_that_withholds_charters_is_replaced(self):
+        report = self.run_document(short_hierarchy(13, {"span": 3}, JOB, STREAM,
+                                                   faults=[{"behaviour": "twins", "agents": "member[4]"}]))
+        self.assertEqual(set(), accused(report))
+
     def test_an_invented_place_violates_nothing(self):
         fault = {"behaviour": "corrupt_bytes", "agents": "member[3..299]", "count": "10%"}
         self.run_document(short_hierarchy(300, {}, {**JOB, "tasks": 600}, {"requests": 1}, faults=[fault], seed=3))

@@ -1,5 +1,7 @@
 #include "protocols/hierarchy/member/discipline.hpp"
 
+#include <bit>
+
 namespace conclave {
 
 namespace {
@@ -9,6 +11,9 @@ constexpr std::uint32_t kStrikesMost = 2;
 /// A manager is accused after this many false alarms within kCalmsRemembered times `calm`.
 constexpr std::size_t kFalseAlarmsMost = 3;
 constexpr std::int64_t kCalmsRemembered = 4;
+/// A manager is replaced after this many failed placements of one member, and again whenever their number has doubled,
+/// because the member itself may be at fault.
+constexpr std::uint64_t kFailedPlacementsMost = 8;
 
 }  // namespace
 
@@ -52,6 +57,17 @@ AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
   if (recent.size() < kFalseAlarmsMost) return kNobody;
   false_alarms_.erase(manager);
   return manager;
+}
+
+AgentId Discipline::unheard_manager(AgentId came, Time heard) {
+  const auto alarm = alarms_.find(came);
+  if (alarm == alarms_.end()) return kNobody;
+  FailedPlacements& failed = failed_placements_[came];
+  if (failed.heard != heard) failed = {.heard = heard};
+  if (failed.last_alarm == alarm->second.at) return kNobody;
+  failed.last_alarm = alarm->second.at;
+  failed.count++;
+  return failed.count >= kFailedPlacementsMost && std::has_single_bit(failed.count) ? alarm->second.manager : kNobody;
 }
 
 bool Discipline::dismissed(AgentId member, Time now) const {

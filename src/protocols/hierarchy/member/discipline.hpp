@@ -42,6 +42,10 @@ class Discipline {
   /// The manager whose alarm note_return would count as false, or kNobody.
   AgentId doubtful_alarm(AgentId came, Time heard, Time now) const;
 
+  /// Records a registration of `came`. If it has been reported as silent again and again, and has never heard from a
+  /// manager in between, returns the one that reported it last. Otherwise returns kNobody.
+  AgentId unheard_manager(AgentId came, Time heard);
+
   void dismiss(AgentId member, Time now) { dismissed_[member] = now + rules_.probation; }
   bool dismissed(AgentId member, Time now) const;
 
@@ -50,7 +54,14 @@ class Discipline {
     AgentId manager;
     Time at;
   };
+  /// The placements of a member since it last heard from a manager.
+  struct FailedPlacements {
+    Time heard;
+    Time last_alarm{};
+    std::uint64_t count = 0;
+  };
   const Rules rules_;
+  std::map<AgentId, FailedPlacements> failed_placements_;
   std::map<AgentId, std::uint32_t> strikes_;          ///< by subordinate
   std::map<AgentId, std::size_t> complaints_;         ///< by manager: the subordinates that it called slow
   std::map<AgentId, AgentId> found_slow_;             ///< by member: the manager that has complained first

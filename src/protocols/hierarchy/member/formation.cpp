@@ -49,6 +49,7 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
                                    [](std::uint32_t ability) { return ability <= kAbilityMost; });
   if (!view.peers.contains(from) || !whole || !bounded) return;
   if (rooted()) query_alarm(view, from, profile.heard, out);
+  if (rooted()) replace_unheard_manager(view, from, profile.heard, out);
   if (discipline_.dismissed(from, view.now)) return;
   staffing_.cancel_removal(from);
   office_.note_profile(from, {profile.abilities, profile.capacity, profile.roles_max, profile.machine});

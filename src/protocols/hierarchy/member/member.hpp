@@ -182,6 +182,7 @@ class HierarchyMember final : public Protocol {
   void on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query, Outbox& out) const;
   void on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out);
   void query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const;
+  void replace_unheard_manager(const View& view, AgentId came, Time heard, Outbox& out);
   void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
   void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
 

@@ -120,6 +120,14 @@ void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Ou
   if (query.manager != kNobody) out.send(came, share(std::move(query)));
 }
 
+/// A manager that withholds its charters keeps members out of the tree, because its team always has room for them. A
+/// broken link looks the same, so the manager is not accused. It only loses its place, and returns as a worker.
+void HierarchyMember::replace_unheard_manager(const View& view, AgentId came, Time heard, Outbox& out) {
+  const AgentId manager = discipline_.unheard_manager(came, heard);
+  if (manager != kNobody && place_of(place_.nodes(), manager) < place_.nodes().size())
+    remove(view, manager, kNobody, LossReason::silent, out);
+}
+
 void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const {
   const HierarchyFalseAlarm& claim = contact_.false_alarm();
   if (elector(from) && query.manager == claim.manager) out.send(from, share(HierarchyFalseAlarm(claim)));
