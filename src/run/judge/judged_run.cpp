@@ -20,6 +20,7 @@
 #include "observe/user_work.hpp"
 #include "observe/warm_up_reader.hpp"
 #include "observe/work_recorder.hpp"
+#include "run/causes/broken_assumptions.hpp"
 #include "run/causes/cause_tester.hpp"
 #include "run/judge/advisers.hpp"
 #include "run/judge/application_warnings.hpp"
@@ -243,6 +244,7 @@ class EarlyEnds {
       decided_ = std::make_unique<DecidedEnd>(scenario, facts, [&] { return all_accounts(outcomes, user_work); });
       for (std::size_t i = 0; i < scenario.checks.size(); i++) decided_->consult(checkers[i]);
       for (const auto& [name, outcome] : outcomes) decided_->consult(*outcome);
+      decided_->report_to(options.observers);
       options.end_rule = decided_.get();
       return;
     }
@@ -273,6 +275,17 @@ class EarlyEnds {
   std::unique_ptr<WorkEnd> work_end_;
   std::unique_ptr<DecidedEnd> decided_;  ///< replaces the others
 };
+
+/// Those that say where the time of the run went. Requires the report's checks, work and performance.
+void add_timing_advisories(const Run& run, const WorkLedger& ledger, const HeartbeatShare& heartbeats,
+                           StallTraffic& stall, const EarlyEnds& early_ends, Report& report) {
+  add_advisories({.notes = measurement_notes(ledger, report)}, report);
+  add_long_timers(run, ledger, report);
+  add_advisories({.notes = session_limit_notes(ledger, report.scenario, run.estimate())}, report);
+  if (auto note = heartbeats.note(report.result.metrics.messages_sent)) report.notes.push_back(*note);
+  if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
+  early_ends.add_notes(ledger, report);
+}
 
 std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
   std::vector<const Outcome*> observed;
@@ -350,16 +363,12 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   compare_plan_with_run(ledger, run.estimate(), report);
   summarise_work(ledger, without_names(outcomes), assessed, faults, report);
+  name_broken_assumptions(facts, report);
   for (const EventWork* source : event_work)
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
-  add_advisories({.notes = measurement_notes(ledger, report)}, report);
-  add_long_timers(run, ledger, report);
-  add_advisories({.notes = session_limit_notes(ledger, scenario, run.estimate())}, report);
-  if (auto note = heartbeats.note(report.result.metrics.messages_sent)) report.notes.push_back(*note);
-  if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
-  early_ends.add_notes(ledger, report);
+  add_timing_advisories(run, ledger, heartbeats, stall, early_ends, report);
   if (scenario.strict) add_strict_check(report);
   return report;
 }

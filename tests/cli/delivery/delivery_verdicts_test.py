@@ -87,7 +87,7 @@ class Results(DeliveryTest):
 
     def test_a_retry_storm_is_named(self):
         scenario = pair(ONCE, 30, "2s", "10Mbps", "1MB", exactly_once={"timeout": "200ms", "congestion_control": False})
-        self.assert_some("that producer[0] sent were retransmissions", self.simulate(scenario)["causes"])
+        self.assert_some("of producer[0] were retransmissions", self.simulate(scenario)["causes"])
 
     def test_carried_heartbeats_are_no_open_work(self):
         crash = "faults[+]={behaviour: crash, agents: 'member[6]', at: 9s}"
