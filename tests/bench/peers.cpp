@@ -18,14 +18,14 @@ namespace {
 /// It has Debian's SimPy, and Conclave embeds the same version.
 constexpr const char* kPeersPython = "/usr/bin/python3";
 
-Measurement peer_model_in_conclave(std::string_view scenario, int edition, const char* counted = "messages_delivered") {
+Measurement peer_model_in_conclave(std::string_view scenario, const char* counted = "messages_delivered") {
   setenv("CONCLAVE_PYTHON", kPeersPython, 1);
   unsetenv("PYTHONDONTWRITEBYTECODE");  // SimPy has cached bytecode too
   const conclave::Scratch scratch;
   const std::filesystem::path folder = scratch.path() / "run";
-  Measurement measured = cpu_time_of({CONCLAVE_PROGRAM, "run",
-                                      fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario),
-                                      "--set", fmt::format("edition={}", edition), "--out", folder});
+  Measurement measured =
+      cpu_time_of({CONCLAVE_PROGRAM, "run",
+                   fmt::format("{}/tests/bench/scenarios/{}.yaml", CONCLAVE_SOURCE_DIR, scenario), "--out", folder});
   measured.work = nlohmann::json::parse(std::ifstream(folder / "metrics.json")).at(counted).get<double>();
   return measured;
 }
@@ -51,7 +51,7 @@ Measurement quorum_writes_in_simpy() {
 Row quorum_writes_row() {
   return {.title = "peers/quorum writes: coroutines in Python",
           .counts = "messages",
-          .cases = {{"coroutines", [] { return peer_model_in_conclave("quorum_writes", 2, "messages_sent"); }},
+          .cases = {{"coroutines", [] { return peer_model_in_conclave("quorum_writes", "messages_sent"); }},
                     {"SimPy's processes", &quorum_writes_in_simpy}},
           .targets = {case_times_faster(0, 1, 1.5)},
           .alike = 0.01};  // arrivals and losses are random
@@ -60,13 +60,11 @@ Row quorum_writes_row() {
 }  // namespace
 
 std::vector<Row> peer_rows() {
-  enum Ours : std::size_t { built_in, in_python, built_in_edition_1, in_python_edition_1, first_peer };
-  Row row{.title = "peers/three phases: PBFT, edition 2",
+  enum Ours : std::size_t { built_in, in_python, first_peer };
+  Row row{.title = "peers/three phases: five replicas",
           .counts = "messages",
-          .cases = {{"PBFT, edition 2", [] { return peer_model_in_conclave("three_phases", 2); }},
-                    {"in Python, edition 2", [] { return peer_model_in_conclave("three_phases_python", 2); }},
-                    {"PBFT, edition 1", [] { return peer_model_in_conclave("three_phases", 1); }},
-                    {"in Python, edition 1", [] { return peer_model_in_conclave("three_phases_python", 1); }},
+          .cases = {{"PBFT", [] { return peer_model_in_conclave("three_phases"); }},
+                    {"in Python", [] { return peer_model_in_conclave("three_phases_python"); }},
                     {"SimPy", &three_phases_in_simpy},
                     {"SimGrid actors", &three_phases_in_simgrid}},
           .targets = {},
@@ -76,8 +74,6 @@ std::vector<Row> peer_rows() {
   for (const auto& [ours, aim] : {std::pair{built_in, 5.0}, std::pair{in_python, 3.0}})
     for (std::size_t peer = first_peer; peer < row.cases.size(); peer++)
       row.targets.push_back(case_times_faster(ours, peer, aim));
-  row.targets.push_back(as_guard(case_times_faster(built_in_edition_1, first_peer, 0.2)));
-  row.targets.push_back(as_guard(case_times_faster(in_python_edition_1, first_peer, 1.2)));
   return {row, quorum_writes_row()};
 }
 

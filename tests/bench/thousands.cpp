@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <limits>
 #include <utility>
 
@@ -18,8 +19,27 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Measurement cpu_time_of_run(const fs::path& scenario) {
+/// Copies a released scenario as a user would write it today: in edition 4, with promised checks and a derived end.
+void write_with_defaults(const fs::path& released, const fs::path& copy) {
+  constexpr std::string_view kStated[] = {"edition:", "checks:", "stop_at:", "stop_after_work:", "expect:"};
+  constexpr std::string_view kProject = "../..";
+  std::ifstream in(released);
+  std::ofstream out(copy);
+  out << "edition: 4\n";
+  bool skips = false;
+  for (std::string line; std::getline(in, line);) {
+    if (!line.starts_with(' '))
+      skips = std::ranges::any_of(kStated, [&](std::string_view key) { return line.starts_with(key); });
+    if (const std::size_t at = line.find(kProject); at != std::string::npos)
+      line.replace(at, kProject.size(), CONCLAVE_SOURCE_DIR);
+    if (!skips) out << line << '\n';
+  }
+}
+
+Measurement cpu_time_of_run(const fs::path& released) {
   const conclave::Scratch results;
+  const fs::path scenario = results.path() / released.filename();
+  write_with_defaults(released, scenario);
   return cpu_time_of(
       {CONCLAVE_PROGRAM, "run", scenario.string(), "--no-trace", "--out", (results.path() / "run").string()});
 }

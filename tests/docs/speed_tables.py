@@ -64,18 +64,16 @@ LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
 
 def readme(rows: Rows) -> str:
     table = Table(rows, "case | result | conditions", "---|---|---")
-    table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT, edition 2"),
-              f"`edition: 2` and no flag; {table.time(PHASES, 'PBFT, edition 1')} in edition 1, "
-              "with real signatures and a full trace")
+    table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT"),
+              f"all nine promised checks; {table.ratio(PHASES, 'SimPy', 'PBFT')} as fast as SimPy, which only counts votes")
     table.add("a Python protocol against SimPy",
-              f"{table.ratio(PHASES, 'SimPy', 'in Python, edition 2')} as fast with callbacks, "
+              f"{table.ratio(PHASES, 'SimPy', 'in Python')} as fast with callbacks, "
               f"{table.ratio(WRITES, PROCESSES, 'coroutines')} with coroutines",
               "three-phase voting; quorum writes with timeouts; SimPy in the same style")
-    table.add("a hierarchy of 1,000 members with one short job", table.time("hierarchy/short_job"),
-              "`edition: 2`, with a `stop_at` of 1 h")
+    table.add("a hierarchy of 1,000 members with one short job", table.time("hierarchy/short_job"), "no faults")
     table.add("one PBFT decision among 3,000 or 10,000 replicas",
               "; ".join(f"{table.time(row)}, {table.memory(row)}" for row in ("realistic/costs_3000", "realistic/costs_10000")),
-              "handling and signature costs, modelled signatures, no faults, no trace")
+              "handling and signature costs, no faults, no trace")
     table.add("GossipSub with 100,000 peers", f"{table.time('gossip/gossipsub')}, {table.memory('gossip/gossipsub')}",
               "ten messages of 1 kB, default options, no trace")
     for position, (case, (agents, load)) in enumerate(LOADED.items()):
@@ -87,10 +85,8 @@ def readme(rows: Rows) -> str:
 
 def peers(rows: Rows) -> str:
     table = Table(rows, "simulator | CPU time | speed relative to SimPy", "---|--:|--:")
-    for label, case in (("Conclave's PBFT, edition 2", "PBFT, edition 2"),
-                        ("Conclave's PBFT, edition 1", "PBFT, edition 1"),
-                        ("Conclave with the protocol in Python, edition 2", "in Python, edition 2"),
-                        ("Conclave with the protocol in Python, edition 1", "in Python, edition 1"),
+    for label, case in (("Conclave's PBFT", "PBFT"),
+                        ("Conclave with the protocol in Python", "in Python"),
                         ("SimPy 3.0.11 with callbacks", "SimPy"),
                         ("SimGrid's actors on CM02", "SimGrid actors"),
                         ("ns-3 3.37 with raw point-to-point frames", "ns-3")):
@@ -132,7 +128,7 @@ def large(rows: Rows) -> str:
             ("100 Mysticeti validators", "a million transactions", "realistic/mysticeti_100", "conclave"),
             ("10,000 GossipSub peers", "ten messages of 1 kB", "gossip/gossipsub", "10 000 peers"),
             ("100,000 GossipSub peers", "the same", "gossip/gossipsub", "conclave"),
-            ("5,000 SWIM members", "20 failures in 300 simulated seconds", "gossip/swim", "conclave"),
+            ("5,000 SWIM members", "20 failures and 10 restarts", "gossip/swim", "conclave"),
             ("1,000 language-model agents", "a million calls", "models/calls", "conclave")):
         table.add(label, work, table.time(row, case), table.memory(row, case))
     return table.text()

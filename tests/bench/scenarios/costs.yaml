@@ -1,9 +1,8 @@
 title: one PBFT decision among 3,000 replicas with processing costs
+edition: 4
 seed: 1
-stop_at: 1h
 platform: { star: { hosts: 3001, latency: 500us, spread: 100ns } }
-crypto: { signatures: modelled, sign: 20us, verify: 50us }
+crypto: { sign: 20us, verify: 50us }
 agents:
   - { group: replica, count: 3000, stack: [pbft], handling: 2us }
-  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 1 }, consensus_client: { retry: 10s } }
-checks: [agreement, validity, integrity, progress]
+  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 1 } }

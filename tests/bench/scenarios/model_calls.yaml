@@ -1,5 +1,6 @@
 # 1,000 agents with 250 conversations of four turns each. About 3% of their million calls are refused and retried.
 title: A million model calls of 1,000 agents
+edition: 4
 seed: 1
 platform: { star: { hosts: 1001, latency: 10ms } }
 agents:
@@ -23,5 +24,3 @@ agents:
       caller: { budget: 100 }
       calls: { turns: 4, input_tokens: 2000, output_tokens: { mean: 200, distribution: lognormal, shape: 0.6 }, cache_context: true }
     workload: { requests: 250, every: 20s, arrivals: poisson }
-stop_at: 3h
-checks: [model_limits, model_budgets, model_accounting]

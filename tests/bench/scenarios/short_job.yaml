@@ -1,9 +1,7 @@
-title: 1,000 members finish one short job, long before the time limit
-edition: 2
+title: 1,000 members finish one short job
+edition: 4
 seed: 1
 platform: { star: { hosts: 1001, latency: 500us } }
 agents:
   - { group: member, count: 1000, stack: [hierarchy_member], hierarchy_member: { structure: tree } }
   - { group: owner, count: 1, stack: [job_owner], job_owner: { job: { tasks: 20, work: 50Mf } }, workload: { requests: 1 } }
-stop_at: 1h
-checks: [tree, { completion: { within: 9s, failed_most: 0 } }]

@@ -1,5 +1,6 @@
-# SWIM with memberlist's LAN defaults. The run is long enough for every member to do one full exchange.
+# SWIM with memberlist's LAN defaults.
 title: SWIM with 5,000 members
+edition: 4
 seed: 1
 platform: { star: { hosts: 5000, latency: 500us } }
 agents:
@@ -7,5 +8,3 @@ agents:
 faults:
   - { behaviour: crash, agents: "member[0..9]", at: 10s }
   - { behaviour: crash_recover, agents: "member[10..19]", at: 30s, until: 90s, state: lost }
-stop_at: 300s
-checks: [failure_detection, membership_accuracy]

@@ -1,5 +1,5 @@
 title: five PBFT replicas under Poisson load, at default options
-edition: 2
+edition: 4
 seed: 1
 platform: { star: { hosts: 6, latency: 500us, bandwidth: 1Gbps } }
 agents:
@@ -8,5 +8,3 @@ agents:
     count: 1
     stack: [consensus_client]
     workload: { requests: 10000, every: 1ms, arrivals: poisson, payload: 100B }
-stop_at: 20s
-checks: [agreement, total_order]

@@ -12,4 +12,3 @@ faults:
   - { link: loss, probability: 1% }
   - { link: reorder, probability: 10%, spread: 50ms }
   - { behaviour: crash_recover, agents: peer, count: 10%, at: 3s, until: 8s }
-checks: [delivery_integrity, no_duplication, common_order, bounded_buffers, conservation]

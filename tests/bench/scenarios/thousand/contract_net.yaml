@@ -15,4 +15,3 @@ faults:
   - { behaviour: below_specification, agents: bidder, count: 2% }
   - { behaviour: two_bids, agents: bidder, count: 2% }
   - { behaviour: false_name, agents: bidder, count: 2% }
-checks: [auction_holders, { auction_progress: { done: 100% } }, auction_bids, auction_awards, auction_payments, accountability]

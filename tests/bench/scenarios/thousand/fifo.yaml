@@ -12,4 +12,3 @@ faults:
   - { behaviour: withhold_acks, agents: peer, count: 4% }
   - { behaviour: slot_equivocation, agents: peer, count: 3%, probability: 20% }
   - { behaviour: replay_late, agents: peer, count: 3%, after: 20 }
-checks: [delivery_integrity, no_duplication, fifo_order, bounded_buffers, conservation]

@@ -15,4 +15,3 @@ faults:
   - { behaviour: misreport, agents: member, count: 2% }
   - { behaviour: report_twice, agents: member, count: 2% }
   - { behaviour: over_claim, agents: member, count: 2% }
-checks: [tree, { completion: { within: 30s, failed_most: 0 } }, assignment_certificate, capacity, { role_holder: { exclusive: true } }]

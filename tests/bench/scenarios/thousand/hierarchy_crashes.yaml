@@ -12,4 +12,3 @@ faults:
   - { link: loss, probability: 1% }
   - { behaviour: crash, agents: member, count: 5%, at: 3s }
   - { behaviour: crash_recover, agents: member, count: 5%, at: 5s, until: 9s, state: lost }
-checks: [tree, { completion: { within: 30s, failed_most: 0 } }, { role_holder: { exclusive: true } }]

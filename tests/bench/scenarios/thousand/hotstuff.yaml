@@ -11,4 +11,3 @@ faults:
   - { behaviour: silent, agents: replica, count: 4% }
   - { behaviour: equivocate, agents: replica, count: 3% }
   - { behaviour: withhold_votes, agents: replica, count: 3% }
-checks: [agreement, validity, integrity, total_order, certificates, accountability, belief, { progress: { within: 30s } }]

@@ -23,5 +23,3 @@ faults:
   - { behaviour: no_show, agents: contractor, count: 44 }
   - { behaviour: report_twice, agents: member, count: 10 }
   - { behaviour: two_faced, agents: "board[3]" }
-checks: [tree, completion, role_holder, capacity, auction_holders, auction_progress, auction_bids, auction_awards, auction_payments,
-         agreement, validity, integrity, total_order, commitment]

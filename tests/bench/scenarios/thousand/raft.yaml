@@ -7,4 +7,3 @@ faults:
   - { link: loss, probability: 1% }
   - { link: reorder, probability: 10%, spread: 50ms }
   - { behaviour: crash, agents: replica, count: 10%, at: 3s }
-checks: [agreement, validity, integrity, total_order, certificates, belief, progress]

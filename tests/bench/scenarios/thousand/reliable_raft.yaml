@@ -11,4 +11,3 @@ faults:
   - { link: loss, probability: 1% }
   - { link: reorder, probability: 10%, spread: 50ms }
   - { behaviour: crash_recover, agents: replica, count: 10%, at: 3s, until: 8s }
-checks: [agreement, validity, integrity, total_order, certificates, belief, progress]
