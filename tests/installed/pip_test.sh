@@ -21,7 +21,7 @@ for file in "$prefix"/bin/conclave "$prefix"/lib/*; do
 done
 
 echo "== the wheel with the libstdc++ of GCC 11"
-micromamba create --yes --quiet --prefix "$scratch/gcc_11" --channel conda-forge --no-deps libstdcxx-ng=11 >/dev/null
+micromamba create --yes --quiet --prefix "$scratch/gcc_11" --override-channels --channel conda-forge --no-deps libstdcxx-ng=11 >/dev/null
 chmod +x "$prefix/bin/conclave"
 older=(env "LD_LIBRARY_PATH=$scratch/gcc_11/lib")
 "${older[@]}" ldd "$prefix/bin/conclave" | grep -F "$scratch/gcc_11/lib/libstdc++"
