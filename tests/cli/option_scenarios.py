@@ -480,6 +480,8 @@ VALUES = {
     "min_votes": [4],
     "auctioned.auctioneer": [{"bid_window": "300ms"}],
     "auctioneer.bidders": ["other"],
+    "adaptive_window": [True, False],
+    "shortest_window": ["20ms"],
     "mechanism": ["second_price"],
     "scoring": ["topsis"],
     "strategy": ["equilibrium"],

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/wording.hpp"
+#include "words/auction/bidding_shortened.hpp"
 #include "words/auction/missed.hpp"
 
 namespace conclave {
@@ -42,6 +43,7 @@ void AuctionLedger::observe(const Event& event) {
   work_.observe(event);
   if (event.kind != EventKind::emitted) return;
   waits_.observe(event);
+  shortened_ = shortened_ || event.record->as<BiddingShortened>();
   const auto not_done = [&](const auto& said) {
     setbacks_[{event.agent, said.task}] = {said.setback, said.auction};
     if (said.setback.cause == TaskSetback::unknown && first_reason_.empty()) first_reason_ = said.reason;
@@ -122,7 +124,9 @@ std::string AuctionLedger::cause_of(const WorkUnit& task, Time end) const {
 
 std::vector<std::string> AuctionLedger::causes(const RunEnd& end) const {
   std::vector<std::string> all;
-  if (late_ > 0) all.push_back(fmt::format("{} of {} bids arrived after `bid_window`", late_, late_ + timely_));
+  if (late_ > 0)
+    all.push_back(fmt::format("{} of {} bids arrived after `bid_window`{}", late_, late_ + timely_,
+                              shortened_ ? " or its early end (`shortest_window`)" : ""));
   if (cut_off_ > 0)
     all.push_back(
         fmt::format("`bid_window` ended {} of {} auctions while prices still fell", cut_off_, auctions_.size()));

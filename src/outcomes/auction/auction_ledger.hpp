@@ -65,6 +65,7 @@ class AuctionLedger {
   std::uint64_t cut_off_ = 0;
   std::uint64_t withdrawals_ = 0;
   std::uint64_t contracts_ended_ = 0;
+  bool shortened_ = false;  ///< an auction has not waited for its silent bidders
   ReservationWaits waits_;
 };
 

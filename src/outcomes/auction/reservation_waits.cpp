@@ -76,7 +76,10 @@ std::vector<Advisory> ReservationWaits::notes() const {
                        2 * full_windows_ > blocked_calls_
                            ? "each for a whole `bid_window` (`close_early`, `adaptive_window`)"
                            : "because a bid binds until the award"),
-           {{"calls", blocked_calls_}, {"most_in_a_row", most_in_a_row_}, {"share", share}}}};
+           {{"calls", blocked_calls_},
+            {"most_in_a_row", most_in_a_row_},
+            {"share", share},
+            {"bottleneck", "the reservation of bidders by binding bids"}}}};
 }
 
 }  // namespace conclave

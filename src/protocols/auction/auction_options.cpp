@@ -163,6 +163,9 @@ std::vector<CriterionOptions> AuctioneerOptions::usual_criteria() {
 constexpr const char* kCloseEarlyHelp =
     "end the bidding once every invited bidder has bid or declined. By default with `shortest_window`, and while a "
     "backlog of tasks with `due` is short of time";
+constexpr const char* kAnswerWithinHelp =
+    "timeout for the winner's answer. By default at least twice the round trip, including queueing behind "
+    "another auction, and for a committed award consensus and 2s for a leader change";
 constexpr const char* kBidWindowHelp =
     "time from the call for bids to the deadline. By default twice the time of the call and all bids plus the bidders' "
     "`thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h";
@@ -193,10 +196,7 @@ const ParamTable& AuctioneerOptions::params() {
           .add("close_early", &Self::close_early, kCloseEarlyHelp)
           .only_if("the mechanism takes one bid per bidder, unlike `bertsekas`", bids_once)
           .add("acknowledge", &Self::acknowledge, "work starts only after the winner has accepted the award")
-          .add("answer_within", &Self::answer_within,
-               "timeout for the winner's answer. By default at least twice the round trip, including queueing behind "
-               "another auction, and for a committed award consensus and 2s for a leader change",
-               {.least = Duration(1)})
+          .add("answer_within", &Self::answer_within, kAnswerWithinHelp, {.least = Duration(1)})
           .add("reawards", &Self::reawards,
                "further attempts at a task after the first: awards to the next bidder, or new calls for bids")
           .add("recalls", &Self::recalls,
