@@ -70,6 +70,7 @@ OTHER_MEANINGS = {
     "scenario/groups/overlay_section.cpp loss": "a key of `columns`",
     "scenario/workload/section.cpp replay": "a key of workloads",
     "sweep/cluster/sbatch_options.cpp partition": "an option of Slurm",
+    "sweep/sensitivity/settings.cpp replay": "a key of workloads",
 }
 
 # Files that recognise a sentence, and the reason why no value is available. The importers read users' files, and are exempt.
