@@ -54,13 +54,21 @@ Duration disk_time(const Deployment& deployment, const Group& replicas, std::uin
                   replica_traits(replicas).rotates_leader ? 2 : 1);
 }
 
+bool derives_limits(const Deployment& deployment, const Group& replicas) {
+  return configured_option<bool>(deployment.estimate, replicas, "derive_limits") == true;
+}
+
 /// The time for which a replica processes the votes on this many open requests. They share a batch only as far as the
 /// protocol limits its concurrent proposals.
 Duration concurrent_votes(const Deployment& deployment, const Group& replicas, std::uint64_t requests) {
   const ReplicaTraits& traits = replica_traits(replicas);
   if (traits.rotates_leader) return {};
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
-  if (traits.votes == VotePattern::to_leader) return repeated(replica.handling, requests * replica.count);
+  if (traits.votes == VotePattern::to_leader) {
+    constexpr std::uint64_t kQueuedAppends = 3;  // a derived limit allows more only if their replies do not queue
+    const std::uint64_t appends = derives_limits(deployment, replicas) ? std::min(requests, kQueuedAppends) : requests;
+    return repeated(replica.handling, appends * replica.count);
+  }
   const std::uint64_t slots = configured_option<std::uint32_t>(deployment.estimate, replicas, "pipeline").value_or(1);
   return repeated(replica.handling + replica.verify, std::min(requests, slots) * traits.phases * replica.count);
 }
@@ -98,9 +106,7 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
 std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clients, const Group& replicas) {
   const NetworkEstimate& estimate = deployment.estimate;
   const Value* options = estimate.options(clients.name, "consensus_client");
-  if (!options || !replica_traits(replicas).every_replica_proposes ||
-      configured_option<bool>(estimate, replicas, "derive_limits") != true)
-    return 1;
+  if (!options || !replica_traits(replicas).every_replica_proposes || !derives_limits(deployment, replicas)) return 1;
   const std::string ask = option_in<std::string>(options, "ask").value_or("nearest");
   if (ask != "nearest") return ask == "spread" ? replicas.agents.count : 1;
   std::vector<Duration> distances;
@@ -122,7 +128,8 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
   const AgentsEstimate& leader = path.receivers;
   const std::uint64_t copies = transmissions_per_request(deployment, replicas);
   const Duration processing = leader.handling + leader.verify, writing = disk_time(deployment, replicas, bytes);
-  const bool acknowledged = replica_traits(replicas).votes == VotePattern::to_leader;
+  const bool acknowledged =
+      replica_traits(replicas).votes == VotePattern::to_leader && !derives_limits(deployment, replicas);
   const Duration replies = acknowledged ? concurrent_votes(deployment, replicas, 1) : Duration::zero();
   return Clients{
       .group = &group,
@@ -222,6 +229,19 @@ Duration longest_queue(const std::vector<Clients>& all, Duration Clients::*cost)
     }
     longest = std::clamp(work - window, longest, most);
     if (longest == most) break;
+  }
+  return longest;
+}
+
+/// Like longest_queue(), but only for the open loops that nothing bounds, and without a limit.
+Duration unbounded_queue(const std::vector<Clients>& all) {
+  Duration longest{};
+  for (Duration window = std::chrono::milliseconds(1); window <= kLongestDuration; window += window / 4) {
+    Duration work{};
+    for (const Clients& clients : all)
+      if (clients.open_loop && !clients.outstanding)
+        work = std::min(work + repeated(clients.cost, clients.offered->most_within(window)), kLongestDuration);
+    longest = std::max(longest, work - window);
   }
   return longest;
 }
@@ -369,16 +389,22 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas) 
 }
 
 Duration longest_backlog(const Deployment& deployment, const Group& replicas) {
-  const std::vector<Clients> all = all_clients(deployment, replicas);
-  Duration longest{};
-  for (Duration window = std::chrono::milliseconds(1); window <= kLongestDuration; window += window / 4) {
-    Duration work{};
-    for (const Clients& clients : all)
-      if (clients.open_loop && !clients.outstanding)
-        work = std::min(work + repeated(clients.cost, clients.offered->most_within(window)), kLongestDuration);
-    longest = std::max(longest, work - window);
+  return unbounded_queue(all_clients(deployment, replicas));
+}
+
+Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas) {
+  std::vector<Clients> all = all_clients(deployment, replicas);
+  for (Clients& clients : all) {
+    const AgentsEstimate& leader = clients.path.receivers;
+    clients.cost = leader.handling + leader.verify + leader.sign;
   }
-  return longest;
+  return unbounded_queue(all);
+}
+
+Duration duplicate_cost(const Deployment& deployment, const Group& replicas) {
+  const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
+  return replica.handling +
+         (replica_traits(replicas).votes == VotePattern::to_leader ? replica.verify : Duration::zero());
 }
 
 void derive_request_limit(std::string_view option, std::uint32_t& limit, const Deployment& deployment,

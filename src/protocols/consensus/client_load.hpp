@@ -103,6 +103,11 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 
 /// The longest wait at the leader's busiest resource that open loops without `outstanding` cause, also in an overload.
 Duration longest_backlog(const Deployment& deployment, const Group& replicas);
+/// The same at its processor, where its timers wait too.
+Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas);
+
+/// The time in which a replica processes a further copy of a request. A leader that alone keeps requests verifies it.
+Duration duplicate_cost(const Deployment& deployment, const Group& replicas);
 
 /// The trait `edition_options` of a protocol with the option `derive_limits`.
 inline constexpr EditionOption kReplicaEditionOptions[] = {{4, "derive_limits", "true"}};

@@ -158,30 +158,36 @@ Duration request_latency(const Deployment& deployment, const Group& replicas, st
 }
 
 /// The time that the busiest replica spends if every client retries one request. A fixed leader also receives the
-/// copies that the others relay, and verifies each of them if it alone keeps the requests.
+/// copies that the others relay.
 Duration retry_round_cost(const Deployment& deployment, const Group& replicas, bool counts_link) {
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   const std::uint64_t copies = usually_asked(replicas) == Asked::leader ? replica.count : 1;
   const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
   const Duration processing =
-      repeated(replica.handling, copies) + repeated(replica.verify, only_leader_replies(replicas) ? copies : 1);
+      replica.handling + replica.verify + repeated(duplicate_cost(deployment, replicas), copies - 1);
   return repeated(std::max(processing, counts_link ? replica.transmission(copies * bytes) : Duration::zero()),
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
 }
 
-/// Shortens the plain `retry` until it does not dominate a failover. A client that chooses its replica must outwait
-/// the leader that the group waits for, and one that asks all replicas needs no retry to find the next leader.
-Duration retry_for_failover(Duration retry, Asked ask, Duration latency, const Deployment& deployment,
-                            const Group& replicas) {
-  const NetworkEstimate& estimate = deployment.estimate;
+/// The longest `retry` that does not dominate a failover.
+Duration retry_for_failover(Asked ask, const NetworkEstimate& estimate, const Group& replicas) {
   const auto timeout = configured_option<Duration>(estimate, replicas, leader_timeout_option(estimate, replicas));
-  if (ask == Asked::all || !timeout) return retry;
-  retry =
-      std::min(retry, std::max({ask == Asked::leader ? *timeout / 2 : *timeout, repeated(latency, 3), Duration(1)}));
-  if (ask != Asked::leader) return retry;
-  // One of many clients cannot tell a backlog from a dead leader, and even one retry of each would congest the leader.
-  const Duration affordable = repeated(retry_round_cost(deployment, replicas, true), 2);
-  return std::max(retry, std::min(retransmission_period(longest_backlog(deployment, replicas)), affordable));
+  if (ask == Asked::all || !timeout) return kLongestDuration;  // the next leader has the request already
+  if (ask != Asked::leader) return *timeout;                   // the chosen replica may itself be waiting for a leader
+  // Followers that miss heartbeats elect a leader, for which the client only polls. Backups suspect theirs after a
+  // retry.
+  return *timeout / (only_leader_replies(replicas) ? 4 : 2);
+}
+
+/// One of many clients cannot tell a queue from a dead leader, and even one retry of each can congest the replicas. So
+/// it outwaits the backlog of an overload, and the queue that forms while all clients look for a new leader.
+Duration retry_among_many(const ClientLoad& load, const Deployment& deployment, const Group& replicas) {
+  const Duration affordable = repeated(retry_round_cost(deployment, replicas, true), 10);
+  const Duration backlog = std::min(retransmission_period(longest_backlog(deployment, replicas)), affordable);
+  if (replica_traits(replicas).every_replica_proposes) return backlog;
+  const Duration cost = duplicate_cost(deployment, replicas),
+                 round = repeated(cost, client_count(deployment, replicas));
+  return std::max(backlog, repeated(cost, static_cast<std::uint64_t>(load.arrivals_per_s * seconds(round))));
 }
 
 class ConsensusClient final : public Protocol {
@@ -219,12 +225,12 @@ class ConsensusClient final : public Protocol {
               .add("extend_retry", &Options::extend_retry,
                    "postpone a retry while earlier requests of this client complete and no later one has, which "
                    "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
-              .add(
-                  "follow_failover", &Options::follow_failover,
-                  "a `retry` that is not set follows the replicas: it is half of their leader timeout up to 1s, unless "
-                  "the latency or the backlog of many clients needs more. Retries also back off if those of all "
-                  "clients would load a "
-                  "replica's link. By default true from edition 4 on")
+              .add("follow_failover", &Options::follow_failover,
+                   "a `retry` that is not set follows the replicas: it is a part of their leader timeout up to 1s, "
+                   "unless "
+                   "the latency or the backlog of many clients needs more. Retries also back off if those of all "
+                   "clients would load a "
+                   "replica's link. By default true from edition 4 on")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
@@ -332,9 +338,12 @@ class ConsensusClient final : public Protocol {
                              commit_pause(deployment.estimate, replicas);
     const ClientLoad load = client_load(deployment, replicas);
     const Duration loaded = std::max(latency, load.latency_under_open_loops);
-    if (options.follow_failover == true && !derivation.given("retry"))
-      options.retry = rounded_up(retry_for_failover(options.retry, options.ask.value_or(usually_asked(replicas)),
-                                                    loaded, deployment, replicas));
+    if (options.follow_failover == true && !derivation.given("retry")) {
+      const Duration wanted =
+          retry_for_failover(options.ask.value_or(usually_asked(replicas)), deployment.estimate, replicas);
+      options.retry = std::min(options.retry, rounded_up(std::max({wanted, repeated(loaded, 3), Duration(1)})));
+      derivation.at_least("retry", options.retry, retry_among_many(load, deployment, replicas));
+    }
     derivation.at_least("retry", options.retry, retransmission_period(loaded));
     if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
     warn_about_peers(options, deployment, derivation);

@@ -65,6 +65,10 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
   const ClientLoad load = client_load(deployment, replicas);
   sessions_ = load.sessions;
   sessions_max_ = std::max(load.sessions_max, load.sessions);
+  // After a failover, each client retries about once a second until it knows the leader.
+  const double retries_per_s = std::min(load.arrivals_per_s, static_cast<double>(client_count(deployment, replicas)));
+  const double utilisation = retries_per_s * seconds(duplicate_cost(deployment, replicas)) * replicas_;
+  if (paced_) relay_one_in_ = std::max<std::uint64_t>(static_cast<std::uint64_t>(10 * utilisation), 1);
 }
 
 void RetransmitPacing::set_timer(TimerKey key, Duration after, Outbox& out) const {
@@ -100,6 +104,7 @@ Duration RetransmitPacing::backoff(std::uint64_t attempts, std::uint64_t bytes) 
 
 bool RetransmitPacing::relays(const View& view, std::uint64_t request_bytes) const {
   const std::uint64_t copies = std::max<std::uint64_t>(answer_bytes_ / 5 / sessions_ / request_bytes, 2);
+  if (relay_one_in_ > 1 && relay_one_in_ > replicas_ / copies) return view.random.below(relay_one_in_) == 0;
   return copies >= replicas_ || view.random.below(replicas_) < copies;
 }
 

@@ -119,7 +119,8 @@ class RetransmitPacing {
   /// True if repeating this many bytes costs no additional packet.
   bool fits_packet(std::uint64_t bytes) const { return !paced_ || bytes <= kPacketBytes; }
   /// Whether this replica passes on a request that all replicas may have. True for all if their copies take at most 10%
-  /// of the period; otherwise for a random share of them, at least two on average.
+  /// of the period; otherwise for a random share of them, at least two on average. Even fewer do if the
+  /// copies of many clients' retries would take more than 10% of the leader's processor.
   bool relays(const View& view, std::uint64_t request_bytes) const;
   /// Requests that the offered load keeps outstanding at once.
   std::uint64_t sessions() const { return sessions_; }
@@ -137,6 +138,7 @@ class RetransmitPacing {
   std::uint64_t sessions_max_ = 1;
   std::uint64_t small_bytes_;
   std::uint64_t answer_bytes_;
+  std::uint64_t relay_one_in_ = 1;  ///< the share of the requests that the leader's processor lets a replica pass on
   SendHistory history_;
 };
 

@@ -92,7 +92,7 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& busi
     reason =
         fmt::format("No link, processor or disk was busy for more than {:.0f}% of the time{}. {}",
                     std::ceil(found.utilisation * 100),
-                    has_flows(report) ? ", but the load of flows on the network's core is not measured" : "",
+                    has_flows(report) ? ", but the load of flows on a link in the network's core is not measured" : "",
                     limit.empty() ? "`conclave sweep sensitivity SCENARIO` finds the settings that limit the system"
                                   : "The bottleneck is " + limit);
   }

@@ -49,6 +49,8 @@ std::optional<Bottleneck> WorkResources::congested(const WorkAccount& account, T
 
 std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& account, Time end) const {
   constexpr double kUtilisationLeast = 0.6;  // no leader sends while the replicas vote
+  // The next leader can begin once two thirds have a proposal. More overlap means that replicas relay the proposals.
+  constexpr double kOverlapMost = 1.5;
   constexpr std::uint64_t kSignatureBytes = 64;
   const TimeWindow period{account.offer_period(end).from, account.active_until(end)};
   if (account.kind().name != kRequestsWork || period.until <= period.from) return std::nullopt;
@@ -66,8 +68,9 @@ std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& acc
     // Replicas send votes and replies at the same time, so only the signed payloads count.
     const Duration proposing = facts_.estimate.of(group.agents).transmission(payload_bytes * (group.agents.count - 1));
     const double utilisation = std::min(sending, seconds(proposing) / seconds(period.until - period.from));
-    if (utilisation >= kUtilisationLeast && utilisation <= 1)  // more means that replicas relay the proposals
-      return Bottleneck{fmt::format("the uplink of each leader of `{}` in its turn", group.name), utilisation};
+    if (utilisation >= kUtilisationLeast && utilisation <= kOverlapMost)
+      return Bottleneck{fmt::format("the uplink of each leader of `{}` in its turn", group.name),
+                        std::min(utilisation, 1.0)};
   }
   return std::nullopt;
 }

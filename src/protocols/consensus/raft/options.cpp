@@ -83,6 +83,12 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
       static_cast<std::uint32_t>(std::min(std::max({kAppendsMin, affordable, for_entries, for_bytes}), kAppendsMax));
 }
 
+/// The heartbeats of an overloaded leader wait behind its requests, and another leader would fare no better.
+Duration overload_wait(const Raft::Options& options, const Deployment& deployment) {
+  if (options.derive_limits != true) return Duration::zero();
+  return retransmission_period(longest_processor_backlog(deployment, deployment.group));
+}
+
 }  // namespace
 
 const ParamTable& Raft::Options::params() {
@@ -208,7 +214,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
   // They also wait while a layer stalls.
   const Duration repairs = std::max(load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall);
-  const Duration wanted = std::max(sending, options.heartbeat + append + repairs);
+  const Duration wanted = std::max(sending, options.heartbeat + append + repairs + overload_wait(options, deployment));
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
   const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
