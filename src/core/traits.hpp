@@ -252,7 +252,7 @@ struct Traits {
   StackTraits stack{};
   CheckerTraits checker{};
   FaultTraits fault{};
-  /// True if a run may end early (docs/reference/editions.md). A protocol, layer or behaviour promises that it emits
+  /// True if a run may end early (docs/reference/run-length.md). A protocol, layer or behaviour promises that it emits
   /// and raises nothing more once the work has ended and the run is silent. A checker or outcome promises that it does
   /// not need the remaining heartbeats. Without a value the run continues, and a long idle one suggests the trait.
   std::optional<bool> idle_when_silent{};

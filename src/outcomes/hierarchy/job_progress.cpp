@@ -343,7 +343,9 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
   add_jobs(owner_down, "failed because the owner was down or lost its state");
   add_jobs(queued, "still waited for a busy owner");
   add_jobs(unreported, "had ended, but the report had not reached the owner (`retry` of the owner)");
-  add_jobs(waiting, "had not been started by any root (`electors`, `retry` of the owner)");
+  const bool has_root = root_ != kNobody && !timeline().down(root_, end.at);
+  add_jobs(waiting, has_root ? "had not been started by any root (`electors`, `retry` of the owner)"
+                             : "had not been started by any root (`electors`)");
   add_jobs(running, "had a predicted end after the run (`stop_at`)");
   if (overdue > 0 && end.at - last_result_ > std::chrono::seconds(1))
     add(overdue, fmt::format("tasks were overdue, {} of them started, and no result had arrived since {} "
