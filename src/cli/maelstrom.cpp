@@ -237,7 +237,7 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   const auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
   RunOptions options{.observers = {&logs}};
-  RunProgress progress(scenario, run, options);
+  RunProgressLine progress(scenario, run, options);
   Recording recording{folder, command.no_trace ? Recording::Trace::none : Recording::Trace::plain};
   recording.amend = [&](Report& report) {
     warn_about_nemeses(test, scenario, report);

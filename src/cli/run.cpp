@@ -154,7 +154,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   Recording recording{results_folder(command, scenario), trace_of(command, scenario)};
   recording.finds_settled_point = !scenario.resolved.find("edition") && !scenario.resolved.find("stop_early");
   options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
-  RunProgress progress(scenario, run, options);
+  RunProgressLine progress(scenario, run, options);
   if (!logs.empty()) options.observers.push_back(&logs);
   recording.amend = [&](Report& report) {
     if (second) check_determinism(report, *second);

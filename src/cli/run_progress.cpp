@@ -27,7 +27,7 @@ std::string wall_time_estimate(double time_s) {
 
 }  // namespace
 
-RunProgress::RunProgress(const Scenario& scenario, const Run& run, RunOptions& options)
+RunProgressLine::RunProgressLine(const Scenario& scenario, const Run& run, RunOptions& options)
     : forecast_{std::min(end_of_plan(scenario, run.estimate()), Time(scenario.stop_at)), Time(scenario.stop_at)} {
   // SimGrid has installed its own handlers by now.
   hear_interrupts();
@@ -42,13 +42,13 @@ RunProgress::RunProgress(const Scenario& scenario, const Run& run, RunOptions& o
   };
 }
 
-RunProgress::~RunProgress() {
+RunProgressLine::~RunProgressLine() {
   clear();
   PollPace::entries = PollPace::kUsualEntries;
   PollPace::interrupt = nullptr;
 }
 
-void RunProgress::poll(Time now) {
+void RunProgressLine::poll(Time now) {
   constexpr double kLogSeconds = 30, kSlowPollSeconds = 0.01;
   constexpr std::uint64_t kEntriesMost = 128;  // steps can become slow at any time
   const double elapsed_s = line_.seconds();
@@ -61,7 +61,7 @@ void RunProgress::poll(Time now) {
   static_cast<void>(std::fputs(fmt::format("conclave: {}\n", status(now)).c_str(), stderr));
 }
 
-std::string RunProgress::status(Time now) const {
+std::string RunProgressLine::status(Time now) const {
   const bool is_planned = now < forecast_.planned;
   const Time goal = std::max(now, is_planned ? forecast_.planned : forecast_.awaited);
   std::string line = fmt::format("{} of {} {} simulated", rounded(now - kStartOfRun), is_planned ? "at least" : "up to",

@@ -9,13 +9,13 @@
 
 namespace conclave {
 
-class RunProgress final : public Observer, public EndForecastReader {
+class RunProgressLine final : public Observer, public EndForecastReader {
  public:
   /// Adds itself to the options, and takes over the interrupts from SimGrid. Only one may exist at a time.
-  RunProgress(const Scenario& scenario, const Run& run, RunOptions& options);
-  RunProgress(const RunProgress&) = delete;
-  RunProgress& operator=(const RunProgress&) = delete;
-  ~RunProgress() override;
+  RunProgressLine(const Scenario& scenario, const Run& run, RunOptions& options);
+  RunProgressLine(const RunProgressLine&) = delete;
+  RunProgressLine& operator=(const RunProgressLine&) = delete;
+  ~RunProgressLine() override;
 
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
