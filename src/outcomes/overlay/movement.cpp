@@ -67,7 +67,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
   /// There are fewer samples if all of them together would have more agents and links than the second number.
   static constexpr double kSamplesMax = 100, kSampledItemsMax = 2e7;
 
-  struct Connectivity {
+  struct RadioConnectivity {
     double degree = 0;
     double connected_pairs = 0;
   };
@@ -102,10 +102,10 @@ class MovementOutcome final : public Outcome, public MovementReader {
     const double items = static_cast<double>(placed.size()) * (1 + connectivity(placed, kStartOfRun).degree);
     const int count = moving ? static_cast<int>(std::clamp(kSampledItemsMax / items, 1.0, kSamplesMax)) : 1;
     OrderedJson samples;
-    Connectivity sum;
+    RadioConnectivity sum;
     for (int i = 0; i < count; i++) {
       const Time time = kStartOfRun + (end - kStartOfRun) / (2 * count) * (2 * i + 1);
-      const Connectivity now = connectivity(placed, time);
+      const RadioConnectivity now = connectivity(placed, time);
       samples.push_back(
           {{"time_ns", nanoseconds(time)}, {"degree", now.degree}, {"connected_pairs", now.connected_pairs}});
       sum = {sum.degree + now.degree, sum.connected_pairs + now.connected_pairs};
@@ -116,7 +116,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
   }
 
   /// Two agents are linked if each is in the other's range. Union-find counts the pairs that a path connects.
-  Connectivity connectivity(const std::vector<AgentId>& placed, Time time) const {
+  RadioConnectivity connectivity(const std::vector<AgentId>& placed, Time time) const {
     struct Node {
       Point2 place;
       double range;
