@@ -199,8 +199,8 @@ def outsourced(faults=(), job=None, **auctioneer):
 
 
 def growing():
-    """Small and large jobs take turns, and each is worth another shape."""
-    roles = {"roles": [{"skill": "a", "least": 40}, {"skill": "b", "least": 40}],
+    """Small and large jobs take turns, and each is worth another shape unless the workers switch their roles."""
+    roles = {"switch_roles": False, "roles": [{"skill": "a", "least": 40}, {"skill": "b", "least": 40}],
              "profiles": [{"first": 0, "count": 5, "abilities": [70, 80, 20]}, {"first": 5, "count": 4, "abilities": [70, 20, 80]}]}
     owners = [group(name, 1, "job_owner", job_owner={"job": job}, workload={"requests": 2, "every": "2s", "start": start})
               for name, start, job in (("small", "0s", {"tasks": 8, "work": "20Mf"}), ("large", "1s", {**TWO_KINDS, "tasks": 24}))]

@@ -1,6 +1,11 @@
 #include "fuzz/properties.hpp"
 
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+
 #include "core/catalog.hpp"
+#include "core/decimal.hpp"
 #include "core/raw_bytes.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
@@ -40,7 +45,24 @@ std::string broken_by_message(std::string_view bytes) {
   return {};
 }
 
+std::string broken_by_number(std::string_view text) {
+  const std::string number(text);
+  const long double exact_ns = std::strtold(number.c_str(), nullptr) * 1e9L;
+  Duration read{};
+  if (parse(number + "s", read))
+    return exact_ns > 500 && exact_ns < kLongestDuration.count() ? "`" + number + "s` is refused" : "";
+  const long double change = std::abs(static_cast<long double>(read.count()) - exact_ns);
+  return change > std::min(0.51L, exact_ns * 0.0010001L) ? "`" + number + "s` is misread" : "";
+}
+
 std::string broken_by_scenario(std::string_view text) {
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view before = rest;
+    if (!Decimal::take(rest))
+      rest.remove_prefix(1);
+    else if (std::string broken = broken_by_number(before.substr(0, before.size() - rest.size())); !broken.empty())
+      return broken;
+  }
   const Loaded loaded = load_scenario_text(text, "fuzz.yaml");
   if (!loaded.scenario) return loaded.errors.empty() ? "it is refused without a word" : "";
   const std::string resolved = write_yaml(loaded.scenario->resolved);

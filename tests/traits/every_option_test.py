@@ -3,6 +3,7 @@
 An option without a condition must have an effect while its component's switches and choices are at their defaults, so an
 option of another mode fails until it declares `only_if`. An option with a condition must have an effect in some mode, and
 none where it is reported. The options come from `conclave explain --all --json`, and the scenarios from option_scenarios.py.
+All are tested in edition 1 and in edition 4, whose defaults must not cancel a stated option.
 Set COMPONENTS="pbft raft" to test only those.
 """
 
@@ -65,11 +66,13 @@ def shown_elsewhere(name, path):
                for section, (owner, shown) in EMBEDDED.items())
 
 
-def candidates(component, path, option):
+def candidates(component, path, option, edition):
+    """`explain` gives the default of edition 1, which can be a change in a later edition."""
     listed = VALUES.get(f"{component['name']}.{dotted(path)}") or VALUES.get(dotted(path)) or VALUES.get(path[-1])
     choices = option["type"].split(" | ") if " | " in option["type"] and is_mode(option) else []
     values = listed or choices or BY_TYPE.get(option["type"], [])
-    return [value for value in values if json.dumps(value).strip('"') != option["default"]]
+    others = [value for value in values if json.dumps(value).strip('"') != option["default"]]
+    return others + [value for value in values if edition and value not in others]
 
 
 def put(target, path, value):
@@ -135,6 +138,7 @@ def in_default_mode(component, options):
 
 class EveryOptionTest(CliTest):
     maxDiff = None
+    edition = {}
 
     def setUp(self):
         super().setUp()
@@ -148,7 +152,7 @@ class EveryOptionTest(CliTest):
 
     def simulate(self, scenario):
         """The results and the notes, or None if the scenario is rejected."""
-        text = json.dumps(scenario)
+        text = json.dumps({**self.edition, **scenario})
         if text not in self.known:
             print(text, file=self.runner.stdin, flush=True)
             result = json.loads(self.runner.stdout.readline())
@@ -161,7 +165,7 @@ class EveryOptionTest(CliTest):
         places = [(scenario, root) for scenario, root in places
                   if conditional or in_default_mode(component, at_path(scenario, root))]
         reported, first = set(), {}
-        for value in candidates(component, path, option):
+        for value in candidates(component, path, option, self.edition):
             for position, (scenario, root) in enumerate(places):
                 changed = copy.deepcopy(scenario)
                 if position in reported or not put(changed, (*root, *path), value):
@@ -200,6 +204,11 @@ class EveryOptionTest(CliTest):
                     problems[whole] = problem
         self.assertEqual([], [f"{option} {problem}" for option, problem in problems.items()])
         self.assertEqual(set(), set(NOT_SHOWN) - paths)
+
+
+class EveryOptionInEdition4Test(EveryOptionTest):
+    # Derived bounds and early ends follow the timers, which would count as an effect of each.
+    edition = {"edition": 4, "promised_checks": False, "stop_early": False, "results": {"lists": "long"}}
 
 
 if __name__ == "__main__":

@@ -76,26 +76,24 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
   if (!resolved) return;
   const ReliableOptions options = reliable_options_in(*resolved);
   const ScheduleDeviations deviations = deviations_of(observed, options, facts);
-  std::vector<std::string> names, clauses;
-  const auto add = [&](bool has_altered, const char* option, std::string_view effect) {
+  std::vector<std::string> names, settings;
+  const auto add = [&](bool has_altered, const char* option) {
     if (!has_altered || observed.given(option)) return;
     const Value* value = resolved->find(option);
     names.emplace_back(option);
-    clauses.push_back(fmt::format("`{}: {}` {}", option, value ? value->text : "false", effect));
+    settings.push_back(fmt::format("`{}: {}`", option, value ? value->text : "false"));
   };
-  add(deviations.late && options.congestion_control && !observed.given("pace"), "congestion_control",
-      "held attempts back");
-  add(observed.given("factor") && scheduled_wait(options, observed.waits_max, kLongestDuration) > options.cap, "cap",
-      "stopped the growth of the waits");
-  add(observed.waits_max > 0 && options.jitter != BackoffJitter::none, "jitter", "shortened the waits at random");
-  add(observed.unacknowledged_max > options.window, "window", "limited the messages in flight");
-  add(options.deadline && observed.fewest_attempts < UINT32_MAX, "attempts", "gave messages up before `deadline`");
-  add(deviations.early, "exact_schedule", "allowed early retransmissions");
+  add(deviations.late && options.congestion_control && !observed.given("pace"), "congestion_control");
+  add(observed.given("factor") && scheduled_wait(options, observed.waits_max, kLongestDuration) > options.cap, "cap");
+  add(observed.waits_max > 0 && options.jitter != BackoffJitter::none, "jitter");
+  add(observed.unacknowledged_max > options.window, "window");
+  add(options.deadline && observed.fewest_attempts < UINT32_MAX, "attempts");
+  add(deviations.early, "exact_schedule");
   if (names.empty()) return;
   const std::string path = fmt::format("agents.{}.{}", observed.group->name, observed.layer->name);
   notes.push_back({"altered_schedule",
-                   fmt::format("defaults altered the retry schedule of `{}`: {}{}", path, join_text(clauses, ", "),
-                               options.exact_schedule ? "" : "; edition 4 follows a stated schedule exactly"),
+                   fmt::format("defaults altered the retry schedule of `{}`: {}{}", path, join_text(settings, ", "),
+                               options.exact_schedule ? "" : "; edition 4 follows it exactly"),
                    {{"option", path}, {"defaults", names}}});
 }
 

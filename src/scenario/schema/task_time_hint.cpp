@@ -14,8 +14,8 @@ namespace conclave {
 
 namespace {
 
-constexpr std::string_view kTaskTimeKeys[] = {"duration", "lasts",   "length",       "operations", "run_time",
-                                              "runtime",  "seconds", "service_time", "time",       "work"};
+constexpr std::string_view kTaskTimeKeys[] = {"duration", "lasts",        "length", "run_time", "runtime",
+                                              "seconds",  "service_time", "time",   "work"};
 
 template <class Generated>
 std::set<ComputeSpeed> written_host_speeds(const Generated& platform) {

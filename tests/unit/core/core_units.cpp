@@ -50,6 +50,23 @@ TEST_CASE("sizes, bandwidths and speeds are exact") {
   CHECK(parsed<ComputeSpeed>("0.000001Mf").flops == 1);
 }
 
+TEST_CASE("computed numbers are rounded if that changes them by less than 0.1%") {
+  CHECK(parsed<Duration>("5e-05s").count() == 50'000);
+  CHECK(parsed<Duration>("1.5E+3 ms").count() == 1'500'000'000);
+  CHECK(parsed<Duration>("500.5ns").count() == 501);
+  CHECK(parsed<Duration>("0.9999999999999999ns").count() == 1);
+  CHECK(parsed<Duration>("0.1000000000000000055511151231257827021181583404541015625h").count() == 360'000'000'000);
+  CHECK(parsed<Duration>("0e99999999999999999999s").count() == 0);
+  CHECK(parsed<Factor>("1.4142135623730951").millionths == 1'414'214);
+  CHECK(parsed<Probability>("1e-05%") == parsed<Probability>("0.00001%"));
+  CHECK(parsed<Probability>("100.00000000000001%") == Probability::of(1));
+  CHECK(problem<Duration>("1e-400s") == "`1e-400s` is finer than one ns");
+  CHECK(problem<Duration>("1e400s") == "`1e400s` is too large: at most 2760h");
+  CHECK(problem<Factor>("1e-7") == "`1e-7` is too fine");
+  CHECK(problem<Probability>("1e400%") == "`1e400%` exceeds 100%");
+  CHECK(problem<Probability>("1e400/1e400") == "`1e400/1e400` is not a probability");
+}
+
 TEST_CASE("what is no quantity is refused with the reason") {
   CHECK(problem<Duration>("") == "`` is not a quantity");
   CHECK(problem<Duration>("ms") == "`ms` is not a quantity");
@@ -60,14 +77,14 @@ TEST_CASE("what is no quantity is refused with the reason") {
   CHECK(problem<Duration>("5 ") == "`5 ` lacks its unit");
   CHECK(problem<Duration>("5sec") == "`5sec` has the unknown unit `sec`");
   CHECK(problem<Duration>("5.ms") == "`5.ms` has the unknown unit `.ms`");
-  CHECK(problem<Duration>("1e3ms") == "`1e3ms` has the unknown unit `e3ms`");
+  CHECK(problem<Duration>("1e-ms") == "`1e-ms` has the unknown unit `e-ms`");
   CHECK(problem<Duration>("1.2.3ms") == "`1.2.3ms` has the unknown unit `.3ms`");
   CHECK(problem<Duration>("5MS") == "`5MS` has the unknown unit `MS`");
   CHECK(problem<Duration>("0.5ns") == "`0.5ns` is finer than one ns");
-  CHECK(problem<Duration>("1.0000001us") == "`1.0000001us` is finer than one ns");
+  CHECK(problem<Duration>("0.4995us") == "`0.4995us` is finer than one ns");
   CHECK(problem<Duration>("2760.1h") == "`2760.1h` is too large: at most 2760h");
   CHECK(problem<Duration>("999999999999999999h") == "`999999999999999999h` is too large: at most 2760h");
-  CHECK(problem<Duration>("1000000000000000000ns") == "`1000000000000000000ns` is not a quantity");
+  CHECK(problem<Duration>("1000000000000000000ns") == "`1000000000000000000ns` is too large: at most 2760h");
   CHECK(problem<ByteCount>("0.3B") == "`0.3B` is finer than one B");
   CHECK(problem<ByteCount>("1b") == "`1b` has the unknown unit `b`");
   CHECK(problem<Bandwidth>("1001Tbps") == "`1001Tbps` is too large: at most 1000Tbps");

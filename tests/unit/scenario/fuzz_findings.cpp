@@ -8,6 +8,7 @@
 #include <iterator>
 #include <string>
 
+#include "core/random.hpp"
 #include "core/raw_bytes.hpp"
 #include "fuzz/properties.hpp"
 #include "source_dir.hpp"
@@ -69,6 +70,18 @@ TEST_CASE("fuzz: messages and scenarios that broke something once") {
     }
   }
   MESSAGE(files << " findings kept");
+}
+
+TEST_CASE("fuzz: numbers of every length and magnitude") {
+  const Stream draws(1, "numbers");
+  for (std::uint64_t i = 0; i < 20'000; i++) {
+    const Stream own = draws.child(i);
+    const std::string number = std::to_string(own.at(0) >> own.at(1) % 64) + "." +
+                               std::to_string(own.at(2) >> own.at(3) % 64) + "e" +
+                               std::to_string(static_cast<int>(own.at(4) % 50) - 40);
+    const std::string broken = fuzz::broken_by_number(number);
+    REQUIRE_MESSAGE(broken.empty(), broken);
+  }
 }
 
 TEST_CASE("fuzz: shipped scenarios and bad input") {

@@ -1,0 +1,115 @@
+"""Edition 4 follows a stated retry schedule exactly, and earlier editions name the defaults that altered it."""
+
+import collections
+import itertools
+import json
+import random
+import unittest
+
+from sizes import count, in_both_sizes
+from support import CHECK_FAILED, OK, CliTest
+
+MS = 1_000_000
+FULL_SCHEDULE = {"timeout": "1s", "factor": 3, "cap": "1h", "attempts": 4, "jitter": "none"}
+
+
+def outage(seconds):
+    return [{"behaviour": "crash_recover", "agents": "endpoint", "at": "30s", "lasts": f"{seconds}s"}]
+
+
+def random_schedule(draw):
+    """The options, and the times of a message's attempts in ms."""
+    timeout, factor, attempts = draw.choice([160, 640, 1280, 12800]), draw.choice([1, 1.5, 2, 3]), draw.randint(1, 6)
+    options = {"timeout": f"{timeout}ms", "factor": factor, "attempts": attempts}
+    waits = [round(timeout * factor**k) for k in range(attempts - 1)]
+    if draw.random() < 0.4:
+        options["cap"] = f"{3 * timeout}ms"
+        waits = [min(wait, 3 * timeout) for wait in waits]
+    return options, [0, *itertools.accumulate(waits)]
+
+
+class StatedSchedule(CliTest):
+    def simulate(self, options, faults, edition=4, layers=("at_least_once",), workload=None, trace="--no-trace", **keys):
+        stack = [*layers, "traffic"]
+        sender = {"group": "sender", "stack": stack, layers[0]: options, "traffic": {"to": "endpoint"},
+                  "workload": workload or {"rate": "1/s", "duration": "140s"}}
+        scenario = {"edition": edition, "agents": [sender, {"group": "endpoint", "stack": stack}], "faults": faults, **keys}
+        ran = self.conclave("run", self.write("s.yaml", json.dumps(scenario)), "--json", "--out", "run", trace)
+        self.assertIn(ran.returncode, (OK, CHECK_FAILED), ran.stderr)
+        self.report = json.loads(ran.stdout)
+        return self.report
+
+    def lost(self, *arguments, **keys):
+        messages = self.simulate(*arguments, **keys)["work"]["messages"]
+        return messages["offered"] - messages["completed"]
+
+    def named_defaults(self):
+        return [name for each in self.report["advisories"] if each["kind"] == "altered_schedule"
+                for name in each["values"]["defaults"]]
+
+    def retries_ms(self):
+        """The times of the retransmissions of each message, by its position in the workload."""
+        times = collections.defaultdict(list)
+        for event in map(json.loads, (self.folder / "run/trace.jsonl").read_text().splitlines()):
+            if event.get("event") == "emitted" and event["record"]["name"] == "retransmitted":
+                times[event["record"]["token"] - 1].append(event["t"] / MS)
+        return times
+
+    @in_both_sizes
+    def test_attempts_and_losses_in_an_outage_equal_the_calculation(self):
+        for seed in range(count(10, 150)):
+            draw = random.Random(seed)
+            options, offsets = random_schedule(draw)
+            seconds, layer = draw.randint(1, 100), draw.choice(["at_least_once", "exactly_once"])
+            retries, losses = {}, 0
+            for message in range(140):
+                times = [1000 * message + offset for offset in offsets]
+                in_vain = len(list(itertools.takewhile(lambda time: 30_000 <= time < 30_000 + 1000 * seconds, times)))
+                losses += in_vain == len(times)
+                if times[1:in_vain + 1]:
+                    retries[message] = times[1:in_vain + 1]
+            with self.subTest(options, seconds=seconds):
+                self.assertEqual(losses, self.lost(options, outage(seconds), layers=[layer], trace="--trace"))
+                self.assertEqual(retries, self.retries_ms())
+                self.assertEqual(("pass", []), (self.report["verdict"], self.named_defaults()))
+
+    def test_a_gap_in_an_order_does_not_advance_an_attempt(self):
+        cut = [{"link": "partition", "agents": "endpoint", "from": "2900ms", "until": "3100ms"}]
+        arguments = {"options": {**FULL_SCHEDULE, "timeout": "5s"}, "faults": cut, "layers": ["exactly_once", "fifo"]}
+        self.simulate(**arguments, trace="--trace")
+        self.assertEqual({3: [8000]}, self.retries_ms())
+        self.simulate(**arguments, edition=3)
+        self.assertEqual(["exact_schedule"], self.named_defaults())
+
+    def test_earlier_editions_name_the_default_that_altered_the_schedule(self):
+        plain = {"timeout": "1s", "jitter": "none", "congestion_control": False}
+        for default, options, losses in (("congestion_control", FULL_SCHEDULE, 100 - 13),
+                                         ("cap", {**plain, "factor": 2, "attempts": 8}, 0),
+                                         ("jitter", {"timeout": "2s", "attempts": 4, "pace": False}, 100 - 14),
+                                         ("attempts", {**plain, "timeout": "500ms", "factor": 1, "deadline": "2min"}, 0)):
+            with self.subTest(default):
+                self.assertNotEqual(losses, self.lost(options, outage(100), edition=3))
+                self.assertEqual([default], self.named_defaults())
+                self.assertEqual((0, []), (self.lost(options, [], edition=3), self.named_defaults()))
+                self.assertEqual((losses, []), (self.lost(options, outage(100)), self.named_defaults()))
+                self.assertEqual(self.report["fingerprint"], self.run_json("run/scenario.yaml")["fingerprint"])
+
+    def test_a_stated_congestion_control_applies_and_a_timeout_alone_keeps_it(self):
+        for options in {**FULL_SCHEDULE, "congestion_control": True}, {"timeout": "1s"}:
+            counts = [self.simulate(options, outage(60), edition)["outcome"]["delivery"]["retransmissions"] for edition in (3, 4)]
+            self.assertEqual((counts[0], []), (counts[1], self.named_defaults()))
+
+    def test_no_default_window_delays_attempts(self):
+        workload = {"rate": "100/s", "start": "29s", "duration": "22s"}
+        self.assertEqual(100 * (20 - 13), self.lost(FULL_SCHEDULE, outage(20), workload=workload))
+        self.simulate({**FULL_SCHEDULE, "pace": False}, outage(20), edition=3, workload=workload)
+        self.assertIn("window", self.named_defaults())
+
+    def test_only_a_stated_window_limits_an_idle_link(self):
+        wan = {"platform": {"star": {"latency": "50ms"}}, "workload": {"rate": "20000/s", "requests": 3000}}
+        for options, is_limited in ({}, False), ({"window": 4000}, False), ({"window": 1000}, True):
+            self.assertEqual(is_limited, self.simulate(options, [], **wan)["performance"]["latency_ns"]["max"] > 101 * MS)
+
+
+if __name__ == "__main__":
+    unittest.main()

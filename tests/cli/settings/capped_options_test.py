@@ -1,0 +1,47 @@
+"""A stated option wins over a default that would cap it, or the run names that default."""
+
+import json
+import unittest
+
+import yaml
+from consensus_protocols import PROTOCOLS
+from option_scenarios import TWO_KINDS, TWO_ROLES, auction, consensus, hierarchy
+from support import CliTest
+
+LARGE_REQUESTS = ["platform.star.bandwidth=10Mbps", "agents.client.workload.payload=100kB"]
+
+
+class CappedOptions(CliTest):
+    def arguments(self, scenario, settings):
+        return [self.write("s.yaml", json.dumps({**scenario, "edition": 4})), *(f"--set={each}" for each in settings)]
+
+    def notes(self, scenario, *settings):
+        ran = self.conclave("run", *self.arguments(scenario, [*settings, "stop_at=50ms"]), "--json")
+        return "\n".join(json.loads(ran.stdout)["notes"])
+
+    def test_the_default_of_batch_bytes_is_named(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                scenario = consensus(protocol, options={"entries_per_append" if protocol == "raft" else "batch": 50})
+                note, stated = "the default of `batch_bytes`", f"agents.replica.{protocol}.batch_bytes=200kB"
+                self.assertIn(note, self.notes(scenario, *LARGE_REQUESTS))
+                self.assertNotIn(note, self.notes(scenario) + self.notes(scenario, *LARGE_REQUESTS, stated))
+
+    def test_the_default_of_a_window_is_named(self):
+        self.assertIn("the default of `window`", self.notes(consensus(options={"pipeline": 5000})))
+        self.assertIn("the default of `entries_in_flight`",
+                      self.notes(consensus("raft", options={"entries_per_append": 50_000}), "edition=3"))
+
+    def test_switching_roles_is_named_beside_hysteresis(self):
+        scenario = hierarchy(member={**TWO_ROLES, "hysteresis": "90%"}, job=TWO_KINDS)
+        self.assertIn("`switch_roles`", self.notes(scenario))
+        self.assertNotIn("`switch_roles`", self.notes(scenario, "edition=2"))
+
+    def test_a_shortest_window_raises_the_default_bid_window(self):
+        self.conclave("run", *self.arguments(auction(auctioneer={"shortest_window": "2s"}), []), "--out", "run")
+        groups = yaml.safe_load((self.folder / "run/scenario.yaml").read_text())["agents"]
+        self.assertEqual(["2s"], [each["auctioneer"]["bid_window"] for each in groups if "auctioneer" in each])
+
+
+if __name__ == "__main__":
+    unittest.main()
