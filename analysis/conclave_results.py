@@ -38,7 +38,8 @@ T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.
 
 def number(text):
     """A parameter's value as a number in the units of results; a text that is none stays as it is."""
-    match = re.fullmatch(r'"?([0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?) ?(/?[A-Za-z%]*)"?', text)  # earlier versions stored the quotes
+    # Earlier versions stored the quotes.
+    match = re.fullmatch(r'"?([0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?) ?(/?[A-Za-z%]*)"?', text)
     if not match or (match[2] and match[2] not in UNITS):
         return text
     value = float(match[1])
