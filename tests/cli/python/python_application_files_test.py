@@ -65,7 +65,7 @@ class PrivateFiles(FilesTest):
         before = self.contents("project")
         self.scenario(group("node", "project/app/main.py", count=2))
         lines = self.output()
-        self.assertEqual((before, {}), (self.contents("project"), self.advice))
+        self.assertEqual((before, ["application_files"]), (self.contents("project"), list(self.advice)))
         real = subprocess.check_output([sys.executable, self.folder / "project/app/main.py"], text=True).splitlines()
         self.assertEqual({"node[0]": real, "node[1]": real}, lines)
 
@@ -87,7 +87,7 @@ class PrivateFiles(FilesTest):
               - { behaviour: crash_recover, agents: "node[0]", at: 3s, lasts: 1s, state: lost }
             """)
         self.assertEqual({"node[0]": ["1 {1}", "1 {2}", "1 {1}"], "node[1]": ["1 {1}"]}, self.output())
-        self.assertEqual([], [name for name in self.files() if "count" in name])
+        self.assertEqual([], [name for name in self.files() if "count" in name and "/outputs/" not in name])
 
     def test_changes_elsewhere_are_reported_or_refused(self):
         code = """

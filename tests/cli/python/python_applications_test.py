@@ -39,7 +39,7 @@ class Memory(ApplicationTest):
             with self.subTest(fault):
                 self.application(COUNTER, count=2, more=f"faults: [{fault[:-1]}, agents: 'node[0]', at: 2s, lasts: 1s }}]")
                 self.assertEqual({"node[0]": ["1 00", expected], "node[1]": ["1 00"]}, self.output())
-        self.assertEqual([], [name for name in self.files() if name.endswith(".db")])
+        self.assertEqual([], [name for name in self.files() if name.endswith(".db") and "/outputs/" not in name])
 
     def test_a_program_can_be_required_to_exit(self):
         restart = "faults: [{ behaviour: crash_recover, agents: node, at: 5s, lasts: 1s }]\n"

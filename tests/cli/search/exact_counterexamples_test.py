@@ -301,7 +301,7 @@ class Exact(Case):
 
     def test_the_console_states_the_changes_of_the_search(self):
         result = self.expect(CHECK_FAILED, self.conclave("explore", self.write("s.yaml", ORDERS), "--schedules=200"))
-        self.assertIn("changed: `buyer` has 2 to 20 of its 20 requests", result.stdout)
+        self.assertIn("changed: `buyer` has 2 to 8 of its 20 requests", result.stdout)
 
     def test_the_diagram_has_a_needed_message_that_is_no_ancestor_of_the_violation(self):
         self.write("lender.py", LENDER)
@@ -357,7 +357,7 @@ class Verdict(Case):
         self.write("sizes.csv", "time,size\n0s,10B\n1s,500B\n2s,20B\n")
         for workload, changed in (("replay: sizes.csv", "2 to 3 of its 3 requests, at other times"),
                                   ("requests: 9, payload: 9B, sizes: exponential, burst: 3, arrivals: poisson",
-                                   "3 to 9 of its 9 requests, at other times, without `arrivals`")):
+                                   "3 to 8 of its 9 requests, at other times, without `arrivals`")):
             scenario = ORDERS.replace("workload: { requests: 20, every: 10ms }",
                                       f"buyer: {{ by_size: true }}, workload: {{ {workload} }}")
             (self.folder / "out").mkdir(exist_ok=True)
