@@ -193,6 +193,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/outages.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/recovery.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/offered.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/capacity.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/defaults.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/beyond.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/replacement.py $(BUILD)/conclave --jobs $(JOBS)

@@ -29,6 +29,8 @@ add_test(NAME "envelope: recovery"
 add_test(NAME "envelope: collapses" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/recovery_test.py)
 add_test(NAME "envelope: offered load"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/offered.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+add_test(NAME "envelope: capacity"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/capacity.py $<TARGET_FILE:conclave> --first 81 --count 16 --jobs 1)
 add_test(NAME "envelope: beyond the fault model"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/beyond.py $<TARGET_FILE:conclave> --count 18 --jobs 1)
 add_test(NAME "envelope: late protocols"
