@@ -7,7 +7,7 @@ import yaml
 
 SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
 
-for record in sorted(SCENARIOS.glob("*/expected.txt")):
+for record in sorted(SCENARIOS.glob("*/expected.txt"), key=lambda file: (file.parent.name != "gallery", file)):
     folder = record.parent
     print(f"\n## {folder.name}\n\n| file | title | verdict |\n|---|---|---|")
     for line in record.read_text(encoding="utf-8").splitlines():

@@ -1,4 +1,4 @@
-edition: 3
+edition: 4
 agents:
   - group: service
     stack: [python_application]

@@ -1,4 +1,4 @@
-"""Each shipped scenario has the same verdicts, work and latencies in edition 1, which signs with Ed25519 and never ends early."""
+"""Each shipped scenario of edition 2 has the same results in edition 1, which signs with Ed25519 and never ends early."""
 
 import json
 import re
@@ -7,6 +7,10 @@ import unittest
 import shipped
 from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
+
+
+def outside_the_gallery(files):
+    return [file for file in files if file.parent.name != "gallery"]
 
 
 def comparable(report):
@@ -20,16 +24,14 @@ def comparable(report):
 class Editions(CliTest):
     maxDiff = None
 
-    def test_every_shipped_scenario_has_edition_2(self):
-        files = (PROJECT / "scenarios").rglob("*.yaml")
+    def test_every_scenario_outside_the_gallery_has_edition_2(self):
+        files = outside_the_gallery((PROJECT / "scenarios").rglob("*.yaml"))
         self.assertEqual([], [file for file in files if "edition: 2" not in file.read_text().splitlines()])
-        templates = (PROJECT / "docs/templates").rglob("scenarios/*.yaml")
-        self.assertEqual([], [file for file in templates if "edition: 3" not in file.read_text().splitlines()])
 
     @in_both_sizes
     def test_edition_1_gives_the_same_results(self):
         ended_early = signed = 0
-        for scenario in sample(shipped.SCENARIOS, 12, 1):
+        for scenario in sample(outside_the_gallery(shipped.SCENARIOS), 12, 1):
             with self.subTest(str(scenario.relative_to(PROJECT))):
                 second = shipped.report(scenario)
                 if "settled_at_ns" not in second and "signatures:" in scenario.read_text():

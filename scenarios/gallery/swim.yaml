@@ -1,0 +1,8 @@
+# Two members crash. One restarts without its state, learns that it is listed as dead, and refutes that.
+edition: 4
+title: SWIM detects two crashes
+agents: [{ group: member, count: 50, stack: [swim] }]
+faults:
+  - { behaviour: crash, agents: "member[7]", at: 5s }
+  - { behaviour: crash_recover, agents: "member[23]", at: 20s, until: 40s, state: lost }
+stop_at: 60s
