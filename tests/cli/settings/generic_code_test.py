@@ -147,7 +147,7 @@ class GenericCodeTest(CliTest):
         own_keys = {each["name"]: {option["name"] for option in walk(each["options"])}
                     for each in sorted(self.components, key=lambda each: each["kind"] != "outcome")}  # it may share a name
         for each in self.components:
-            known = own_keys[each["name"]] | scenario_keys
+            known = own_keys[each["name"]] | scenario_keys | {"byzantine"}  # the loader gives it to the conditions of promises
             if each["kind"] == "behaviour":
                 known = known.union(*(own_keys[other["name"]] for other in self.components if other["kind"] == "protocol"))
             conditions = [option["only_if"] for option in walk(each["options"])] + list(each["traits"].values())
