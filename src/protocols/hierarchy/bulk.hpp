@@ -2,6 +2,7 @@
 // behind them, including heartbeats, so they travel as transfers, which share the links.
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "core/codec.hpp"
@@ -23,8 +24,10 @@ constexpr bool travels_directly(std::uint64_t bytes, bool direct_data) {
   return direct_data && bytes > kBulkBytes;
 }
 
-/// Returns filler of this size, in pieces, because one Filler holds less than 4 GiB.
+/// Returns filler of this size, in pieces, because one Filler holds less than 4 GiB. It ends at 1 PiB, because an order
+/// that a Byzantine manager has altered could otherwise exhaust the memory. A transfer still has its full size.
 inline std::vector<Filler> payload(std::uint64_t bytes) {
+  bytes = std::min(bytes, std::uint64_t{1} << 50);
   std::vector<Filler> pieces(bytes / UINT32_MAX, Filler{UINT32_MAX});
   if (bytes % UINT32_MAX > 0) pieces.push_back({static_cast<std::uint32_t>(bytes % UINT32_MAX)});
   return pieces;
