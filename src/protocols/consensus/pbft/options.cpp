@@ -155,6 +155,10 @@ void Pbft::derive(Options& options, const Deployment& deployment, Derivation& de
 
   derivation.at_least("resend", options.resend, retransmission_period(slot));
   derivation.at_least("view_timeout", options.view_timeout, options.batch_delay + repeated(slot, 6));
+  // An overloaded primary sees the votes only after its queue of requests, and another primary would fare no better.
+  if (options.derive_limits == true)
+    derivation.at_least("view_timeout", options.view_timeout,
+                        retransmission_period(longest_processor_backlog(deployment, deployment.group)));
   if (!options.extend_view_timeout) options.extend_view_timeout = !derivation.given("view_timeout");
   note_large_view_change(options, deployment, derivation);
   const Duration least = load.burst + slot_with(load.batch(options.batch, options.batch_bytes));
