@@ -85,7 +85,7 @@ class RankingText {
   }
 
   std::string row_of(const Entry& setting) const {
-    std::vector<std::string> parts, worse;
+    std::vector<std::string> parts;
     for (const Entry& change : setting.at("changes")) {
       std::string part = value_of(change) + ":";
       if (change.at("confirmed"))
@@ -93,10 +93,11 @@ class RankingText {
       else if (change.at("effect") != "marked" && !change.at("figure").is_null())
         part += fmt::format(" {}", change.at("effect") == "none" ? "the same" : figure_of(change) + " (unconfirmed)");
       parts.push_back(change.at("marks").empty() ? part : part + " ✘ " + marks_of(change));
+      std::vector<std::string> worse;
       for (const Entry& other : change.at("worse"))
         if (change.at("effect") == "better") worse.push_back(other.value("label", "") + " " + percent_of(other));
+      if (!worse.empty()) parts.back() += " at the cost of " + join_text(worse, ", ");
     }
-    if (!worse.empty()) parts.push_back("at the cost of " + join_text(worse, ", "));
     return fmt::format("  {} = {} ({})\n", setting.value("path", ""), value_of(setting), setting.value("origin", "")) +
            wrapped_line("      ", 6, join_text(parts, " · "));
   }

@@ -41,6 +41,7 @@
 #include "protocols/auction/signed_auctions.hpp"
 #include "protocols/auction/strategy_driver.hpp"
 #include "protocols/auction/timers.hpp"
+#include "protocols/models/caller/capped_backoff.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
 #include "words/auction/planned_abilities.hpp"
@@ -82,6 +83,7 @@ class Bidder final : public Protocol {
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_timers(options, deployment, derivation);
+    if (options.caller) note_capped_backoff(*options.caller, derivation);
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {

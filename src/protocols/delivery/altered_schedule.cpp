@@ -40,6 +40,7 @@ struct ObservedSchedule {
 
   const Group* group;
   const LayerCatalog::Chosen* layer;
+  bool is_fixed = true;  ///< false if only `factor` is stated, and the first wait is measured or derived
   std::map<std::uint32_t, Waits> waits{};      ///< by the number of the attempt before the wait
   std::uint32_t waits_max = 0;                 ///< the most waits that one message has completed
   std::uint32_t fewest_attempts = UINT32_MAX;  ///< of a message that was given up for lack of an answer
@@ -74,11 +75,12 @@ ScheduleDeviations deviations_of(const ObservedSchedule& observed, const Reliabl
 void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& facts, std::vector<Advisory>& notes) {
   const Value* resolved = facts.estimate.options(observed.group->name, observed.layer->name);
   if (!resolved) return;
-  const ReliableOptions options = reliable_options_in(*resolved);
+  ReliableOptions options = reliable_options_in(*resolved);
+  if (options.timer == RetryTimer::adaptive) options.timeout = options.least;  // no first wait is shorter
   const ScheduleDeviations deviations = deviations_of(observed, options, facts);
   std::vector<std::string> names, settings;
-  const auto add = [&](bool has_altered, const char* option) {
-    if (!has_altered || observed.given(option)) return;
+  const auto add = [&](bool has_altered, std::string_view option) {
+    if (!has_altered || observed.given(option) || (!observed.is_fixed && option != "cap")) return;
     const Value* value = resolved->find(option);
     names.emplace_back(option);
     settings.push_back(fmt::format("`{}: {}`", option, value ? value->text : "false"));
@@ -93,7 +95,7 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
   const std::string path = fmt::format("agents.{}.{}", observed.group->name, observed.layer->name);
   notes.push_back({"altered_schedule",
                    fmt::format("defaults altered the retry schedule of `{}`: {}{}", path, join_text(settings, ", "),
-                               options.exact_schedule ? "" : "; edition 4 follows it exactly"),
+                               options.exact_schedule || !observed.is_fixed ? "" : "; edition 4 follows it exactly"),
                    {{"option", path}, {"defaults", names}}});
 }
 
@@ -103,11 +105,11 @@ class AlteredSchedules final : public LayerWarningSource {
     const ComponentInfo& info = *find_component(LayerKind::kName, layer.name);
     if (std::ranges::count(info.params->params(), "exact_schedule", &ParamTable::Param::name) == 0 || !layer.written)
       return;
-    const ObservedSchedule observed{&group, &layer};
+    ObservedSchedule observed{&group, &layer};
     const auto given = [&observed](std::string_view option) { return observed.given(option); };
-    if (!states_schedule(reliable_options_in(layer.options), given)) return;
-    schedules_.push_back(observed);
-    needs_times_ = needs_times_ || !given("exact_schedule") || given("window_bytes");
+    observed.is_fixed = states_schedule(reliable_options_in(layer.options), given);
+    if (observed.is_fixed || (given("factor") && !given("cap"))) schedules_.push_back(observed);
+    if (observed.is_fixed) needs_times_ = needs_times_ || !given("exact_schedule") || given("window_bytes");
   }
 
   EventKinds interests() const override {

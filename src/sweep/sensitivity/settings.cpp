@@ -144,6 +144,11 @@ class SettingLister {
                           forms.written ? "stated"
                           : is_derived  ? "derived"
                                         : "default"};
+    // The request ledger reads this option of any client. A wait that is no longer counted would look like a gain.
+    if (setting.path.ends_with(".closed_loop")) {
+      setting.skipped = "redefines the latency";
+      return settings_.push_back(std::move(setting));
+    }
     const bool whole = type.find(ParamType<std::uint64_t>::name()) != std::string::npos;
     const std::optional<Value> same =
         type == ParamType<std::string>::name() ? std::nullopt : scaled_setting(value, 1, whole);

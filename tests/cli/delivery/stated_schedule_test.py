@@ -55,6 +55,11 @@ class StatedSchedule(CliTest):
                 times[event["record"]["token"] - 1].append(event["t"] / MS)
         return times
 
+    def test_the_cap_of_an_adaptive_timer_is_named_if_it_limited_a_stated_factor(self):
+        for options, seconds, named in (({"factor": 4}, 60, ["cap"]), ({"factor": 4}, 1, []), ({}, 60, [])):
+            self.simulate(options, outage(seconds))
+            self.assertEqual(named, self.named_defaults())
+
     @in_both_sizes
     def test_attempts_and_losses_in_an_outage_equal_the_calculation(self):
         for seed in range(count(10, 150)):

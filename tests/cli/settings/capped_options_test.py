@@ -32,6 +32,22 @@ class CappedOptions(CliTest):
         self.assertIn("the default of `entries_in_flight`",
                       self.notes(consensus("raft", options={"entries_per_append": 50_000}), "edition=3"))
 
+    def test_the_default_that_ends_a_stated_backoff_is_named(self):
+        for protocol in ("hotstuff", "simplex", "tendermint"):
+            self.assertIn("1min, the default of `timeout_max`", self.notes(consensus(protocol, options={"backoff": 10})))
+            self.assertNotIn("timeout_max", self.notes(consensus(protocol, options={"backoff": 10, "timeout_max": "1min"})))
+        model = {"name": "small", "first_token": "1ms", "per_token": "1ms"}
+        for caller, is_named in (({"retries": 3}, True), ({"retries": 2}, False), ({"retries": 3, "backoff_cap": "8s"}, False)):
+            client = {"calls": {"input_tokens": 1, "output_tokens": 1}, "caller": {"backoff": "4s", **caller}}
+            groups = [{"group": "provider", "stack": ["model_provider"], "model_provider": {"models": [model]}},
+                      {"group": "user", "stack": ["model_client"], "model_client": client, "workload": {"requests": 1}}]
+            self.assertEqual(is_named, "`backoff_cap` allows only 8s" in self.notes({"agents": groups}))
+
+    def test_the_derived_appends_hold_the_stated_entries_in_flight(self):
+        scenario = consensus("raft", options={"entries_per_append": 2, "entries_in_flight": 5000})
+        self.conclave("run", *self.arguments(scenario, []), "--out", "run")
+        self.assertIn("appends_in_flight: 2500", (self.folder / "run/scenario.yaml").read_text())
+
     def test_switching_roles_is_named_beside_hysteresis(self):
         scenario = hierarchy(member={**TWO_ROLES, "hysteresis": "90%"}, job=TWO_KINDS)
         self.assertIn("`switch_roles`", self.notes(scenario))

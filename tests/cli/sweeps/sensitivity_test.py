@@ -130,6 +130,14 @@ class Sensitivity(CliTest):
             self.assertIn(mark, changes[value]["marks"])
         self.assertEqual(["marked", "marked"], [setting["effect"] for setting in ranking["settings"]])
 
+    def test_a_wait_that_is_no_longer_counted_is_no_gain(self):
+        ranking = self.ranking(planted(0, random.Random(1))[1], "--path", "closed_loop", "--seeds", 1)
+        self.assertEqual(([], "redefines the latency"), (ranking["settings"], ranking["not_varied"][0]["skipped"]))
+
+    def test_a_cost_stands_beside_the_change_that_has_it(self):
+        printed = self.command(planted(3, random.Random(1))[1], "--path", "rate", "--seeds", 1, "--factor", 100).stdout
+        self.assertRegex(printed, r"\(-\d+%\) at the cost of throughput")
+
     @only_in_full
     def test_an_endless_change_does_not_fail_the_command(self):
         self.assertEqual(["timed out"], self.setting(served(salt=1), "endless", "--seeds", 1)["changes"][0]["marks"])

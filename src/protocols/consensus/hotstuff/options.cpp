@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "protocols/consensus/capped_timeout.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
@@ -97,6 +98,7 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   derivation.at_least("timeout_max", options.timeout_max, {}, needed,
                       "in less time a leader cannot send its proposal and collect the votes");
   derive_resend(options.resend, options.timeout, first_view(batches.usual()), load, peers);
+  note_capped_timeout(options.backoff, options.timeout_max, derivation);
   const Duration timeout = std::min(options.timeout, options.timeout_max);
   const Duration view_max =
       derivation.given("timeout") || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

@@ -79,8 +79,10 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
       derivation.given("entries_per_append") ? kAppendsMax / options.entries_per_append : 0;
   const std::uint64_t for_bytes =
       options.batch_bytes ? bytes_within(peers.bandwidth, round_trip) / followers / options.batch_bytes->bytes : 0;
-  options.appends_in_flight =
-      static_cast<std::uint32_t>(std::min(std::max({kAppendsMin, affordable, for_entries, for_bytes}), kAppendsMax));
+  const std::uint64_t for_stated_window =
+      derivation.given("entries_in_flight") ? (options.entries_in_flight - 1) / options.entries_per_append + 1 : 0;
+  const std::uint64_t appends = std::min(std::max({kAppendsMin, affordable, for_entries, for_bytes}), kAppendsMax);
+  options.appends_in_flight = static_cast<std::uint32_t>(std::max(appends, for_stated_window));
 }
 
 /// The heartbeats of an overloaded leader wait behind its requests, and another leader would fare no better.

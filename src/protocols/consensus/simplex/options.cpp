@@ -9,6 +9,7 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "protocols/consensus/capped_timeout.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -93,6 +94,7 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
   derive_timeout_max(options.timeout_max, options.timeout, derivation);
   derivation.at_least("timeout_max", options.timeout_max, {}, needed, kReason);
   derive_resend(options.resend, options.timeout, batches.usual_view(), load, peers);
+  note_capped_timeout(options.backoff, options.timeout_max, derivation);
   const Duration timeout = std::min(options.timeout, options.timeout_max);
   const Duration view_max =
       derivation.given("timeout") || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

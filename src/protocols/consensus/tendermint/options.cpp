@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "protocols/consensus/capped_timeout.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -120,6 +121,7 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
                       "a proposal takes that long to reach the replicas");
   derivation.at_least("gossip", options.gossip,
                       retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
+  note_capped_timeout(options.backoff, options.timeout_max, derivation);
   const Duration timeout = std::min(first, options.timeout_max);
   const Duration view_max =
       derivation.given(first_name) || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;

@@ -51,6 +51,7 @@
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/timers.hpp"
+#include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "words/hierarchy/cores_note.hpp"
 
@@ -122,6 +123,7 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   derive_timers(options, deployment, derivation);
+  if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   // The root's estimates do not include the auction, so sold tasks always seem to be late.
   if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;

@@ -6,6 +6,7 @@
 
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
+#include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/longest_conversation.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
@@ -90,6 +91,7 @@ class ModelClient final : public Protocol {
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {
     derive_workload_calls(deployment, derivation);
     note_replayed_models(options.caller, deployment, derivation);
+    note_capped_backoff(options.caller, derivation);
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/promises.hpp"
+#include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 #include "protocols/models/voting/voter_options.hpp"
@@ -45,6 +46,10 @@ class ModelVoter final : public Protocol {
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics) {
     options.check(deployment, written, diagnostics);
+  }
+
+  static void derive(Options& options, const Deployment&, Derivation& derivation) {
+    note_capped_backoff(options.caller, derivation);
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {

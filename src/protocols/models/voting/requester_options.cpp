@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/group_stack.hpp"
+#include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 
@@ -101,6 +102,7 @@ void RequesterOptions::check(const Deployment& deployment, const Value& written,
 
 void RequesterOptions::derive(const Deployment& deployment, Derivation& derivation) {
   constexpr std::uint64_t kConversations = 10;
+  note_capped_backoff(caller, derivation);
   if (!voters) return derive_workload_calls(deployment, derivation);
   Duration longest{};
   for (const std::string& name : voters->names)
