@@ -47,7 +47,7 @@ def consensus(protocol="pbft", faults=(), options=None, client=None, replica=Non
 def backlog(protocol):
     """More requests at once than the plain batches hold."""
     return scenario([group("replica", 4, protocol, **{protocol: {}}),
-                     group("client", 1, "consensus_client", 1000, "1us", consensus_client={"outstanding": 1000, "ask": "leader"})],
+                     group("client", 1, "consensus_client", 1000, "1us", consensus_client={"outstanding": 1000, "ask": "all"})],
                     star={"latency": "5ms"}, stop_at="1s")
 
 
