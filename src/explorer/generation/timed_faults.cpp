@@ -265,7 +265,8 @@ void TimedFaults::add_sequence(Schedule& schedule, Time start) {
     NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
     step.at = at;
     step.agent = draw_victim();
-    const Duration length = draw_timeout() * (chance(kLongFault) ? 3 : 1);
+    const std::int64_t factor = chance(kLongFault) ? 3 : 1;  // apart, because compilers order operands differently
+    const Duration length = draw_timeout() * factor;
     add_fault(schedule, palette[random_.below(shapes)], step, length);
     at += chance(kBackToBack) ? length : draw_timeout();
   }
@@ -461,7 +462,8 @@ Duration TimedFaults::draw_wait(Time at) {
     const auto half_hops = static_cast<std::int64_t>(random_.below(12)) - 3;
     if (!deadlines.empty()) return deadlines[random_.below(deadlines.size())] - at + hop_ * half_hops / 2;
   }
-  return draw_timeout() * (chance(kSeveralTimeouts) ? kLongAfter : 1);
+  const std::int64_t factor = chance(kSeveralTimeouts) ? kLongAfter : 1;
+  return draw_timeout() * factor;
 }
 
 /// From half a timer to four times as long. Some have any length, because not every time limit is a timer.

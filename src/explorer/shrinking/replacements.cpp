@@ -179,8 +179,10 @@ Replacements::Reach Replacements::widened(Reach reach) {
 /// Some halves of a timer, or the time until another fault is over.
 Duration Replacements::draw_length(const Reach& reach) {
   constexpr std::uint64_t kHalvesMax = 4;
-  if (!model_.timeouts.empty() && chance(kLengthOfTimer))
-    return any(model_.timeouts) / 2 * static_cast<std::int64_t>(1 + random_.below(kHalvesMax));
+  if (!model_.timeouts.empty() && chance(kLengthOfTimer)) {
+    const auto halves = static_cast<std::int64_t>(1 + random_.below(kHalvesMax));
+    return any(model_.timeouts) / 2 * halves;
+  }
   const Reach& other = any(reaches_);
   return std::max({other.last + other.delay - reach.last, other.delay, hop_});
 }
