@@ -57,10 +57,10 @@ class CliTest(unittest.TestCase):
         path.write_bytes(content)
         return path
 
-    def conclave(self, *arguments, cwd=None, environment=None, **options):
+    def conclave(self, *arguments, cwd=None, environment=None, timeout=TIME_LIMIT_S, **options):
         """Runs the program to its end. `stdout` is unwrapped, and `printed` is the output as it was."""
         result = subprocess.run([PROGRAM, *map(str, arguments)], cwd=cwd or self.folder, capture_output=True, text=True,
-                                env=clean_environment(environment), timeout=TIME_LIMIT_S, **options)
+                                env=clean_environment(environment), timeout=timeout, **options)
         result.printed, result.stdout = result.stdout, unwrapped(result.stdout)
         return result
 

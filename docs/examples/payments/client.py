@@ -12,7 +12,7 @@ def call(method: str, path: str) -> Any:
     headers = {"Idempotency-Key": path} if "--idempotent" in sys.argv else {}
     while True:
         try:
-            return requests.request(method, sys.argv[1] + path, headers=headers).json()
+            return requests.request(method, sys.argv[1] + path, headers=headers, timeout=3).json()
         except requests.RequestException:
             time.sleep(1)
 

@@ -25,21 +25,45 @@ Duration time_when_over(FaultTrials& trials, const FaultCase& failing, const Exe
   return std::chrono::ceil<std::chrono::milliseconds>(over - kStartOfRun);
 }
 
-/// Runs in the child process.
-std::optional<ExactCounterexample> shrink_and_explain(const TrialSubject& subject, const FaultCase& failing,
-                                                      const ExactOptions& options, const SearchControl& control) {
-  const double ends_s = control.elapsed_s() + seconds(options.time_limit);
-  double grace_s = kShrinkGraceSeconds;
-  FaultTrials trials(subject, [&] { return control.should_stop(grace_s) || control.elapsed_s() >= ends_s; });
+/// Nothing if the last judgement is no failure.
+std::optional<ExactCounterexample> with_judgement(ExactCounterexample exact, const Judgement& judgement) {
+  if (!judgement.failure) return std::nullopt;
+  exact.detail = judgement.failure->verdict.detail;
+  exact.stop_at = judgement.stop_at;
+  exact.cut_at = judgement.cut_at;
+  return exact;
+}
+
+/// Runs in a child process. If agents poll or send heartbeats, extended executions would be most of the cost. So the
+/// case is first shrunk without them, and again with them only if its work then turns out to be merely late.
+std::optional<ExactCounterexample> shrunk_case(const TrialSubject& subject, const FaultCase& failing,
+                                               const ExactOptions& options, const SearchControl& control,
+                                               double ends_s) {
+  FaultTrials trials(subject,
+                     [&] { return control.should_stop(kShrinkGraceSeconds) || control.elapsed_s() >= ends_s; });
   ExactCounterexample exact{failing};
   try {
     if (!trials.establish(failing).failure) return std::nullopt;
+    const bool deferred = trials.defer_extensions(failing);
     exact.complete = shrink_exactly(trials, exact.failing, options.model);
+    if (deferred && !trials.establish(exact.failing).failure) {
+      exact.failing = failing;
+      trials.establish(failing);
+      exact.complete = shrink_exactly(trials, exact.failing, options.model);
+    }
   } catch (const ExecutionStopped&) {
     exact.complete = false;
   }
+  return with_judgement(std::move(exact), trials.judgement());
+}
+
+/// Runs in another child process, so that a crash or a limit here does not cost the shrunk case.
+std::optional<ExactCounterexample> explained_case(const TrialSubject& subject, ExactCounterexample exact,
+                                                  const ExactOptions& options, const SearchControl& control,
+                                                  double ends_s) {
+  double grace_s = kExplainGraceSeconds;
+  FaultTrials trials(subject, [&] { return control.should_stop(grace_s) || control.elapsed_s() >= ends_s; });
   try {
-    grace_s = kExplainGraceSeconds;
     if (!trials.establish(exact.failing).failure) return std::nullopt;
     const auto log = trials.log(exact.failing);
     for (std::size_t i = 0; i < exact.failing.faults.size(); i++)
@@ -49,13 +73,9 @@ std::optional<ExactCounterexample> shrink_and_explain(const TrialSubject& subjec
     grace_s = kNoReturnGraceSeconds;
     if (options.own && exact.complete) exact.no_return = point_of_no_return(trials, exact.failing, *options.own);
   } catch (const ExecutionStopped&) {
-    if (!trials.judgement().failure) return std::nullopt;
+    // The parts that are complete are returned.
   }
-  const Judgement& judgement = trials.judgement();
-  exact.detail = judgement.failure ? judgement.failure->verdict.detail : "";
-  exact.stop_at = judgement.stop_at;
-  exact.cut_at = judgement.cut_at;
-  return exact;
+  return with_judgement(std::move(exact), trials.judgement());
 }
 
 /// Returns false for a platform file.
@@ -91,8 +111,13 @@ std::optional<bool> fails_perturbed(const FailingScenario& failing, const std::s
 
 std::optional<ExactCounterexample> make_exact(const TrialSubject& subject, const FaultCase& failing,
                                               const ExactOptions& options, const SearchControl& control) {
-  return control.try_in_child([&] { return shrink_and_explain(subject, failing, options, control); },
-                              kExplainGraceSeconds + seconds(kExactGrace), options.time_limit + kExactGrace);
+  const double ends_s = control.elapsed_s() + seconds(options.time_limit);
+  const auto in_child = [&](const auto& job) {
+    return control.try_in_child(job, kExplainGraceSeconds + seconds(kExactGrace), options.time_limit + kExactGrace);
+  };
+  const auto shrunk = in_child([&] { return shrunk_case(subject, failing, options, control, ends_s); });
+  if (!shrunk) return std::nullopt;
+  return in_child([&] { return explained_case(subject, *shrunk, options, control, ends_s); }).value_or(*shrunk);
 }
 
 Robustness test_robustness(const FailingScenario& failing, const std::string& file, const SearchControl& control,

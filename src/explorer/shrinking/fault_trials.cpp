@@ -48,6 +48,7 @@ Judgement FaultTrials::judge(const FaultCase& tried, bool extend, std::optional<
 const Judgement& FaultTrials::establish(const FaultCase& tried) {
   judgement_ = judge(tried, true);
   horizon_.reset();
+  defers_extensions_ = false;
   final_ = failure_is_final(subject_.scenario, subject_.check);
   const CheckerTraits& traits = traits_of(CheckerKind::kName, subject_.scenario.checks[subject_.check].name).checker;
   if (!final_ && traits.property == PropertyKind::undeclared && judgement_.failure &&
@@ -84,12 +85,19 @@ bool FaultTrials::is_alike(const Judgement& judged) const {
 }
 
 bool FaultTrials::fails_alike(const FaultCase& tried) {
-  const bool extend = !final_;
+  const bool extend = !final_ && !defers_extensions_;
   Judgement judged = judge(tried, extend, horizon_);
   if (!is_alike(judged)) return false;
   judgement_.failure = judged.failure;
   if (extend) judgement_ = std::move(judged);
   return true;
+}
+
+bool FaultTrials::defer_extensions(const FaultCase& established) {
+  if (final_ || !in_search()) return false;
+  const Judgement quick = judge(established, false);
+  defers_extensions_ = is_alike(quick) && quick.events < judgement_.events;
+  return defers_extensions_;
 }
 
 bool FaultTrials::fails(const FaultCase& tried, bool extend) {

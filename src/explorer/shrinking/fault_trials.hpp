@@ -38,6 +38,9 @@ class FaultTrials {
   /// True if the check fails on the same subject as the reference. A final failure (see is_final()) must also occur
   /// about as early, but in a search it may have any subject.
   bool fails_alike(const FaultCase& tried);
+  /// Until the next establish(), fails_alike() takes late work for failed, so the caller must verify its result.
+  /// Returns false and changes nothing unless extended executions of the case cost more, and the short one fails alike.
+  bool defer_extensions(const FaultCase& established);
   /// Whether the check fails at all. Without `extend`, work that is late counts as failed.
   bool fails(const FaultCase& tried, bool extend = false);
   /// Executes the case up to the same horizon as fails_alike(), and returns its log. The log is empty if the faults are
@@ -69,6 +72,7 @@ class FaultTrials {
   std::uint64_t cost_per_poll_ = 1;  ///< of the current execution
   Judgement judgement_;
   bool final_ = false;
+  bool defers_extensions_ = false;
   /// When trials end: 2 to 4 times the time of the reference failure, if it is final.
   std::optional<Duration> horizon_;
 };

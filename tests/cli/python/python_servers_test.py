@@ -1,6 +1,8 @@
 """Real servers and libraries as applications, each started as its own tutorial does it."""
 
+import json
 import re
+import shlex
 import shutil
 import textwrap
 import unittest
@@ -132,12 +134,24 @@ class Searches(ApplicationTest):
         self.expect(OK, self.conclave(*run, *KEYED))
 
     @only_in_full
-    def test_a_search_finds_the_duplicate_charge_of_the_example(self):
-        shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
-        found = self.expect(CHECK_FAILED, self.conclave("explore", "payments.yaml", "--schedules", 100, "--jobs", 1))
+    def test_the_recipe_of_the_duplicate_charge_works_as_printed(self):
+        shutil.copytree(PROJECT / "docs/examples/payments", self.folder / "docs/examples/payments")
+        recipe = (PROJECT / "docs/recipes.md").read_text().split("## Find a duplicate charge")[1].split("\n## ")[0]
+        (search, _), (corrected, shown) = re.findall(r"(?s)```(?:sh\n|console\n\$ )conclave (.*?)\n(.*?)```",
+                                                     recipe.replace("\\\n", ""))
+        found = self.expect(CHECK_FAILED, self.conclave(*shlex.split(search)))
         self.assertRegex(found.stdout, r"charged for \[.*('\w+'), \1")
         self.expect(OK, self.conclave("run", "found.yaml", "--no-trace", *KEYED))
-        self.expect(OK, self.conclave("explore", "payments.yaml", "--schedules", 20, "--jobs", 1, *KEYED))
+        self.assertIn(shown, self.expect(OK, self.conclave(*shlex.split(corrected), timeout=600)).stdout)
+
+    @only_in_full
+    def test_the_hang_of_a_client_without_a_timeout_shrinks_to_one_crash(self):
+        shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
+        self.write("client.py", (self.folder / "client.py").read_text().replace(", timeout=3", ""))
+        search = self.conclave("explore", "shop.yaml", "--schedules=100", "--json", *KEYED, timeout=600)
+        found = json.loads(self.expect(CHECK_FAILED, search).stdout)["found"]
+        self.assertEqual(("application_states", True, 1), (found["check"], found["confirmed"], len(found["faults"])))
+        self.assertIn("crash_recover", found["faults"][0])
 
     def replicas(self, more=""):
         self.write("replica.py", textwrap.dedent(REPLICA))
