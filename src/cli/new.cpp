@@ -13,6 +13,8 @@
 #include "cli/build_commit.hpp"
 #include "cli/commands.hpp"
 #include "cli/new_input.hpp"
+#include "cli/new_variant.hpp"
+#include "cli/variant_names.hpp"
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
@@ -59,17 +61,6 @@ struct NewCommand {
   std::string from;
   bool python = false;
 };
-
-/// `my_protocol` as a type: `MyProtocol`.
-std::string type_name(std::string_view name) {
-  std::string out;
-  bool first = true;
-  for (const char c : name) {
-    if (c != '_') out += first && c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c;
-    first = c == '_';
-  }
-  return out;
-}
 
 void replace_all(std::string& text, std::string_view old, std::string_view with) {
   for (std::size_t at = text.find(old); at != std::string::npos; at = text.find(old, at + with.size()))
@@ -143,7 +134,7 @@ std::string adapted(std::string text, const NewCommand& command) {
                             command.from, commit));
   }
   replace_all(text, kTemplateName, command.name);
-  replace_all(text, type_name(kTemplateName), type_name(command.name));
+  replace_all(text, as_type_name(kTemplateName), as_type_name(command.name));
   return text;
 }
 
@@ -196,6 +187,23 @@ int create(const NewCommand& command) {
   return kExitOk;
 }
 
+void add_new_variant(const Command& parent) {
+  struct VariantCommand {
+    std::string name, original;
+  };
+  auto command = std::make_shared<VariantCommand>();
+  const Command variant = parent.add("variant", "copy a shipped protocol, layer or mechanism into your C++ project");
+  variant.option("NAME", command->name, "name of the copy, which is written to variants/NAME").required();
+  variant.option("--of", command->original, "its folder or .cpp file in the sources of this version of Conclave")
+      .required();
+  variant.examples("conclave new variant my_tendermint --of ../conclave/src/protocols/consensus/tendermint");
+  variant.runs([command] {
+    check_protocol_name(command->name);
+    create_variant(command->name, command->original);
+    return kExitOk;
+  });
+}
+
 }  // namespace
 
 void add_new(const Command& app) {
@@ -218,6 +226,7 @@ conclave new protocol my_layer --family delivery)";
   start.examples("conclave new scenario consensus\nconclave new sweep consensus.yaml\n" + examples);
   protocol.examples(examples);
   protocol.runs([command] { return create(*command); });
+  add_new_variant(start);
 }
 
 }  // namespace conclave

@@ -14,6 +14,8 @@ import sys
 import tempfile
 import unittest
 
+import variants
+
 CMAKE, BUILD, SOURCE = sys.argv[1:4]
 SCENARIO = """seed: 3
 platform: { file: platforms/wan_5_regions.xml }
@@ -233,6 +235,18 @@ class Begun(Prefix):
                 said = call("ctest", "--test-dir", "build", "--output-on-failure", cwd=self.home / "mine")
                 self.assertRegex(said, "100% tests passed.* out of 2")
                 shutil.rmtree(self.home / "mine")
+
+    def test_variants_of_shipped_components_are_checked_like_their_originals(self):
+        call(self.program, "new", "protocol", "study", cwd=self.home)
+        project = self.home / "study"
+        (self.home / "conclave").symlink_to(SOURCE)
+        variants.create(self.program, project)
+        # Without optimisation, and as one unit for each copy of Tendermint, this takes a fraction of the time.
+        with open(project / "CMakeLists.txt", "a") as cmake:
+            cmake.write(variants.QUICK_BUILD)
+        call(CMAKE, "-B", "build", f"-DCMAKE_PREFIX_PATH={self.prefix}", cwd=project)
+        call(CMAKE, "--build", "build", "--target", "study_conclave", "--parallel", os.cpu_count(), cwd=project)
+        variants.compare(self, project / "build/study_conclave", project)
 
 
 if __name__ == "__main__":

@@ -11,3 +11,7 @@ file(GLOB mutants CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} tests/*.cmake
 foreach(mutant IN LISTS mutants)
   conclave_mutant(unison_conclave ${mutant})
 endforeach()
+
+# `conclave new variant` copies shipped protocols to variants/. They come last, so that no mutant compiles them again.
+file(GLOB_RECURSE variants CONFIGURE_DEPENDS variants/*.cpp)
+target_sources(unison_conclave PRIVATE ${variants})

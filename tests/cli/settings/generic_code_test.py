@@ -75,6 +75,7 @@ OTHER_MEANINGS = {
 
 # Files that recognise a sentence, and the reason why no value is available. The importers read users' files, and are exempt.
 SENTENCE_READERS = {
+    "cli/variant_names.cpp": "lines of the C++ source that it renames",
     "explorer/execution/step_watch.cpp": "a stack as Python's faulthandler prints it",
     "outcomes/maelstrom/maelstrom.cpp": "the error of an external program",
     "programs/program.cpp": "a mark in an executable",

@@ -1,0 +1,14 @@
+// `conclave new variant NAME --of PATH`: a renamed copy of a shipped protocol, layer or mechanism, for a user's
+// project.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+namespace conclave {
+
+/// Copies a folder or a file of Conclave's sources to `variants/NAME`, with the private headers that it needs, and
+/// prints the next steps. Requires a valid name that no component has. Throws UserError and OutputError.
+void create_variant(const std::string& name, const std::filesystem::path& original);
+
+}  // namespace conclave

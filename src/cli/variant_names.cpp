@@ -1,0 +1,154 @@
+#include "cli/variant_names.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <sstream>
+#include <utility>
+
+#include "core/record.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool is_identifier_letter(char letter) {
+  return letter == '_' || std::isalnum(static_cast<unsigned char>(letter)) != 0;
+}
+
+/// The comment, literal, word or other character with which the text begins. Requires that it is not empty.
+std::string_view first_source_token(std::string_view text) {
+  if (text.starts_with("//")) return text.substr(0, text.find('\n'));
+  std::size_t end = 1;
+  if (text.front() == '"' || text.front() == '\'') {
+    while (end < text.size() && text[end] != text.front()) end += text[end] == '\\' ? 2U : 1U;
+    return text.substr(0, end + 1);
+  }
+  if (is_identifier_letter(text.front()))  // a number can have apostrophes
+    while (end < text.size() && (is_identifier_letter(text[end]) || text[end] == '\'')) end++;
+  return text.substr(0, end);
+}
+
+/// Without comments and white space.
+std::vector<std::string> source_tokens(std::string_view text) {
+  std::vector<std::string> tokens;
+  while (!text.empty()) {
+    const std::string_view token = first_source_token(text);
+    if (token != " " && token != "\n" && !token.starts_with("//")) tokens.emplace_back(token);
+    text.remove_prefix(token.size());
+  }
+  return tokens;
+}
+
+/// The declarations at namespace scope, outside unnamed namespaces, each up to the line in which its parameters end.
+std::vector<std::string> linked_declarations(const std::string& source) {
+  std::vector<std::string> declarations;
+  std::istringstream lines(source);
+  bool is_local = false, continues = false;
+  for (std::string line; std::getline(lines, line);) {
+    if (line == "namespace {" || line == "}  // namespace") is_local = line == "namespace {";
+    if (is_local || line.empty() || !(continues || is_identifier_letter(line.front()))) continue;
+    std::string& declaration = continues ? declarations.back() : declarations.emplace_back();
+    declaration += line + '\n';
+    continues = std::ranges::count(declaration, '(') > std::ranges::count(declaration, ')');
+  }
+  return declarations;
+}
+
+bool is_record_kind(std::string_view literal) {
+  return find_record_type(literal.substr(1, literal.size() - 2)) != nullptr;
+}
+
+/// The texts in each `KEY = "text"`.
+std::vector<std::string> assigned_literals(std::string_view source, std::string_view key) {
+  std::vector<std::string> texts;
+  const std::vector<std::string> tokens = source_tokens(source);
+  for (std::size_t i = 2; i < tokens.size(); i++)
+    if (tokens[i - 2] == key && tokens[i - 1] == "=" && tokens[i].starts_with('"'))
+      texts.push_back(tokens[i].substr(1, tokens[i].size() - 2));
+  return texts;
+}
+
+}  // namespace
+
+std::string as_type_name(std::string_view name) {
+  std::string out;
+  bool first = true;
+  for (const char c : name) {
+    if (c != '_') out += first && c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c;
+    first = c == '_';
+  }
+  return out;
+}
+
+VariantNames::VariantNames(const std::vector<std::string>& sources, std::string original, std::string name)
+    : original_(std::move(original)), name_(std::move(name)) {
+  for (const std::string& source : sources) {
+    if (const std::size_t registration = source.find("Catalog::add<"); registration != std::string::npos)
+      for (const std::string& component : assigned_literals(source.substr(registration), "name"))
+        components_[component] = renamed_word(component, name_, "_");
+    for (const std::string& declaration : linked_declarations(source)) collect_type(source_tokens(declaration));
+  }
+  if (components_.size() == 1) components_.begin()->second = name_;
+  for (const auto& [before, after] : components_) tokens_['"' + before + '"'] = '"' + after + '"';
+  for (const std::string& source : sources)
+    for (const std::string& declaration : linked_declarations(source))
+      collect_function_or_constant(source_tokens(declaration));
+}
+
+/// A forward declaration or a specialisation names a type of another folder.
+void VariantNames::collect_type(const std::vector<std::string>& words) {
+  if (words.size() < 3 || (words[0] != "struct" && words[0] != "class" && words[0] != "enum" && words[0] != "using"))
+    return;
+  const std::size_t at = words[1] == "class" ? 2 : 1;
+  if (at + 1 == words.size() || (at + 2 < words.size() && words[at + 1] + words[at + 2] == "::")) return;
+  if (const std::string& next = words[at + 1]; next == "{" || next == ":" || next == "=" || next == "final")
+    tokens_[words[at]] = renamed_word(words[at], as_type_name(name_), "");
+}
+
+/// A function that takes a renamed type is a new overload. It keeps its name, by which generic code may call it.
+void VariantNames::collect_function_or_constant(const std::vector<std::string>& words) {
+  const auto end = std::ranges::find_if(
+      words, [](const auto& word) { return word == "(" || word == "=" || word == "{" || word == "["; });
+  if (end == words.end() || end - words.begin() < 2 || end[-2] == ":" || end[-2] == "~") return;
+  const std::string& declared = end[-1];
+  const auto is_renamed_type = [this](const std::string& word) {
+    return std::isupper(static_cast<unsigned char>(word.front())) != 0 && tokens_.contains(word);
+  };
+  if (*end != "(") {
+    if (declared.starts_with('k')) tokens_[declared] = 'k' + renamed_word(declared.substr(1), as_type_name(name_), "");
+  } else if (is_identifier_letter(declared.front()) &&
+             std::none_of(end, std::find(end, words.end(), "{"), is_renamed_type)) {
+    tokens_[declared] = renamed_word(declared, name_, "_");
+  }
+}
+
+/// The prefix replaces the original's name at the start of the word, or else precedes the word.
+std::string VariantNames::renamed_word(const std::string& word, const std::string& prefix,
+                                       std::string_view separator) const {
+  const std::string former = separator.empty() ? as_type_name(original_) : original_;
+  const auto same_letter = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
+  if (std::ranges::equal(word.substr(0, former.size()), former, same_letter))
+    return prefix + word.substr(former.size());
+  return prefix + std::string(separator) + word;
+}
+
+std::string VariantNames::renamed(std::string_view source) const {
+  std::string text;
+  bool names_kind = false;
+  while (!source.empty()) {
+    const std::string_view token = first_source_token(source);
+    source.remove_prefix(token.size());
+    // Outside the definition of `kName`, the same text can name a phase or a field, which must stay.
+    names_kind = (names_kind && token != ";") || (token == "kName" && source.starts_with(" ="));
+    // A table can hold the names of kinds too, which then begin with the name of their protocol.
+    if (token.starts_with('"') && (names_kind || (token.starts_with('"' + original_ + '_') && is_record_kind(token)))) {
+      text += '"' + renamed_word(std::string(token.substr(1)), name_, "_");
+    } else {
+      const auto found = text.ends_with("std::") ? tokens_.end() : tokens_.find(token);
+      text += found == tokens_.end() ? token : std::string_view(found->second);
+    }
+  }
+  return text;
+}
+
+}  // namespace conclave

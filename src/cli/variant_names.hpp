@@ -1,0 +1,39 @@
+// Renames the sources of a shipped component, so that the copy and its original can be linked into one program.
+//
+// This is no C++ parser. It relies on the layout of Conclave's own sources, in which a declaration at namespace scope
+// begins in the first column.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace conclave {
+
+/// `my_protocol` as a type: `MyProtocol`.
+std::string as_type_name(std::string_view name);
+
+class VariantNames {
+ public:
+  /// Collects what the sources declare. `original` is the name of their folder or file, and `name` that of the variant.
+  VariantNames(const std::vector<std::string>& sources, std::string original, std::string name);
+
+  /// The new name of each component that the sources register, by its old one.
+  const std::map<std::string, std::string>& components() const { return components_; }
+  /// Renames types, constants, functions, components and kinds of records. Comments stay as they are.
+  std::string renamed(std::string_view source) const;
+
+ private:
+  void collect_type(const std::vector<std::string>& words);
+  void collect_function_or_constant(const std::vector<std::string>& words);
+  std::string renamed_word(const std::string& word, const std::string& prefix, std::string_view separator) const;
+
+  const std::string original_;
+  const std::string name_;
+  std::map<std::string, std::string> components_;
+  std::map<std::string, std::string, std::less<>> tokens_;  ///< identifiers, and string literals with their quotes
+};
+
+}  // namespace conclave
