@@ -8,6 +8,7 @@ A marker is an HTML comment on the line before a block. The blocks of a page run
                                 commands and the other lines are their output. Any other block holds only commands.
     <!-- run: OPTION; ... -->   `exit N`: the last command must exit with N (default 0, as for all earlier commands).
                                 `show REGEX`: only matching lines of the output are shown. `slow`: see below.
+    <!-- not run: REASON -->    The commands of the next block are not executed here. The reason names any test that covers them.
     <!-- generated: COMMAND --> The text up to `<!-- end -->` is the output of COMMAND, which may span several lines.
     <!-- generated slow: ... --> The same, for commands that are too slow for the test suite. They run only on request.
     <!-- picture: FILE -->      The image on the next line is the SVG file FILE, which an earlier block has written.

@@ -14,7 +14,7 @@ from pages import all_pages  # noqa: E402
 # Files that the reader is told to create.
 EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "store.py",
                  "counter.py", "visitor.py"}
-PATH_WORDS_MAX = 27_000  # as `wc -w` counts them, with the code and the output of the examples
+PATH_WORDS_MAX = 22_000  # as `wc -w` counts them, with all four families, and the code and the output of the examples
 CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
 
@@ -53,7 +53,7 @@ class Manual(unittest.TestCase):
 
     def test_the_reading_path_stays_short(self):
         words = {page.name: len(page.read_text(encoding="utf-8").split()) for page in reading_path(PROJECT)}
-        self.assertLessEqual({"installing.md", "consensus.md", "faults.md", "sweeps.md", "python.md"}, set(words))
+        self.assertLessEqual({"installing.md", "consensus.md", "faults.md", "sweeps.md"}, set(words))
         self.assertLessEqual(sum(words.values()), PATH_WORDS_MAX, f"move a subject to the reference or to a topic: {words}")
 
     def test_code_in_the_guide_fits_the_site(self):
@@ -63,6 +63,12 @@ class Manual(unittest.TestCase):
                 for line in code.splitlines()
                 if len(line) > CODE_COLUMNS_MAX and (language != "console" or line.startswith("$ "))]
         self.assertEqual([], wide)
+
+    def test_commands_in_the_guide_are_run_or_say_why_not(self):
+        unmarked = [f"{page.name}: {command}" for page in (PROJECT / "README.md", *PROJECT.glob("docs/*.md"))
+                    for marker, command in re.findall(r"^(.*)\n```(?:console|sh)\n(.*)", page.read_text(encoding="utf-8"), re.M)
+                    if not re.match(r"<!-- (run\b|not run: \w)", marker)]
+        self.assertEqual([], unmarked)
 
     def test_indexes_list_every_page_of_their_folder(self):
         indexes = {PROJECT / "docs" / name: PROJECT / "docs" / name / "README.md" for name in ("reference", "decisions")}

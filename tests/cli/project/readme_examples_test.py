@@ -25,7 +25,7 @@ class Examples(PythonTest):
     def test_the_first_example(self):
         self.write("example.yaml", re.search(r"```yaml\n(.*?)```", README, re.DOTALL)[1])
         self.assertEqual({"replica[0]"}, self.culprits(self.result("example.yaml", "strict=true")))
-        self.assertIn("progress", self.failed("example.yaml", 'faults[+]={behaviour: crash, agents: "replica[1..2]", at: 20s}'))
+        self.assertIn("progress", self.failed("example.yaml", 'faults[+]={behaviour: crash, agents: "replica[1..2]", at: 7s}'))
 
     @in_both_sizes
     def test_four_families(self):
@@ -51,11 +51,14 @@ class Examples(PythonTest):
 
     def test_what_users_copy_has_the_edition_of_the_readme(self):
         edition = re.search(r"^edition: (\d+)", README, re.MULTILINE)[1]
-        for pattern in ("analysis/studies/*.yaml", "docs/templates/**/*.yaml", "docs/examples/*.py", "docs/tutorial*.md"):
+        for pattern in ("analysis/studies/*.yaml", "docs/templates/**/*.yaml", "docs/examples/*.py", "docs/tutorial*.md",
+                        "docs/examples/four_families.yaml", "docs/examples/payments/shop.yaml", "scenarios/gallery/*.yaml"):
             files = list(PROJECT.glob(pattern))
             self.assertTrue(files, pattern)
             for file in files:
                 self.assertEqual({edition}, set(re.findall(r'edition"?: (\d+)', file.read_text())), file)
+        for page in PROJECT.glob("docs/*.md"):
+            self.assertLessEqual(set(re.findall(r'edition(?:"?: |=)(\d+)', page.read_text())), {edition}, page)
 
 
 if __name__ == "__main__":
