@@ -143,6 +143,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"placeholder_tokens", AdvisoryLevels::note,
      "A gateway counted its short generated replies, so costs and latencies are too low."},
     {"platform_file", AdvisoryLevels::warning, "A platform file needed an omission or assumption."},
+    {"protocol_growth", AdvisoryLevels::note, "A protocol's own messages make its group too large to simulate quickly.",
+     "`option`, `agents`, `bytes`"},
     {"random_import", AdvisoryLevels::warning, "A module drew random numbers during its import."},
     {"real_file_changed", AdvisoryLevels::warning,
      "Compiled code of an application changed files that no fault or new run resets.", "`files`"},

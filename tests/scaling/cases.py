@@ -12,6 +12,13 @@ from collections.abc import Callable
 NODE = str(pathlib.Path(__file__).resolve().parents[1] / "programs" / "node.py")
 
 
+def as_users_write(scenario: dict) -> dict:
+    """The scenario in edition 4, which adds the promised checks, and with a derived end if it can have one."""
+    endless = any(fault.get("behaviour") == "churn" and "until" not in fault for fault in scenario["faults"])
+    needs_end = endless or any("program" in each for each in scenario["agents"])
+    return {"edition": 4, **{key: value for key, value in scenario.items() if key != "stop_at" or needs_end}}
+
+
 @dataclasses.dataclass(frozen=True)
 class Case:
     scenario: Callable[[int, int], dict]
@@ -21,7 +28,7 @@ class Case:
     def pairs(self) -> dict[str, tuple[dict, dict]]:
         """The smaller and the larger scenario, by dimension."""
         size, length = self.long or (self.sizes[0], 1)
-        return {"size": (self.scenario(self.sizes[0], 1), self.scenario(self.sizes[1], 1)),
+        return {"size": (as_users_write(self.scenario(self.sizes[0], 1)), as_users_write(self.scenario(self.sizes[1], 1))),
                 "length": (self.scenario(size, length), self.scenario(size, 10 * length))}
 
 

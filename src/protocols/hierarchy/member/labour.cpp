@@ -244,7 +244,9 @@ ResultPtr Labour::conclude(const View& view, const std::deque<Item>::iterator& i
   result.value = completed ? true_value(order->name) : 0;
   result.elapsed = item->ran + (view.now - item->began);
   result.flops = completed ? flops_of(*order) : 0;
-  result.output = payload(completed && (!calls || calls->end == AttemptEnd::succeeded) ? order->task.bytes : 0);
+  // No job has a larger result, but a Byzantine manager can order one whose filler would exhaust the memory.
+  const std::uint64_t bytes = std::min(order->task.bytes, kResultBytesMax);
+  result.output = payload(completed && (!calls || calls->end == AttemptEnd::succeeded) ? bytes : 0);
   result.calls = calls;
   say_finished(*order, result, item->truly_ran + (true_time(view) - item->truly_began), out);
   vacate(item->details());
