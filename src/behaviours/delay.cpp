@@ -3,6 +3,7 @@
 
 #include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
+#include "core/delay_effects.hpp"
 
 namespace conclave {
 namespace {
@@ -45,7 +46,7 @@ class Delay final : public Behaviour {
     }
     const auto extra = draws().below(static_cast<std::uint64_t>(spread_.count()) + 1);
     out.set_timer(timer(0, held_.add(wanted)), by_ + Duration(static_cast<std::int64_t>(extra)));
-    inject(out, "delayed", *message);
+    inject(out, kMessageDelayed, *message);
   }
 
   void on_timer(const View&, TimerKey key, Outbox& out) override {

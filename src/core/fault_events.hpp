@@ -61,11 +61,6 @@ constexpr std::string_view shown_fault(std::string_view what) {
   return what == kTwinStarted ? "runs as two instances" : what;
 }
 
-/// True if a FaultInjected with this `what` has made a message or a step late, and has lost nothing.
-constexpr bool only_delays(std::string_view what) {
-  return what == "delayed" || what == "held back" || what == "slowed" || what == "disk slowed";
-}
-
 constexpr bool is_process_restart(FaultEffect effect) {
   return effect == FaultEffect::restarted_with_state || effect == FaultEffect::restarted_from_disk ||
          effect == FaultEffect::restarted_without_state;

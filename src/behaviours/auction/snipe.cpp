@@ -6,6 +6,7 @@
 
 #include "behaviours/auction/bidding.hpp"
 #include "behaviours/put_off.hpp"
+#include "core/delay_effects.hpp"
 
 namespace conclave {
 namespace {
@@ -39,7 +40,7 @@ class Snipe final : public Behaviour {
       inject(out, "not held back, too many are", *outgoing(view, wanted));
       return out.put(wanted);
     }
-    inject(out, "held back", Bid::kName, bid->auctioneer);
+    inject(out, kMessageHeldBack, Bid::kName, bid->auctioneer);
     out.set_timer(timer(0, held_.add(wanted)), deadline->second - before_ - view.now);
     deadlines_.erase(deadline);
   }

@@ -7,6 +7,7 @@
 
 #include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
+#include "core/delay_effects.hpp"
 
 namespace conclave {
 namespace {
@@ -46,7 +47,7 @@ class LateVotes final : public Behaviour {
       inject(out, "not held back, too many are", *message);
       return out.put(wanted);
     }
-    inject(out, "held back", *message);
+    inject(out, kMessageHeldBack, *message);
     out.set_timer(timer(0, held_.add(wanted)), patience);
   }
 

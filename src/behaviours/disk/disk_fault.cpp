@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "core/delay_effects.hpp"
 #include "core/disk_events.hpp"
 #include "core/fault_events.hpp"
 
@@ -123,7 +124,7 @@ void DiskFault::begin_if_due(const View& view, Outbox& out) {
   phase_ = Phase::active;
   apply_to_queue(options_.queued, out);
   const bool stalls = begin_.action == DiskCommand::Action::stall;
-  inject(out, ends_process(begin_.action) ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : "disk slowed");
+  inject(out, ends_process(begin_.action) ? effect_text(FaultEffect::crashed) : stalls ? "stalled" : kDiskSlowed);
   command(view, begin_, out);
 }
 

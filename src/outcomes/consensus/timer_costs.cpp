@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/delay_effects.hpp"
 #include "core/fault_events.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
