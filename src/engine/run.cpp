@@ -234,7 +234,7 @@ const std::vector<Advisory>& Run::option_notes() const {
 
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
-  share_link_cuts(simulation, options.observers);
+  share_link_cuts(simulation, parts_->placement.hosts, options.observers);
   for (Observer* observer : options.observers)
     if (auto* reader = dynamic_cast<ComputationReader*>(observer)) simulation.computation_readers.push_back(reader);
   LateStarts subscribed(simulation, options.observers);
@@ -299,7 +299,7 @@ RunResult Run::start(const RunOptions& options) {
 RunEnd Run::rehearse(const Scenario& variant, const RunOptions& options) const {
   const std::unique_ptr<Simulation> simulation =
       rebuild_simulation(*parts_->simulation, variant, parts_->profiles, parts_->hosts);
-  share_link_cuts(*simulation, options.observers);
+  share_link_cuts(*simulation, parts_->placement.hosts, options.observers);
   LateStarts subscribed(*simulation, options.observers);
   const std::unique_ptr<Executor> made =
       with_pauses(std::make_unique<ExactExecutor>(*simulation, options.poll), *simulation, options, nullptr, nullptr);

@@ -112,20 +112,43 @@ class ScheduledCuts final : public CutSchedule {
   std::vector<Place> places_;  ///< by agent
 };
 
+/// True for a fault that is no partition, but loses every message on its links.
+bool is_total_loss(const LinkFault& fault, const Scenario& scenario) {
+  if (!fault.kinds.empty() || fault.when || fault.probability.value() < 1) return false;
+  if (!find_component(LinkKind::kName, fault.rule.name)->built_in) return false;  // a user's rule is made only once
+  const auto rule = fault.rule.make({scenario.roster, Stream(scenario.seed, "link")});
+  const auto* plain = dynamic_cast<const PlainRule*>(rule.get());
+  return plain && !rule->interrupts() && plain->plainly().value_or(PlainFate()).lost.has_value();
+}
+
+/// The partitions and the total losses.
+std::vector<LinkScope> blocked_links(const Simulation& simulation, const std::vector<std::string>& hosts) {
+  std::vector<LinkScope> scopes = simulation.link_faults.complete_partitions();
+  const auto placed = std::make_shared<std::vector<std::uint32_t>>();
+  for (const LinkFault& fault : simulation.scenario.link_faults) {
+    if (!is_total_loss(fault, simulation.scenario)) continue;
+    if (placed->empty())
+      for (const Agent& each : simulation.agents) placed->push_back(each.host);
+    scopes.emplace_back(fault, false, simulation.scenario.roster.size(), hosts, placed);
+  }
+  return scopes;
+}
+
 }  // namespace
 
-void share_link_cuts(const Simulation& simulation, std::span<Observer* const> observers) {
+void share_link_cuts(const Simulation& simulation, const std::vector<std::string>& hosts,
+                     std::span<Observer* const> observers) {
   std::shared_ptr<const ScheduledCuts> cuts;
   const auto schedule = [&] {
     if (!cuts) cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
     return cuts;
   };
-  const bool may_cut = !simulation.link_faults.complete_partitions().empty() || !simulation.outages.links.empty() ||
-                       has_radio_range(simulation.scenario.roster);
   for (Observer* observer : observers) {
     if (auto* recorder = dynamic_cast<FaultRecorder*>(observer)) {
       if (recorder->records_cuts()) recorder->cuts().set_schedule(schedule());
-      if (may_cut) recorder->connectivity().set_schedule(schedule());
+      std::vector<LinkScope> blocked = blocked_links(simulation, hosts);
+      if (!blocked.empty() || !simulation.outages.links.empty() || has_radio_range(simulation.scenario.roster))
+        recorder->connectivity().set_schedule(std::make_shared<const ScheduledCuts>(simulation, std::move(blocked)));
     }
     if (auto* reader = dynamic_cast<LinkCutsReader*>(observer); reader && schedule()->any())
       reader->set_link_cuts(cuts);

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <span>
+#include <string>
+#include <vector>
 
 #include "core/event.hpp"
 
@@ -10,6 +12,7 @@ namespace conclave {
 struct Simulation;
 
 /// Gives the cuts to the FaultRecorder among the observers, and to each LinkCutsReader. They outlive the simulation.
-void share_link_cuts(const Simulation& simulation, std::span<Observer* const> observers);
+void share_link_cuts(const Simulation& simulation, const std::vector<std::string>& hosts,
+                     std::span<Observer* const> observers);
 
 }  // namespace conclave

@@ -53,14 +53,16 @@ void require_some_evidence(std::span<CheckResult> checks) {
   }
 }
 
-void surround_texts(Verdict& verdict, std::string_view before, std::string_view after) {
+/// Some checkers write the label themselves.
+void label_as_vacuous(Verdict& verdict) {
   for (std::string* words : {&verdict.detail, &verdict.reworded})
-    if (!words->empty()) words->insert(0, before).append(after);
+    if (!words->empty() && !words->starts_with(kVacuousPrefix)) words->insert(0, kVacuousPrefix);
 }
 
 void describe_service_stop(Verdict& verdict, Time stop_at) {
   const CaseCounts cases = verdict.cases.value_or(CaseCounts());
-  surround_texts(verdict, "", "; " + service_stop_text(cases, stop_at));
+  for (std::string* words : {&verdict.detail, &verdict.reworded})
+    if (!words->empty()) *words += "; " + service_stop_text(cases, stop_at);
   verdict.values.emplace_back("since_ns", cases.unserved_since);
   if (cases.decided_at > kStartOfRun) verdict.values.emplace_back("deadline_ns", cases.decided_at);
 }
@@ -171,7 +173,7 @@ void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const Run
   if (is_promised && !is_expected && evidence != Evidence::service_stopped) {
     result.vacuity = saw_only_unserved_work(result) ? Vacuity::failed : Vacuity::no_case;
   } else if (verdict.judged == 0) {
-    if (verdict.holds && !verdict.detail.starts_with("nothing")) surround_texts(verdict, kVacuousPrefix, "");
+    if (verdict.holds) label_as_vacuous(verdict);
     if (!verdict.holds && !is_expected) result.vacuity = Vacuity::failed;  // the checker itself insists on a case
   } else if (evidence == Evidence::service_stopped) {
     result.vacuity = is_expected ? Vacuity::tolerated : Vacuity::failed;

@@ -5,6 +5,7 @@
 
 #include "core/fault_traits.hpp"
 #include "core/offers.hpp"
+#include "observe/effects_demand.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/served_work.hpp"
 #include "run/judge/liveness_bounds.hpp"
@@ -47,6 +48,8 @@ void DecidedEnd::consult(const Observer& observer) {
   if (const auto* demand = dynamic_cast<const TimeDemand*>(&observer)) demands_.push_back(demand);
   if (const auto* deadlines = dynamic_cast<const OwnDeadlines*>(&observer)) deadlines_.push_back(deadlines);
   if (const auto* effects = dynamic_cast<const DelayedEffects*>(&observer)) effects_.push_back(effects);
+  if (const auto* demand = dynamic_cast<const EffectsDemand*>(&observer); demand && demand->needs_delayed_effects())
+    awaits_effects_ = true;
 }
 
 void DecidedEnd::report_to(std::span<Observer* const> observers) {
@@ -90,7 +93,7 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
     end = end_of_wait(survey, now);
   else if (end <= now && pending.activities)
     end = survey.last_end + bound_ + Duration(1);
-  if (end > now) return end;
+  if (end > now || !awaits_effects_) return end;
   for (const DelayedEffects* effects : effects_)
     end = std::max(end, effects->effects_due(faults_end_, now) + Duration(1));
   return end;

@@ -83,6 +83,7 @@ class DecidedEnd final : public EndRule {
   const Accounts accounts_;
   const Time heal_at_;
   const bool is_exact_;  ///< `derived_waits: actual`
+  bool awaits_effects_ = is_exact_;
   Duration bound_{};
   Duration catch_up_{};
   Time faults_end_;

@@ -216,6 +216,13 @@ std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const
   return notes;
 }
 
+std::vector<ListedFault> FaultCoverage::triggered_entries(const RunResult& result) const {
+  std::vector<ListedFault> entries;
+  for (WholeFault& whole : whole_faults(result))
+    if (whole.triggered && whole.name.empty()) entries.push_back(std::move(whole.first));
+  return entries;
+}
+
 std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
   std::vector<std::string> all;
   for (const auto& [first, position, name, triggered, sampled] : whole_faults(result)) {

@@ -34,6 +34,8 @@ class FaultCoverage final : public Observer {
   std::vector<Advisory> idle_samples(const RunResult& result) const;
   /// The faults that triggered and the outages that began, in words.
   std::vector<std::string> injected(const RunResult& result) const;
+  /// The same as values, except for the faults that consist of several entries.
+  std::vector<ListedFault> triggered_entries(const RunResult& result) const;
   /// Reports each `phase` of a fault that no message had. Only a name close to that of another phase is a warning.
   Advisories unknown_phases() const;
 

@@ -279,7 +279,6 @@ class EarlyEnds {
 /// Those that say where the time of the run went. Requires the report's checks, work and performance.
 void add_timing_advisories(const Run& run, const WorkLedger& ledger, const HeartbeatShare& heartbeats,
                            StallTraffic& stall, const EarlyEnds& early_ends, Report& report) {
-  add_advisories({.notes = measurement_notes(ledger, report)}, report);
   add_long_timers(run, ledger, report);
   add_advisories({.notes = session_limit_notes(ledger, report.scenario, run.estimate())}, report);
   if (auto note = heartbeats.note(report.result.metrics.messages_sent)) report.notes.push_back(*note);
@@ -368,6 +367,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
+  add_advisories({.notes = measurement_notes(ledger, report, strikes.triggered_entries(report.result))}, report);
   add_timing_advisories(run, ledger, heartbeats, stall, early_ends, report);
   if (scenario.strict) add_strict_check(report);
   return report;

@@ -14,12 +14,13 @@
 #include "core/component.hpp"
 #include "core/derived_end.hpp"
 #include "core/run_end.hpp"
+#include "observe/effects_demand.hpp"
 #include "run/judge/checker_set.hpp"
 #include "run/judge/run_instances.hpp"
 
 namespace conclave {
 
-class SplitChecker final : public Checker, public TimeDemand, public OwnDeadlines {
+class SplitChecker final : public Checker, public TimeDemand, public OwnDeadlines, public EffectsDemand {
  public:
   /// Adds a checker to each part. Borrows the instances and the parts, those of one instance being adjacent.
   SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
@@ -36,6 +37,7 @@ class SplitChecker final : public Checker, public TimeDemand, public OwnDeadline
   bool needs_time(Time stop_at) const override;
   Time latest_deadline(Time now) const override;
   bool has_failed(Time now) const override;
+  bool needs_delayed_effects() const override;
   /// Valid after conclude(). Empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
 

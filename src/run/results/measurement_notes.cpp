@@ -72,13 +72,8 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
 }
 
 /// A fault that never triggered has a warning instead.
-std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const Report& report) {
-  if (report.injected_faults.empty()) return {};
-  std::vector<ListedFault> faults = list_faults(report.scenario.resolved);
-  std::erase_if(faults, [&](const ListedFault& fault) {
-    return fault.window.from == kStartOfRun || std::ranges::count(report.injected_faults, fault.what + fault.when) == 0;
-  });
-  if (faults.empty()) return {};
+std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const std::vector<ListedFault>& faults) {
+  if (std::ranges::all_of(faults, [](const ListedFault& fault) { return fault.window.from == kStartOfRun; })) return {};
   Time last = kStartOfRun;
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.account->kind().role != WorkRole::auxiliary)
@@ -104,10 +99,11 @@ std::optional<Advisory> dropped_work_note(const WorkCount& work) {
 
 }  // namespace
 
-std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report) {
+std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
+                                        const std::vector<ListedFault>& triggered) {
   std::vector<Advisory> notes;
   if (report.result.end.interrupted) return notes;
-  if (auto note = fault_after_work_note(ledger, report)) notes.push_back(std::move(*note));
+  if (auto note = fault_after_work_note(ledger, triggered)) notes.push_back(std::move(*note));
   for (const WorkCount& work : report.work)
     if (auto note = dropped_work_note(work)) notes.push_back(std::move(*note));
   const auto rate = report.performance.find("completed_per_s");

@@ -4,12 +4,14 @@
 #include <vector>
 
 #include "core/advisory.hpp"
+#include "run/causes/fault_list.hpp"
 #include "run/results/work_ledger.hpp"
 
 namespace conclave {
 
 /// `warm_up` if the start of the run distorts `performance`, and `fault_after_work` for faults that met no work.
-/// Requires the report's `performance` and `injected_faults`.
-std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report);
+/// Requires the report's `performance`.
+std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
+                                        const std::vector<ListedFault>& triggered);
 
 }  // namespace conclave

@@ -40,13 +40,14 @@ class FaultyLeaders {
         for (const LinkDirection& direction : fault.directions) add_if_tolerated(direction.senders);
     // If a quorum needs nearly all other replicas, a few lost votes end the view of an honest leader too.
     const auto is_random = [](const LinkFault& fault) { return fault.probability.value() < 1; };
-    if (!is_tolerated(2 * count()) && std::ranges::any_of(scenario.link_faults, is_random)) unlucky_leaders_ = 2;
+    if (!is_tolerated(2 * count()) && std::ranges::any_of(scenario.link_faults, is_random)) unlucky_leaders_ = 3;
   }
 
   std::uint64_t count() const { return static_cast<std::uint64_t>(std::ranges::count(by_rank_, true)) + unidentified_; }
+  std::uint64_t unlucky_leaders() const { return unlucky_leaders_; }
   bool exceed_fault_model() const { return !group_.stake && !is_tolerated(count()); }
 
-  /// The most view changes between two decisions.
+  /// The most view changes that faulty leaders cause between two decisions.
   std::uint64_t longest_row(const LeaderOrder& order) const {
     const std::vector<Turn> turns = turns_of(order);
     if (turns.empty()) return count();
@@ -66,7 +67,7 @@ class FaultyLeaders {
     rows.resize(joins + 1);
     // With short reigns, the view before a faulty leader fails too, because its votes go to that leader.
     const std::uint64_t changes_per_leader = reign < traits_.honest_views ? 2 : 1;
-    return changes_per_leader * std::min(count(), std::accumulate(rows.begin(), rows.end(), joins));
+    return changes_per_leader * std::min(count(), std::accumulate(rows.begin(), rows.end(), unidentified_));
   }
 
   /// A crashed replica is never elected, so all that crash at one time cost one election.
@@ -139,10 +140,10 @@ std::uint64_t faulty_leader_timeouts(const Scenario& scenario, std::size_t group
   faulty.add_unmarked(scenario);
   if (faulty.count() > 1 && !group.plan)
     if (const auto order = leader_order(group.protocol, scenario.groups.at(group_position).protocol.options, group))
-      return timeouts_of_view_changes(faulty.longest_row(*order));
+      return timeouts_of_view_changes(faulty.longest_row(*order) + faulty.unlucky_leaders());
   // Randomised election timeouts do not back off.
   if (!traits.leader_timeout_spread.empty()) return faulty.most_elections(scenario) * timeouts_of_view_changes(1);
-  return timeouts_of_view_changes(faulty.count());
+  return timeouts_of_view_changes(faulty.count() + faulty.unlucky_leaders());
 }
 
 }  // namespace conclave

@@ -10,6 +10,7 @@ CRASH = {"behaviour": "crash", "agents": "peer[0]", "at": "2s"}
 CUT = {"link": "partition", "agents": "peer[0]", "at": "2s"}
 SPLIT = {"link": "partition", "between": ["peer[0..1]", "peer[2..3]"], "at": "2s"}
 LOSS = {"link": "loss", "probability": "15%"}
+TOTAL_LOSS = {**CUT, "link": "loss", "probability": "100%"}
 
 
 def peers(stack, count=4, **keys):
@@ -56,7 +57,7 @@ class SkippedEvents(ShortScenario):
 class CutOffPeer(ShortScenario):
     def test_is_excused_like_a_crashed_one(self):
         for keys in {}, {"stop_at": "1h"}, {"edition": 3}, {"checks": ["conservation"]}, {"network": {"transport": "tcp"}}:
-            for fault in CRASH, CUT:
+            for fault in CRASH, CUT, TOTAL_LOSS:
                 with self.subTest(keys=keys, fault=fault):
                     result = self.simulate(peers("exactly_once traffic"), fault, **keys)
                     self.assertNotRegex(" ".join(result["causes"]), "`timeout`|`attempts`")
@@ -68,7 +69,8 @@ class CutOffPeer(ShortScenario):
 
     def test_a_partition_that_stops_all_service_fails(self):
         for keys in {}, {"stop_at": "1h"}:
-            self.simulate(peers("exactly_once traffic", 2), CUT, code=CHECK_FAILED, **keys)
+            for fault in CUT, TOTAL_LOSS:
+                self.simulate(peers("exactly_once traffic", 2), fault, code=CHECK_FAILED, **keys)
 
 
 class BrokenAssumptions(ShortScenario):

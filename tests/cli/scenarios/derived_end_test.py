@@ -54,6 +54,17 @@ class DerivedEnd(CliTest):
                              for end in ({}, {"stop_at": "3min"}))
             self.assertEqual(late["false_deaths"], derived["false_deaths"])
 
+    def test_edition_3_waits_for_suspicions_only_if_they_can_change_a_verdict(self):
+        eventual, strict = (self.simulate(members("swim", 20), {**SPLIT, "lasts": "2s"}, edition=3,
+                                          checks=[{"membership_accuracy": {"mode": mode}}]) for mode in ("eventual", "strict"))
+        self.assertLess(eventual["stopped_at_ns"], strict["stopped_at_ns"])
+
+    def test_lost_votes_can_end_honest_views_if_the_quorum_needs_every_live_replica(self):
+        agents = replicas("pbft", 4)
+        agents[1]["workload"] = {"rate": "5/s", "duration": "10s"}
+        crash, loss = {"behaviour": "crash", "agents": "member[0]", "at": "2s"}, {"link": "loss", "probability": "10%"}
+        self.assertNotEqual(self.progress_bound(agents, crash), self.progress_bound(agents, crash, loss, seed=128))
+
     def test_it_waits_for_the_deadline_of_a_place_in_the_tree(self):
         for end in {}, {"stop_at": "60s"}:
             result = self.simulate(teams(), {"link": "loss", "agents": "member[12]", "probability": "100%"}, code=CHECK_FAILED,
