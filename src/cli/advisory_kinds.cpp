@@ -13,7 +13,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "Applications wrote files, which [the result folder keeps](application-rules.md#kept-files).",
      "`kept`, `discarded`"},
     {"assumed_values", AdvisoryLevels::note,
-     "The scenario leaves out [values that follow from the rest](editions.md#assumed-values).", "`options`"},
+     "The scenario leaves out [values that follow from the rest](scenario-files.md#assumed-values).", "`options`"},
     {"batch_limited_by_timeout", AdvisoryLevels::note,
      "A timeout that is set leaves no time for the batches that the load needs.",
      "`option`, `value_bytes`, `wanted_bytes`"},

@@ -38,8 +38,9 @@ void write_with_defaults(const fs::path& released, const fs::path& copy) {
 
 Measurement cpu_time_of_run(const fs::path& released) {
   const conclave::Scratch results;
-  const fs::path scenario = results.path() / released.filename();
-  write_with_defaults(released, scenario);
+  const bool has_endless_churn = released.stem() == "hierarchy_churn";  // so it needs its stated end
+  const fs::path scenario = has_endless_churn ? released : results.path() / released.filename();
+  if (!has_endless_churn) write_with_defaults(released, scenario);
   return cpu_time_of(
       {CONCLAVE_PROGRAM, "run", scenario.string(), "--no-trace", "--out", (results.path() / "run").string()});
 }

@@ -67,7 +67,8 @@ class Role:
         if behaviour == "nak_storm":  # a reliable layer replaces the NAKs
             content["agents"] = [{**first, "stack": first["stack"][1:]}]
         if behaviour == "forged_dependency":  # only retransmissions give the receivers different versions
-            content["faults"] = [{"link": "loss", "probability": "25%"}]
+            content["faults"] = [{"link": "loss", "probability": "10%"}]
+            content["agents"] = [{**first, "count": 10, "workload": load(30, "20ms")}]
         if behaviour == "clock_inflation":
             content["agents"] = [{**first, "traffic": {"pattern": "random"}}]
         if behaviour == "withdraw_bids":  # an auction that closes early leaves no time for it
@@ -117,8 +118,7 @@ PROGRAMS = [{"group": "n", "count": 2, "program": [NODE, "broadcast"], "speaks":
 VOTING = "collude forge_view_change hidden_lock impatient late_votes silent_views starve withhold_votes"
 FALSIFYING = "corrupt_bytes forge_signature"
 WORKER = {"tolerated": "impersonate over_claim report_twice stall", "detected": f"{FALSIFYING} claim_and_idle misreport"}
-ACKNOWLEDGING = "early_ack false_ack starve_window withhold_acks"
-REPEATING = "corrupt_bytes epoch_rollback replay replay_late second_self sequence_jump slot_equivocation"
+DELIVERING = "early_ack epoch_rollback false_ack replay_late sequence_jump starve_window withhold_acks"
 ROLES = [
     Role("PBFT primary", CONSENSUS, "replica[0]", "replica[1]", tolerated=VOTING,
          detected=f"{FALSIFYING} equivocate ignore_context replay twins two_faced"),
@@ -140,10 +140,10 @@ ROLES = [
          detected="corrupt_bytes favour flip_flop misreport"),
     Role("root", HIERARCHY, "member[0]", "member[4]", tolerated="favour flip_flop over_claim", detected="corrupt_bytes",
          beyond="forge_signature hoard second_self stall twins"),
-    Role("peer under `fifo`", peers("fifo"), "peer[3]", "peer[0]", tolerated=f"{ACKNOWLEDGING} nak_storm", detected=REPEATING,
-         inapplicable="forge_signature"),
-    Role("peer under `causal`", peers("causal"), "peer[3]", "peer[0]", detected=f"{REPEATING} forge_signature",
-         tolerated=ACKNOWLEDGING, beyond="clock_inflation forged_dependency"),
+    Role("peer under `fifo`", peers("fifo"), "peer[3]", "peer[0]", tolerated=f"{DELIVERING} nak_storm",
+         detected="corrupt_bytes replay slot_equivocation", inapplicable="forge_signature"),
+    Role("peer under `causal`", peers("causal"), "peer[3]", "peer[0]", tolerated=DELIVERING,
+         detected="forged_dependency replay slot_equivocation", beyond="clock_inflation"),
     Role("gossip relay", GOSSIP, "peer[5]", "peer[1]", tolerated="advertise_only no_forward", inapplicable="forge_signature"),
     Role("primary under `coded`", CODED, "replica[0]", "replica[1]",
          detected=f"{FALSIFYING} equivocate invalid_codeword replay twins two_roots"),

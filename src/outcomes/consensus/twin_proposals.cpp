@@ -38,7 +38,8 @@ void TwinProposals::observe(const Event& event) {
 
 void TwinProposals::on_fault(AgentId replica, const FaultInjected& fault) {
   const bool is_twin = starts_second_face(fault);
-  if (!is_twin && fault.what != "equivocated") return;
+  if (!is_twin && (fault.what != "equivocated" || attackers_.contains(replica))) return;
+  if (!is_twin && !traits_of(BehaviourKind::kName, fault.behaviour).fault.alters_fields) return;  // such as `collude`
   has_twins_ = has_twins_ || is_twin;
   if (attackers_.insert(replica).second && is_twin == has_twins_) behaviour_ = fault.behaviour;
 }

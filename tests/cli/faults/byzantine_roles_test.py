@@ -11,6 +11,8 @@ NO_EFFECT = "no effect"
 # The events with which an honest agent reports an offence, and their fields that name the offender.
 REPORTS = {"accused": "accused", "member_accused": "accused", "sequence_violation": "from", "coded_rejected": "origin",
            "message_refused": "from"}
+# A network that repeats or delays messages causes these kinds of `sequence_violation` too.
+INNOCENT = ("duplicate", "regression", "stale_epoch")
 # It examines the Byzantine agent itself, so its violation exposes that agent.
 EXPOSING_CHECK = "auction_trust"
 
@@ -34,6 +36,7 @@ class Roles(CliTest):
         sent = [(each["t"], each["agent"], each.get("body")) for each in events
                 if (each["event"], each.get("from", each["agent"])) in (("sent", number), ("delivered", number))]
         records = [each["record"] for each in events if each["event"] == "emitted" and each["agent"] != number]
+        records = [each for each in records if each.get("kind") not in INNOCENT]
         reported = any(each.get("id", each)[REPORTS[each["name"]]] == number for each in records if each["name"] in REPORTS)
         return [each for each in json.loads(result.stdout)["checks"] if each["verdict"] == "fail"], sent, reported
 
