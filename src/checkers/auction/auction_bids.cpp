@@ -133,7 +133,7 @@ class AuctionBids final : public Checker {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   std::map<AuctionName, std::pair<Time, EventPlace>> deadlines_;  ///< and the call that set each
-  std::map<BidName, std::set<Millionths>> placed_;                ///< several prices where bidding goes on in rounds
+  std::map<BidName, std::set<Millionths>> placed_;  ///< several prices where bidding goes on in rounds
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
   std::map<AgentId, Time> step_began_;  ///< of the latest message, by auctioneer
   OpenAuctions open_;

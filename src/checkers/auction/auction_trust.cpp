@@ -244,11 +244,11 @@ class AuctionTrust final : public Checker {
   FaultTimeline faults_;
   OpenAuctions open_;
   std::map<AuctionName, std::set<AgentId>> declined_;
-  std::set<std::pair<Time, AuctionName>> ended_;                          ///< of truthful auctioneers, by deadline
-  std::set<AuctionName> closed_;                                          ///< auctions of which a task has ended
+  std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline
+  std::set<AuctionName> closed_;                                        ///< auctions of which a task has ended
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, Prices> placed_;  ///< of truthful bidders
-  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;    ///< by sender and its number for the message
-  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;             ///< the first bid of each truthful bidder
+  std::map<std::pair<AgentId, std::uint64_t>, AuctionName> under_way_;  ///< by sender and its number for the message
+  std::map<AuctionName, std::map<AgentId, Arrival>> arrived_;           ///< the first bid of each truthful bidder
   std::map<AgentId, std::pair<AgentId, AuctionName>> in_process_;  ///< by auctioneer, if its last message was a new bid
   std::map<AuctionName, Time> early_ends_;                         ///< of the bidding
   std::map<AgentId, Harm> harms_;                                  ///< by auctioneer

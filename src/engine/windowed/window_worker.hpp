@@ -795,10 +795,10 @@ class WindowWorker : public Mechanics<WindowWorker> {
 
   // The agent that runs.
   AgentId running_ = kNobody;
-  bool one_by_one_ = false;  ///< outages or syncs interrupt its inbox; known only while it runs with broadcasts
-  EventQueue own_;           ///< what it has still to do of its own in the window
-  Arrivals::Found found_;    ///< what arrives
-  std::size_t landed_ = 0;   ///< of that
+  bool one_by_one_ = false;   ///< outages or syncs interrupt its inbox; known only while it runs with broadcasts
+  EventQueue own_;            ///< what it has still to do of its own in the window
+  Arrivals::Found found_;     ///< what arrives
+  std::size_t landed_ = 0;    ///< of that
   PendingArrivalQueue
       pending_;  ///< what has landed, in the order in which the link lets it through: of earlier windows, too
   PendingArrivalQueue lost_;  ///< by link rules, in the order in which it would have arrived

@@ -178,8 +178,8 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
     std::shared_ptr<const BundlesBegun> begun;
     std::shared_ptr<const BundleAgreed> agreed;
     Time begun_at = kNever, agreed_at{};
-    std::set<std::size_t> done;      ///< positions of the tasks that it has executed
-    std::vector<Work> work;          ///< in order
+    std::set<std::size_t> done;  ///< positions of the tasks that it has executed
+    std::vector<Work> work;      ///< in order
     std::vector<std::uint64_t> won;  ///< the tasks, if it allocates continuously; then it has no `begun`
 
     bool has_agreed() const { return agreed || !won.empty(); }

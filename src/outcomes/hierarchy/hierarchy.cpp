@@ -269,9 +269,9 @@ class HierarchyOutcome final : public Outcome,
     if (tasks.failed > 0) done += fmt::format(" ({} of {} failed)", tasks.failed, counted(tasks.offered, "task"));
     const StructureDesigned* design = designed_ ? designed_->as<StructureDesigned>() : nullptr;
     if (design)
-      structure =
-          fmt::format("{}{} of {}, span {}, {}", design->structure, design->structure == "tree" ? "" : " structure",
-                      counted(design->members, "member"), design->span, counted(design->levels, "level"));
+      structure = fmt::format("{}{} of {}, span {}, {}", design->structure,
+                              design->structure == "tree" ? "" : " structure", counted(design->members, "member"),
+                              design->span, counted(design->levels, "level"));
     SummaryFigures figures;
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
     figures.add_key(job_changes_.summary());

@@ -195,7 +195,7 @@ class Auctioneer final : public Protocol {
   const std::shared_ptr<const Mechanism> mechanism_;
   const std::shared_ptr<const ScoringRule> scoring_;
   const CustomMeasures measures_;
-  const bool restarted_;  ///< it replaces an instance that has lost its state
+  const bool restarted_;                   ///< it replaces an instance that has lost its state
   const OfferSchedule workload_;
   const std::vector<AgentRange> bidders_;  ///< of all groups that are asked
   const Stream task_draws_;

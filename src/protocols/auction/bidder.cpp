@@ -116,8 +116,8 @@ class Bidder final : public Protocol {
     bool held = false;
     bool executed = false;
     std::optional<std::uint64_t> answer{};
-    Duration query_after{};     ///< while it waits for its input data
-    Time until{};               ///< the end of its contract
+    Duration query_after{};  ///< while it waits for its input data
+    Time until{};            ///< the end of its contract
     std::uint32_t resends = 0;  ///< of its result
   };
   struct Execution {

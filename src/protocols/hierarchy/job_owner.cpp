@@ -329,9 +329,9 @@ class JobOwner final : public Protocol {
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::map<std::uint64_t, PlannedStop> stops_;  ///< of open jobs
   std::set<std::uint64_t> cancelling_;          ///< stopped jobs that no root has confirmed
-  std::uint64_t latest_ = 0;                    ///< the last job that it has submitted
+  std::uint64_t latest_ = 0;  ///< the last job that it has submitted
   Epoch known_;
-  BudgetKeeper budgets_;          ///< of its jobs, if their calls go to several providers
+  BudgetKeeper budgets_;           ///< of its jobs, if their calls go to several providers
   Time refusing_since_ = kNever;  ///< earlier terms, without a message from the root of the known one
 };
 

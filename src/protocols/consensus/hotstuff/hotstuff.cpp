@@ -121,7 +121,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
     while (leads_with_work(view)) propose(view, out);
   } while (skip_absent_leader(view, out));
   CONCLAVE_ASSERT(!sent_vote_ || sent_vote_->view <= voted_);  // or it could vote in that view again
-  send_answers(view, out);                                     // clients can wait, the next view cannot
+  send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
   pacing_.record(view, out);
 }

@@ -172,9 +172,10 @@ bool Tendermint::decide_precommitted(const View& view, Outbox& out) {
     if (!past.precommits) {
       std::vector<TendermintVotePtr> votes = round.precommits.votes();
       std::erase_if(votes, [&](const TendermintVotePtr& vote) { return vote->value != ballot->value; });
-      past.decision = share(TendermintDecision{.round = past.round,
-                                               .value = past.value,
-                                               .proof = view.crypto.prove(view.peers, votes, ProofForm::combined)});
+      past.decision =
+          share(TendermintDecision{.round = past.round,
+                                   .value = past.value,
+                                   .proof = view.crypto.prove(view.peers, votes, ProofForm::combined)});
     }
     decide(view, std::move(past), proposed->digest, out);
     return true;

@@ -160,7 +160,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::optional<std::uint32_t> locked_round_;
   TendermintValuePtr valid_value_;
   std::optional<std::uint32_t> valid_round_;
-  bool begun_ = false;    ///< the current round has been proposed in, or its proposal is waited for
+  bool begun_ = false;  ///< the current round has been proposed in, or its proposal is waited for
   bool pausing_ = false;  ///< `timeout_commit` has not passed since the last decision
 
   TendermintRounds rounds_;                          ///< what was heard of this height
@@ -175,7 +175,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool asking_ = false;  ///< the timer kAsk is pending
   bool behind_ = false;  ///< somebody is at a later height
   std::uint64_t next_asked_ = 0;
-  std::uint64_t gossip_attempts_ = 0;               ///< times that it has asked at this height
+  std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
   std::shared_ptr<const TendermintStatus> status_;  ///< the latest one
   std::size_t status_statements_ = 0;               ///< that it lists
   Time asked_at_{};
