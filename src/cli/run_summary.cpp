@@ -151,7 +151,12 @@ std::string timing_text(const Report& report, const WorkCount& work, const nlohm
                        rounded_ns(latency.at("mean")));
   const auto gap = [&](const std::string& key) {
     const auto& from = timing.at(key + "_from_ns");
-    return fmt::format("{} (at {})", rounded_ns(timing.at(key + "_ns")), from == 0 ? "0 s" : rounded_ns(from));
+    // The length of such a gap depends on the end of the run, which can be long after its last event.
+    const bool is_unfinished =
+        work.open() > 0 && from.get<std::int64_t>() + timing.at(key + "_ns").get<std::int64_t>() >=
+                               report.work_timing.at(work.kind).at("active_until_ns").get<std::int64_t>();
+    return fmt::format("{} (at {}{})", rounded_ns(timing.at(key + "_ns")), from == 0 ? "0 s" : rounded_ns(from),
+                       is_unfinished ? ", until the run stopped waiting for the open work" : "");
   };
   std::string throughput, latencies, gaps;
   for (const MainFigure& figure : measured_work_figures()) {
@@ -164,7 +169,7 @@ std::string timing_text(const Report& report, const WorkCount& work, const nlohm
       gaps = fmt::format(" · {} {}", figure.label, gap("longest_gap"));
   }
   if (!gaps.empty() && !report.injected_faults.empty() && timing.at("later_gap_ns") > 0 &&
-      timing.at("later_gap_ns") < timing.at("longest_gap_ns"))
+      rounded_ns(timing.at("later_gap_ns")) != rounded_ns(timing.at("longest_gap_ns")))
     gaps += ", or " + gap("later_gap") + " after the first completion";
   const std::string worst = rounded_ns(latency.at("max"));
   return fmt::format("{}{} · latency {}", throughput, gaps,

@@ -172,7 +172,11 @@ class DeliveryOutcome final : public Outcome {
     figures.add(fmt::format("{} of {} delivered, counting all agents", delivered_, counted(copies_, "message")));
     if (duplicates_ > 0) figures.add_key(counted(duplicates_, "duplicate delivery", "duplicate deliveries"));
     if (retransmissions_ > 0) figures.add_key(counted(retransmissions_, "retransmission"));
-    if (given_up_ > 0) figures.add_key(fmt::format("{} given up", given_up_));
+    if (given_up_ > 0) {
+      const std::uint64_t arrived = copy_counts().given_up_but_delivered;
+      figures.add_key(
+          fmt::format("{} given up{}", given_up_, arrived > 0 ? fmt::format(", of which {} arrived", arrived) : ""));
+    }
     if (const DurationSummary latency = latency_until(end.at); latency.count > 0)
       figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
     if (restarts_.lost() + restarts_.repeated() > 0)

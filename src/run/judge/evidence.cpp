@@ -50,7 +50,7 @@ std::string unjudged_cases_text(const Verdict& verdict) {
   const CaseCounts cases = verdict.cases.value_or(CaseCounts());
   if (cases.excused + cases.undecided == 0) return {};
   std::string words = cases.held == 0 ? "no case checked" : counted(cases.held, "case") + " checked";
-  if (cases.excused > 0) words += fmt::format(", {} skipped (such as those of faulty agents)", cases.excused);
+  if (cases.excused > 0) words += fmt::format(", {} skipped (the check does not apply to them)", cases.excused);
   if (cases.undecided > 0) words += fmt::format(", {} undecided at the end", cases.undecided);
   return words;
 }

@@ -113,6 +113,13 @@ class SweepComparison {
       else if (!std::ranges::all_of(summary_.points, is_zero))
         further_.push_back(metric);
     }
+    // Optional figures give up their own tables first, because they can still appear in the shared one.
+    for (auto each = metrics.end(); each != metrics.begin() && metrics.size() > kComparedMetricsMax;) {
+      --each;
+      if (!declaration_of(**each).value("optional", false)) continue;
+      further_.insert(further_.begin(), *each);
+      each = metrics.erase(each);
+    }
     const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
     std::string out;
     if (plan_.limit) {

@@ -47,7 +47,7 @@ PHRASES = {
         "<_attempts.failed> failed attempts?", "<_attempts.rejected> rejections?", "<_attempts.limit> tasks? stopped by",
         "<_preemptions> preemptions?"),
     "delivery": ("<duplicates> duplicate deliver", "<retransmissions> retransmissions?", "<given_up> given up",
-                 "<_lost> lost and <_repeated> repeated by restarts"),
+                 "of which <given_up_but_delivered> arrived", "<_lost> lost and <_repeated> repeated by restarts"),
     "bundles": ("<taken> of <tasks> tasks? taken by <agents> agents?", "after <rounds> rounds?, <_agreed_ns>", "<done> done",
                 "<reallocated> allocated again", "<repeated_executions> executed again", "<taken_twice> taken twice",
                 "value of completed tasks <>",  # the scores follow from the routes

@@ -71,6 +71,7 @@ class MainFigures(CliTest):
         self.assertRegex(self.said("run", self.write("s.yaml", MARKET + "python: [shop.py]\n")), "net profit -40 · visitors 3\n")
         for table in self.tables():
             self.assertRegex(table, r"(?s)net profit.*-40")
+            self.assertIn("messages sent", table)
         self.said("test", "s.yaml", "--update")
         for profit, code in ("-20", OK), ("-43", OK), ("-50", CHECK_FAILED):
             self.write("shop.py", OUTCOME.replace("-40", profit))
@@ -84,6 +85,17 @@ class MainFigures(CliTest):
         self.assertRegex(self.said("run", self.write("s.yaml", RAFT)), r"(?s)gap in service.* \(at 2 s\).*reached term")
         slow_start = RAFT.replace("faults: [", "faults: [{ link: loss, until: 1200ms }, ").replace("at: 2s", "at: 3500ms")
         self.assertRegex(self.said("run", self.write("s.yaml", slow_start)), r"\(at 0 s\), or .* \(at 3.5 s\) after the first")
+
+    def test_a_gap_that_never_ends_says_so(self):
+        lossy = PEERS + "faults: [{ link: loss, probability: 30% }]"
+        self.assertNotIn("stopped waiting", self.said("run", self.write("s.yaml", lossy)))
+        self.assertIn("until the run stopped waiting", self.said("run", self.write("s.yaml", lossy.replace("at_least_once, ", ""))))
+
+    def test_messages_that_were_given_up_either_failed_or_arrived(self):
+        once = PEERS.replace("workload", "at_least_once: { attempts: 1 }, workload") + "faults: [{ link: loss, probability: 20% }]"
+        result = self.run_json(self.write("s.yaml", once))
+        given_up, failed = result["outcome"]["delivery"]["given_up"], result["work"]["messages"]["failed"]
+        self.assertIn(f"{given_up} given up, of which {given_up - failed} arrived", self.said("run", "s.yaml"))
 
     def test_the_gap_of_a_long_run(self):
         """So many units are examined in slices of time. Work is always open, so the gaps lie between the completions."""
