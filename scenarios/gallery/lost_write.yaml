@@ -2,10 +2,9 @@
 # It forms a majority with replica[2], which fills the same slot with another value. The default, `fsync: always`, prevents that.
 edition: 4
 title: one disk loses a replicated write
-seed: 2
 platform: { star: { latency: 1ms } }
 agents:
-  - { group: replica, count: 3, stack: [raft], raft: { fsync: periodic }, disk: { sync: 2ms } }
+  - { group: replica, count: 3, stack: [raft], raft: { fsync: periodic, first_leader: 0 }, disk: { sync: 2ms } }
   - { group: client, stack: [consensus_client], workload: { requests: 2, every: 1s, start: 1100ms } }
 faults:
   - { link: partition, between: ["replica[2]", "replica[0..1]"], from: 1050ms, until: 1150ms }

@@ -48,6 +48,8 @@ class LateCrash(CliTest):
                 before = shipped.report(scenario)
                 if any(work["open"] for work in before["work"].values()):
                     continue
+                if "\nstop_at:" not in shipped.resolved(scenario).read_text():
+                    continue  # a derived end waits for the consequences of any crash
                 after, crashes = self.run_with(scenario, self.crashes(scenario))
                 self.assertEqual(verdicts(before), verdicts(after), (crashes, after["checks"]))
                 compared += bool(crashes)

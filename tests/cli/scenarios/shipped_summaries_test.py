@@ -38,8 +38,8 @@ class ShippedSummaries(unittest.TestCase):
                       if each in failed or (each["kind"] == "vacuous" and each["name"] in warned)]
             self.assertEqual(sorted(marked, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))
             self.assertEqual(len(failed), len(re.findall(r"^ +required: ", summary, re.MULTILINE)))
-            for label, key in (("warning", "warnings"), ("note", "notes"), ("cause", "causes")):
-                self.assertEqual(len(report[key]), len(re.findall(rf"^[ !]+{label}: ", summary, re.MULTILINE)), key)
+            for label, key in (("warning", "warnings"), ("(?:note|assumed)", "notes"), ("cause", "causes")):
+                self.assertEqual(len(report[key]), len(re.findall(rf"^[ !]*{label}: ", summary, re.MULTILINE)), key)
         self.check_each(check)
 
     def test_each_kind_of_work_stands_once_and_counts_add_up(self):
