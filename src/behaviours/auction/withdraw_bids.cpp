@@ -12,8 +12,8 @@ class WithdrawBids final : public Behaviour {
   struct Options : MessageOptions {
     Duration after = std::chrono::milliseconds(10);
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().add("after", &Options::after, "time from a bid to its withdrawal");
+      static const auto table = message_params<Options>().add(
+          "after", &Options::after, "time from a bid to its withdrawal; 0s from edition 4 on");
       return table;
     }
   };
@@ -47,14 +47,17 @@ class WithdrawBids final : public Behaviour {
   PutOff<std::pair<AgentId, std::uint64_t>> withdrawals_{1};  ///< by auctioneer and auction
 };
 
+/// With `adaptive_window`, the bidding ends with the last answer, so a later withdrawal would have no effect.
+constexpr EditionOption kWithdrawalEditionOptions[] = {{4, "after", "0s"}};
+
 const bool registered = BehaviourCatalog::add<WithdrawBids>(
     {.name = "withdraw_bids",
      .family = "auction",
      .summary = "withdraws its bids",
      .about = "The bidder withdraws each bid after the time `after`. A withdrawal before the deadline removes the bid. "
               "After the deadline the bid stands, and the bidder honours an award.",
-     .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\", after: 10ms }",
-     .traits = {.idle_when_silent = true}});
+     .example = "- { behaviour: withdraw_bids, agents: \"bidder[3]\" }",
+     .traits = {.idle_when_silent = true, .edition_options = kWithdrawalEditionOptions}});
 
 }  // namespace
 }  // namespace conclave

@@ -53,6 +53,11 @@ class Throughput(AllocationTest):
 
 
 class StatedOptions(AllocationTest):
+    def test_a_default_withdrawal_arrives_before_the_bidding_ends(self):
+        fault = {"behaviour": "withdraw_bids", "agents": "bidder[0..9]"}
+        paid = [self.run_document(market(rate=5, faults=faults))["outcome"]["auction"]["paid"] for faults in ([], [fault])]
+        self.assertLess(*paid)
+
     def test_a_stated_window_runs_as_in_edition_3(self):
         expected = self.run_document(market(rate=5, edition=3))["fingerprint"]
         for options in {"bid_window": "100ms"}, {"close_early": False}, {"adaptive_window": False}:

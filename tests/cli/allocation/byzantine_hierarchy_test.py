@@ -32,6 +32,27 @@ class ByzantineMinority(AllocationTest):
                                                    faults=[{"behaviour": "twins", "agents": "member[4]"}]))
         self.assertEqual(set(), accused(report))
 
+    def test_a_redesign_does_not_appoint_a_demoted_manager(self):
+        for fault in {"behaviour": "twins"}, {"behaviour": "withhold", "kinds": ["hierarchy_charter"]}:
+            with self.subTest(fault):
+                report = self.run_document(short_hierarchy(14, {"structure": "teams"}, JOB, STREAM, stop_at="40s",
+                                                           faults=[{**fault, "agents": "member[3..4]"}]))
+                self.assertEqual(0, report["outcome"]["hierarchy"]["waste"]["unplaced_members"])
+
+    def test_only_edition_4_demotes_a_manager_behind_a_cut(self):
+        cut = {"link": "partition", "between": ["member[3]", "member[5..13]"], "until": "12s"}
+
+        def fingerprint(edition, **options):
+            return self.run_document(short_hierarchy(14, {"structure": "teams", **options}, JOB, STREAM, faults=[cut],
+                                                     stop_at="20s", edition=edition))["fingerprint"]
+        self.assertEqual(fingerprint(3), fingerprint(3, demote_managers=False))
+        self.assertNotEqual(fingerprint(4), fingerprint(4, demote_managers=False))
+
+    def test_a_late_worker_does_not_get_one_manager_after_another_dismissed(self):
+        fault = {"behaviour": "delay", "by": "400ms", "agents": "member[3]"}
+        report = self.run_document(short_hierarchy(14, {"span": 3}, JOB, STREAM, faults=[fault], stop_at="30s"))
+        self.assertLessEqual(len(accused(report)), 1)
+
     def test_an_invented_place_violates_nothing(self):
         fault = {"behaviour": "corrupt_bytes", "agents": "member[3..299]", "count": "10%"}
         self.run_document(short_hierarchy(300, {}, {**JOB, "tasks": 600}, {"requests": 1}, faults=[fault], seed=3))

@@ -12,8 +12,8 @@ constexpr std::uint32_t kStrikesMost = 2;
 constexpr std::size_t kFalseAlarmsMost = 3;
 constexpr std::int64_t kCalmsRemembered = 4;
 /// A manager is replaced after this many failed placements of one member, and again whenever their number has doubled,
-/// because the member itself may be at fault.
-constexpr std::uint64_t kFailedPlacementsMost = 8;
+/// because the member itself may be at fault. The number is low, because each placement may have to wait for `calm`.
+constexpr std::uint64_t kFailedPlacementsMost = 3;
 
 }  // namespace
 
@@ -51,11 +51,15 @@ AgentId Discipline::note_return(AgentId came, Time heard, Time now) {
   const AgentId manager = doubtful_alarm(came, heard, now);
   alarms_.erase(came);
   if (manager == kNobody) return kNobody;
+  // A member that one manager after another finds silent is at fault itself, and could have them all dismissed.
+  if (const auto earlier = convicted_.find(came); earlier != convicted_.end() && earlier->second != manager)
+    return kNobody;
   std::deque<Time>& recent = false_alarms_[manager];
   recent.push_back(now);
   while (now - recent.front() > rules_.calm * kCalmsRemembered) recent.pop_front();
   if (recent.size() < kFalseAlarmsMost) return kNobody;
   false_alarms_.erase(manager);
+  convicted_[came] = manager;
   return manager;
 }
 
@@ -67,7 +71,9 @@ AgentId Discipline::unheard_manager(AgentId came, Time heard) {
   if (failed.last_alarm == alarm->second.at) return kNobody;
   failed.last_alarm = alarm->second.at;
   failed.count++;
-  return failed.count >= kFailedPlacementsMost && std::has_single_bit(failed.count) ? alarm->second.manager : kNobody;
+  const bool at_limit =
+      failed.count % kFailedPlacementsMost == 0 && std::has_single_bit(failed.count / kFailedPlacementsMost);
+  return at_limit ? alarm->second.manager : kNobody;
 }
 
 bool Discipline::dismissed(AgentId member, Time now) const {

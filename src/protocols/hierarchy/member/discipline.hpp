@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
@@ -45,6 +46,9 @@ class Discipline {
   /// Records a registration of `came`. If it has been reported as silent again and again, and has never heard from a
   /// manager in between, returns the one that reported it last. Otherwise returns kNobody.
   AgentId unheard_manager(AgentId came, Time heard);
+  /// A demoted member manages again only if no other can.
+  void demote(AgentId manager) { demoted_.insert(manager); }
+  bool demoted(AgentId member) const { return demoted_.contains(member); }
 
   void dismiss(AgentId member, Time now) { dismissed_[member] = now + rules_.probation; }
   bool dismissed(AgentId member, Time now) const;
@@ -62,6 +66,8 @@ class Discipline {
   };
   const Rules rules_;
   std::map<AgentId, FailedPlacements> failed_placements_;
+  std::set<AgentId> demoted_;
+  std::map<AgentId, AgentId> convicted_;              ///< by witness: the manager that was accused after its testimony
   std::map<AgentId, std::uint32_t> strikes_;          ///< by subordinate
   std::map<AgentId, std::size_t> complaints_;         ///< by manager: the subordinates that it called slow
   std::map<AgentId, AgentId> found_slow_;             ///< by member: the manager that has complained first

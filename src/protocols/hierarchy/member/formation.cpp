@@ -49,10 +49,12 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
                                    [](std::uint32_t ability) { return ability <= kAbilityMost; });
   if (!view.peers.contains(from) || !whole || !bounded) return;
   if (rooted()) query_alarm(view, from, profile.heard, out);
-  if (rooted()) replace_unheard_manager(view, from, profile.heard, out);
+  if (rooted() && options_.demote_managers.value_or(false)) replace_unheard_manager(view, from, profile.heard, out);
   if (discipline_.dismissed(from, view.now)) return;
   staffing_.cancel_removal(from);
-  office_.note_profile(from, {profile.abilities, profile.capacity, profile.roles_max, profile.machine});
+  Profile believed{profile.abilities, profile.capacity, profile.roles_max, profile.machine};
+  if (discipline_.demoted(from)) believed.abilities[kLead] = 0;  // or the next design would appoint it again
+  office_.note_profile(from, std::move(believed));
   if (!rooted()) return;
   if (staffing_.add_newcomer(from))
     out.set_timer({.name = kRegister}, options_.register_for);  // collects further newcomers for the same change

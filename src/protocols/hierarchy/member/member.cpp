@@ -312,7 +312,8 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
 
 namespace {
 
-constexpr EditionOption kMemberEditionOptions[] = {{3, "switch_roles", "true"}, {3, "single_computation", "true"}};
+constexpr EditionOption kMemberEditionOptions[] = {
+    {3, "switch_roles", "true"}, {3, "single_computation", "true"}, {4, "demote_managers", "true"}};
 
 constexpr Assumption kHierarchyMemberAssumptions[] = {
     {.condition = Assumed::temporary_cuts, .reason = "a root needs its electors, and a member needs the root"}};

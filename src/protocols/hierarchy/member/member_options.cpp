@@ -130,6 +130,9 @@ void add_care(Params<MemberOptions>& table) {
       .add("task_timeout", &O::task_timeout,
            "time that a subordinate may keep a task, per level of its branch, or three times its expected work if "
            "that is more. The second violation that no wrong estimate explains dismisses it. 0s: no limit")
+      .add("demote_managers", &O::demote_managers,
+           "the root demotes a manager if a member repeatedly fails to join below it. True from edition 4 on")
+      .only_if("heartbeat is not 0s")
       .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }
 

@@ -86,6 +86,7 @@ struct MemberOptions {
   std::optional<std::uint32_t> job_limit{};
   bool switch_roles = false;
   bool single_computation = false;
+  std::optional<bool> demote_managers{};  ///< optional, so that earlier editions keep their resolved scenario
   static const ParamTable& params();
 };
 

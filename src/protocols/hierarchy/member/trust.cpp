@@ -124,7 +124,9 @@ void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Ou
 /// broken link looks the same, so the manager is not accused. It only loses its place, and returns as a worker.
 void HierarchyMember::replace_unheard_manager(const View& view, AgentId came, Time heard, Outbox& out) {
   const AgentId manager = discipline_.unheard_manager(came, heard);
-  if (manager != kNobody && place_of(place_.nodes(), manager) < place_.nodes().size())
+  if (manager == kNobody) return;
+  discipline_.demote(manager);
+  if (place_of(place_.nodes(), manager) < place_.nodes().size())
     remove(view, manager, kNobody, LossReason::silent, out);
 }
 
