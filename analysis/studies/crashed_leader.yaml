@@ -2,7 +2,7 @@
 # cheap to simulate. The first 3 s are a warm-up, and the leader crashes for good 2 s later.
 title: consensus with and without a crashed leader
 scenario:
-  edition: 3
+  edition: 4
   platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }
@@ -12,7 +12,6 @@ scenario:
       workload: { arrivals: poisson, rate: 10/s, duration: 30s, payload: 8kB }
   over_time: { every: 1s, after: 3s }
   stop_at: 30s
-  checks: [agreement]  # overloaded runs would miss the deadline of `progress`
 designs:
   PBFT: { agents.replica.stack: [pbft] }
   HotStuff: { agents.replica.stack: [hotstuff] }

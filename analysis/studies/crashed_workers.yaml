@@ -2,7 +2,7 @@
 # as its root, which never crashes, as the auctioneer does not.
 title: an auction against a hierarchy under crashes
 scenario:
-  edition: 3
+  edition: 4
   platform: { star: { latency: 5ms } }
   agents:
     - group: owner

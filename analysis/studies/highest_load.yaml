@@ -2,7 +2,7 @@
 # requests keep that cheap to simulate. The search tries about 13 of the 99 rates for each protocol.
 title: the highest load of consensus under a target for the 99th percentile
 scenario:
-  edition: 3
+  edition: 4
   platform: { star: { latency: 10ms, bandwidth: 10Mbps } }
   agents:
     - { group: replica, count: 4, stack: [pbft] }
@@ -11,7 +11,6 @@ scenario:
       stack: [consensus_client]
       workload: { arrivals: poisson, rate: 10/s, start: 3s, duration: 10s, payload: 8kB }
   stop_at: 20s
-  checks: [agreement]  # overloaded runs would miss the deadline of `progress`
 designs:
   PBFT: { agents.replica.stack: [pbft] }
   HotStuff: { agents.replica.stack: [hotstuff] }
