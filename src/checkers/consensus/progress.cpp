@@ -264,7 +264,9 @@ class Progress final : public Checker {
     Subject subject{{unit.owner}, {{"request", unit.number}}, {}};
     if (has_event) subject.events.push_back(unit.event);
     const std::string_view unfinished = has_event ? kUnfinishedWork : kUnstartedWork;
-    violation_.note(fmt::format("request {} of {}, {}", unit.number, roster_.name(unit.owner), fate),
+    const bool is_ambiguous = kind != kRequestsWork && (*marked_)->accounts().size() > 1;
+    violation_.note(fmt::format("request {} of {}{}, {}", unit.number, roster_.name(unit.owner),
+                                is_ambiguous ? fmt::format(" in `{}`", kind) : "", fate),
                     std::move(subject), open ? unfinished : kLateWork, values_of(kind, unit, due));
   }
 

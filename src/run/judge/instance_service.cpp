@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
+#include "observe/served_work.hpp"
 #include "observe/service_stop.hpp"
 #include "run/judge/evidence.hpp"
 #include "run/results/instance_outcomes.hpp"
@@ -55,12 +57,30 @@ void count_service_stop(const OwedService& owed, const WorkAccount& all, const R
   if (cases.unserved_since != kNever) verdict.cases = cases;
 }
 
+/// True if a protocol without the trait `serves` has marked the requests of its workload as this kind.
+bool is_undeclared_service(const WorkAccount& account, const Roster& roster, Time end) {
+  if (!account.kind().declared || !is_marked_by_work_events(account.kind().name)) return false;
+  bool found = false;
+  account.each_listed(end, [&](const WorkUnit& unit) {
+    if (found || unit.owner == kNobody) return;
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, roster.group_of(unit.owner).protocol);
+    found = protocol && !protocol->built_in && protocol->traits.serves.empty();
+  });
+  return found;
+}
+
 }  // namespace
 
 Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const {
   for (const OwedService& owed : owed_) {
     if (owed.check != check || evidence_of(verdict) >= Evidence::service_stopped) continue;
     if (std::ranges::count(part.groups(), part.whole().groups()[owed.owner].name, &Group::name) == 0) continue;
+    if (owed.kind.empty()) {
+      for (const WorkAccount* account : totals_)
+        if (is_undeclared_service(*account, part.whole(), end))
+          count_service_stop(owed, *account, part.whole(), end, verdict);
+      continue;
+    }
     std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
     accounts.insert(accounts.end(), totals_.begin(), totals_.end());
     const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });

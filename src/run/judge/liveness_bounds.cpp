@@ -106,6 +106,28 @@ std::string_view family_of_timers(const CheckerCatalog::Chosen& check, const Ros
   return judges_any ? kEveryFamily : find_component(CheckerKind::kName, check.name)->family;
 }
 
+/// If the requests overload a leader's link, proposals and votes can wait behind all of them, and nothing completes
+/// meanwhile. The result is their time on one link, but at most the backlog that the offers leave at the leader.
+Duration wait_behind_requests(const Group& replicas, const Roster& roster, const NetworkEstimate& estimate) {
+  constexpr std::uint64_t kSignedHeaderBytes = 100;
+  const ReplicaTraits& traits = traits_of(ProtocolKind::kName, replicas.protocol).replica;
+  if (traits.leader_timeout.empty() || replicas.agents.count < 2) return {};
+  const AgentsEstimate replica = estimate.of(replicas.agents);
+  Duration receiving{};
+  TimeWindow offers{kNever, kStartOfRun};
+  for (const Group* clients : estimate.groups_naming(roster, replicas)) {
+    const OfferedLoad* load = offered_load(estimate, clients->agents);
+    if (!load || !load->open_loop() || served_by(*clients) != kRequestsWork) continue;
+    const Duration each = replica.transmission(load->mean_payload_bytes() + kSignedHeaderBytes);
+    receiving = std::min(receiving + repeated(each, estimate.of(clients->agents).requests), kLongestDuration);
+    offers = {std::min(offers.from, estimate.offers(clients->agents.first).start),
+              std::max(offers.until, load->last_offer())};
+  }
+  if (offers.until < offers.from) return {};
+  const Duration proposing = repeated(receiving, traits.every_replica_proposes ? 1 : replicas.agents.count - 1);
+  return std::clamp(proposing - (offers.until - offers.from), Duration::zero(), receiving);
+}
+
 }  // namespace
 
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
@@ -220,7 +242,11 @@ Duration LivenessBounds::catch_up() const {
 Duration LivenessBounds::of_family(std::string_view family) const {
   const Duration step = std::max({kRecoveryStepLeast, longest_timer(family), network_round()});
   const Duration recovery = repeated(step + lasting_fault_delay(scenario_), kRecoveryStepsPerBound);
-  return rounded_up(std::max(recovery, declared_bound(family)) +
+  Duration overload{};
+  if (waits_for_actual_faults(scenario_))
+    for (const Group& group : scenario_.roster.groups())
+      overload = std::max(overload, wait_behind_requests(group, scenario_.roster, estimate_));
+  return rounded_up(std::max(recovery, declared_bound(family)) + overload +
                     repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes());
 }
 

@@ -86,7 +86,8 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& busi
   Bottleneck found{busiest.name(), busiest.utilisation};
   if (busiest.utilisation < kBottleneckLeast) found = entry.backlog.bottleneck.value_or(found);
   std::string reason =
-      fmt::format("The bottleneck is {}, busy for {:.0f}% of the time", found.name, found.utilisation * 100);
+      fmt::format("The bottleneck is {}, busy for {:.0f}% of the time{}", found.name, found.utilisation * 100,
+                  busiest.utilisation < kBottleneckLeast ? " during the overload" : "");
   if (busiest.utilisation < kBottleneckLeast && !entry.backlog.bottleneck) {
     found.name = limit.empty() ? "unknown" : limit;
     reason =

@@ -38,13 +38,17 @@ std::optional<Bottleneck> WorkResources::congested(const WorkAccount& account, T
   constexpr double kUtilisationLeast = 0.9;
   const TimeWindow offers = account.offer_period(end);
   const double queue_least = std::sqrt(static_cast<double>(account.count(end).offered));
-  Metrics metrics;
-  metrics.hosts = resources_.hosts(family_groups(account, end), offers);
-  const ResourceUse most = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
-    return seconds(use.waited) > queue_least * seconds(offers.until - offers.from);
-  });
-  if (most.utilisation < kUtilisationLeast) return std::nullopt;
-  return Bottleneck{most.name(), most.utilisation};
+  const std::vector<const Group*> groups = family_groups(account, end);
+  // The resource can be idle at first, for example until a leader is elected.
+  for (const Time from : {offers.from, offers.from + (offers.until - offers.from) / 2}) {
+    Metrics metrics;
+    metrics.hosts = resources_.hosts(groups, {from, offers.until});
+    const ResourceUse most = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
+      return seconds(use.waited) > queue_least * seconds(offers.until - offers.from);
+    });
+    if (most.utilisation >= kUtilisationLeast) return Bottleneck{most.name(), most.utilisation};
+  }
+  return std::nullopt;
 }
 
 std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& account, Time end) const {

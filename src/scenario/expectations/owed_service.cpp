@@ -37,8 +37,9 @@ std::optional<OwedService> service_of_component(const ComponentInfo& serving, st
   std::optional<OwedService> first;
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     const CheckerCatalog::Chosen& check = scenario.checks[i];
-    const bool applies =
-        promised.empty() ? option_in<bool>(&check.options, kMarkedWorkOption) == true : promised.contains(check.name);
+    const bool applies = promised.empty() || serving.traits.serves.empty()
+                             ? option_in<bool>(&check.options, kMarkedWorkOption) == true
+                             : promised.contains(check.name);
     if (!applies || option_in<std::string>(&check.options, "group").value_or(group.name) != group.name) continue;
     if (traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness)
       return OwedService{serving.traits.serves, owner, i, true, serving.family};
@@ -52,7 +53,7 @@ std::vector<AgentRange> servers_of_service(const OwedService& service, const Sce
   const auto asks = [&](const StackComponent& component) {
     const Traits& traits = component.info->traits;
     return traits.client || traits.instance.leads || traits.submits_jobs ||
-           (component.info->kind == LayerKind::kName && traits.serves == service.kind);
+           (component.info->kind == LayerKind::kName && !service.kind.empty() && traits.serves == service.kind);
   };
   std::vector<AgentRange> servers, all;
   for (const std::size_t position : service.groups) {
@@ -116,7 +117,9 @@ std::vector<OwedService> owed_services(const Scenario& scenario) {
   std::map<std::tuple<std::string_view, std::string_view, std::optional<std::size_t>>, OwedService> found;
   for (std::size_t group = 0; group < scenario.groups.size(); group++)
     for (const StackComponent& component : stack_components(scenario.groups[group])) {
-      if (component.info->traits.serves.empty()) continue;
+      const bool may_mark =
+          component.info->kind == ProtocolKind::kName && !component.info->built_in && scenario.groups[group].workload;
+      if (component.info->traits.serves.empty() && !may_mark) continue;
       const std::optional<OwedService> service = service_of_component(*component.info, group, scenario);
       if (!service || !has_derived_rules(scenario, service->check)) continue;
       const InstancesByGroup& instances =

@@ -11,7 +11,7 @@
 namespace conclave {
 
 struct OwedService {
-  std::string_view kind;      ///< of work
+  std::string_view kind;      ///< of work; empty for the kinds that protocols mark without the trait `serves`
   std::size_t owner = 0;      ///< the position of a group to which it is offered
   std::size_t check = 0;      ///< its position in Scenario::checks
   bool has_liveness = false;  ///< that check is one of liveness

@@ -29,6 +29,8 @@ ApplicationOutputs* ApplicationOutputs::current() {
 }
 
 void ApplicationOutputs::collect(const std::vector<Written>& files) {
+  kept_.clear();  // a run asks for its advisories more than once
+  left_out_.clear();
   std::multimap<std::uintmax_t, const Written*> by_size;
   std::error_code unknown;  // the size is then the largest number, so the file is left out
   for (const Written& file : files) by_size.emplace(std::filesystem::file_size(file.path, unknown), &file);

@@ -53,7 +53,7 @@ class KeptFiles(OutputsTest):
     def test_a_file_beyond_the_limit_is_named(self):
         advice = self.run_program("open('large', 'w').truncate(17 << 20); pathlib.Path('small').write_text('x')")
         self.assertEqual({"home/small": "x"}, self.kept())
-        self.assertIn("16 MiB, so it has discarded `app-0/home/large`", advice["application_files"])
+        self.assertRegex(advice["application_files"], "wrote 2 files.*16 MiB, so it has discarded `app-0/home/large`$")
 
     def test_a_later_run_does_not_replace_an_edited_file(self):
         self.run_program("pathlib.Path('table').write_text('x')")

@@ -66,7 +66,7 @@ class Traps(CliTest):
         expired = self.result(document)["work"]["jobs"]["expired"]
         self.assertGreater(expired, 0)
         self.assertIn({"work": "jobs", "dropped": expired, "offered": 10}, self.notes(document, "dropped_work"))
-        self.assertRegex(self.expect(OK, self.conclave("run", "a.yaml", "--seeds", "2")).stdout, r"latency_ns.mean .* I\n")
+        self.assertRegex(self.expect(OK, self.conclave("run", "a.yaml", "--seeds", "2")).stdout, r"mean latency .* I\n")
         self.assertEqual([], self.notes(hierarchy("1s", owner={"deadline": "1s"}), "dropped_work"))
 
     def test_requests_that_wait_for_their_clients_retry(self):
@@ -98,6 +98,12 @@ class Traps(CliTest):
         document["platform"] = {"star": {"latency": "15ms"}}  # a request takes 150 ms, and only one is sent at a time
         document["agents"][1]["consensus_client"] = {"outstanding": 1}
         self.assertEqual(1, len(self.notes({**document, "stop_at": "60s"}, "saturated")))
+
+    def test_an_overload_after_a_slow_election_is_saturation(self):
+        document = consensus("raft", {"rate": "150/s", "arrivals": "poisson", "duration": "20s"}, 4, edition=4)
+        document["agents"][0].update(count=4, handling="20ms")  # at most 50 requests per second
+        note, = self.notes(document, "saturated")
+        self.assertIn("message handling", note["bottleneck"])
 
     def test_two_faces_that_always_agree(self):
         for agents, clients, notes in ("replica[0]", 1, 1), ("replica[3]", 2, 1), ("replica[0]", 2, 0):

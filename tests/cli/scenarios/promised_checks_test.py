@@ -44,6 +44,16 @@ class Shop(conclave.Agent):
         self.emit(conclave.WorkUnitEnded(kind="orders", number=number))
 """
 
+REFUSER = """\
+import conclave
+
+@conclave.protocol("refuser", traits=conclave.Traits(promises=["progress"], %s))
+class Refuser(conclave.Agent):
+    def on_request(self, number, payload_bytes):
+        self.emit(conclave.WorkUnitStarted(kind="orders", number=number, request=number))
+        self.emit(conclave.WorkUnitEnded(kind="orders", number=number, failed=%s))
+"""
+
 
 def group(name, stack, **keys):
     return {"group": name, "stack": stack.split(), **keys}
@@ -137,6 +147,14 @@ class Queues(PromisesTest):
                         {"keys": {"promised_checks": [{"progress": {"within": "5s"}}]}}):
             self.assertEqual("violated", states(self.shop(CHECK_FAILED, **options))["progress"], options)
 
+    def test_votes_may_wait_behind_the_requests_of_an_overload(self):
+        load = {"rate": "70/s", "arrivals": "poisson", "duration": "60s", "payload": "2kB"}  # a leader sends 20 per second
+        agents = [group("replica", "tendermint", count=4), group("client", "consensus_client", count=4, workload=load)]
+        platform = {"star": {"latency": "25ms", "bandwidth": "1Mbps"}}
+        self.assertIn("saturated", kinds(self.simulate(agents, platform=platform)))
+        halt = [{"behaviour": "crash", "agents": "replica[0..1]", "at": "10s"}]
+        self.assertEqual("violated", states(self.simulate(agents, CHECK_FAILED, platform=platform, faults=halt))["progress"])
+
     def test_each_bound_allows_for_a_slow_link(self):
         def load(rate, duration):
             return {"rate": f"{rate}/s", "duration": duration, "payload": "2kB"}
@@ -167,6 +185,22 @@ class UsersProtocols(PromisesTest):
         report = self.voters("promises=[]", 2)
         self.assertEqual(["no_exceptions"], list(states(report)))
         self.assertNotIn("no_promises", kinds(report))
+
+    def test_refusals_are_no_service_with_or_without_the_trait_serves(self):
+        agents = [group("peer", "refuser", count=3, workload={"requests": 30, "every": "100ms"})]
+        crash = [{"behaviour": "crash", "agents": "peer[2]", "at": "950ms"}]
+        for serves in ("", "serves='orders'"):
+            for refuses, code in (("number > 10", CHECK_FAILED), ("number % 5 == 0", OK)):
+                self.write("refuser.py", REFUSER % (serves, refuses))
+                self.simulate(agents, code, python=["refuser.py"], faults=crash, stop_at="30s")
+
+    def test_a_failure_names_its_kind_of_work_and_no_option_of_the_edition(self):
+        unfinished = "        self.emit(conclave.WorkUnitStarted(kind='parcels', number=number))\n"
+        self.write("refuser.py", REFUSER % ("", False) + unfinished)
+        self.simulate([group("peer", "refuser", workload={"requests": 1})], CHECK_FAILED, python=["refuser.py"], stop_at="30s")
+        summary = self.conclave("run", "s.yaml").stdout
+        self.assertIn("request 1 of peer[0] in `parcels`", summary)
+        self.assertNotIn("marked_work", summary)
 
     def test_the_bound_of_marked_work_follows_its_timers(self):
         self.assertEqual("holds", states(self.shop(wait="30s"))["progress"])
