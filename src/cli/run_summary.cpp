@@ -434,7 +434,7 @@ class RunSummary {
   }
 
   std::string checks_without_case() const {
-    const bool is_quiet = !full_ && report_.passed() && report_.all_warnings().empty();
+    const bool is_quiet = !full_ && report_.passed();
     std::vector<std::string> names;
     for (const CheckResult& check : report_.checks) {
       if (check.vacuity != Vacuity::no_case || std::ranges::count(names, check.name) > 0) continue;

@@ -33,6 +33,10 @@ bool is_in_partial_records(const MainFigure& figure) {
                                      name.ends_with(".p50_ns") || name.ends_with(".p99_ns"));
 }
 
+bool is_extreme_figure(const MainFigure& figure) {
+  return figure.name.ends_with(".longest_gap_ns") || figure.name.ends_with(".p99_ns");
+}
+
 double with_significant_digits(double value, int digits) {
   const std::string text = fmt::format("{:.{}g}", value, digits);
   std::from_chars(text.data(), text.data() + text.size(), value);
@@ -165,7 +169,8 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
     if (old) change.before = old->mean;
     if (now) change.after = now->mean;
     if (old && now && varying.contains(name))
-      change.noise = FigureNoise({old->deviation, old->runs}, {now->deviation, now->runs}, varying.size());
+      change.noise = FigureNoise({old->deviation, old->runs}, {now->deviation, now->runs}, varying.size(),
+                                 is_extreme_figure(figure));
     if (change.before != change.after) changes.push_back(std::move(change));
   }
   std::ranges::stable_sort(changes, {}, [](const FigureChange& each) { return -std::abs(each.relative()); });

@@ -188,7 +188,7 @@ Json applicable_checks(const Json& verdict, const std::string& scenario) {
   Json checks = Json::array();
   for (const Json& check : verdict.at("checks")) {
     const Json cases = check.value("cases", Json::object());
-    const bool is_idle = check.value("kind", "") == "vacuous" && verdict.value("warnings", Json()).empty() &&
+    const bool is_idle = check.value("kind", "") == "vacuous" &&
                          std::all_of(cases.begin(), cases.end(), [](const Json& count) { return count == 0; });
     if (!is_idle || !could_not_apply(check.value("name", ""), resolved)) checks.push_back(check);
   }

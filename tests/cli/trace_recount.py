@@ -24,10 +24,25 @@ def figures(values):
             **covering, "max": values[-1]}
 
 
+def waiting_spans(units, end):
+    """If most units that outlast the last completion were overtaken by far, each waits only for the next completion."""
+    served = [unit for unit in units if unit.state == "completed"]
+    last, newest = max((unit.ended for unit in served), default=0), max((unit.offered for unit in served), default=0)
+    worst = max((unit.ended - unit.offered for unit in served), default=0)
+    left = [unit for unit in units if unit.ended is None or unit.ended > last]
+    lost = set(left) if 2 * sum(unit.offered + worst < newest for unit in left) > len(left) else set()
+    last_offer = max((unit.offered for unit in units), default=0)
+    for unit in units:
+        until = end if unit.ended is None else unit.ended
+        if unit in lost:
+            until = min(until, min((other.ended for other in served if other.ended > unit.offered), default=last_offer))
+        yield unit.offered, until
+
+
 def service_gaps(units, end, after=0):
     """Tests each interval between two successive events for an open unit."""
     completions = {unit.ended for unit in units if unit.state == "completed"}
-    spans = {(unit.offered, end if unit.ended is None else unit.ended) for unit in units}
+    spans = set(waiting_spans(units, end))
     moments = sorted({after, *(time for span in spans for time in span if time > after)})
     gaps = []
     for since, until in zip(moments, moments[1:]):

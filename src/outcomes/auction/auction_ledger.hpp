@@ -20,7 +20,7 @@ class AuctionLedger {
  public:
   static constexpr EventKinds kInterests = OfferLog::kInterests;
 
-  explicit AuctionLedger(const RunFacts& facts) : roster_(facts.roster), work_(facts) {}
+  explicit AuctionLedger(const RunFacts& facts) : roster_(facts.roster), work_(facts), waits_(facts) {}
 
   void observe(const Event& event);
 

@@ -4,6 +4,10 @@
 
 #include <algorithm>
 
+#include "core/estimate.hpp"
+#include "core/group_stack.hpp"
+#include "core/join_text.hpp"
+#include "core/roster.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/task_queued.hpp"
 
@@ -17,6 +21,16 @@ bool are_reserved_by_bids(std::uint64_t busy, std::uint64_t contracts) {
 }
 
 }  // namespace
+
+ReservationWaits::ReservationWaits(const RunFacts& facts) {
+  for (const Group& group : facts.roster.groups()) {
+    const Value* layer = facts.estimate.options(group.name, "auctioned");
+    const Value* options = layer ? layer->find("auctioneer") : facts.estimate.options(group.name, "auctioneer");
+    if (!options || option_in<Duration>(options, "shortest_window")) continue;
+    for (const std::string_view option : {"close_early", "adaptive_window"})
+      if (!option_in<bool>(options, option).value_or(false)) remedies_.insert(option);
+  }
+}
 
 void ReservationWaits::observe(const Event& event) {
   advance(event.time);
@@ -68,14 +82,15 @@ std::vector<Advisory> ReservationWaits::notes() const {
   constexpr double kShareLeast = 0.25;
   if (blocked_s_ <= kShareLeast * open_s_) return {};
   const double share = blocked_s_ / open_s_;
+  const std::string reason = remedies_.empty() ? ", because some answers were slow or missing"
+                                               : fmt::format(" (`{}`)", join_text(remedies_, "`, `"));
   return {{"reserved_bidders",
            fmt::format("tasks spent {:.0f}% of their time waiting for idle bidders that other auctions had reserved, {}"
                        "; raise the bidders' `capacity`, or use `mechanism: confirmed_contract_net`, whose bids "
                        "reserve nothing",
                        100 * share,
-                       2 * full_windows_ > blocked_calls_
-                           ? "each for a whole `bid_window` (`close_early`, `adaptive_window`)"
-                           : "because a bid binds until the award"),
+                       2 * full_windows_ > blocked_calls_ ? "each for a whole `bid_window`" + reason
+                                                          : "because a bid binds until the award"),
            {{"calls", blocked_calls_},
             {"most_in_a_row", most_in_a_row_},
             {"share", share},

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -13,6 +15,8 @@ namespace conclave {
 
 class ReservationWaits {
  public:
+  explicit ReservationWaits(const RunFacts& facts);
+
   /// Requires an emitted event.
   void observe(const Event& event);
   /// The note `reserved_bidders`, if those waits are a large share of the tasks' latency.
@@ -32,6 +36,7 @@ class ReservationWaits {
   void on_setback(Time now, OpenTask& task, const TaskSetback& setback);
 
   std::map<std::pair<AgentId, std::uint64_t>, OpenTask> tasks_;  ///< by auctioneer and number
+  std::set<std::string_view> remedies_;  ///< options that end a window early, and that some auctioneer has not set
   Time now_;
   std::uint64_t waiting_ = 0;
   std::uint64_t contracts_ = 0;  ///< that are running

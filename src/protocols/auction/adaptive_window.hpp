@@ -7,9 +7,11 @@
 #pragma once
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <map>
 
+#include "core/ids.hpp"
 #include "core/time.hpp"
 #include "core/time_window.hpp"
 
@@ -30,9 +32,15 @@ class AdaptiveWindow {
     calls_in_period_ = 0;
     period_ends_ = bidding.until;
   }
-  void note_answer(std::uint64_t auction, Time now) {
-    if (const auto call = calls_.find(auction); call != calls_.end() && call->second.contains(now))
-      slowest_ = std::max(slowest_, now - call->second.from);
+  void note_answer(std::uint64_t auction, AgentId bidder, Time now) {
+    const auto call = calls_.find(auction);
+    if (call == calls_.end() || !call->second.contains(now)) return;
+    const Duration taken = now - call->second.from;
+    slowest_.any = std::max(slowest_.any, taken);
+    if (taken <= shortest_)
+      streaks_.erase(bidder);
+    else if (streaks_[bidder].extend(auction, taken) >= kSteadyAnswers)
+      slowest_.steady = std::max(slowest_.steady, taken);
   }
   /// A full window has ended with some answers missing.
   void note_wait_in_vain() { waits_in_vain_++; }
@@ -40,20 +48,43 @@ class AdaptiveWindow {
   /// True if the auctioneer waits only for length().
   bool is_shortened() const { return waits_in_vain_ >= kWaitsInVain; }
   /// The time from a call by which all answers are expected. A delay beyond the estimate may be random, so it gets a
-  /// wide margin.
+  /// wide margin, unless one bidder has had that same delay several times in a row.
   Duration length() const {
-    const Duration slowest = std::max(slowest_, slowest_before_);
-    return std::max(shortest_, slowest + slowest / 4) + 2 * std::max(Duration(), slowest - shortest_);
+    const Duration slowest = std::max(slowest_.any, slowest_before_.any);
+    const Duration expected = std::max({shortest_, slowest_.steady, slowest_before_.steady});
+    return std::max(shortest_, slowest + slowest / 4) + 2 * std::max(Duration(), slowest - expected);
   }
 
  private:
   static constexpr std::uint64_t kWaitsInVain = 3;
   static constexpr std::uint64_t kCallsPerPeriod = 32;
+  static constexpr std::uint64_t kSteadyAnswers = 4;
+  static constexpr std::int64_t kSteadyWithinOneIn = 32;
+
+  struct SlowestAnswers {
+    Duration any{};
+    Duration steady{};
+  };
+  /// The latest answers of one bidder that took nearly the same time.
+  struct Streak {
+    Duration first{};
+    std::uint64_t last_auction = 0;
+    std::uint64_t answers = 0;
+
+    /// Returns the new length. A duplicate does not count.
+    std::uint64_t extend(std::uint64_t auction, Duration taken) {
+      if (std::chrono::abs(taken - first) > first / kSteadyWithinOneIn) *this = {taken, auction, 1};
+      if (auction != last_auction) answers++;
+      last_auction = auction;
+      return answers;
+    }
+  };
 
   const Duration shortest_;
   std::map<std::uint64_t, TimeWindow> calls_;  ///< by auction, until their deadlines
-  Duration slowest_{};                         ///< answer of the current period
-  Duration slowest_before_{};                  ///< answer of the previous period
+  std::map<AgentId, Streak> streaks_;          ///< of bidders whose latest answer was slow
+  SlowestAnswers slowest_;                     ///< of the current period
+  SlowestAnswers slowest_before_;              ///< of the previous period
   std::uint64_t calls_in_period_ = 0;
   Time period_ends_;
   std::uint64_t waits_in_vain_ = 0;

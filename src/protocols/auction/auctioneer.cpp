@@ -400,7 +400,7 @@ void Auctioneer::close_round(const View& view, Session& session, Outbox& out) {
 // Bids: the first one of each bidder counts, in rounds the first of each round.
 
 void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out) {
-  if (window_ && bid->round <= 1) window_->note_answer(bid->auction, view.now);
+  if (window_ && bid->round <= 1) window_->note_answer(bid->auction, from, view.now);
   const auto found = sessions_.find(bid->auction);
   Session* session = found == sessions_.end() ? nullptr : &found->second;
   if (const std::string reason = why_refused(view, from, *bid, session); !reason.empty())
@@ -422,7 +422,7 @@ void Auctioneer::on_bid(const View& view, AgentId from, BidPtr bid, Outbox& out)
 }
 
 void Auctioneer::on_declined(const View& view, AgentId from, const BidDeclined& declined, Outbox& out) {
-  if (window_) window_->note_answer(declined.auction, view.now);
+  if (window_) window_->note_answer(declined.auction, from, view.now);
   const auto session = sessions_.find(declined.auction);
   if (session == sessions_.end()) return;
   session->second.declined.emplace(from, declined.reason.substr(0, kReasonMax));

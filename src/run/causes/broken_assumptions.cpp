@@ -63,7 +63,32 @@ class StackAssumptions {
     }
   }
 
+  /// Every client assumes that it can reach the groups that its options name.
+  void add_unreachable_servers(std::vector<std::string>& causes) const {
+    for (const Group& servers : roster_.groups()) {
+      if (&servers == &group_ || servers.agents.count == 0 || !names_group(servers.name)) continue;
+      const auto is_cut_off = [&](AgentId client) {
+        return std::all_of(servers.agents.begin(), servers.agents.end(),
+                           [&](AgentId server) { return connectivity_.separates(client, server, last_instant()); });
+      };
+      const auto first = std::find_if(group_.agents.begin(), group_.agents.end(), is_cut_off);
+      if (first == group_.agents.end()) continue;
+      const auto others = static_cast<std::uint64_t>(std::count_if(first, group_.agents.end(), is_cut_off)) - 1;
+      causes.push_back(fmt::format("{} {} still cut off from every agent of `{}` at the end", roster_.name(*first),
+                                   others == 0 ? "was" : fmt::format("and {} were", counted(others, "other")),
+                                   servers.name));
+    }
+  }
+
  private:
+  bool names_group(const std::string& name) const {
+    return std::ranges::any_of(stack_, [&](const StackComponent& component) {
+      return std::ranges::any_of(component.options->entries, [&](const Value::Entry& option) {
+        return option.value.text == name || std::ranges::count(option.value.items, name, &Value::text) > 0;
+      });
+    });
+  }
+
   TimeWindow whole_run() const { return {kStartOfRun, result_.end.at}; }
   TimeWindow last_instant() const { return instant_before(result_.end.at); }
 
@@ -159,13 +184,19 @@ void name_broken_assumptions(const RunFacts& facts, Report& report) {
   const bool has_failed = std::ranges::any_of(report.checks, fails);
   const bool is_untested = std::ranges::any_of(
       report.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
+  const bool lacks_progress = std::ranges::any_of(report.checks, [&](const CheckResult& check) {
+    return fails(check) && traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness;
+  });
   std::vector<std::string> causes;
   for (std::size_t i = 0; i < report.scenario.groups.size(); i++) {
     const Group& group = facts.roster.groups()[i];
     if (group.agents.count == 0) continue;
     const std::optional<Advisory> note = byzantine_group_note(facts.roster, group, is_untested);
     if (note) is_untested ? causes.push_back(note->text) : report.notes.push_back(*note);
-    if (has_failed && !note) StackAssumptions(facts, report, i).add_broken(causes);
+    if (!has_failed || note) continue;
+    const StackAssumptions assumptions(facts, report, i);
+    assumptions.add_broken(causes);
+    if (lacks_progress && facts.estimate.load(group.agents.first)) assumptions.add_unreachable_servers(causes);
   }
   report.causes.insert(report.causes.begin(), causes.begin(), causes.end());
 }

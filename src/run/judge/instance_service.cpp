@@ -49,6 +49,7 @@ void count_service_stop(const OwedService& owed, const WorkAccount& all, const R
   if (count.offered == 0 && all.kind().declared && all.count(end).offered == 0) {
     verdict.detail =
         fmt::format("no {} were counted, and those of Byzantine agents never are", kind_in_words(all.kind().name));
+    verdict.values.emplace_back(kNothingCounted, count.offered);
     cases.unserved_since = all.kind().declared->from;
   } else if (const auto stop = count.completed < count.offered ? service_stop(account, end, facts) : std::nullopt) {
     cases.unserved_since = stop->since;

@@ -10,6 +10,9 @@
 
 namespace conclave {
 
+/// A verdict has this value, as 0, if its instance shows no service only because none of its work was counted.
+inline constexpr const char* kNothingCounted = "counted";
+
 class InstanceOutcomes;
 
 class InstanceService {

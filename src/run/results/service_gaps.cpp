@@ -57,6 +57,62 @@ class ServiceGapFinder {
   TimeWindow longest_{kStartOfRun, kStartOfRun}, later_{kStartOfRun, kStartOfRun};
 };
 
+/// Tells lost work from an outage. Both leave units waiting after the last completion. Such a unit is lost if one that
+/// was offered much later, by more than the worst latency, has completed. If most are, the system was still serving,
+/// and the others were only offered too late to be overtaken. Each then waits until the next completion, or until the
+/// last offer if none follows.
+class LostUnitWaits {
+ public:
+  LostUnitWaits(const WorkAccount& account, Time end) : end_(end) {
+    Time last_offer = kStartOfRun, last_served_offer = kStartOfRun;
+    Duration worst{};
+    bool is_any_undone = false;
+    account.each_listed(end, [&](const WorkUnit& unit) {
+      last_offer = std::max(last_offer, unit.offered);
+      is_any_undone = is_any_undone || unit.state != WorkState::completed;
+      if (unit.state != WorkState::completed) return;
+      last_completion_ = std::max(last_completion_, unit.ended);
+      last_served_offer = std::max(last_served_offer, unit.offered);
+      worst = std::max(worst, unit.ended - unit.offered);
+    });
+    if (!is_any_undone) return;
+    std::uint64_t left = 0, lost = 0;
+    account.each(end, [&](const WorkUnit& unit) {
+      if (unit.ended <= last_completion_) return;
+      left += unit.count;
+      if (last_served_offer - unit.offered > worst) lost += unit.count;
+      waits_.push_back({unit.offered, std::max(last_offer, last_completion_)});
+    });
+    if (2 * lost > left)
+      end_at_next_completions(account);
+    else
+      waits_.clear();
+  }
+
+  /// Until when any unit of the account counts as waiting.
+  Time until(const WorkUnit& unit) const {
+    const Time ended = std::min(unit.ended, end_);
+    if (waits_.empty() || unit.ended <= last_completion_) return ended;
+    return std::min(ended, std::ranges::lower_bound(waits_, unit.offered, {}, &TimeWindow::from)->until);
+  }
+
+ private:
+  void end_at_next_completions(const WorkAccount& account) {
+    std::ranges::sort(waits_, {}, &TimeWindow::from);
+    account.each_listed(end_, [&](const WorkUnit& unit) {
+      if (unit.state != WorkState::completed) return;
+      const auto later = std::ranges::lower_bound(waits_, unit.ended, {}, &TimeWindow::from);
+      if (later != waits_.begin()) later[-1].until = std::min(later[-1].until, unit.ended);
+    });
+    for (std::size_t i = waits_.size() - 1; i > 0; i--)
+      waits_[i - 1].until = std::min(waits_[i - 1].until, waits_[i].until);
+  }
+
+  Time end_;
+  Time last_completion_ = kStartOfRun;
+  std::vector<TimeWindow> waits_;  ///< sorted by their start; empty unless work was lost
+};
+
 }  // namespace
 
 nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, Time after) {
@@ -72,6 +128,7 @@ nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, 
   });
   std::ranges::sort(samples);
   const std::size_t slices = std::clamp<std::size_t>(samples.size() / kSamplesPerSlice, 1, kSlicesMax);
+  const LostUnitWaits waits(account, end);
   ServiceGapFinder finder(after, first_completion);
   std::vector<OpenUnitSpan> spans;
   spans.reserve(units / slices + units / slices / 8);
@@ -79,7 +136,7 @@ nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, 
   for (std::size_t slice = slices; slice-- > 0;) {
     const Time from = slice == 0 ? kStartOfRun : samples[slice * samples.size() / slices];
     account.each(end, [&](const WorkUnit& unit) {
-      const Time ended = std::max(unit.offered, std::min(unit.ended, end));
+      const Time ended = std::max(unit.offered, waits.until(unit));
       if (ended < from || ended >= until) return;
       const std::uint64_t key =
           2 * static_cast<std::uint64_t>(nanoseconds(ended)) + (unit.state == WorkState::completed ? 1 : 0);

@@ -343,8 +343,8 @@ constexpr std::string_view kMergeChecksMeaning =
     "by default true in edition 4";
 
 constexpr std::string_view kInconclusiveChecksMeaning =
-    "what an entry of `checks` does if it has cases, but none that could have failed; by default fail in "
-    "edition 3, and warn before";
+    "what an entry of `checks` does if it has cases, but none that could have failed; by default fail from "
+    "edition 3 on, and warn before";
 
 constexpr const char* kDerivedWaitsMeaning =
     "what derived liveness bounds and a derived end allow for. actual, the default from edition 4 on: the scenario's "

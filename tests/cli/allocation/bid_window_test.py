@@ -30,6 +30,16 @@ class Throughput(AllocationTest):
                 with self.subTest(mechanism, faults=faults):
                     self.assert_carried(self.run_document(market({"mechanism": mechanism}, faults=faults)))
 
+    def test_a_steadily_slow_bidder_costs_only_its_delay(self):
+        slow = {"link": "slow", "by": "20ms", "agents": "bidder[5]"}
+        self.assertLess(median_s(self.run_document(market(rate=14, faults=[CRASHES, slow]))), 0.3)
+
+    def test_the_note_recommends_only_options_that_are_off(self):
+        faults = [CRASHES, {"link": "slow", "by": "45ms", "agents": "bidder[5]"}]
+        for options, expected in ({}, "answers were slow or missing"), ({"bid_window": "100ms"}, "(`close_early`)"):
+            (note,) = notes(self.run_document(market(options, rate=15, faults=faults)), "reserved_bidders")
+            self.assertIn(expected, note["text"])
+
     def test_competing_auctioneers_back_off_briefly(self):
         self.assert_carried(self.run_document(market(sellers=3)))
 

@@ -118,6 +118,16 @@ class Noise(CliTest):
             if family == "consensus":
                 self.assertRegex(tests[0].stdout, r"too noisy to judge at 10% with 20 seeds: .*\(about \d+ seeds would do\)")
 
+    def test_a_few_seeds_in_one_mode_of_the_gap_fail_nothing(self):
+        test = ("test", "auction.yaml", "--seeds", 5, "--tolerance", "10%", "--jobs", 1)
+        self.expect(OK, self.conclave("new", "scenario", "auction"))
+        self.expect(OK, self.conclave(*test, "--update"))
+        starter = (self.folder / "auction.yaml").read_text()
+        self.write("auction.yaml", starter + "seed: 11\n")
+        self.expect(OK, self.conclave(*test))
+        self.write("auction.yaml", starter.replace("200Mf", "266Mf"))
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave(*test)).stdout, "median latency.* got more than 10% worse")
+
     def test_a_steady_figure_fails_beside_noisy_ones(self):
         slower = self.recorded_starter("delivery").replace("latency: 10ms", "latency: 12.5ms") + "seed: 41\n"
         said = self.expect(CHECK_FAILED, self.conclave(*self.TEST, self.write("delivery.yaml", slower))).stdout

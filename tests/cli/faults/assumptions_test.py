@@ -53,8 +53,17 @@ class SkippedEvents(ShortScenario):
         self.assertIn("`link: slow` with `senders: peer`", causes)
         self.simulate(agents, {"link": "slow", "senders": "peer", "by": "4ms"}, strict=True)
 
+    def test_uncounted_work_is_not_said_to_wait(self):
+        result = self.simulate(served("pbft"), {"behaviour": "delay", "agents": "user", "by": "2ms"}, code=CHECK_FAILED)
+        self.assertIn("no requests were counted", str(result["checks"]))
+        self.assertNotIn("waiting work", str(result["checks"]))
+
 
 class CutOffPeer(ShortScenario):
+    def test_a_client_is_named(self):
+        self.assertIn("user[1] was still cut off from every agent of `peer`",
+                      self.causes(served("pbft", clients=2), {**CUT, "agents": "user[1]"}))
+
     def test_is_excused_like_a_crashed_one(self):
         for keys in {}, {"stop_at": "1h"}, {"edition": 3}, {"checks": ["conservation"]}, {"network": {"transport": "tcp"}}:
             for fault in CRASH, CUT, TOTAL_LOSS:

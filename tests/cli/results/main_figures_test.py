@@ -87,9 +87,24 @@ class MainFigures(CliTest):
         self.assertRegex(self.said("run", self.write("s.yaml", slow_start)), r"\(at 0 s\), or .* \(at 3.5 s\) after the first")
 
     def test_a_gap_that_never_ends_says_so(self):
-        lossy = PEERS + "faults: [{ link: loss, probability: 30% }]"
-        self.assertNotIn("stopped waiting", self.said("run", self.write("s.yaml", lossy)))
-        self.assertIn("until the run stopped waiting", self.said("run", self.write("s.yaml", lossy.replace("at_least_once, ", ""))))
+        halted = self.write("s.yaml", RAFT.replace("[leader]", "[0..1]"))
+        self.assertIn("until the run stopped waiting", self.said("run", halted, code=CHECK_FAILED))
+
+    def test_lost_work_is_a_gap_only_until_other_work_completes(self):
+        bare, five = PEERS.replace("at_least_once, ", ""), PEERS.replace("count: 2", "count: 5")
+        for scenario, loss, gap_s in ((bare, "probability: 30%", 0), (bare, "probability: 100%, from: 1s, until: 3s", 2),
+                                      (five, 'probability: 100%, agents: "peer[2]", from: 3s', 0)):
+            with self.subTest(loss):
+                result = self.run_json(self.write("s.yaml", f"{scenario}faults: [{{ link: loss, {loss} }}]"))
+                self.assertAlmostEqual(gap_s, result["performance"]["longest_gap_ns"] / 1e9, delta=0.15)
+
+    def test_a_warning_does_not_list_checks_that_could_not_apply(self):
+        jobs = ("edition: 4\nfaults: [{ link: loss, kinds: [new_view] }]\nagents:\n"
+                "  - { group: member, count: 4, stack: [hierarchy_member] }\n"
+                "  - { group: owner, stack: [job_owner], workload: { requests: 1 } }\n")
+        said = self.said("run", self.write("s.yaml", jobs))
+        self.assertIn("warning", said)
+        self.assertNotIn("job_stop", said)
 
     def test_messages_that_were_given_up_either_failed_or_arrived(self):
         once = PEERS.replace("workload", "at_least_once: { attempts: 1 }, workload") + "faults: [{ link: loss, probability: 20% }]"
