@@ -1,9 +1,12 @@
 #include "engine/derived_options.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/assert.hpp"
 #include "core/derivation.hpp"
+#include "core/link_rule.hpp"
+#include "core/protocol_growth.hpp"
 #include "engine/derived_timers.hpp"
 #include "engine/platform/platform.hpp"
 
@@ -83,6 +86,17 @@ void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deploym
     notes.push_back(std::move(*note));
 }
 
+/// True if the scenario has an outage, a partition or heavy loss.
+bool may_disconnect_agents(const Scenario& scenario) {
+  constexpr double kHeavyLoss = 0.2;
+  const auto disconnects = [&](const LinkFault& fault) {
+    if (fault.probability.value() < kHeavyLoss) return false;
+    if (!find_component(LinkKind::kName, fault.rule.name)->built_in) return true;  // a user's rule is made only once
+    return fault.rule.make({scenario.roster, Stream(scenario.seed, "link")})->loses();
+  };
+  return !scenario.outages.empty() || std::ranges::any_of(scenario.link_faults, disconnects);
+}
+
 }  // namespace
 
 void DerivedOptions::derive(const NetworkEstimate& estimate) {
@@ -104,6 +118,10 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
       note_long_timers(section.layers[i], stack.layers[i], deployment, "agents." + section.name, advisories_.notes);
     note_long_timers(section.protocol, stack.protocol, deployment, "agents." + section.name, advisories_.notes);
   }
+  std::erase_if(advisories_.notes, [&](const Advisory& note) {
+    return note.kind == kProtocolGrowth && text_named(note.values, "condition") == kAfterDisconnection &&
+           !may_disconnect_agents(scenario_);
+  });
   stacks_ = std::move(stacks);
 }
 

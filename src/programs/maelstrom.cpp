@@ -22,6 +22,7 @@
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
 #include "core/json.hpp"
+#include "core/protocol_growth.hpp"
 #include "core/user_error.hpp"
 #include "programs/envelope.hpp"
 #include "programs/launch_hint.hpp"
@@ -140,6 +141,20 @@ class MaelstromNode final : public Protocol {
       if (variable.find('=') == std::string::npos || variable.front() == '=')
         diagnostics.error(written.find("environment")->at, fmt::format("`{}` is not a variable assignment", variable),
                           "expected NAME=value");
+  }
+
+  /// No trial run estimates the memory of programs, so a large group gets a note with a typical figure.
+  static void derive(Options&, const Deployment& deployment, Derivation& derivation) {
+    constexpr std::uint64_t kPythonProcessBytes = 5'000'000, kNotableBytes = 2'000'000'000;
+    const std::uint32_t nodes = deployment.group.agents.count;
+    const std::uint64_t bytes = nodes * kPythonProcessBytes;
+    if (bytes < kNotableBytes) return;
+    derivation.note(kProtocolGrowth, {},
+                    fmt::format("starts {} processes, so the run can be very slow or exhaust the memory: with a small "
+                                "Python program, they need about {:.0f} GB. Use fewer nodes, or write the protocol "
+                                "with Conclave's Python or C++ API, whose agents share one process",
+                                nodes, static_cast<double>(bytes) / 1e9),
+                    {{"agents", nodes}, {"bytes", bytes}});
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {

@@ -17,13 +17,18 @@ TraceRecorder::TraceRecorder(const std::filesystem::path& folder, bool compresse
     : folder_(folder), open_(std::in_place, folder, compressed, header, roster) {}
 
 void TraceRecorder::limit(std::uint64_t events, std::function<void()> on_omitted) {
+  // One window can deliver millions of votes, whose events would all be built and sorted before the first is observed.
+  // So their broadcasts already end the trace. The margin is for a run that ends with messages in flight.
+  constexpr std::uint64_t kMessageMargin = 10;
   room_ = events;
+  messages_max_ = kMessageMargin * events;
   on_omitted_ = std::move(on_omitted);
 }
 
 void TraceRecorder::observe(const Event& event) {
   if (!open_) return;
-  if (room_ == 0) {
+  if (event.kind == EventKind::sent) messages_ += std::uint64_t{event.copy} + 1;
+  if (room_ == 0 || messages_ > messages_max_) {
     open_.reset();
     return on_omitted_();
   }

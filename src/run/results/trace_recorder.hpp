@@ -21,7 +21,7 @@ class TraceRecorder final : public Observer {
   /// Throws OutputError, as do observe() and close().
   TraceRecorder(const std::filesystem::path& folder, bool compressed, std::string_view header, const Roster& roster);
 
-  /// Gives the trace up if it gets more events, and then calls `on_omitted`.
+  /// Gives the trace up if it gets more events, or if far more messages are sent, and then calls `on_omitted`.
   void limit(std::uint64_t events, std::function<void()> on_omitted);
 
   EventKinds interests() const override { return open_ ? EventKinds::all() : EventKinds{}; }
@@ -41,6 +41,8 @@ class TraceRecorder final : public Observer {
   const std::filesystem::path folder_;
   std::optional<OpenTrace> open_;
   std::uint64_t room_ = ~std::uint64_t{0};  ///< in events
+  std::uint64_t messages_ = 0;
+  std::uint64_t messages_max_ = ~std::uint64_t{0};
   std::function<void()> on_omitted_;
 };
 

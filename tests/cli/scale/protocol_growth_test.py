@@ -37,6 +37,30 @@ class Growth(CliTest):
                 self.assertNotIn("very slow", self.said(remedied, "validate"))
         self.assertNotIn("very slow", self.said(consensus("pbft", 1000), "validate"))
 
+    def test_any_likely_view_change_gets_the_note(self):
+        for fault, is_likely in (({"link": "partition", "between": ["replica[0]", "replica[1..119]"], "from": "2s"}, True),
+                                 ({"link": "loss", "probability": "50%"}, True),
+                                 ({"behaviour": "crash", "agents": "replica[1..60]", "at": "2s"}, True),
+                                 ({"behaviour": "crash", "agents": "replica[1..12]", "at": "2s"}, False),
+                                 ({"link": "loss", "probability": "1%"}, False),
+                                 ({"link": "jitter", "mean": "1ms"}, False)):
+            with self.subTest(fault):
+                self.assertEqual("very slow" in self.said(consensus("pbft", 120, [fault]), "validate"), is_likely)
+
+    def test_many_programs_get_the_note(self):
+        self.expect(OK, self.conclave("new", "scenario", "maelstrom"))
+        for nodes in 50, 1000:
+            result = self.expect(OK, self.conclave("validate", "maelstrom.yaml", "--set", f"agents.n.count={nodes}"))
+            self.assertEqual("fewer nodes" in result.stderr, nodes == 1000)
+
+    def test_the_default_trace_ends_before_a_flood_of_votes_arrives(self):
+        for replicas in 100, 600:
+            content = consensus("pbft", replicas) | {
+                "platform": {"star": {"latency": "50ms"}}, "stop_at": "250ms", "promised_checks": False}
+            content["agents"][1]["workload"] = {"requests": 1}
+            result = self.conclave("run", self.write("a.yaml", json.dumps(content)), "--json")
+            self.assertEqual("trace_omitted" in self.expect(OK, result).stdout, replicas == 600)
+
     def test_run_says_it_apart_from_the_summary(self):
         content = consensus("mysticeti", 400) | {"stop_at": "1us", "promised_checks": False}
         self.assertIn("fewer validators", self.said(content, "run"))

@@ -88,19 +88,24 @@ PbftViewChangeCost view_change_with_full_log(const Pbft::Options& options, const
                                        deployment.group.agents.count);
 }
 
-/// Notes the cubic size of a view change, if a fault of the first primary makes one likely.
+/// Notes the cubic size of a view change, if one is likely: the first primary has a fault, the replicas without
+/// faults are no quorum, or the network disconnects agents.
 void note_large_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
   // From about this size on, a view change occupies links of 1 Gbit/s for longer than `progress` waits.
   constexpr double kExpensiveViewChangeBytes = 1e10;
   const AgentRange replicas = deployment.group.agents;
   const bool is_full = options.new_view != NewViewForm::digests;
   if (!is_full && options.certificates != ProofForm::list) return;
-  if (deployment.roster.planned_faults(replicas[options.first_leader.value_or(0)]).empty()) return;
   const std::uint32_t n = replicas.count, quorum = byzantine_quorum(n, options.f.value_or(most_faulty(n)));
+  const auto has_fault = [&](AgentId replica) { return !deployment.roster.planned_faults(replica).empty(); };
+  std::uint32_t faulty = 0;
+  for (const AgentId replica : replicas) faulty += has_fault(replica);
+  const bool replicas_cause_it = has_fault(replicas[options.first_leader.value_or(0)]) || n - faulty < quorum;
   const auto each = static_cast<double>(view_change_with_full_log(options, deployment, quorum).change.bytes);
   if (const double bytes = each * n * (n + (is_full ? quorum : 0)); bytes >= kExpensiveViewChangeBytes)
     note_protocol_growth(derivation, "a view change with a full log", n, bytes,
-                         "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`");
+                         "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`",
+                         replicas_cause_it ? std::string_view() : kAfterDisconnection);
 }
 
 /// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log. Returns
