@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "core/decimal.hpp"
 #include "core/params.hpp"
 #include "scenario/import/sheet.hpp"
 
@@ -67,6 +68,14 @@ bool parses_as(const std::string& text) {
   return !parse(text, value);
 }
 
+/// Whether `number` times `factor` is an integer.
+bool is_whole_multiple(const Decimal& number, std::uint64_t factor) {
+  auto scaled = number.mantissa * factor;
+  for (std::int64_t i = 0; i < number.places; i++, scaled /= 10)
+    if (scaled % 10 != 0) return false;
+  return true;
+}
+
 /// The size of `unit` in the smallest unit of its kind.
 template <class Quantity>
 Quantity one_unit(const std::string& unit) {
@@ -121,11 +130,18 @@ std::string DecimalNumber::text() const {
 }
 
 std::optional<std::string> DecimalNumber::rounded_text(QuantityKind kind, const std::string& unit) const {
-  const std::string exact = text() + unit;
+  // parse() would round a finer or longer number too, but this text goes into the resolved scenario and its hash.
+  constexpr std::size_t kKeptDigitsMax = 18;
+  const std::string plain = text(), exact = plain + unit;
+  const bool is_short = plain.size() - (exponent_ < 0 ? 1 : 0) <= kKeptDigitsMax;
+  std::string_view rest = plain;
+  const Decimal number = Decimal::take(rest).value_or(Decimal{});
   // `factor` converts to the smallest unit, and `shift` is the power of ten between that unit and `result_unit`.
-  const auto round = [&](bool is_exact, std::uint64_t factor, long shift,
+  const auto round = [&](bool parses, std::uint64_t factor, long shift,
                          const char* result_unit) -> std::optional<std::string> {
-    if (is_exact) return exact;
+    const bool fits =
+        kind == QuantityKind::probability ? number.divided_by(100) <= 1 : is_whole_multiple(number, factor);
+    if (parses && is_short && fits) return exact;
     const std::optional<std::uint64_t> count = scaled_decimal(digits_, exponent_, factor);
     if (!count) return std::nullopt;
     return DecimalNumber(std::to_string(*count), shift).text() + result_unit;

@@ -1,4 +1,4 @@
-// Converts a table's numbers to the exact notation of core/units.hpp, which has no exponents and does not round.
+// Converts a table's numbers to the notation of core/units.hpp, without exponents and rounded to their resolution.
 #pragma once
 
 #include <optional>

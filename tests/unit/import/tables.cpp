@@ -214,6 +214,7 @@ TEST_CASE("tables: a row with more cells than titles is shifted") {
 }
 
 TEST_CASE("tables: numbers are rounded to the resolution of their option") {
+  CHECK(records("risk (%)\n33.333333333333336\n100.0000000000001\n") == "[{risk: 33.333333333333336%}, {risk: 100%}]");
   CHECK(records("price\n33.333333333333336\n0.0000005\n1.9999999\n") ==
         "[{price: 33.333333}, {price: 0.000001}, {price: 2}]");
   CHECK(records("within (min),size (kB),risk (%)\n0.3333333333333333,1.0006,3.333333333333333481e+01\n") ==
