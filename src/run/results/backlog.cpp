@@ -253,8 +253,10 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
   // This saves the sound runs a further pass over their units.
   const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
   if (units >= kOfferingStepsLeast && !all_were_quick) add_congestion(trend, account, end, resources);
+  // Uplinks that stay busy until the backlog is cleared outrank a resource that is full only while work is offered.
   if (const auto uplinks = trend.saturated == true ? resources.rotating_uplinks(account, end) : std::nullopt)
-    if (!trend.bottleneck || uplinks->utilisation > trend.bottleneck->utilisation) trend.bottleneck = uplinks;
+    if (!trend.bottleneck || uplinks->utilisation > std::min(trend.bottleneck->utilisation, kBottleneckLeast))
+      trend.bottleneck = uplinks;
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.
   const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();

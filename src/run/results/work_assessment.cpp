@@ -19,8 +19,6 @@ namespace conclave {
 
 namespace {
 
-constexpr double kBottleneckLeast = 0.8;
-
 Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceStop>& stop) {
   std::vector<std::string> parts;
   if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));

@@ -11,6 +11,9 @@
 
 namespace conclave {
 
+/// From this utilisation over the whole period of the work, a resource is the bottleneck of a saturated run.
+inline constexpr double kBottleneckLeast = 0.8;
+
 struct Bottleneck {
   std::string name;
   double utilisation = 0;
