@@ -326,8 +326,9 @@ const ParamTable& ResultsSection::params() {
   static const auto table =
       Params<ResultsSection>()
           .add("trace", &ResultsSection::trace,
-               "when `conclave run` keeps the trace; small: if it has at most 20,000 events, or the run has external "
-               "programs. By default small from edition 2 on, and always in edition 1")
+               "when `conclave run` keeps the trace; small: if it has at most 20,000 events and the run sends at "
+               "most 200,000 messages, or if the run has external programs. By default small from edition 2 on, and "
+               "always in edition 1")
           .add("lists", &ResultsSection::lists,
                "short: lists in the outcome end after 100 entries; long: most end after 1,000. Totals cover all "
                "entries, and `--tables` lists them. By default short from edition 2 on, and long in edition 1");

@@ -40,7 +40,7 @@ class Defaults(Edition):
         self.assertIn("`crypto` has no effect", self.run_text(unsigned + "crypto: { signatures: ed25519 }\n")["notes"][0])
 
     def test_an_unknown_edition_is_rejected(self):
-        for edition in (0, 4):
+        for edition in (0, 5):
             result = self.conclave("run", self.write("s.yaml", f"edition: {edition}\n" + SMALL))
             self.assertIn("s.yaml:1:10: error", self.expect(USAGE, result).stderr)
 

@@ -7,7 +7,8 @@ import textwrap
 import threading
 import unittest
 
-from support import CHECK_FAILED, OK, USAGE, CliTest
+from application_support import ApplicationTest
+from support import CHECK_FAILED, OK, USAGE
 
 PRELUDE = """\
 import ctypes, os, pathlib, tempfile
@@ -20,7 +21,7 @@ def compiled_write(path):
 """
 
 
-class OutputsTest(CliTest):
+class OutputsTest(ApplicationTest):
     def run_program(self, program, options="", code=OK):
         """Returns the text of each warning and note by its kind."""
         self.write("app/main.py", PRELUDE + textwrap.dedent(program))

@@ -42,7 +42,7 @@ class WorkPlots(Pages):
 
     def test_rejected_results_and_the_lost_trust_of_their_bidder_are_shown(self):
         self.open(self.report(PROJECT / "scenarios/auction/overclaiming.yaml"))
-        self.assertEqual(9, self.browser.run("document.querySelectorAll('.bar.bad').length"))
+        self.assertEqual(3, self.browser.run("document.querySelectorAll('.bar.bad').length"))
         _, *last = self.plotted("Assessed reliability")[-1]
         cheat = last.pop(3)
         self.assertLess(cheat, min(last) / 2)

@@ -31,7 +31,8 @@ TEST_CASE("auctioneer: options that contradict each other are refused with their
   check_refused(errors_of("{ mechanism: second_prize }"), "did you mean `second_price`?");
   check_refused(errors_of("{ scoring: topsy }"), "unknown scoring `topsy`");
   check_refused(errors_of("{ lot: 3 }"), "`contract_net` auctions one task at a time");
-  check_refused(errors_of("{ mechanism: second_score }"), "which `weighted_sum` is not");
+  CHECK(errors_of("{ mechanism: second_score }").empty());  // it chooses its scoring
+  check_refused(errors_of("{ mechanism: second_score, scoring: weighted_sum }"), "which `weighted_sum` is not");
   check_refused(errors_of("{ bidders: nobody }"), "there is no group `nobody` of bidders");
   CHECK(errors_of("{ tasks: [{ reserve: 101 }] }").empty());  // the criterion cost reaches as far
   check_refused(errors_of("{ tasks: [] }"), "there are no tasks");
