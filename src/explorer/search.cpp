@@ -228,10 +228,13 @@ class Search {
       if (can_use(method))
         jobs.insert(jobs.begin() + (method == SearchMethod::crashes ? kCrashJobPosition : kOutageJobPosition),
                     lasting_job(method, state_.generation, parents, draws.child(jobs.size())));
-    for (const auto& [method, position, schedules] : kDirectedJobs)
-      if (can_use(method))
-        jobs.insert(jobs.begin() + position,
-                    directed_job(method, schedules * state_.instances, draws.child(jobs.size())));
+    for (const auto& [method, position, schedules] : kDirectedJobs) {
+      if (!can_use(method)) continue;
+      // Most repeats are splits too, so later generations give both one budget, and do not delay the other methods.
+      const bool is_shared = method == SearchMethod::splits && state_.generation >= kEarlyGenerations;
+      const std::uint64_t own = schedules - (is_shared ? kRepeatSchedules : 0);
+      jobs.insert(jobs.begin() + position, directed_job(method, own * state_.instances, draws.child(jobs.size())));
+    }
     if (can_use(SearchMethod::repeats))
       jobs.push_back(
           directed_job(SearchMethod::repeats, kRepeatSchedules * state_.instances, draws.child(jobs.size())));
