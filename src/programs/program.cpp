@@ -69,8 +69,10 @@ bool is_go(const std::string& file) {
   std::ifstream in(file, std::ios::binary);
   char magic[4] = {};
   if (!in.read(magic, sizeof magic) || std::string_view(magic + 1, 3) != "ELF") return false;
-  const std::string rest((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
-  return rest.find("Go buildinf:") != std::string::npos;  // the marker that Go's linker writes
+  // The marker that Go's linker writes follows the byte 0xff. The whole file would be most of a small run's memory.
+  for (std::string piece; std::getline(in, piece, '\xff');)
+    if (piece.find("Go buildinf:") != std::string::npos) return true;
+  return false;
 }
 
 struct Pipe {

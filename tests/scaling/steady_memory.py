@@ -4,14 +4,11 @@ Each case runs without checks at two lengths, which are long enough to fill buff
 difference in peak memory belongs to its protocols, its faults and its family's outcome. Each checker is then added alone to
 the first case that has it. Growth is given for each additional unit of work, or for each event if a case has no more work.
 
-A checker's growth is a difference of four peaks, and varies by about 1 MiB between measurements. So a growth that exceeds its
-need is measured again several times, and the median counts.
+The peaks are those of the allocated bytes, because resident memory varies by about 1 MiB between equal runs.
 """
 
 import argparse
 import dataclasses
-import functools
-from collections.abc import Callable
 
 import cases
 from measure import CaseError, Cost, measure
@@ -20,7 +17,6 @@ SHORT_RUN = 10  # times the shorter run of the case
 AUCTIONS_LEAST = 1100  # the results list 1,000 auctions with their bids
 LONG_RUN = 3  # times the short run
 MEBIBYTES_LISTED = 1.0
-MEASUREMENTS = 5  # of a growth that exceeds its need
 
 
 @dataclasses.dataclass(frozen=True)
@@ -58,13 +54,13 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("gossip/", "coverage"), Need(250_000, "It keeps each receipt, and a message has up to 2,000.")),
     **dict.fromkeys(("maelstrom/", "operations", "echoes", "unique_ids", "set_full", "counter", "linearizable", "logs",
                      "transactions"), Need(1000, "It keeps the history of operations.")),
-    **dict.fromkeys(("maelstrom/txn-list-append", "transactions"), Need(4000, "Each read in the history has its whole list.")),
+    **dict.fromkeys(("maelstrom/txn-list-append", "transactions"), Need(3000, "Each read in the history has its whole list.")),
     "coded/": Need(40_000, "It keeps each receipt, and the members' buffers fill."),
     "models/": Need(450, "The outcome keeps the times of each call."),
     **dict.fromkeys(("models/own_samples", "models/jobs"), Need(1500, "The outcomes keep each poll or task, and its calls.")),
     **dict.fromkeys(("models/voters", "models/wrong_answer"), Need(16_000, "The outcomes keep each voter's answer and call.")),
     "models/bidders": Need(4000, "It has the needs of auctions and of model calls."),
-    "result_support": Need(250, "It keeps each poll."),
+    "result_support": Need(200, "It keeps each poll."),
     "result_accuracy": Need(250, "It counts the results of each task, for its confidence interval."),
     "pipeline/": Need(300, "It has the needs of all four families."),
 }
@@ -100,29 +96,16 @@ def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: 
     if name.startswith("auction/"):
         short = max(short, -(-AUCTIONS_LEAST // case.scenario(size, 1)["agents"][0]["workload"]["requests"]))
     return Growth.between(*(measure(options.program, {**case.scenario(size, each), "checks": checks}, 3 * options.cpu_limit,
-                                    huge_pages=False) for each in (short, LONG_RUN * short)))
+                                    allocated=True) for each in (short, LONG_RUN * short)))
 
 
 def need_of(name: str) -> Need | None:
     return NEEDS.get(name) or NEEDS.get(name.split("/")[0] + "/")
 
 
-def checker_growth(options: argparse.Namespace, name: str, case: cases.Case, check: object, bare: Growth | None = None) -> Growth:
-    bare = bare or growth_of(options, name, case, [])
-    checked = growth_of(options, name, case, [check])
-    return dataclasses.replace(checked, mebibytes=checked.mebibytes - bare.mebibytes)
-
-
 def exceeds_need(name: str, growth: Growth) -> bool:
     need = need_of(name)
     return growth.mebibytes >= MEBIBYTES_LISTED and not (need and growth.bytes_each <= need.bytes_most)
-
-
-def confirmed(name: str, first: Growth, measure_again: Callable[[], Growth]) -> Growth:
-    if not exceeds_need(name, first):
-        return first
-    growths = [first, *(measure_again() for _ in range(MEASUREMENTS - 1))]
-    return sorted(growths, key=lambda growth: growth.mebibytes)[MEASUREMENTS // 2]
 
 
 def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tuple[list[str], list[str], list[str]]:
@@ -134,14 +117,13 @@ def survey(options: argparse.Namespace, selected: dict[str, cases.Case]) -> tupl
         if (name, "length") in cases.INHERENT:  # its longer run is no steady run
             continue
         try:
-            measure_bare = functools.partial(growth_of, options, name, case, [])
-            bare = growths[name] = confirmed(name, measure_bare(), measure_bare)
+            bare = growths[name] = growth_of(options, name, case, [])
             print(f"{name:34}{bare.text()}", flush=True)
             for check in case.scenario(case.sizes[0], 1)["checks"]:
                 checker = check if isinstance(check, str) else next(iter(check))
                 if checker not in growths:
-                    measure_checker = functools.partial(checker_growth, options, name, case, check)
-                    growths[checker] = confirmed(checker, measure_checker(bare), measure_checker)
+                    checked = growth_of(options, name, case, [check])
+                    growths[checker] = dataclasses.replace(checked, mebibytes=checked.mebibytes - bare.mebibytes)
                     print(f"  {checker:32}{growths[checker].text()}", flush=True)
         except CaseError as error:
             errors.append(f"{name}: {error}")
