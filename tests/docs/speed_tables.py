@@ -51,7 +51,7 @@ class Table:
 
 PHASES, WRITES = "peers/three phases", "peers/quorum writes"
 PROCESSES = "SimPy's processes"
-THOUSANDS = ("raft", "hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
+THOUSANDS = ("hierarchy", "hotstuff", "auction", "delivery", "tendermint", "pbft", "simplex")
 FAMILIES_ROW = "loaded/families"
 # The cases of that row, each with its agents and its load.
 LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
@@ -66,20 +66,10 @@ def readme(rows: Rows) -> str:
     table = Table(rows, "case | result | conditions", "---|---|---")
     table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT"),
               f"all nine promised checks; {table.ratio(PHASES, 'SimPy', 'PBFT')} as fast as SimPy, which only counts votes")
-    table.add("a Python protocol against SimPy",
-              f"{table.ratio(PHASES, 'SimPy', 'in Python')} as fast with callbacks, "
-              f"{table.ratio(WRITES, PROCESSES, 'coroutines')} with coroutines",
-              "three-phase voting; quorum writes with timeouts; SimPy in the same style")
-    table.add("a hierarchy of 1,000 members with one short job", table.time("hierarchy/short_job"), "no faults")
-    table.add("one PBFT decision among 3,000 or 10,000 replicas",
-              "; ".join(f"{table.time(row)}, {table.memory(row)}" for row in ("realistic/costs_3000", "realistic/costs_10000")),
-              "handling and signature costs, no faults, no trace")
-    table.add("GossipSub with 100,000 peers", f"{table.time('gossip/gossipsub')}, {table.memory('gossip/gossipsub')}",
-              "ten messages of 1 kB, default options, no trace")
-    for position, (case, (agents, load)) in enumerate(LOADED.items()):
+    for position, case in enumerate(("hotstuff", "contract_net", "hierarchy")):
+        agents, load = LOADED[case]
         setting = "likewise" if position else "four regions, 1% loss, reordering, 10% faulty agents, no timer set"
         table.add(agents, f"{table.time(FAMILIES_ROW, case)}, {table.memory(FAMILIES_ROW, case)}", f"{load} for 20 s; {setting}")
-    table.add("the search for bugs", f"{number(table.rate('search'))} schedules per second", "4 PBFT replicas, `--requests 1`")
     return table.text()
 
 
