@@ -436,3 +436,16 @@ parameters:
 metrics: { p99: performance.latency_ns.p99 }
 labels: { count: replicas }
 figures: [{ x: count, y: p99, series: latency }]
+---
+scenario: scenarios/consensus/pbft_4.yaml
+parameters:
+  - list:   # the first seeds select the settings, and the later ones confirm their effects
+      - { seed: 1 }
+      - { seed: 1, platform.star.latency: 125us }
+      - { seed: 6 }
+      - { seed: 6, platform.star.latency: 125us }
+repetitions: 5
+metrics: { p99: performance.latency_ns.p99 }
+sensitivity:
+  metric: p99
+  settings: [{ path: platform.star.latency, value: 500us, origin: stated }]
