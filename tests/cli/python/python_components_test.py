@@ -329,7 +329,7 @@ class Exploring(PythonTest):
         source = (TEMPLATES / "consensus/unison.py").read_text()
         self.write("scenarios/unison.yaml", (TEMPLATES / "consensus/scenarios/unison.yaml").read_text())
         search = ["explore", "scenarios/unison.yaml", "--json", "--jobs", 1, "--requests", 1, "--set", "agents.client.count=2",
-                  "--set", "checks=[agreement]"]
+                  "--set", "checks=[agreement]", "--set", "promised_checks=false"]
         self.write("unison.py", source)
         self.expect(OK, self.conclave(*search, "--schedules", 300))
         # If `started` survived an execution, the bug would vanish after the first two.
