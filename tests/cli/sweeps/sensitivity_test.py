@@ -98,8 +98,10 @@ class Sensitivity(CliTest):
         for seed in count([3], range(20)):
             path, scenario = planted(seed % 5, random.Random(seed))
             stacks = [f"--path={each['group']}.{name}" for each in scenario["agents"] for name in each["stack"]]
+            # `job_limit` refuses jobs instead of queueing them, so it limits the throughput and not the latency.
+            figure = ["--figure=throughput"] if path.endswith("job_limit") else []
             with self.subTest(seed):
-                first = self.ranking(scenario, "--seed", seed, "--seeds", 2, *stacks)["settings"][0]
+                first = self.ranking(scenario, "--seed", seed, "--seeds", 2, *stacks, *figure)["settings"][0]
                 self.assertEqual((f"agents.{path}", "better", "stated"), (first["path"], first["effect"], first["origin"]))
 
     @in_both_sizes
