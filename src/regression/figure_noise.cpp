@@ -33,7 +33,9 @@ double FigureNoise::bound() const {
   constexpr double kFalseAlarms = 0.01;
   const auto runs_before = static_cast<double>(before_.runs), runs_after = static_cast<double>(after_.runs);
   const double error_before = before_.deviation / std::sqrt(runs_before);
-  const double error = std::hypot(error_before, after_.deviation / std::sqrt(runs_after));
+  const double error_after = after_.deviation / std::sqrt(runs_after);
+  // With std::hypot, the wheel would need glibc 2.35.
+  const double error = std::sqrt(error_before * error_before + error_after * error_after);
   if (before_.runs < 2 || error == 0) return 0;
   const double share = (error_before / error) * (error_before / error);
   const double freedom = 1 / (share * share / (runs_before - 1) + (1 - share) * (1 - share) / (runs_after - 1));
