@@ -15,6 +15,7 @@ void* __libc_memalign(size_t alignment, size_t size);
 void __libc_free(void* block);
 
 static _Atomic int64_t allocated;
+static void* _Atomic newest;
 static int64_t* peak;
 
 __attribute__((constructor)) static void start_recording(void) {
@@ -27,9 +28,14 @@ __attribute__((constructor)) static void start_recording(void) {
 }
 
 static void* counted(void* block) {
-  const int64_t now = allocated += (int64_t)malloc_usable_size(block);
-  if (peak && now > *peak) *peak = now;
-  return block;
+  allocated += (int64_t)malloc_usable_size(block);
+  return newest = block;
+}
+
+// A block that is freed at once does not count. The engine grows its heap with one, which would hide any smaller peak.
+static void release(void* block) {
+  if (peak && block != newest && allocated > *peak) *peak = allocated;
+  allocated -= (int64_t)malloc_usable_size(block);
 }
 
 void* malloc(size_t size) {
@@ -41,7 +47,7 @@ void* calloc(size_t count, size_t size) {
 }
 
 void* realloc(void* block, size_t size) {
-  allocated -= (int64_t)malloc_usable_size(block);
+  release(block);
   return counted(__libc_realloc(block, size));
 }
 
@@ -55,6 +61,6 @@ int posix_memalign(void** block, size_t alignment, size_t size) {
 }
 
 void free(void* block) {
-  allocated -= (int64_t)malloc_usable_size(block);
+  release(block);
   __libc_free(block);
 }

@@ -60,7 +60,7 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("models/own_samples", "models/jobs"), Need(1500, "The outcomes keep each poll or task, and its calls.")),
     **dict.fromkeys(("models/voters", "models/wrong_answer"), Need(16_000, "The outcomes keep each voter's answer and call.")),
     "models/bidders": Need(4000, "It has the needs of auctions and of model calls."),
-    "result_support": Need(200, "It keeps each poll."),
+    "result_support": Need(120, "It keeps each poll."),
     "result_accuracy": Need(250, "It counts the results of each task, for its confidence interval."),
     "pipeline/": Need(300, "It has the needs of all four families."),
 }
