@@ -20,12 +20,26 @@ bool are_reserved_by_bids(std::uint64_t busy, std::uint64_t contracts) {
   return busy > 0 && 4 * contracts <= 3 * busy;
 }
 
+bool declares_bid_window(std::string_view protocol) {
+  const ComponentInfo* info = find_component(ProtocolKind::kName, protocol);
+  return info && std::ranges::count(info->params->params(), "bid_window", &ParamTable::Param::name) > 0;
+}
+
+/// The options of the group's protocol that has a bid window, which a layer may embed. Null if there is none.
+const Value* bidding_options(const NetworkEstimate& estimate, const Group& group) {
+  if (declares_bid_window(group.protocol)) return estimate.options(group.name, group.protocol);
+  for (const ComponentInfo& layer : all_components())
+    if (const Value* options = layer.kind == LayerKind::kName ? estimate.options(group.name, layer.name) : nullptr)
+      for (const Value::Entry& embedded : options->entries)
+        if (embedded.value.is_map() && declares_bid_window(embedded.key)) return &embedded.value;
+  return nullptr;
+}
+
 }  // namespace
 
 ReservationWaits::ReservationWaits(const RunFacts& facts) {
   for (const Group& group : facts.roster.groups()) {
-    const Value* layer = facts.estimate.options(group.name, "auctioned");
-    const Value* options = layer ? layer->find("auctioneer") : facts.estimate.options(group.name, "auctioneer");
+    const Value* options = bidding_options(facts.estimate, group);
     if (!options || option_in<Duration>(options, "shortest_window")) continue;
     for (const std::string_view option : {"close_early", "adaptive_window"})
       if (!option_in<bool>(options, option).value_or(false)) remedies_.insert(option);
