@@ -121,6 +121,9 @@ class SensitivityStudy {
       labels_.set(figure.name, Value::scalar(figure.label, true));
       if (figure.better == BetterIf::higher) section_.higher_is_better.push_back(figure.name);
       if (command_.figure == figure.name || command_.figure == figure.path) section_.metric = figure.name;
+      // Without measured work, each kind has its own latency. The ranking names the one that it takes.
+      if (section_.metric.empty() && command_.figure == "latency" && figure.path.ends_with(".latency_ns.mean"))
+        section_.metric = figure.name;
     }
     if (section_.metric.empty())
       throw UserError(fmt::format("--figure: the scenario's run has no main figure `{}`\n      = {}", command_.figure,

@@ -172,6 +172,11 @@ class Sensitivity(CliTest):
             browser.open(self.folder / "a.html")
             self.assertIn("2500us: 2.5 ms", browser.run("document.querySelector('figure svg').textContent"))
 
+    def test_a_scenario_without_a_workload_is_ranked_by_its_own_latency(self):
+        self.expect(OK, self.conclave("new", "scenario", "membership"))
+        ranked = self.conclave("sweep", "sensitivity", "membership.yaml", "--path", "platform", "--seeds", 1, "--jobs", 1)
+        self.assertIn("mean latency of detections: ", self.expect(OK, ranked).stdout)
+
     def test_bad_flags_lose_nothing(self):
         for flags, message in ((("--factor", 1), "above 1"), (("--figure", "latncy"), "latency"),
                                (("--path", "agents.node.server.servce"), "server.service"), (("-o", "server.py"), "did not write")):
