@@ -152,6 +152,7 @@ bool sends_requests(const Deployment& deployment, const Group& group, const Grou
   return used && used->text == replicas.name;
 }
 
+/// A view takes its empty time divided by 1 - utilisation, so timers would grow without bound near an overload.
 constexpr std::int64_t kUtilisationPercentMax = 85;
 
 /// A rate is measured over this time. Shorter peaks only queue.

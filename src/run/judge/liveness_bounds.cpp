@@ -24,6 +24,8 @@ namespace conclave {
 namespace {
 
 constexpr std::string_view kEveryFamily = "any";
+/// A step of recovery is the longest timer or a broadcast with its replies, plus the delay of lasting faults. A bound
+/// has room for many steps, because it only has to tell a stall from a slow recovery.
 constexpr Duration kRecoveryStepLeast = std::chrono::seconds(1);
 constexpr std::uint64_t kRecoveryStepsPerBound = 10;
 /// Work waits for the fault itself, for a timer that has backed off meanwhile, and for the backlog.
