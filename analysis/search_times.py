@@ -253,9 +253,11 @@ def mutants(build: pathlib.Path) -> Iterator[Case]:
 
 
 def generator_names() -> list[str]:
-    """From the reference, which a test compares with the program."""
-    section = (PROJECT / "docs/reference/search-rules.md").read_text().split("### Generators")[1].split("###")[0]
-    return re.findall(r"^\| `(\w+)` \|", section, re.M)
+    """From the explorer's README, which a test compares with the program."""
+    section = (PROJECT / "src/explorer/README.md").read_text().split("## Generators")[1].split("##")[0]
+    names = re.findall(r"^\| `(\w+)` \|", section, re.M)
+    assert names, "the table of generators has moved"
+    return names
 
 
 def summary(results: list[Result]) -> str:
