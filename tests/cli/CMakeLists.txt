@@ -16,4 +16,5 @@ set_tests_properties("cli: resolved_scenarios" "cli: late_crash" "cli: shipped_k
                      "cli: measurement_period" "cli: measurement_period, in full"
                      "cli: expectations" "cli: catalogue" "cli: resolved_scenarios, in full" "cli: late_crash, in full"
                      "cli: editions, in full" "cli: copy_law" "cli: copy_law, in full"
+                     "cli: shipped_kinds, in full" "cli: catalogue, in full"
                      PROPERTIES FIXTURES_REQUIRED baseline)

@@ -12,6 +12,7 @@ import unittest
 from typing import NamedTuple
 
 import python_support  # noqa: F401  (it selects the interpreter)
+from sizes import only_in_full
 from support import (CHECK_FAILED, ENDLESS, INTERRUPTED, OK, PROGRAM, PROJECT, SMALL, TIME_LIMIT_S, USAGE, CliTest,
                      clean_environment, end, wait_until)
 
@@ -159,12 +160,14 @@ class SameResult(Commands):
             for text in texts + [detail for _, detail in own.missed]:
                 self.assertIn(text, console, command)
 
+    @only_in_full
     def test_passing(self):
         self.compare_passing("passing")
 
     def test_overloaded(self):
         self.compare_passing("overloaded", warnings=["overloaded_host_link"])
 
+    @only_in_full
     def test_deadlocked(self):
         self.compare_passing("deadlocked", warnings=["deadlocked_tasks"])
         for command in ("run", "run --seeds 2", "swarm --seeds 1", "test", "explore"):

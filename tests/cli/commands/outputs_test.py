@@ -5,6 +5,7 @@ import json
 import os
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, SMALL, USAGE, CliTest
 
 SILENT = 'faults: [{ behaviour: silent, agents: "replica[0..1]" }]\n'
@@ -84,23 +85,27 @@ class Files(OutputsTest):
         os.symlink("s.yaml", self.folder / "soft")
         os.link(self.folder / "common/net.xml", self.folder / "hard")
 
+    @in_both_sizes
     def test_no_command_overwrites_an_input(self):
-        for command in (("report", "s.yaml", "-o"), ("report", "out", "s.yaml", "-o"), ("test", "s.yaml", "--junit"),
-                        ("swarm", "s.yaml", "--junit"), ("shrink", "s.yaml", "-o"), ("explore", "s.yaml", "-o"),
-                        ("explore", "s.yaml", "--state")):
-            for target in ("s.yaml", "soft", "common/base.inc", "common/../common/net.xml", "hard"):
+        commands = (("report", "s.yaml", "-o"), ("report", "out", "s.yaml", "-o"), ("test", "s.yaml", "--junit"),
+                    ("swarm", "s.yaml", "--junit"), ("shrink", "s.yaml", "-o"), ("explore", "s.yaml", "-o"),
+                    ("explore", "s.yaml", "--state"))
+        for position, command in enumerate(commands):
+            for target in sample(("s.yaml", "soft", "common/base.inc", "common/../common/net.xml", "hard"), 3, position):
                 with self.subTest(command=command, target=target):
                     self.refused(*command, target, says="would be overwritten")
 
+    @in_both_sizes
     def test_no_command_replaces_a_file_with_another_kind(self):
         kinds = {"sweep.yaml": "a sweep", "data.db": "a database", "out/metrics.json": "a result of a run"}
         scenarios = {"other.yaml": "a scenario", "other.json": "a scenario"}
-        for command, targets in ((("report", "out", "-o"), kinds | scenarios), (("test", "s.yaml", "--junit"), kinds | scenarios),
-                                 (("swarm", "s.yaml", "--junit"), kinds | scenarios),
-                                 (("trace", "export", "out", "--format", "shiviz", "-o"), kinds | scenarios),
-                                 (("explore", "s.yaml", "--state"), kinds | scenarios),
-                                 (("shrink", "s.yaml", "-o"), kinds), (("explore", "s.yaml", "-o"), kinds)):
-            for target, kind in targets.items():
+        cases = ((("report", "out", "-o"), kinds | scenarios), (("test", "s.yaml", "--junit"), kinds | scenarios),
+                     (("swarm", "s.yaml", "--junit"), kinds | scenarios),
+                     (("trace", "export", "out", "--format", "shiviz", "-o"), kinds | scenarios),
+                     (("explore", "s.yaml", "--state"), kinds | scenarios),
+                     (("shrink", "s.yaml", "-o"), kinds), (("explore", "s.yaml", "-o"), kinds))
+        for position, (command, targets) in enumerate(cases):
+            for target, kind in sample(targets.items(), 3, position):
                 with self.subTest(command=command, target=target):
                     self.refused(*command, target, says=f"is {kind}")
         self.expect(OK, self.conclave("explore", "s.yaml", "--schedules", 2, "--state", "progress"))

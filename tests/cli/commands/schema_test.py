@@ -6,6 +6,7 @@ import unittest
 import jsonschema
 import yaml
 
+from sizes import in_both_sizes, sample
 from support import OK, PROJECT, SMALL, USAGE, CliTest
 
 
@@ -34,9 +35,11 @@ class Schema(CliTest):
             self.validator = jsonschema.Draft7Validator(schema)
         return [f"{list(error.path)}: {error.message[:200]}" for error in self.validator.iter_errors(yaml.load(text, Loader))]
 
+    @in_both_sizes
     def test_accepts_the_shipped_scenarios(self):
         files = [file for file in sorted((PROJECT / "scenarios").rglob("*.yaml")) if "\nscenario:" not in "\n" + file.read_text()]
         self.assertGreater(len(files), 100)
+        files = sample(files, 10)
         self.assertEqual({}, {file.name: found for file in files if (found := self.errors(file.read_text()))})
 
     def test_accepts_the_shipped_sweeps(self):

@@ -5,6 +5,7 @@ import subprocess
 import sys
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import PROJECT, CliTest
 
 MAKE = """#!/bin/sh
@@ -28,16 +29,18 @@ class Ci(CliTest):
         self.assertRegex(output, r"lint +passed in \d+ s")
         self.assertEqual("100% tests passed, 0 tests failed out of 3", output.splitlines()[-1])
 
+    @in_both_sizes
     def test_each_step_can_fail_and_can_be_skipped_by_name(self):
         steps = {"build": "build", "page": "page", "lint": "lint", "packages": "outside", "sanitizers": "sanitize-engine",
                  "tests": "test", "slow": "test-slow", "interpreters": "interpreters"}
-        for step, target in steps.items():
+        for step, target in sample(steps.items(), 4, 1):
             self.assertRegex(self.expect(1, self.ci(BROKEN=target)).stdout, f"{step} +FAILED")
             self.assertRegex(self.expect(0, self.ci(BROKEN=target, CI_SKIP=step)).stdout, f"{step} +skipped by CI_SKIP")
         self.assertIn("unknown step", self.expect(2, self.ci(CI_SKIP="lnit")).stderr)
 
+    @in_both_sizes
     def test_the_complete_mode_adds_steps_and_tests(self):
-        for step in ("tables", "fetched", "pip", "swarm", "scaling", "frameworks"):
+        for step in sample(("tables", "fetched", "pip", "swarm", "scaling", "frameworks"), 6):
             self.assertRegex(self.expect(0, self.ci(BROKEN=step)).stdout, f"--complete +would add .*{step}")
             self.assertRegex(self.expect(1, self.ci("--complete", BROKEN=step)).stdout, f"{step} +FAILED")
         self.assertRegex(self.ci().stdout, "make test-slow .* EXCEPT=.*, in full\n")

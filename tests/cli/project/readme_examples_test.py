@@ -4,7 +4,7 @@ import re
 import unittest
 
 from python_support import PythonTest
-from sizes import count, in_both_sizes
+from sizes import FULL, in_both_sizes, only_in_full
 from support import CHECK_FAILED, OK, PROJECT
 
 README = (PROJECT / "README.md").read_text()
@@ -27,9 +27,9 @@ class Examples(PythonTest):
         self.assertEqual({"replica[0]"}, self.culprits(self.result("example.yaml", "strict=true")))
         self.assertIn("progress", self.failed("example.yaml", 'faults[+]={behaviour: crash, agents: "replica[1..2]", at: 7s}'))
 
-    @in_both_sizes
+    @only_in_full
     def test_four_families(self):
-        example = "docs/examples/four_families.yaml", f"agents.contractor.count={count(100, 900)}"
+        example = "docs/examples/four_families.yaml", "agents.contractor.count=900"
         result = self.result(*example, "strict=true")
         self.assertEqual({"board[0]"}, self.culprits(result))
         self.assertEqual(3, result["outcome"]["hierarchy"]["structure"]["levels"])
@@ -43,11 +43,13 @@ class Examples(PythonTest):
         self.write(example, (PROJECT / example).read_text().replace(" fifo,", ""))
         self.assertIn("fifo_order", self.failed(example, *smaller, "checks=[fifo_order]", "stop_at=6s"))
 
+    @in_both_sizes
     def test_the_shop(self):
         shop = "docs/examples/payments/shop.yaml"
         self.result(shop)
         self.assertIn("no_exceptions", self.failed(shop, "faults[+]=" + re.search(r"^    (\{\w+: .*\})$", README, re.MULTILINE)[1]))
-        self.assertIn("application_states", self.failed(shop, "faults[+]={behaviour: crash, agents: service, at: 1s}"))
+        if FULL:
+            self.assertIn("application_states", self.failed(shop, "faults[+]={behaviour: crash, agents: service, at: 1s}"))
 
     def test_what_users_copy_has_the_edition_of_the_readme(self):
         edition = re.search(r"^edition: (\d+)", README, re.MULTILINE)[1]

@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 import yaml
-from sizes import in_both_sizes, sample
+from sizes import FULL, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROGRAM, PROJECT, SMALL, CliTest, clean_environment
 
 WORKFLOWS = [yaml.safe_load(file.read_text())
@@ -66,11 +66,13 @@ class Workflows(CliTest):
         self.expect(OK, self.step("Scenarios"))
         self.expect(OK, self.step("Search"))
 
+    @in_both_sizes
     def test_a_new_project_fetches_the_commit_of_this_build(self):
         head = subprocess.run(["git", "rev-parse", "HEAD"], cwd=PROJECT, capture_output=True, text=True).stdout.strip()
         for name, *flags in (["compiled"], ["interpreted", "--python"]):
             self.expect(OK, self.conclave("new", "protocol", name, *flags))
-            self.assertEqual(head, self.fetched(yaml.safe_load((self.folder / name / ".github/workflows/test.yml").read_text())))
+            workflow = yaml.safe_load((self.folder / name / ".github/workflows/test.yml").read_text())
+            self.assertEqual(head, self.fetched(workflow) if FULL else workflow["env"]["CONCLAVE_VERSION"])
 
     def test_each_caches_what_it_builds(self):
         self.assertEqual(3, len(WORKFLOWS))

@@ -7,6 +7,7 @@ from typing import Any, Iterator
 
 import shipped
 from figure_audit import laws
+from sizes import count, in_both_sizes, sample
 from support import OK, SMALL, USAGE, CliTest
 
 
@@ -25,11 +26,12 @@ class Catalogue(CliTest):
         file = self.write("a.yaml", SMALL + "expect: " + json.dumps({"values": values}, indent=1).replace("\n", "\n ") + "\n")
         return self.expect(code, self.conclave("validate", file)).stderr
 
+    @in_both_sizes
     def test_knows_the_results_of_all_shipped_scenarios(self) -> None:
         """Add a missing key to outcomes/outcome_keys.cpp or core/common_result_keys.cpp."""
         found = set(paths(self.run_json(self.write("a.yaml", SMALL + "measure: requests\nover_time: { every: 1s }\n")), ""))
         built_in = {each["name"] for each in json.loads(self.conclave("explain", "--all", "--json").stdout)}
-        for scenario in shipped.SCENARIOS:
+        for scenario in sample(shipped.SCENARIOS, 5):
             outcome, metrics = (json.loads((shipped.results(scenario) / "run" / name).read_text())
                                 for name in ("outcome.json", "metrics.json"))
             outcome = {name: value for name, value in outcome.items() if name in built_in}
@@ -37,7 +39,7 @@ class Catalogue(CliTest):
             found.update(paths(results, ""))
             with self.subTest(scenario):
                 self.assertEqual([], list(laws.violations(results)))
-        self.assertGreater(len(found), 1000)
+        self.assertGreater(len(found), count(500, 1000))
         self.validate(OK, {f"count({path[1:]})": 1 for path in sorted(found) if path})
 
     def test_shares_are_declared_and_each_law_can_fail(self) -> None:

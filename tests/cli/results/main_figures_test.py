@@ -3,6 +3,7 @@
 import csv
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, USAGE, CliTest
 
 MARKET = """\
@@ -66,6 +67,7 @@ class MainFigures(CliTest):
                 self.write("s.yaml", scenario.replace(old, new))
                 self.assertRegex(self.said("test", "s.yaml", "--tolerance", "10%", code=CHECK_FAILED), f"{worse}.* got more than")
 
+    @in_both_sizes
     def test_an_outcome_declares_its_own(self):
         self.write("shop.py", OUTCOME)
         self.assertRegex(self.said("run", self.write("s.yaml", MARKET + "python: [shop.py]\n")), "net profit -40 · visitors 3\n")
@@ -73,7 +75,7 @@ class MainFigures(CliTest):
             self.assertRegex(table, r"(?s)net profit.*-40")
             self.assertIn("messages sent", table)
         self.said("test", "s.yaml", "--update")
-        for profit, code in ("-20", OK), ("-43", OK), ("-50", CHECK_FAILED):
+        for profit, code in sample((("-20", OK), ("-43", OK), ("-50", CHECK_FAILED)), 2):
             self.write("shop.py", OUTCOME.replace("-40", profit))
             self.assertIn(f"net profit: -40 → {profit}", self.said("test", "s.yaml", "--tolerance", "10%", code=code))
         self.write("shop.py", OUTCOME.replace("net_profit", "net_proft", 1))

@@ -50,7 +50,7 @@ class PeriodTest(AllocationTest):
             report = shipped.report(file)
             if not report["work"] or any(kind["open"] for kind in report["work"].values()) or report["sim_time_s"] > 600:
                 continue
-            document = yaml.safe_load(shipped.resolved(file).read_text())
+            document = yaml.load(shipped.resolved(file).read_text(), yaml.CSafeLoader)
             seconds = int(report["sim_time_s"]) + 100
             with self.subTest(file.name):
                 short = self.run_stored(file, document, seconds)

@@ -4,6 +4,7 @@ import re
 import unittest
 from typing import Any, Iterator
 
+from sizes import in_both_sizes, sample
 from support import OK, PROJECT, USAGE, CliTest
 
 # Each scenario makes something happen for every question of its page, so that no list is empty and no count is 0.
@@ -90,15 +91,17 @@ class Questions(CliTest):
                 with self.subTest(path):
                     self.assertTrue(any(values_at(results, re.findall(r"\w+|\[\]", path))))
 
+    @in_both_sizes
     def test_explain_gives_the_paths_of_each_term(self) -> None:
         for page in SCENARIOS:
-            for term, paths in questions(page).items():
+            for term, paths in sample(questions(page).items(), 4):
                 with self.subTest(term):
                     self.assertEqual(paths, re.findall(r"^  (outcome\.\S+)$", self.explain(term), re.MULTILINE))
 
+    @in_both_sizes
     def test_explain_knows_each_path_and_its_question(self) -> None:
         for page in SCENARIOS:
-            for term, paths in questions(page).items():
+            for term, paths in sample(questions(page).items(), 4, 1):
                 for path in paths:
                     with self.subTest(path):
                         text = self.explain(path)

@@ -57,7 +57,7 @@ class CopyLaw(CliTest):
         files = [file for file in shipped.EXPECTED if not {"thousands", "published", "programs"} & set(file.parts)]
         compared = 0
         for file in sample(files, 8):
-            scenario = yaml.safe_load(shipped.resolved(file).read_text())
+            scenario = yaml.load(shipped.resolved(file).read_text(), yaml.CSafeLoader)
             stored = shipped.resolved(file).parent
             if not can_be_copied(scenario) or json.loads((stored / "metrics.json").read_text())["messages_sent"] > MESSAGES_MOST:
                 continue

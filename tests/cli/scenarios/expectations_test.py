@@ -21,7 +21,7 @@ class Expectations(CliTest):
     def test_each_fault_triggers_and_each_warning_is_expected(self):
         for file in shipped.EXPECTED:
             with self.subTest(f"{file.parent.name}/{file.name}"):
-                expected = yaml.safe_load(file.read_text()).get("expect", {}).get("warnings")
+                expected = yaml.load(file.read_text(), yaml.CSafeLoader).get("expect", {}).get("warnings")
                 self.assertEqual([], [kind for kind in expected or [] if kind.startswith("idle_")])
                 if file in shipped.SCENARIOS:
                     found = {each["kind"] for each in shipped.report(file)["advisories"] if each["level"] == "warning"}

@@ -5,6 +5,7 @@ import os
 import sys
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, CliTest
 
 os.environ["CONCLAVE_PYTHON"] = sys.executable
@@ -136,8 +137,9 @@ class ListedChecks(PromisesTest):
 
 
 class Queues(PromisesTest):
+    @in_both_sizes
     def test_a_queue_is_no_stall(self):
-        for keys in ({}, {"edition": 3}, {"checks": ["progress"]}):
+        for keys in sample(({}, {"edition": 3}, {"checks": ["progress"]}), 3):
             report = self.shop(keys=keys)
             self.assertGreater(report["work_timing"]["orders"]["latency_ns"]["max"], 30e9)
             self.require_reproduced(report)

@@ -15,7 +15,7 @@ class ResolvedScenarios(CliTest):
                 continue
             with self.subTest(str(scenario.relative_to(PROJECT))):
                 first, resolved = shipped.report(scenario), shipped.resolved(scenario)
-                again = self.run_json(resolved, "--no-trace", "--out", "again",
+                again = self.run_json(resolved, "--no-trace", "--cause-runs=0", "--out", "again",
                                       code=OK if first["verdict"] == "pass" else CHECK_FAILED)
                 self.assertEqual(first["fingerprint"], again["fingerprint"])
                 self.assertEqual(resolved.read_bytes(), (self.folder / "again/scenario.yaml").read_bytes())

@@ -7,6 +7,7 @@ import re
 import unittest
 
 import shipped
+from sizes import in_both_sizes, sample
 from support import OK, PROJECT, USAGE, CliTest
 
 
@@ -37,8 +38,10 @@ class ShippedKinds(CliTest):
         wrong.discard(("unchecked_violation", "note"))  # an outcome gives only notes, and the run makes this one a warning
         self.assertEqual(set(), wrong, "list each in src/cli/advisory_kinds.cpp")
 
+    @in_both_sizes
     def test_explain_knows_every_name_that_a_run_prints(self):
-        names = {"agents.replica.pbft.resend", "platform.star.latency", "untested", "longest gap in service", "p99", "welfare"}
+        stated = {"agents.replica.pbft.resend", "platform.star.latency", "untested", "longest gap in service", "p99", "welfare"}
+        names = set()
         for scenario in shipped.SCENARIOS:
             report, resolved = shipped.report(scenario), shipped.resolved(scenario).read_text(encoding="utf-8")
             names |= {each["kind"] for each in report["advisories"]}
@@ -49,6 +52,7 @@ class ShippedKinds(CliTest):
                        *re.findall(r"^    (\w+(?: \w+)?)  ", summary, re.MULTILINE)}
             values = {word for value in re.findall(r": (\[.*?\]|[\w-]+)", resolved) for word in re.findall(r"[\w-]+", value)}
             names |= printed - values  # such as the names of groups
+        names = stated.union(sample(sorted(names), 10))
         self.assertEqual([], [name for name in sorted(names) if self.conclave("explain", name).returncode != OK])
         self.assertIn("`agents.a.pbft.resend`?", self.expect(USAGE, self.conclave("explain", "agents.a.pbft.resnd")).stderr)
 

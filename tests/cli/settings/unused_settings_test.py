@@ -1,5 +1,6 @@
 """Settings that cannot have an effect are reported, and so are checks that had nothing to examine."""
 
+import functools
 import json
 import re
 import unittest
@@ -81,14 +82,15 @@ class UnusedSettingsTest(CliTest):
         return self.run_json(*self.arguments(content, overrides), "--no-trace", "--out", "run", code=code)
 
     def notes(self, content, overrides):
-        ran = self.conclave("run", *self.arguments(content, overrides), "--json", "--no-trace", "--out", "run")
+        ran = self.conclave("run", *self.arguments(content, overrides), "--json", "--no-trace", "--cause-runs=0", "--out", "run")
         self.assertIn(ran.returncode, (OK, CHECK_FAILED), ran.stderr)
         return [note for note in json.loads(ran.stdout)["notes"] if "no effect" in note or "applies only" in note]
 
     def test_a_setting_of_another_mode_gets_one_note(self):
+        plain_notes = functools.cache(lambda text: self.notes(json.loads(text), []))
         for content, overrides, key in NOTED:
             with self.subTest(overrides):
-                plain = self.notes(content, [])
+                plain = plain_notes(json.dumps(content))
                 added = [note for note in self.notes(content, overrides) if note not in plain or key in note]
                 self.assertEqual([True], [f"{key}`" in note for note in added], added)
 
