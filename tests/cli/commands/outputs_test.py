@@ -100,10 +100,10 @@ class Files(OutputsTest):
         kinds = {"sweep.yaml": "a sweep", "data.db": "a database", "out/metrics.json": "a result of a run"}
         scenarios = {"other.yaml": "a scenario", "other.json": "a scenario"}
         cases = ((("report", "out", "-o"), kinds | scenarios), (("test", "s.yaml", "--junit"), kinds | scenarios),
-                     (("swarm", "s.yaml", "--junit"), kinds | scenarios),
-                     (("trace", "export", "out", "--format", "shiviz", "-o"), kinds | scenarios),
-                     (("explore", "s.yaml", "--state"), kinds | scenarios),
-                     (("shrink", "s.yaml", "-o"), kinds), (("explore", "s.yaml", "-o"), kinds))
+                 (("swarm", "s.yaml", "--junit"), kinds | scenarios),
+                 (("trace", "export", "out", "--format", "shiviz", "-o"), kinds | scenarios),
+                 (("explore", "s.yaml", "--state"), kinds | scenarios),
+                 (("shrink", "s.yaml", "-o"), kinds), (("explore", "s.yaml", "-o"), kinds))
         for position, (command, targets) in enumerate(cases):
             for target, kind in sample(targets.items(), 3, position):
                 with self.subTest(command=command, target=target):
