@@ -4,6 +4,7 @@ import json
 import unittest
 
 from python_support import SCENARIO, PythonTest, in_main
+from sizes import in_both_sizes, sample
 from support import PBFT_4
 
 TYPES = """
@@ -239,11 +240,13 @@ class EndingEarly(PythonTest):
         self.assertEqual((exact["fingerprint"], exact["notes"]), (windowed["fingerprint"], windowed["notes"]))
         return exact
 
+    @in_both_sizes
     def test_both_executors_end_at_the_same_event(self):
         self.define(ENDING.replace("WHEN", "0.05"), scenario=SCENARIO.replace(": 3,", ": 8,"))
-        for seed, setting in enumerate(("platform.star.latency=1ms", "platform.star.latency=20ms", "platform.star.hosts=2",
-                                        "platform.star.bandwidth=1Mbps", "network.transport=tcp",
-                                        "faults=[{link: loss, probability: 30%}, {link: jitter, mean: 5ms}]")):
+        settings = ("platform.star.latency=1ms", "platform.star.latency=20ms", "platform.star.hosts=2",
+                    "platform.star.bandwidth=1Mbps", "network.transport=tcp",
+                    "faults=[{link: loss, probability: 30%}, {link: jitter, mean: 5ms}]")
+        for seed, setting in sample(enumerate(settings), 4, 1):
             with self.subTest(setting):
                 self.assertRegex(str(self.both(f"seed={seed}", setting)["notes"]), r"peer\[[12]\] ended the run at 5\d")
                 last = json.loads((self.folder / "run/trace.jsonl").read_text().splitlines()[-1])

@@ -3,7 +3,7 @@
 import unittest
 
 from consensus_protocols import PROTOCOLS
-from sizes import in_both_sizes, sample
+from sizes import in_both_sizes, only_in_full, sample
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 WRITER = """\
@@ -66,14 +66,16 @@ class Submit(CliTest):
         restart = "faults=[{behaviour: crash_recover, agents: writer, at: 2001ms, until: 2500ms, state: lost}]"
         self.assertEqual([3, 3], self.completed(self.results(restart)))
 
+    @in_both_sizes
     def test_work_and_latency_are_those_of_the_built_in_client(self):
         def figures(*settings):
             results = self.results("checks=[]", "stop_at=3s", "agents.writer.workload={requests: 20, start: 1s, every: 1ms}",
                                    *settings)
             return results["work"]["requests"], results["work_timing"]["requests"]["latency_ns"]
 
-        for setting in ("faults=[]", "agents.writer.handling=3ms", "faults=[{behaviour: crash, agents: writer, at: 1010500us}]",
-                        "faults=[{behaviour: pause, agents: writer, at: 900ms, lasts: 1s}]"):
+        settings = ("faults=[]", "agents.writer.handling=3ms", "faults=[{behaviour: crash, agents: writer, at: 1010500us}]",
+                    "faults=[{behaviour: pause, agents: writer, at: 900ms, lasts: 1s}]")
+        for setting in sample(settings, 4, 1):
             with self.subTest(setting):
                 self.assertEqual(
                     figures(setting, "agents.writer.stack=[consensus_client]", "agents.writer.consensus_client={replicas: east}"),
@@ -107,6 +109,7 @@ class Submit(CliTest):
             results = self.results(f"agents.writer.writer.shards=[{name}]", code=CHECK_FAILED)
             self.assertIn(text, results["checks"][-1]["detail"])
 
+    @only_in_full
     def test_explore_finds_the_bug_of_the_hasty_coordinator_only(self):
         found = self.conclave("explore", PROJECT / "scenarios/python/transactions_hasty.yaml", "--schedules=300")
         self.assertIn("executes abort of", self.expect(CHECK_FAILED, found).stdout)

@@ -100,7 +100,7 @@ class Errors(PythonTest):
         search = self.conclave("explore", "mine.yaml", "--schedules", 200, "--jobs", 1, "--json", "-o", "found.yaml")
         found = json.loads(self.expect(CHECK_FAILED, search).stdout)["found"]
         self.assertEqual(("no_exceptions", 1), (found["check"], found["deviations"]))
-        self.assertIn("KeyError", self.expect(CHECK_FAILED, self.conclave("run", "found.yaml")).stdout)
+        self.assertIn("KeyError", self.expect(CHECK_FAILED, self.conclave("run", "found.yaml", "--cause-runs=0")).stdout)
         self.expect(OK, self.conclave("report", "found.yaml", "-o", "found.html"))
 
     def test_blocking_calls_threads_and_sockets_are_refused(self):

@@ -6,6 +6,7 @@ import textwrap
 import unittest
 
 from python_support import SCENARIO, PythonTest, in_main
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROGRAM, TIME_LIMIT_S
 
 ALONE = SCENARIO.replace("count: 3", "count: 1")
@@ -253,11 +254,13 @@ class Waiting(PythonTest):
                                      r"at mine.py:\d+ in consult, called from mine.py:\d+ in main$")
             self.assertRegex(locking, r"in Lock.acquire\(\) at mine.py:\d+ in answer$")
 
+    @in_both_sizes
     def test_tasks_that_may_still_continue_are_not_reported(self):
         self.define(DEADLOCK.replace("ASKED", "1 - self.id"))
-        for setting in ("stop_at=500us", "agents.peer.workload={requests: 2, every: 20s}",
-                        'faults=[{behaviour: crash, agents: "peer[0..1]", at: 1s}]'):
-            for executor in ("exact", "windowed"):
+        settings = ("stop_at=500us", "agents.peer.workload={requests: 2, every: 20s}",
+                    'faults=[{behaviour: crash, agents: "peer[0..1]", at: 1s}]')
+        for index, setting in enumerate(settings):
+            for executor in sample(("exact", "windowed"), 2, index):
                 self.assertNotIn("nothing is scheduled", str(self.simulate("--set", setting, "--set", f"executor={executor}")))
         for waiting in ("asyncio.sleep(20)", "self.work(1e12)", "asyncio.gather(self.receive(), self.receive())"):
             self.define(in_main(f"await {waiting}").replace("class Mine(Base)", '@conclave.protocol("mine", uses_host=True)\n'

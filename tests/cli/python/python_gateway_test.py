@@ -4,6 +4,7 @@ import json
 import unittest
 
 from gateway_support import GatewayTest
+from sizes import in_both_sizes, sample
 
 # Each has post(), which returns the status, the headers and the text.
 HTTPX = """
@@ -81,6 +82,7 @@ class Libraries(GatewayTest):
             self.assertAlmostEqual(10.02, tasks["latency_ns"]["max"] / 1e9, delta=0.001)  # and ten trips of 2 ms
             self.assertEqual(3, result["outcome"]["models"]["answers"]["correct"])
 
+    @in_both_sizes
     def test_a_client_that_obeys_retry_after_is_admitted(self):
         methods = """
             async def main(self):
@@ -90,10 +92,11 @@ class Libraries(GatewayTest):
                         self.note(status, headers.get("Retry-After"), json.loads(text).get("error", {}).get("code"))
                         await asyncio.sleep(int(headers.get("Retry-After", 0)))
             """
-        for code in (HTTPX, AIOHTTP):
+        for code in sample((HTTPX, AIOHTTP), 2):
             self.client(code, methods, provider={"limits": {"requests": 1}, "retry_after": True})
             self.assertEqual(["200 None None", "429 58 rate_limit_exceeded", "200 None None"], self.notes())
 
+    @in_both_sizes
     def test_all_tasks_complete_under_faults(self):
         methods = """
             async def on_request(self, number, payload_bytes):
@@ -114,7 +117,7 @@ class Libraries(GatewayTest):
                   {"behaviour": "crash", "agents": "provider", "at": "5s", "until": "8s"}]
         # Only a call that is in progress gets the status 500, and the libraries' timing decides when one is.
         faults += [{"behaviour": "crash", "agents": "provider", "at": f"{at}s", "lasts": "100ms"} for at in range(9, 30, 2)]
-        for code in (HTTPX, AIOHTTP):
+        for code in sample((HTTPX, AIOHTTP), 2, 1):
             self.client(code, methods, requests=8, faults=faults)
             result = self.simulate("--twice")
             self.assertEqual(8, result["outcome"]["models"]["tasks"]["completed"])

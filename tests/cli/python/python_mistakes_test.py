@@ -5,6 +5,7 @@ import sys
 import unittest
 
 from python_support import SCENARIO, PythonTest
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, USAGE
 
 ASKING = """
@@ -41,10 +42,12 @@ class Behaviours(PythonTest):
         self.define(ASKING + BEHAVIOUR.replace("HOOK", hook), f'faults: [{{ behaviour: alter, agents: "peer[{agent}]"{options} }}]')
         return self.notes()
 
+    @in_both_sizes
     def test_a_replacement_belongs_to_the_same_ask(self):
         altered = "conclave.replace(m, number=m.number + 10)"
-        for call in (f"self.forward({altered})", f"self.send(to[0], {altered})", f"self.multicast(to, {altered})"):
-            for agent, kind in ((0, "mine_question"), (1, "mine_reply")):
+        calls = f"self.forward({altered})", f"self.send(to[0], {altered})", f"self.multicast(to, {altered})"
+        for index, call in enumerate(calls):
+            for agent, kind in sample(((0, "mine_question"), (1, "mine_reply")), 2, index):
                 with self.subTest(call=call, kind=kind):
                     self.assertEqual(["11 12"], self.replies(f"def on_send(self, to, m): {call}", agent, f", kinds: [{kind}]"))
 

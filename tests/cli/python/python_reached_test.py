@@ -5,6 +5,7 @@ import textwrap
 import unittest
 
 from python_support import PythonTest, in_main
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK
 
 PING = """
@@ -86,6 +87,7 @@ class Mistakes(PythonTest):
 
 
 class Reached(PythonTest):
+    @in_both_sizes
     def test_a_run_and_a_search_report_their_zeros(self):
         self.define(textwrap.dedent("""
             retries, never = conclave.Counter("retry"), conclave.Counter("never")
@@ -116,9 +118,9 @@ class Reached(PythonTest):
         self.assertRegex(console, r"reached, by executions: never in 0, retry in [1-9]")
         self.assertIn("note: no execution reached Mine.on_request(), the counter `never`\n", console)
         self.assertNotIn("this run never", console)
-        report = json.loads(self.expect(OK, self.conclave(*search, "--schedules=400", "--json")).stdout)
+        report = json.loads(self.expect(OK, self.conclave(*search, f"--schedules={count(100, 400)}", "--json")).stdout)
         self.assertGreater(report["reached"]["Mine.ping()"]["count"], 2 * report["reached"]["Mine.ping()"]["executions"])
-        self.assertGreater(report["reached"]["Mine.ping()"]["executions"], 200)
+        self.assertGreater(report["reached"]["Mine.ping()"]["executions"], count(50, 200))
 
 
 if __name__ == "__main__":

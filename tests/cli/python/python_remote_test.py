@@ -241,6 +241,7 @@ class Example(PythonTest):
         self.assertEqual({"accepted": 2, "liars": "attester[2] attester[5]"},
                          self.run_json(EXAMPLE, "--strict")["outcome"]["approval"])
 
+    @only_in_full
     def test_a_search_finds_the_missing_timeout(self):
         self.assertIn("main_returns: main() of planner", self.explore("--set", "agents.planner.planner.has_timeout=false",
                                                                       "--schedules", "50"))

@@ -129,7 +129,7 @@ class Searches(ApplicationTest):
     def test_the_example_charges_twice_after_a_kill_unless_it_has_an_idempotency_key(self):
         shutil.copytree(PROJECT / "docs/examples/payments", self.folder, dirs_exist_ok=True)
         kill = "faults=[{ behaviour: process_kill, agents: service, at: 500ms, lasts: 10ms }]"
-        run = "run", "payments.yaml", "--no-trace", "--set", kill
+        run = "run", "payments.yaml", "--no-trace", "--cause-runs=0", "--set", kill
         self.assertIn("charged for ['book', 'book',", self.expect(CHECK_FAILED, self.conclave(*run)).stdout)
         self.expect(OK, self.conclave(*run, *KEYED))
 
@@ -159,6 +159,7 @@ class Searches(ApplicationTest):
         self.scenario(group("replica", "replica.py", "arguments: ['{host:4321}', '{*peers:4321}']", count=3),
                       group("auditor", "auditor.py"), more=more, stop_at="22s")
 
+    @only_in_full
     def test_pysyncobj_recovers_from_its_journal(self):
         self.replicas("faults: [{ behaviour: process_kill, agents: 'replica[0]', at: 8s, lasts: 1s }]")
         self.assertGreater(int(self.output("--no-trace", "--twice")["auditor[0]"][-1]), 15)

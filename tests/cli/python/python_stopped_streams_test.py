@@ -8,6 +8,7 @@ import sys
 import unittest
 
 from python_support import SCENARIO, PythonTest
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, end
 
 SERVER = """
@@ -113,13 +114,15 @@ class StoppedStreams(PythonTest):
         exec(STORIES, stories)
         return asyncio.run(stories[story](lambda: asyncio.open_connection("127.0.0.1", port), happen))
 
+    @in_both_sizes
     def test_kills_and_pauses_equal_those_of_real_processes(self):
-        for story, faults, expected in (("killed", KILL, ["b''", "refused", "reset"]),
-                                        ("paused", PAUSE, ["waits", "b'new'", "b'old'"]),
-                                        ("killed_with_unread_data", f"{PAUSE}, {KILL}", ["b''", "reset", "reset"])):
+        stories = (("killed", KILL, ["b''", "refused", "reset"]),
+                   ("paused", PAUSE, ["waits", "b'new'", "b'old'"]),
+                   ("killed_with_unread_data", f"{PAUSE}, {KILL}", ["b''", "reset", "reset"]))
+        for index, (story, faults, expected) in enumerate(stories):
             with self.subTest(story):
                 self.assertEqual(expected, self.real(story))
-                for setting in ("executor=exact", "executor=windowed", "network.transport=tcp"):
+                for setting in sample(("executor=exact", "executor=windowed", "network.transport=tcp"), 3, index):
                     self.assertEqual(expected, self.simulated(story, faults, setting))
 
     def test_a_crash_and_a_dead_host_are_silent(self):
@@ -246,7 +249,7 @@ class StoppedStreams(PythonTest):
         for without, fault in (("process_kills", "link: reset"), ("connection_resets", "behaviour: process_kill")):
             self.expect(CHECK_FAILED, self.conclave(*search, "--without", without, "--out", f"{without}.yaml"))
             self.assertIn(fault, (self.folder / f"{without}.yaml").read_text())
-            self.expect(CHECK_FAILED, self.conclave("run", f"{without}.yaml"))
+            self.expect(CHECK_FAILED, self.conclave("run", f"{without}.yaml", "--cause-runs=0"))
         self.expect(0, self.conclave(*search, "--without", "process_kills", "--without", "connection_resets"))
 
 

@@ -4,6 +4,7 @@ import hashlib
 import unittest
 
 from python_support import SCENARIO, PythonTest, in_main
+from sizes import count, in_both_sizes
 
 LONG = SCENARIO.replace("10s", "1h")
 ECHO = """
@@ -43,8 +44,9 @@ class Streams(PythonTest):
         self.assertEqual([expected] * 2, [line["record"]["text"] for line in self.emitted("noted")])
         return result
 
+    @in_both_sizes
     def test_bytes_arrive_once_and_in_order_over_bad_links(self):
-        for seed in range(1, 5):
+        for seed in range(1, count(2, 5)):
             exact, windowed = (self.echo(40, 30, f"seed={seed}", f"faults={BAD_LINKS}", f"executor={executor}")
                                for executor in ("exact", "windowed"))
             self.assertEqual(exact["fingerprint"], windowed["fingerprint"])

@@ -6,7 +6,7 @@ import textwrap
 import unittest
 
 from python_support import PythonTest
-from sizes import count as sized, in_both_sizes, only_in_full
+from sizes import count as sized, in_both_sizes, only_in_full, sample
 
 # A call takes 1 s, and costs 0.002. A round trip takes 4 ms.
 MODEL = {"name": "m", "first_token": "1s", "prices": {"input": 1, "output": 10}}
@@ -121,9 +121,11 @@ class FourForms(TeamTest):
             self.assertEqual((accepted[0], 10), (accepted[-1], len(accepted[-1])), form)
             self.assertTrue(0 < accuracy < 1)
 
+    @in_both_sizes
     def test_one_wrong_answer_is_outvoted_and_two_that_agree_are_not(self):
-        for form in ("built-in calls", "remote objects", "HTTP"):
-            for agents, answer, expected in (("[0]", "shared", (2, 1)), ("[0..1]", "shared", (2, 0)), ("[0..1]", "own", (0, 0))):
+        cases = ("[0]", "shared", (2, 1)), ("[0..1]", "shared", (2, 0)), ("[0..1]", "own", (0, 0))
+        for index, form in enumerate(("built-in calls", "remote objects", "HTTP")):
+            for agents, answer, expected in sample(cases, 3, index):
                 with self.subTest(form=form, agents=agents, answer=answer):
                     fault = {"behaviour": "wrong_answer", "agents": f"specialist{agents}", "answer": answer}
                     models = self.voting(form, faults=[fault])

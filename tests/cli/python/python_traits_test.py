@@ -5,6 +5,7 @@ import re
 import unittest
 
 from python_support import PythonTest, TEMPLATES
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, USAGE
 
 
@@ -29,8 +30,9 @@ class TraitsTest(PythonTest):
                          self.simulate("--set", "agents.peer.mine.gear=2")["notes"])
         self.assertEqual([], self.simulate("--set", "agents.peer.mine={gear: 2, fast: true}")["notes"])
 
+    @in_both_sizes
     def test_every_family_is_accepted(self):
-        for family in {each["family"] for each in json.loads(self.conclave("list", "--json").stdout)}:
+        for family in sample(sorted({each["family"] for each in json.loads(self.conclave("list", "--json").stdout)}), 5):
             self.define(protocol(f'family="{family}"'))
             self.expect(OK, self.conclave("validate", "mine.yaml"))
 

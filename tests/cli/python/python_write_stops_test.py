@@ -5,6 +5,7 @@ import shutil
 import unittest
 
 from application_support import ApplicationTest, group
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, unwrapped
 
 FILES = """
@@ -118,12 +119,13 @@ print(open("a").read()) if time.monotonic() else asyncio.run(main())
                       more=faults({"behaviour": "small_segments", "agents": "node", "bytes": 2, "from": "1s", "until": "2s"}))
         self.assertEqual([str(["abcde", "ab", "cd", "e", "abcde"])], self.output()["reader[0]"])
 
+    @in_both_sizes
     def test_each_bug_fails_and_its_twin_passes(self):
         shutil.copytree(PROJECT / "tests/bugs/applications", self.folder, dirs_exist_ok=True)
-        for name, fault, explanation in (
+        for name, fault, explanation in sample((
                 ("two_commits", kill(4, "server"), "shop_server.py:17 (commit shop.db) and before shop_server.py:19 (commit"),
                 ("rewritten_file", kill(3, "server"), "shop_server.py:28 (truncate names.txt) and before shop_server.py:29 (write"),
-                ("short_read", {"behaviour": "small_segments", "agents": "server"}, "a reply is incomplete")):
+                ("short_read", {"behaviour": "small_segments", "agents": "server"}, "a reply is incomplete")), 3):
             for suffix, code in (("_fixed", OK), ("", CHECK_FAILED)):
                 self.write("run.yaml", (self.folder / f"{name}{suffix}.yaml").read_text() + faults(fault))
                 done = self.expect(code, self.conclave("run", "run.yaml", "--strict", "--trace", "--out", name + suffix))
