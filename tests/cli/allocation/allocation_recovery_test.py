@@ -5,6 +5,7 @@ import subprocess
 import sys
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROGRAM, PROJECT, TIME_LIMIT_S, CliTest
 
 
@@ -132,8 +133,9 @@ class Hierarchies(CliTest):
                                                   "structure: deep, roles: [{ skill: a }, { skill: b }]", seed))
                 self.assertEqual([], outcome["accusations"])
 
+    @in_both_sizes
     def test_a_charter_that_a_delivery_layer_brings_late_accuses_no_manager(self):
-        for end in range(1500, 4500, 250):
+        for end in sample(range(1500, 4500, 250), 4):
             with self.subTest(end=end):
                 partition = f'{{ link: partition, between: ["member[0..6]", "member[7..19]"], from: 250ms, until: {end}ms }}'
                 scenario = hierarchy(20, "tasks: 60, work: 1Gf", partition, options="span: 8", seed=end, stop_at="20s")
@@ -174,9 +176,11 @@ class Auctions(CliTest):
     def simulate(self, scenario, code=OK):
         return self.run_json(self.write("recovery.yaml", scenario), "--no-trace", code=code)["outcome"]["auction"]
 
+    @in_both_sizes
     def test_a_task_is_offered_again_whichever_message_is_lost(self):
-        for mechanism in ("contract_net", "vcg", "bertsekas"):
-            for kind in ("call_for_bids", "bid", "award", "award_answer", "contract_start", "contract_result"):
+        for number, mechanism in enumerate(("contract_net", "vcg", "bertsekas")):
+            kinds = "call_for_bids", "bid", "award", "award_answer", "contract_start", "contract_result"
+            for kind in sample(kinds, 3, number):
                 with self.subTest(mechanism=mechanism, kind=kind):
                     loss = f"{{ link: loss, kinds: [{kind}], until: 900ms }}"
                     outcome = self.simulate(auction(1, f"mechanism: {mechanism}", loss))

@@ -65,7 +65,7 @@ class Overload(AllocationTest):
 
     @sizes.in_both_sizes
     def test_random_markets_with_tight_deadlines_complete_90_percent_of_the_work_of_a_queue(self):
-        for seed in sizes.sample(range(40), 5):
+        for seed in sizes.sample(range(40), 10):
             with self.subTest(seed=seed):
                 document, bidders, due = random_market(seed)
                 report = self.run_document(document, "--out", self.folder / f"run{seed}")

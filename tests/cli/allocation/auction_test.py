@@ -5,6 +5,7 @@ import json
 import random
 import unittest
 
+from sizes import count, in_both_sizes, sample
 from support import OK, CliTest
 
 PLATFORM = """<?xml version='1.0'?>
@@ -54,9 +55,10 @@ class Promises(CliTest):
             links.append(f'    <route src="h{a}" dst="h{b}"><link_ctn id="l{a}"/><link_ctn id="l{b}"/></route>')
         self.write("machines.xml", PLATFORM.format(hosts="\n".join(hosts), routes="\n".join(links)))
 
+    @in_both_sizes
     def test_honest_bidders_deliver_all_that_they_promise(self):
         done = 0
-        for seed in range(40):
+        for seed in range(count(8, 40)):
             draw = random.Random(seed)
             self.platform(draw)
             tasks = "\n".join(f"        - {{ operations: {draw.randint(0, 3000)}Mf, within: {draw.randint(2, 40)}s, "
@@ -73,7 +75,7 @@ class Promises(CliTest):
                 ends.pop("declined", None)  # who is asked late may say no
                 self.assertEqual(set(), set(ends) - {"fulfilled"})
                 done += auction["done"]
-        self.assertGreater(done, 200)
+        self.assertGreater(done, count(40, 200))
 
 
 OWN = """
@@ -151,8 +153,9 @@ checks: [auction_progress]
 
 
 class Newcomers(CliTest):
+    @in_both_sizes
     def test_get_a_chance(self):
-        for seed in (1, 2, 3):
+        for seed in sample((1, 2, 3), 3):
             with self.subTest(seed):
                 path = self.write("monopoly.yaml", MONOPOLY.replace("SEED", str(seed)))
                 auctions = self.run_json(path, "--no-trace")["outcome"]["auction"]["auctions"]

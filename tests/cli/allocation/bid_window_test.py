@@ -3,6 +3,7 @@
 import unittest
 
 from allocation_support import AllocationTest, group, latency_s, notes, short_hierarchy, short_market
+from sizes import in_both_sizes, sample
 
 CRASHES = {"behaviour": "crash", "agents": "bidder[0..1]", "at": "0s"}
 LOSS = {"link": "loss", "probability": "1%"}
@@ -24,9 +25,10 @@ class Throughput(AllocationTest):
         self.assertEqual(0, report["outcome"]["auction"]["failed"])
         self.assertLess(median_s(report), 0.25)
 
+    @in_both_sizes
     def test_silent_bidders_do_not_cost_a_window_for_each_task(self):
-        for mechanism in "contract_net", "second_price", "bertsekas":
-            for faults in [], [CRASHES], [LOSS]:
+        for number, mechanism in enumerate(("contract_net", "second_price", "bertsekas")):
+            for faults in sample(([], [CRASHES], [LOSS]), 3, number + 1):
                 with self.subTest(mechanism, faults=faults):
                     self.assert_carried(self.run_document(market({"mechanism": mechanism}, faults=faults)))
 

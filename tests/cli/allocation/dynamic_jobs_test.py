@@ -6,6 +6,7 @@ import math
 import statistics
 import unittest
 
+from sizes import in_both_sizes, only_in_full, sample
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 ALL_DONE = {"completion": {"failed_most": 0, "within": "1000h"}}
@@ -118,6 +119,7 @@ class KnownAnswers(JobsTest):
         self.assert_mean(1 + residual / (1 - 0.25), high)
         self.assert_mean(1 + residual / (1 - 0.25) / (1 - 0.5625), low)
 
+    @only_in_full
     def test_with_preemption_the_high_class_does_not_see_the_low_one(self):
         high, low = self.times_in_system({"time_slice": "100ms"})
         self.assert_mean(1 / (1 - 0.25) + 0.3125 * 0.05 / (1 - 0.25), high)  # it waits for half a slice
@@ -134,14 +136,15 @@ class Changes(JobsTest):
         work = {(each["task"], round(each["elapsed"] / 1e5)) for each in records["task_finished"]}
         return created, failed, work, report["work"]["job_tasks"]
 
+    @in_both_sizes
     def test_every_design_and_every_crash_sees_the_same_job(self):
         expected = self.course(1, {})
         self.assertEqual({"created", "review", "failed", "rejected"}, {cause for *_, cause in expected[0]})
         designs = ({"span": 2}, {"structure": "teams"}, {"scheduler": "least_loaded"}, {"scheduler": "heft", "data": "direct"})
         faults = ([], [crash(0, "700ms")], [crash(0, "1200ms"), crash(6, "1300ms")],
                   [crash(7, "400ms"), crash(0, "1s", until="2s")])
-        for options in designs:
-            for each in faults:
+        for number, options in enumerate(designs):
+            for each in sample(faults, 4, number):
                 with self.subTest(options=options, faults=each):
                     self.assertEqual(expected, self.course(9, options, faults=each))
 

@@ -3,6 +3,7 @@
 import unittest
 
 from allocation_support import AllocationTest, group, short_hierarchy
+from sizes import in_both_sizes, sample
 
 ROLES = [{"skill": "build"}, {"skill": "test"}]
 SCHEDULERS = """
@@ -29,14 +30,15 @@ class OrderOfWork(AllocationTest):
         self.write("schedulers.py", SCHEDULERS)
         return self.run_document({**document, "python": ["schedulers.py"]})["outcome"]["hierarchy"]
 
+    @in_both_sizes
     def test_an_urgent_job_takes_no_longer_than_without_roles(self):
         def makespan_s(options):
             document = short_hierarchy(9, options, batch(build=200), {"requests": 1})
             document["agents"].append(group("urgent", 1, "job_owner", {"job": batch(test=16), "deadline": "60s"},
                                             workload={"requests": 1, "start": "3s"}))
             return self.outcome(document)["jobs"][1]["measured"]["makespan_ns"] / 1e9
-        for order in {"scheduler": "shortest_job"}, {"scheduler": "edf"}, {"job_order": "fair_share"}:
-            for shape in {}, {"span": 3}:
+        for number, order in enumerate(({"scheduler": "shortest_job"}, {"scheduler": "edf"}, {"job_order": "fair_share"})):
+            for shape in sample(({}, {"span": 3}), 2, number):
                 with self.subTest(order, shape=shape):
                     self.assertLess(makespan_s({**order, **shape, "roles": ROLES}), makespan_s({**order, **shape}) + 0.1)
 

@@ -7,6 +7,7 @@ import statistics
 import unittest
 
 from job_streams_test import StreamTest, graph, owner, scenario
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED
 
 
@@ -105,8 +106,9 @@ class Roles(StreamTest):
             makespan = self.makespan([[10] * 16 * scale, [1] * 32 * scale], [10] * 4 * scale + [1] * 8 * scale)
             self.assertAlmostEqual(4, makespan, delta=0.1)
 
+    @in_both_sizes
     def test_no_split_is_much_faster(self):
-        self.assertLess(max(map(self.ratio_to_best_split, range(30))), 1.15)
+        self.assertLess(max(map(self.ratio_to_best_split, range(count(6, 30)))), 1.15)
 
 
 if __name__ == "__main__":

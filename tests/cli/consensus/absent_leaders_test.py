@@ -6,6 +6,7 @@ import unittest
 
 from consensus_protocols import ROTATING, for_each
 from consensus_support import ConsensusTest, scenario
+from sizes import in_both_sizes, sample
 
 # The table in docs/reference/consensus-rules.md.
 TIMEOUTS_PER_TURN = for_each(ROTATING, hotstuff=3, tendermint=2, simplex=1, mysticeti=2)
@@ -63,8 +64,9 @@ class AbsentLeaders(ConsensusTest):
                 rounds = self.complete(content)["consensus"]["rounds"]
                 self.assertIn("replica[2]", [each["proposer"] for each in rounds[-16:]])
 
+    @in_both_sizes
     def test_batched_votes_show_that_a_leader_is_back(self):
-        for protocol in ("tendermint", "simplex"):
+        for protocol in sample(("tendermint", "simplex"), 2):
             with self.subTest(protocol):
                 late = {"behaviour": "withhold", "agents": "replica[1]", "until": "1500ms"}
                 runs = []

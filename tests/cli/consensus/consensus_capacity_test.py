@@ -4,6 +4,7 @@ import json
 import unittest
 
 from consensus_protocols import PROTOCOLS
+from sizes import in_both_sizes, sample
 from support import CliTest
 
 CRASH = {"behaviour": "crash", "agents": "replica[leader]", "at": "3s"}
@@ -31,9 +32,10 @@ class CapacityTest(CliTest):
 
 
 class Limits(CapacityTest):
+    @in_both_sizes
     def test_idle_links_carry_more_than_the_plain_batches(self):
         distant = {"platform": {"star": {"latency": "250ms"}}, "clients": 1}
-        for protocol in PROTOCOLS:
+        for protocol in sample(PROTOCOLS, 3):
             with self.subTest(protocol):
                 # Only one validator of Mysticeti gets the requests, and Raft needs no random election.
                 given = {"client": {"ask": "leader"}} if protocol == "mysticeti" else {"replica": {protocol: {"first_leader": 0}}}

@@ -6,6 +6,7 @@ import unittest
 
 from consensus_protocols import PROTOCOLS, for_each
 from consensus_support import COSTS, ConsensusTest, scenario
+from sizes import in_both_sizes, sample
 from support import PROJECT, USAGE
 
 DEFAULTS = for_each(PROTOCOLS,
@@ -33,12 +34,13 @@ class Derived(ConsensusTest):
                 self.assertEqual({**defaults, "retry": 1}, {option: self.recorded(option) for option in [*defaults, "retry"]})
                 self.assertEqual([], result["warnings"])
 
+    @in_both_sizes
     def test_no_timer_expires_without_a_fault(self):
         deployments = {"far": ({"latency": "1s"}, "100B", COSTS),
                        "narrow": ({"bandwidth": "1Mbps"}, "50kB", COSTS),
                        "slow signatures": ({}, "100B", {**COSTS, "verify": "100ms"})}
-        for protocol in DEFAULTS:
-            for name, (star, payload, crypto) in deployments.items():
+        for number, protocol in enumerate(DEFAULTS):
+            for name, (star, payload, crypto) in sample(deployments.items(), 3, number):
                 with self.subTest(protocol, deployment=name):
                     workload = {"requests": 3, "every": "1s", "payload": payload, "start": "100s"}
                     result = self.complete(scenario(protocol, 10, workload, star=star, crypto=crypto, stop_at="300s"))
@@ -111,6 +113,7 @@ class Given(ConsensusTest):
                 self.assertEqual(1, len(warnings), warnings)
                 self.assertIn(f"{protocol}.{option}", warnings[0])
 
+    @in_both_sizes
     def test_the_value_that_a_warning_names_completes_the_work(self):
         timers = (("pbft", "view_timeout", {}), ("hotstuff", "timeout", {}), ("hotstuff", "timeout_max", {}),
                   ("tendermint", "timeout", {"timeout_step": "0s"}), ("tendermint", "timeout_max", {}),
@@ -118,7 +121,7 @@ class Given(ConsensusTest):
         deployments = ((7, 1, "1kB", {"latency": "150ms", "bandwidth": "2Mbps"}), (4, 1, "100B", {"latency": "500ms"}),
                        (10, 8, "10kB", {"latency": "20ms", "bandwidth": "5Mbps"}))
         for protocol, option, others in timers:
-            for n, clients, payload, star in deployments:
+            for n, clients, payload, star in sample(deployments, 3):
                 if option == "heartbeat" and "bandwidth" not in star:
                     continue  # heartbeats cost too little here
 

@@ -6,6 +6,7 @@ import sys
 import unittest
 
 from consensus_support import ConsensusTest, scenario
+from sizes import in_both_sizes, sample
 from support import PROGRAM, PROJECT, USAGE
 
 sys.path.insert(0, str(PROJECT / "analysis"))
@@ -66,8 +67,9 @@ class KnownAnswers(MysticetiTest):
         self.assertLessEqual(rounds, 3 * 5)
         self.assertEqual({"request": 3, "reply": 3 * 7, "mysticeti_block": rounds * 7 * 6}, result["sent"])
 
+    @in_both_sizes
     def test_the_measured_medians_on_aws(self):
-        for setting in ((10, 2), (7, 2)):  # the manual's table has the 49 validators as well
+        for setting in sample(((10, 2), (7, 2)), 2, 1):  # the manual's table has the 49 validators as well
             measured = mysticeti_latency.MEASURED_MS[setting][0]
             self.assertAlmostEqual(measured, mysticeti_latency.simulated_ms(PROGRAM, *setting, 8)[0], delta=0.2 * measured)
 

@@ -4,7 +4,7 @@ import itertools
 import unittest
 
 from consensus_support import COSTS, ConsensusTest, scenario
-from sizes import only_in_full
+from sizes import count, in_both_sizes, only_in_full
 
 COMPACT = {"certificates": "combined", "new_view": "digests"}
 
@@ -40,9 +40,10 @@ class ViewChange(ConsensusTest):
         self.assertLess(digests, plain * 0.75)
         self.assertLess(both, min(combined, digests))
 
+    @in_both_sizes
     def test_lost_view_changes_and_new_views_are_fetched(self):
         loss = {"link": "loss", "probability": "10%", "kinds": ["view_change", "new_view", "short_new_view"]}
-        for options, seed in itertools.product(({}, {"new_view": "digests"}, COMPACT), range(3)):
+        for options, seed in itertools.product(({}, {"new_view": "digests"}, COMPACT), range(count(1, 3))):
             with self.subTest(options=options, seed=seed):
                 content = primary_crash(25, 30, [loss], options=options, star={"bandwidth": "100Mbps"}, seed=seed)
                 result = self.replace_primary(content)

@@ -1,6 +1,6 @@
 """`causal` and `atomic_broadcast` on the real engine: recovery from lost state and given-up messages, and their cost.
 
-DELIVERY_SEEDS=N runs more random scenarios.
+DELIVERY_SEEDS=N runs more random scenarios: N at the full size, and otherwise a quarter of them.
 """
 
 import os
@@ -8,6 +8,7 @@ import random
 import unittest
 
 from delivery_support import DeliveryTest, peers, wipe
+from sizes import in_both_sizes, sample
 
 SEEDS = range(int(os.environ.get("DELIVERY_SEEDS", "12")))
 CAUSAL = ["exactly_once", "causal"]
@@ -37,8 +38,9 @@ class Causal(DeliveryTest):
             scenario = peers(20, CAUSAL, 40, "500ms", causal={"algorithm": algorithm})
             self.simulate(scenario, faults=[wipe(2, "18200ms", "18700ms")], checks=["causal_order", complete("500ms")])
 
+    @in_both_sizes
     def test_random_restarts_and_given_up_messages(self):
-        for seed in SEEDS:
+        for seed in sample(SEEDS, 4):
             with self.subTest(seed=seed):
                 self.simulate(self.random_scenario(seed), seed=seed, heal_at="8s", stop_at="30s",
                               checks=[*SAFE, "causal_order", "sender_belief", {"conservation": {"within": "15s"}}])
@@ -170,9 +172,10 @@ class AtomicBroadcast(DeliveryTest):
                 self.assert_all_delivered(report)
                 self.assertLess(report["outcome"]["delivery"]["latency_ns"]["worst"], 8 * SECOND)
 
+    @in_both_sizes
     def test_several_bundles_under_way_keep_their_order_through_faults(self):
         """Without outer layers, the requests for their places are lost and reordered."""
-        for seed in SEEDS:
+        for seed in sample(SEEDS, 4):
             draw = random.Random(seed)
             layers = draw.choice([ATOMIC, ["exactly_once", "atomic_broadcast"], ["atomic_broadcast"]])
             forgets = len(layers) > 1 and draw.random() < 0.5
@@ -196,8 +199,9 @@ class AtomicBroadcast(DeliveryTest):
         self.assert_all_delivered(report)
         self.assertLess(report["outcome"]["delivery"]["latency_ns"]["worst"], 5 * SECOND)
 
+    @in_both_sizes
     def test_random_faults_of_a_minority(self):
-        for seed in SEEDS:
+        for seed in sample(SEEDS, 4):
             draw = random.Random(seed)
             count = draw.choice([3, 4, 5])
             reliable = draw.choice([{}, {"timeout": "20ms", "attempts": 2}, {"deadline": "300ms", "buffer": 32}])

@@ -4,6 +4,7 @@ import json
 import unittest
 
 from delivery_support import DeliveryTest, pair
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, USAGE, unwrapped
 
 MS = 1_000_000
@@ -88,6 +89,7 @@ class DurableDeliveryTest(DeliveryTest):
     def test_a_request_is_excused_during_the_longer_of_two_overlapping_stops(self):
         self.simulate(durable(requests=10), faults=[stop("producer", "150ms", lasts="500ms"), stop("producer", "250ms")])
 
+    @in_both_sizes
     def test_each_weaker_option_has_its_window(self):
         """The first message arrives at 3 ms, and its receipt is synced at 6 ms. The second must arrive in any case."""
         lose, kill = stop("consumer", "4ms"), stop("consumer", "4ms", "process_kill")
@@ -98,7 +100,7 @@ class DurableDeliveryTest(DeliveryTest):
                  ({"record": "before_step"}, kill, 1, 0, "at most once (`record: before_step`)"),
                  ({"record": "after_step"}, lose, 0, 1, "at least once (`record: after_step`)"),
                  ({"record": "after_step"}, kill, 0, 0, "at least once")]
-        for layers in (["exactly_once"], ["exactly_once", "fifo"]):
+        for layers in sample((["exactly_once"], ["exactly_once", "fifo"]), 2):
             for options, fault, lost, repeated, guarantee in cases:
                 with self.subTest(layers=layers, options=options, fault=fault):
                     scenario = durable(layers, 2, "1s", **options)

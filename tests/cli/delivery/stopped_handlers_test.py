@@ -4,6 +4,7 @@ import json
 import unittest
 
 from python_support import PythonTest
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK
 
 AGENTS = """
@@ -65,8 +66,9 @@ class StoppedHandlers(PythonTest):
         self.assertEqual((3, 0, repeated), (len(outcome[0]), *outcome[1:]))
         self.assertGreaterEqual(min(outcome[0]), 6)
 
+    @in_both_sizes
     def test_the_three_values_of_record_differ(self):
-        for layers, faults in (([], stops("1s")), (["fifo"], stops("1s", "power_failure"))):
+        for layers, faults in sample((([], stops("1s")), (["fifo"], stops("1s", "power_failure"))), 2):
             self.assert_done_again(self.outcome("with_step", [], layers, faults=faults))
             self.assert_done_again(self.outcome("after_step", ["no_duplication"], layers, faults=faults), repeated=3)
             self.assertEqual(([], 3, 0), self.outcome("before_step", ["conservation"], layers, faults=faults))

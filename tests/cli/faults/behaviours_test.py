@@ -158,7 +158,7 @@ class Behaviours(CliTest):
 
     def missed(self, behaviour, protocol, scenario):
         """What the program says of a fault that never struck."""
-        run = self.conclave("run", self.write(f"{behaviour}-{protocol}.yaml", scenario), "--json", "--no-trace")
+        run = self.conclave("run", self.write(f"{behaviour}-{protocol}.yaml", scenario), "--json", "--no-trace", "--cause-runs=0")
         self.assertIn(run.returncode, (OK, CHECK_FAILED), run.stderr)
         return [warning for warning in json.loads(run.stdout)["warnings"] if f"`behaviour: {behaviour}`" in warning]
 

@@ -5,6 +5,7 @@ import re
 import unittest
 
 from python_support import SCENARIO, PythonTest
+from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, USAGE
 
 CLOCKS = PROJECT / "scenarios/clocks"
@@ -50,14 +51,15 @@ class Timers(ClockTest):
         self.define(code, more, scenario)
         return [tuple(map(int, text.split())) for text in self.notes(agent=agent)]
 
+    @in_both_sizes
     def test_a_pending_timer_follows_every_change_of_rate(self):
-        for entries, true_seconds in (
+        for entries, true_seconds in sample((
                 (["clock_drift, rate: 0.5"], 8),
                 (["clock_drift, rate: 2, from: 1s"], 2.5),
                 (["clock_drift, rate: 0.25, from: 1s, until: 5s"], 7),
                 (["clock_freeze, from: 1s, lasts: 3s"], 7),
                 (["clock_drift, rate: 0.5, until: 4s", "clock_drift, rate: 4, from: 2s"], 3.5),
-                (["clock_drift, rate: 2", "clock_freeze, from: 1s, until: 6s"], 7)):
+                (["clock_drift, rate: 2", "clock_freeze, from: 1s, until: 6s"], 7)), 2, 1):
             with self.subTest(entries):
                 self.assertEqual([(4 * SECOND, 4 * SECOND, true_seconds * SECOND)], self.alarms(of_first(*entries)))
         self.assertEqual([7 * SECOND], [line["t"] for line in self.emitted("noted") if line["agent"] == 0])
@@ -158,9 +160,10 @@ checks: [{ coverage: { within: 5s } }]
 
 
 class Swarm(ClockTest):
+    @in_both_sizes
     def test_a_range_of_steps_can_be_negative(self):
         self.define(ALARM, "swarm: { of: peer, victims: 1, faults: 1, draw: [{ behaviour: clock_step, at: 1s, by: -3s..2s }] }")
-        notes = [note.split() for seed in range(1, 9) for note in self.notes("--swarm", "--seed", seed)]
+        notes = [note.split() for seed in range(1, count(4, 9)) for note in self.notes("--swarm", "--seed", seed)]
         steps = sorted((int(wall) - int(monotonic)) / SECOND for monotonic, wall, _ in notes)
         self.assertTrue(-3 <= steps[0] < 0 < steps[-1] <= 2, steps)
 

@@ -5,6 +5,7 @@ import re
 import unittest
 
 from model_support import model
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, CliTest
 
 CHECKERS = ("progress", "auction_progress", "completion", "conservation", "model_progress")
@@ -51,12 +52,16 @@ class Deadlines(CliTest):
         self.assertIn(result.returncode, (OK, CHECK_FAILED), result.stderr)
         return json.loads(result.stdout)
 
+    @in_both_sizes
     def test_each_checker_in_each_situation(self):
-        for checker in CHECKERS:
+        for number, checker in enumerate(CHECKERS):
+            with_neighbour = sample(SITUATIONS, len(SITUATIONS), number + 2)
             for name, (settings, state, counts) in SITUATIONS.items():
                 with self.subTest(checker=checker, situation=name):
                     alone = self.simulate(checker, instance(checker), **settings)["checks"][0]
                     self.assertEqual((state, counts), (alone["state"], {key: alone["cases"][key] for key in counts}), alone)
+                    if name not in with_neighbour:
+                        continue
                     beside = self.simulate(checker, instance(checker) + instance(checker, "busy_", 20), **settings)["checks"][0]
                     self.assertEqual((state, alone["kind"]), (beside["state"], beside["kind"]), beside)
 

@@ -4,6 +4,7 @@ import json
 import random
 import unittest
 
+from sizes import count, in_both_sizes
 from support import CliTest
 
 MS = 1_000_000
@@ -141,6 +142,7 @@ class FaultsWithoutEffect(ExcuseTest):
                              f"behaviour: slow, by: 1s, agents: {group}, {period}",
                              f"behaviour: isolate, agents: {group}, {period}"))
 
+    @in_both_sizes
     def test_verdicts_stay(self):
         draws = random.Random(7)
         # Each scenario has the milliseconds in which an excuse would decide its verdict.
@@ -151,14 +153,14 @@ class FaultsWithoutEffect(ExcuseTest):
             self.assertIn("fail", [verdict for _, verdict in expected], text)
             steps = self.steps()
             compared = 0
-            for _ in range(8):
+            for _ in range(count(2, 8)):
                 fault = self.draw_fault(draws, group, times)
                 result = self.simulate(text, fault, trace=True)
                 if self.steps() != steps:
                     continue
                 compared += 1
                 self.assertEqual(expected, [(check["name"], check["verdict"]) for check in result["checks"]], text + fault)
-            self.assertGreaterEqual(compared, 4, text)
+            self.assertGreaterEqual(compared, count(1, 4), text)
 
 
 if __name__ == "__main__":

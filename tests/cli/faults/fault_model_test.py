@@ -4,6 +4,7 @@ import json
 import unittest
 
 from consensus_protocols import PROTOCOLS
+from sizes import in_both_sizes, sample
 from support import OK, USAGE, CliTest
 
 MS = 1_000_000
@@ -53,14 +54,15 @@ class FaultModelTest(CliTest):
 
 
 class Periods(FaultModelTest):
+    @in_both_sizes
     def test_all_spellings_of_a_period_give_the_same_run(self):
         without = self.fingerprint("")
         for entry in (f"faults: [{{ behaviour: pause, {ONE}, %s }}]", f"faults: [{{ behaviour: crash_recover, {ONE}, %s }}]",
                       f"faults: [{{ behaviour: clock_freeze, {ONE}, %s }}]", f"faults: [{{ behaviour: silent, {ONE}, %s }}]",
                       f"faults: [{{ link: partition, {ONE}, %s }}]", "outages: [{ host: host-1, %s }]"):
             with self.subTest(entry):
-                found = {self.fingerprint(entry % f"{start}: 1s, {end}") for start in ("at", "from")
-                         for end in ("until: 1500ms", "lasts: 500ms")}
+                periods = [f"{start}: 1s, {end}" for start in ("at", "from") for end in ("until: 1500ms", "lasts: 500ms")]
+                found = {self.fingerprint(entry % period) for period in sample(periods, 3)}
                 self.assertEqual(1, len(found))
                 self.assertNotIn(without, found)
                 self.assertNotIn(self.fingerprint(entry % "at: 1s, lasts: 900ms"), found)

@@ -92,7 +92,8 @@ class OneStandard(CliTest):
     def require(self, situations, code):
         for number, (name, (system, faults)) in enumerate(situations.items()):
             ways = [Way(*choices) for choices in itertools.product((False, True), repeat=4)]
-            for way in sizes.sample([way for way in ways if system.can_be_divided or not way.divided], 5, number):
+            ways = [way for way in ways if system.can_be_divided or not way.divided]
+            for way in sizes.sample(ways, len(ways), number):
                 with self.subTest(name, way=way):
                     file = self.write("s.yaml", json.dumps(way.scenario(system, faults)))
                     strict = [] if faults else ["--strict"]

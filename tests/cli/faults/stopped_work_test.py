@@ -5,6 +5,7 @@ import random
 import unittest
 
 from python_support import PythonTest
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK
 
 WORKERS = '''
@@ -175,8 +176,9 @@ class StoppedWorkTest(PythonTest):
         ends = {line["record"]["task"]: round(line["t"] / 1e9) for line in self.emitted("task_closed")}
         self.assertEqual([120, 140, 160], [ends[task] for task in (2, 3, 4)])
 
+    @in_both_sizes
     def test_shared_hosts_follow_processor_sharing(self):
-        for seed in range(6):
+        for seed in range(count(2, 6)):
             draw = random.Random(seed)
             cores, starts = draw.choice([1, 2, 4]), [draw.randint(1, 90) + 0.37 for _ in range(6)]
             jobs = [(draw.randint(5, 50), at, draw.choice([None, at + 9, at + 40])) for at in starts]
@@ -190,6 +192,7 @@ class StoppedWorkTest(PythonTest):
             for agent, end in expected.items():
                 self.assertAlmostEqual(end, ends[agent], 5, seed)
 
+    @in_both_sizes
     def test_no_host_computes_while_its_agent_is_down_or_paused(self):
         """A run that ends just after the stop begins must have computed as much as one that ends just before it is over."""
         owner = group("owner", "job_owner", 1, job_owner={"members": "a", "job": {"tasks": 4, "work": "100Gf"}})
@@ -199,7 +202,7 @@ class StoppedWorkTest(PythonTest):
         systems = ([group("a", "worker", 3, 3)], [group("a", "bidder", count=3), buyer],
                    [group("a", "hierarchy_member", count=3), owner],
                    [group("a", "bidder", count=3), sellers, {**owner, "job_owner": {"job": owner["job_owner"]["job"]}}])
-        for seed in range(12):
+        for seed in count((1, 3, 6, 8), range(12)):
             draw = random.Random(seed)
             at, lasts = draw.randint(3, 30), draw.randint(5, 40)
             kind = [{}, {"state": "lost"}, {"behaviour": "pause"}][seed // 4]

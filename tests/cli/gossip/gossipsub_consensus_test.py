@@ -5,6 +5,7 @@ import unittest
 
 from consensus_protocols import BYZANTINE, for_each
 from gossipsub_support import GossipSubTest
+from sizes import in_both_sizes, sample
 
 FIRST_LEADERS = for_each(BYZANTINE, tendermint=1, pbft=0, hotstuff=1, simplex=0, mysticeti=1)
 LAN = {"latency": "100us", "bandwidth": "10Gbps"}
@@ -35,14 +36,17 @@ class Consensus(GossipSubTest):
             return sum(event["record"]["view"] > 0 for event in trace.events("emitted", "view_entered"))
         return len(trace.events("emitted", "phase_timed_out"))
 
+    @in_both_sizes
     def test_no_timeout_fires_without_faults(self):
-        for protocol in BYZANTINE:
-            for network, overlay, payload in ((LAN, SPARSE, "1kB"), (WAN, None, "1kB"), (WAN, RING, "1kB"), (WAN, SPARSE, "500kB")):
+        cases = (LAN, SPARSE, "1kB"), (WAN, None, "1kB"), (WAN, RING, "1kB"), (WAN, SPARSE, "500kB")
+        for number, protocol in enumerate(BYZANTINE):
+            for network, overlay, payload in sample(cases, 4, number):
                 with self.subTest(protocol=protocol, network=network, overlay=overlay, payload=payload):
                     self.assertEqual(0, self.completes(replicas(protocol, network, overlay, payload=payload)))
 
+    @in_both_sizes
     def test_the_first_leader_has_crashed(self):
-        for protocol, leader in FIRST_LEADERS.items():
+        for protocol, leader in sample(FIRST_LEADERS.items(), 3):
             for network in (LAN, WAN):
                 with self.subTest(protocol=protocol, network=network):
                     crash = {"behaviour": "crash", "agents": f"replica[{leader}]", "at": "0s"}

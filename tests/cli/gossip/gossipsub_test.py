@@ -6,6 +6,7 @@ import re
 import unittest
 
 from gossipsub_support import DIALS_10, MS, S, GossipSubTest, peers
+from sizes import in_both_sizes, sample
 from support import PROJECT, USAGE
 
 NO_MESH = {"d": 0, "d_lazy": 100, "flood_publish": False}
@@ -37,8 +38,9 @@ class KnownAnswers(GossipSubTest):
                          faults=[{"link": "jitter", "mean": "60ms"}])
         self.assertAlmostEqual(6280, self.result(scenario)["outcome"]["gossip"]["payload_copies"], delta=628)
 
+    @in_both_sizes
     def test_the_mean_latencies_of_waku(self):
-        for size, least_ms, mean_ms, tolerance in ((10, 263, 508, 0.15), (500, 368, 2255, 0.30)):
+        for size, least_ms, mean_ms, tolerance in sample(((10, 263, 508, 0.15), (500, 368, 2255, 0.30)), 2):
             with self.subTest(size=size):
                 outcome = self.run_json(PROJECT / f"scenarios/published/waku_{size}kB.yaml", "--no-trace")["outcome"]["gossip"]
                 self.assertEqual(9990, outcome["receipts"])

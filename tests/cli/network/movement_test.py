@@ -7,6 +7,7 @@ import statistics
 import unittest
 
 import browser
+from sizes import in_both_sizes, sample
 from support import PROJECT, CliTest
 
 PROTOCOLS = """
@@ -229,10 +230,11 @@ class MovementTest(CliTest):
                                checks=["coverage"])
         self.assertLessEqual({"mostly_excused", "default_scale", "no_effect"}, {each["kind"] for each in result["advisories"]})
 
+    @in_both_sizes
     def test_cbba_does_each_task_at_its_place(self):
         restart = {"behaviour": "crash_recover", "agents": "a[0]", "at": "1s", "until": "3s"}
         cases = [], [{**restart, "state": "kept"}], [{**restart, "state": "lost"}], [FAST_CLOCK]
-        for travel, reallocate, faults in itertools.product(("tour", "shuttle"), (False, True), cases):
+        for travel, reallocate, faults in sample(itertools.product(("tour", "shuttle"), (False, True), cases), 5):
             with self.subTest(travel=travel, reallocate=reallocate, faults=faults):
                 self.simulate(group("cbba", 2, {"area": [300, 200], "speed": 70}, tasks=6, capacity=3, travel=travel,
                                     reallocate=reallocate), faults=faults)

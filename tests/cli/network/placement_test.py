@@ -59,7 +59,7 @@ class Placement(CliTest):
 
     @in_both_sizes
     def test_random_groups_share_no_host(self):
-        for seed in range(count(20, 300)):
+        for seed in range(count(8, 300)):
             draw = random.Random(seed)
             groups = [(draw.randint(1, 9), draw.choice(HOSTS)) for _ in range(draw.randint(2, 4))]
             with self.subTest(groups):

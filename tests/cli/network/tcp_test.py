@@ -5,7 +5,7 @@ import math
 import random
 import unittest
 
-from sizes import count, in_both_sizes
+from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PBFT_4, PROJECT, USAGE, CliTest
 
 SEGMENT, HEADERS = 1448, 52
@@ -154,8 +154,10 @@ class Sharing(TcpTest):
             self.assertEqual([], result["warnings"])
             self.assertEqual("a~b_UP", result["metrics"]["links"][0]["link"])
 
+    @in_both_sizes
     def test_regions_can_be_closer_to_each_other_than_their_own_hosts(self):
-        for within in ["30ms", "2ms", "2ms"], ["2ms", "30ms", "2ms"], ["2ms", "90ms", "30ms"], ["2ms", "2ms", "90ms"]:
+        cases = ["30ms", "2ms", "2ms"], ["2ms", "30ms", "2ms"], ["2ms", "90ms", "30ms"], ["2ms", "2ms", "90ms"]
+        for within in sample(cases, 4, 2):
             for hosts in 1, 2:
                 times = [[within[0], "200ms", "200ms"], ["200ms", within[1], "10ms"], ["200ms", "10ms", within[2]]]
                 if within[0] == "30ms":

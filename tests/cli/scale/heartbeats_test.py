@@ -3,6 +3,7 @@
 import unittest
 
 from scale_support import ScaleTest, advisories, star
+from sizes import only_in_full
 
 OPTION = "agents.member.hierarchy_member.heartbeat"
 LONG_TASKS = {
@@ -22,6 +23,7 @@ class Heartbeats(ScaleTest):
         self.assertAlmostEqual(1, note["values"]["heartbeats"] / report["metrics"]["messages_by_kind"]["hierarchy_beat"],
                                delta=0.01)
 
+    @only_in_full
     def test_only_an_idle_raft_group_names_it(self):
         for requests, every, options in ((10, "100s", [["agents.replica.raft.heartbeat"]]), (5500, "10ms", [])):
             report = self.simulate({

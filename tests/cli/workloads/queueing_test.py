@@ -3,6 +3,7 @@
 import math
 import unittest
 
+from sizes import in_both_sizes, sample
 from workload_support import WorkloadTest, senders
 
 SERVICE_NS = 1_000_000
@@ -33,9 +34,10 @@ class Queueing(WorkloadTest):
         scenario["agents"][1]["handling"] = f"{SERVICE_NS}ns"
         return self.report(scenario, "--no-trace")["work_timing"]["messages"]["latency_ns"]["mean"]
 
+    @in_both_sizes
     def test_md1_waits_follow_pollaczek_and_khinchine(self):
         alone = self.mean_latency({"requests": 1}, 1)
-        for load in (0.5, 0.6, 0.7, 0.8, 0.9):
+        for load in sample((0.5, 0.6, 0.7, 0.8, 0.9), 5, 1):
             with self.subTest(load):
                 # Successive waits are correlated. With this many, the mean has a standard error of about 3%.
                 seconds = math.ceil(3000 / (1 - load) ** 2 / load * SERVICE_NS / 1e9)
