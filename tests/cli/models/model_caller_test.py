@@ -5,6 +5,7 @@ import json
 import unittest
 
 from model_support import CALL_COST, client, failed_checks, model, outcome, provider, scenario, simulate, times
+from sizes import in_both_sizes, sample
 from support import OK, CliTest
 
 BROKEN = provider(model(errors="100%"))
@@ -124,6 +125,7 @@ class Faults(unittest.TestCase):
             self.assertEqual(["model_budgets"], list(failed))
             self.assertIn(f"{group}[0] restarted without its state", failed["model_budgets"])
 
+    @in_both_sizes
     def test_all_checks_hold_under_each_behaviour_on_either_side(self):
         behaviours = [{"behaviour": "corrupt_bytes", "probability": "50%"}, {"behaviour": "twins"}, {"behaviour": "equivocate"},
                       {"behaviour": "replay", "probability": "50%", "to": "anyone"}, {"behaviour": "slow", "by": "300ms"},
@@ -133,8 +135,8 @@ class Faults(unittest.TestCase):
         limits = {"requests": 20, "per": "5s", "output_tokens": 3000, "concurrency": 6}
         caller = {"timeout": "3s", "budget": 0.2, "fallbacks": [{"model": "small"}]}
         providers = provider(model(), SMALL, count=2, limits=limits, spending_limit=0.3, retry_after=True)
-        for behaviour in behaviours:
-            for agents in ("provider[0]", "user[0]"):
+        for number, behaviour in enumerate(behaviours):
+            for agents in sample(["provider[0]", "user[0]"], 2, first=number):
                 with self.subTest(behaviour=behaviour["behaviour"], agents=agents):
                     result = outcome(scenario(providers, client(15, "500ms", 4, caller, {"turns": 2, "budget": 0.03}),
                                               faults=[{**behaviour, "agents": agents}], latency="1ms", stop_at="5min"))

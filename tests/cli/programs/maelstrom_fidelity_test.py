@@ -8,6 +8,7 @@ import subprocess
 import time
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROGRAM, PROJECT, USAGE, CliTest, end, wait_until
 
 QUIRKS = PROJECT / "tests/programs/quirks.py"
@@ -119,10 +120,12 @@ class Environment(FidelityTest):
                     ids.add(frozenset(re.findall(r'"id":\[(.*?),1\]', self.result("trace.jsonl"))))
                 self.assertEqual([len(each) for each in ids], [2, 2])
 
+    @in_both_sizes
     def test_wrapper_scripts_and_pipelines(self):
-        for line in ('{} "$@" | tee output', 'tee input | {} "$@" | cat', '{} "$@"; exit',
-                     'while read -r line; do echo "$line"; done | {} "$@"',
-                     'for i in $(seq 30); do word=$(echo "$i" | cat); done; exec {} "$@"'):
+        lines = ('{} "$@" | tee output', 'tee input | {} "$@" | cat', '{} "$@"; exit',
+                 'while read -r line; do echo "$line"; done | {} "$@"',
+                 'for i in $(seq 30); do word=$(echo "$i" | cat); done; exec {} "$@"')
+        for line in sample(lines, 2, first=1):
             with self.subTest(line):
                 node = self.write("node", "#!/bin/sh\n" + line.format(WORKLOADS) + "\n")
                 node.chmod(0o755)

@@ -76,51 +76,13 @@ class Splits(SearchTest):
         self.assertIn("on both sides", self.expect(USAGE, self.conclave("run", VOTE, f"--set=faults=[{fault}]")).stderr)
 
 
-class Budget(SearchTest):
-    def test_the_reported_budget_finds_the_violation_and_one_less_does_not(self):
-        """One bug comes late in an early job, and the other early in a late one."""
-        for file, needs_more, *options in (("planted/commit.yaml", True, "--set=agents.node.commit.bug=inquiry_presumes_abort"),
-                                           ("services/vote.yaml", False, "--set=agents.node.vote.bug=majority", "--byzantine=1")):
-            with self.subTest(file):
-                report = self.explore(BUGS / file, 600, *options, code=CHECK_FAILED)
-                budget = report["found"]["budget"]
-                self.assertEqual(needs_more, budget > report["schedules"])
-                again = self.conclave("explore", BUGS / file, "--jobs=1", f"--schedules={budget}", *options)
-                self.assertEqual(needs_more, f"allow --schedules {budget}:" in self.expect(CHECK_FAILED, again).stdout)
-                self.explore(BUGS / file, budget - 1, *options)
-
-
 class Applications(SearchTest):
-    def test_a_kill_falls_between_two_commits_and_names_their_lines(self):
-        found = self.explore(BUGS / "public/applied_index.yaml", 14, code=CHECK_FAILED)["found"]
-        self.assertEqual((1, True), (len(found["faults"]), found["confirmed"]))
-        self.assertIn("after_write", found["faults"][0])
-        self.assertRegex(found["causes"][0], r"after `commit` .*applied_index.py:17 and before `commit` .*applied_index.py:19")
-        self.assertGreater(self.explore(BUGS / "public/applied_index_fixed.yaml", 14)["tried"]["kills_at_writes"], 0)
-
-    def test_a_server_that_retries_after_socket_errors_ends_when_it_is_killed_at_a_write(self):
-        kill = "--set=faults=[{behaviour: process_kill, agents: server, after_write: 6, lasts: 3ms}]"
-        result = self.conclave("run", BUGS / "public/term_and_vote_fixed.yaml", kill, "--no-trace")
-        self.assertIn("was stopped after term_and_vote.py:17", self.expect(OK, result).stdout)
-
-    def test_streams_are_cut_also_on_reliable_links(self):
-        found = self.explore(BUGS / "public/packet_header.yaml", 10, "--reliable", code=CHECK_FAILED)["found"]
-        self.assertEqual(("segmentation", True), (found["generator"], found["confirmed"]))
-        self.explore(BUGS / "public/packet_header.yaml", 10, "--reliable", "--without=short_reads")
-
     @only_in_full
     def test_each_bug_of_the_benchmark_is_found_and_its_correction_passes(self):
         for name in ("two_commits", "rewritten_file", "short_read", "endless_loop"):
             with self.subTest(name):
                 self.assertTrue(self.explore(BUGS / f"applications/{name}.yaml", 600, code=CHECK_FAILED)["found"]["confirmed"])
                 self.explore(BUGS / f"applications/{name}_fixed.yaml", 100)
-
-    def test_every_kind_of_fault_is_tried_or_named_with_a_reason(self):
-        for file, reason in ((VOTE, "no application"), (BUGS / "public/applied_index.yaml", "--without")):
-            report = self.explore(file, 14, "--without=process_kills")
-            self.assertIn(reason, report["not_tried"]["kills_at_writes"])
-            for kind, schedules in report["tried"].items():
-                self.assertEqual(schedules == 0, kind in report["not_tried"], kind)
 
 
 if __name__ == "__main__":

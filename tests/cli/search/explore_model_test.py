@@ -156,6 +156,7 @@ class Warnings(ExploreTest):
         report = self.explore(PROJECT / "scenarios/consensus/raft_5.yaml", "--schedules", 1, *endless)
         self.assertIn("stopped after 1048576 events", "".join(report["warnings"]))
 
+    @in_both_sizes
     def test_of_a_search_without_a_schedule(self):
         # The first execution is the scenario as written. The next belongs to the survey, and lasts beyond --seconds.
         self.write("fragile.py", Crashes.PROTOCOL.replace("        self.senders = set()\n", """\
@@ -169,7 +170,7 @@ class Warnings(ExploreTest):
         resumed = ("--state=state", "--without=duplicates")
         self.write("late", "")
         self.explore(self.folder / "s.yaml", "--schedules=3", *resumed)
-        for code, schedules, *options in ((USAGE, 0), (CHECK_FAILED, 0, "--strict"), (USAGE, 1, *resumed)):
+        for code, schedules, *options in sample([(USAGE, 0), (CHECK_FAILED, 0, "--strict"), (USAGE, 1, *resumed)], 3):
             for name in ("begun", "late"):
                 (self.folder / name).unlink()
             search = subprocess.Popen([PROGRAM, "explore", "s.yaml", "--seconds=1", *options], cwd=self.folder,

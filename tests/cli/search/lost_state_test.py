@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from sizes import only_in_full
+from sizes import in_both_sizes, only_in_full, sample
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
 BOOKING = """\
@@ -99,9 +99,10 @@ class Kept(CliTest):
         story = self.keep("{ behaviour: crash_recover, agents: customer, at: 1ms, lasts: 100ms }")
         self.assertIn("it keeps its memory and any waiting coroutines", story[0])
 
+    @in_both_sizes
     def test_a_test_fails_until_the_bug_is_repaired(self):
         self.keep(DELAY)
-        for old, new in (("timeout=1", "timeout=2"), ("range(3)", "range(10, 13)")):
+        for old, new in sample([("timeout=1", "timeout=2"), ("range(3)", "range(10, 13)")], 2):
             self.write("booking.py", BOOKING.replace(old, new))
             self.expect(OK, self.conclave("run", "kept/test.yaml", "--no-trace"))
             printed = self.expect(CHECK_FAILED, self.conclave("test", "kept")).stdout

@@ -55,6 +55,7 @@ class Recoveries(ApplicationTest):
         found = self.explore("os.remove('journal'); redo(value)", CHECK_FAILED, "--schedules=400")["found"]
         self.assertTrue(found["confirmed"])
         self.assertEqual([True, True], ["after_write" in fault for fault in found["faults"]])
+        self.assertRegex("\n".join(found["causes"]), r"after `\w+` .*main.py:\d+ and before `\w+` .*main.py:\d+")
 
     def test_one_that_removes_it_last_passes(self):
         self.explore("redo(value); os.remove('journal')", OK, "--schedules=48", "--method=writes")

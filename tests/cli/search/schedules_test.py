@@ -4,6 +4,7 @@ timeouts change no decision.
 
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 FOLDER = PROJECT / "scenarios/schedules"
@@ -33,8 +34,9 @@ class Schedules(CliTest):
         files = [*FOLDER.glob("*.yaml"), *ELSEWHERE.glob("raft_partial_connectivity*.yaml")]
         self.assertEqual({file.name for file in files}, DOUBLED.keys())
 
+    @in_both_sizes
     def test_doubled_timeouts_change_no_decision(self):
-        for name, changes in DOUBLED.items():
+        for name, changes in sample(DOUBLED.items(), 3):
             with self.subTest(name):
                 code = CHECK_FAILED if name in STALLS else OK
                 changed = [word for change in changes for word in ("--set", "agents.replica." + change)]

@@ -6,6 +6,7 @@ import textwrap
 import unittest
 
 from python_support import SCENARIO, PythonTest, in_main
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, INTERNAL, OK, USAGE
 
 PAIR = SCENARIO.replace("count: 3", "count: 2")
@@ -100,9 +101,10 @@ class Advisories(Search):
         self.define(PATIENT, scenario=PAIR)
         self.expect(OK, self.conclave("test", "found.yaml"))
 
+    @in_both_sizes
     def test_a_strict_search_accepts_sound_code(self):
         self.define(PATIENT, "checks: [main_returns]", scenario=PAIR)
-        self.assertEqual([], self.explore("--strict", schedules=200)["advisories"])
+        self.assertEqual([], self.explore("--strict", schedules=count(40, 200))["advisories"])
 
     def test_a_strict_search_accepts_what_its_faults_explain(self):
         self.define(BARRIER, "checks: [own]")
@@ -115,6 +117,7 @@ class Advisories(Search):
         self.assertEqual("shared_variable", seen["kind"])
         self.assertIn(seen["text"], self.run_json(*shlex.split(seen["repeat"])[2:])["notes"])
 
+    @in_both_sizes
     def test_mistakes_without_any_fault(self):
         checker = """
 @conclave.checker("own")
@@ -131,7 +134,7 @@ class Own(conclave.Checker):
                                  (talking + checker, "checks: [own]", "no other method calls it")):
             with self.subTest(says):
                 self.define(code, more)
-                self.assertIn(says, str(self.explore()["warnings"]))
+                self.assertIn(says, str(self.explore(schedules=count(4, 40))["warnings"]))
                 self.assertIn(says, self.explore("--strict", code=CHECK_FAILED)["found"]["detail"])
 
     def test_a_protocol_can_require_that_main_returns(self):

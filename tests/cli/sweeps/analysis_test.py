@@ -6,6 +6,7 @@ import sqlite3
 import sys
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import OK, PROJECT, SMALL
 from sweep_support import SWEEP, Sweeps
 
@@ -119,10 +120,11 @@ class Run(Sweeps):
 class Figures(Sweeps):
     """What `make figures` runs: it takes minutes, so here only whether it can begin."""
 
+    @in_both_sizes
     def test_have_valid_sweeps(self):
         sweeps = [path for path in PROJECT.glob("analysis/s*/*.yaml") if ".scenario" not in path.name]
         self.assertIn("crashed_workers", {path.stem for path in sweeps})
-        for sweep in sweeps:
+        for sweep in sample(sorted(sweeps), 5):
             with self.subTest(sweep.name):
                 self.expect(OK, self.conclave("sweep", "plan", sweep))
 

@@ -6,6 +6,7 @@ import resource
 import sqlite3
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import OK, PROJECT, SMALL, CliTest
 
 SEPARATE = {"CONCLAVE_PROCESS_PER_RUN": "1"}
@@ -78,19 +79,21 @@ class SharedWorkers(CliTest):
             results = dict(connection.execute("SELECT key, packed FROM run_results"))
         return results, self.expect(OK, self.conclave("sweep", "export", database, "--format", "jsonl")).stdout.splitlines()
 
+    @in_both_sizes
     def test_in_a_sweep_over_platforms_networks_and_families(self):
         self.write("rtt.csv", ",a,b\na,1,20\nb,20,1\n")
         self.write("platform.xml", PLATFORM)
         files = [self.write(f"{name}.yaml", text) for name, text in VARIANTS.items()]
-        files += [PROJECT / f"scenarios/{name}.yaml" for name in SHIPPED]
+        files += [PROJECT / f"scenarios/{name}.yaml" for name in sample(SHIPPED, 4)]
         self.compare_after(BASE, files)
 
+    @in_both_sizes
     def test_after_runs_that_move_simgrids_clock(self):
         self.write("speed.txt", "0 1\n0.3 0.5\n2 1\n")
         self.write("profile.xml", HOSTS.format('speed_file="speed.txt"', ""))
         self.write("energy.xml", HOSTS.format("", '<prop id="wattage_per_state" value="10:20:30"/>'))
         files = [self.write(f"{name}.yaml", text) for name, text in COMPUTING.items()]
-        self.compare_after(JOBS, [*files, PROJECT / "scenarios/python/stored_votes.yaml"])
+        self.compare_after(JOBS, sample([*files, PROJECT / "scenarios/python/stored_votes.yaml"], 2))
 
     def test_runs_that_compute_share_a_process(self):
         can_share = self.run_json(self.write("jobs.yaml", JOBS))["simgrid"] == "3.32.0"  # no other version's clock is reset
@@ -101,8 +104,9 @@ class SharedWorkers(CliTest):
             faults.append(resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt - before)
         self.assertEqual(can_share, faults[0] < faults[1] / 2, faults)
 
+    @in_both_sizes
     def test_unread_lists_change_no_number(self):
-        for name in ("consensus/pbft_4", *SHIPPED[:-1]):
+        for name in sample(["consensus/pbft_4", *SHIPPED[:-1]], 4):
             file = PROJECT / f"scenarios/{name}.yaml"
             runs = [self.run_json(file, "--seed", seed, "--no-trace") for seed in (1, 2)]
             numbers = self.run_json(file, "--seed", 1, "--seeds", 2, "--jobs", 1)["numbers"]

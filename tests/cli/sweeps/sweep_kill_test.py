@@ -9,6 +9,7 @@ import subprocess
 import time
 import unittest
 
+from sizes import count, in_both_sizes
 from support import ENDLESS, INTERRUPTED, PROGRAM, TIME_LIMIT_S, USAGE, clean_environment, end, wait_until
 from sweep_support import SWEEP, Sweeps
 
@@ -44,11 +45,13 @@ class Kill(Sweeps):
         except sqlite3.Error:
             return 0
 
+    @in_both_sizes
     def test_at_any_moment_loses_nothing_and_does_nothing_twice(self):
-        self.write("sweep.yaml", SWEEP.replace("repetitions: 3", "repetitions: 150"))
+        runs = count(260, 600)
+        self.write("sweep.yaml", SWEEP.replace("repetitions: 3", f"repetitions: {runs // 4}"))
         database = self.folder / "killed.sqlite"
         kills, done = 0, 0
-        for wanted in (0, 1, 50, 110, 200, 330, 400):
+        for wanted in count((0, 1, 50), (0, 1, 50, 110, 200, 330, 400)):
             run = self.start("--db", "killed.sqlite", "--jobs", "3")
             wait_until(lambda: run.poll() is not None or self.stored(database) >= wanted, f"{wanted} runs")
             run.send_signal(signal.SIGKILL)
@@ -57,14 +60,14 @@ class Kill(Sweeps):
             now = self.stored(database)
             self.assertGreaterEqual(now, done, "runs are lost")
             done = now
-        self.assertGreaterEqual(kills, 5)
-        self.assertLess(done, 600, "it was killed too late to show anything")
+        self.assertGreaterEqual(kills, count(2, 5))
+        self.assertLess(done, runs, "it was killed too late to show anything")
         result = self.run_sweep("--db", "killed.sqlite")
-        self.assertIn(f"{600 - done} runs done", result.stdout)
+        self.assertIn(f"{runs - done} runs done", result.stdout)
         self.assertIn(f"{done} reused", result.stdout)
         with sqlite3.connect(database) as connection:
             self.assertEqual([("ok",)], connection.execute("PRAGMA integrity_check").fetchall())
-            self.assertEqual(600, connection.execute("SELECT count(DISTINCT key) FROM runs").fetchone()[0])
+            self.assertEqual(runs, connection.execute("SELECT count(DISTINCT key) FROM runs").fetchone()[0])
         self.run_sweep("--db", "whole.sqlite")
         self.assertEqual(self.export("whole.sqlite"), self.export("killed.sqlite"))
 

@@ -5,6 +5,7 @@ import shlex
 import shutil
 import unittest
 
+from sizes import in_both_sizes, sample
 from support import CHECK_FAILED, OK, USAGE
 from sweep_support import RaftSweeps
 
@@ -186,6 +187,7 @@ class Commands(RaftSweeps):
             result = self.expect(OK, self.conclave("report", "tiny.yaml", "--until", "900ms", "-o", file))
             self.assertEqual(warns, "holds SVG" in result.stderr)
 
+    @in_both_sizes
     def test_overwrite_no_input_and_no_file_of_another_kind(self):
         self.write("rtt.csv", ",a,b\na,1,20\nb,20,1\n")
         self.write("empty.txt", "")
@@ -193,7 +195,7 @@ class Commands(RaftSweeps):
         self.run_sweep()
         self.run_sweep("--shard", "1/1", "--journals", "shards")
         journal = str(next((self.folder / "shards").glob("*.journal")))
-        protected = ["sweep.yaml", "raft.yaml", "tiny.yaml", "rtt.csv", journal]
+        protected = sample(["sweep.yaml", "raft.yaml", "tiny.yaml", "rtt.csv", journal], 3, first=1)
         commands = [["export", source, "-o", file] for source in ("sweep.yaml", "results/sweep.sqlite")
                     for file in (*protected, "results/sweep.sqlite")]
         for file in protected:
