@@ -4,26 +4,40 @@
 // last answer can always be lost. Such errors are counted.
 
 #include "checkers/delivery_checker.hpp"
+#include "core/group_stack.hpp"
+#include "core/run_end.hpp"
 #include "core/setting_scope.hpp"
+#include "core/wording.hpp"
 #include "observe/delivery/copy_book.hpp"
+#include "words/delivery/policies.hpp"
 
 namespace conclave {
 namespace {
 
 /// Layers that only retransmit or deduplicate deliver a message as soon as they confirm it.
+bool can_hold_back(const Traits& layer) {
+  return layer.stack.role != StackRole::reliability && layer.stack.role != StackRole::deduplication;
+}
+
+/// A durable layer can confirm a message before it delivers it. So can a user's layer, or a protocol without layers.
+bool can_hold_back(const NetworkEstimate& estimate, const Group& group) {
+  const std::vector<const ComponentInfo*> layers = stack_layers(estimate, group);
+  return layers.empty() || DeliveryPolicy::of(estimate, group).durable ||
+         std::ranges::any_of(
+             layers, [](const ComponentInfo* layer) { return !layer->built_in || can_hold_back(layer->traits); });
+}
+
 bool may_delay_delivery(const SettingScope& scope) {
   if (scope.holds("faulty is true")) return true;
   for (const Value* group : scope.groups()) {
     const Value* stack = group->find("stack");
-    for (std::size_t i = 0; stack && i + 1 < stack->items.size(); i++) {
-      const StackRole role = traits_of(LayerKind::kName, stack->items[i].text).stack.role;
-      if (role != StackRole::reliability && role != StackRole::deduplication) return true;
-    }
+    for (std::size_t i = 0; stack && i + 1 < stack->items.size(); i++)
+      if (can_hold_back(traits_of(LayerKind::kName, stack->items[i].text))) return true;
   }
   return false;
 }
 
-class SenderBelief final : public DeliveryChecker {
+class SenderBelief final : public DeliveryChecker, public TimeDemand {
  public:
   struct Options : DeliveryCheckerOptions {
     Duration within{};
@@ -37,7 +51,10 @@ class SenderBelief final : public DeliveryChecker {
     }
   };
   SenderBelief(const Options& options, const RunFacts& facts)
-      : DeliveryChecker(options, facts), within_(options.within) {}
+      : DeliveryChecker(options, facts), within_(options.within) {
+    for (const Group& group : facts.roster.groups())
+      if (within_ > Duration::zero() && can_hold_back(facts.estimate, group)) holding_.push_back(group.agents);
+  }
 
   void observe(const Event& event) override {
     if (!judges(event.agent)) return;
@@ -45,6 +62,7 @@ class SenderBelief final : public DeliveryChecker {
       book_.submit(event.agent, *submitted);
     } else if (const auto* received = event.record->as<MessageReceived>()) {
       if (Copy* copy = book_.find(received->message, event.agent)) {
+        awaited_ -= is_awaited(*copy, event.agent);
         copy->received = std::min(copy->received, event.time);
         forget_if_true(*copy);
       }
@@ -53,24 +71,39 @@ class SenderBelief final : public DeliveryChecker {
     }
   }
 
+  bool needs_time(Time) const override { return awaited_ > 0; }
+
   Verdict conclude(const RunEnd& end) override {
-    std::uint64_t in_vain = 0, waiting = 0;
+    std::uint64_t in_vain = 0;
+    undecided_ = 0;
     book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
       in_vain += copy.given_up && copy.received != kNever;
       if (copy.told == kNever || copy.given_up || copy.received <= copy.told + within_) return;
-      if (copy.received == kNever && copy.told + within_ > end.at && within_ > Duration::zero()) return void(waiting++);
+      if (is_awaited(copy, to) && copy.told + within_ > end.at) return void(undecided_++);
       fail(fmt::format("{} was told at {:.6f} s that {} to {} is delivered, which had not been received by {:.6f} s",
                        roster().name(message.author), seconds(copy.told), text(message), roster().name(to),
-                       seconds(copy.told + within_)),
+                       seconds(std::min(copy.told + within_, end.at))),
            {{message.author, to}, {{"message", message.number}}, {place_of(copy.told, message.author, copy.event)}});
     });
+    const std::string arrived = undecided_ == 0 ? "all" : std::to_string(delivered_ - undecided_);
     return with_comparisons(
-        verdict(fmt::format("{} told delivered, all were; {} told lost, {} of them had arrived all the same",
-                            delivered_, given_up_, in_vain),
+        verdict(fmt::format("{} told delivered, {} were; {} told lost, {} of them had arrived all the same", delivered_,
+                            arrived, given_up_, in_vain),
                 delivered_ + given_up_,
-                fmt::format("{} messages confirmed, all delivered; {} given up, of which {} had been delivered",
-                            delivered_, given_up_, in_vain)),
-        {.held = delivered_ + given_up_ - waiting, .undecided = waiting});
+                fmt::format("{} messages confirmed, {} delivered; {} given up, of which {} had been delivered",
+                            delivered_, arrived, given_up_, in_vain)),
+        {.held = delivered_ + given_up_ - undecided_, .undecided = undecided_});
+  }
+
+  Advisories advisories() const override {
+    Advisories found;
+    if (undecided_ > 0)
+      found.note("unjudged_cases",
+                 fmt::format("{} had not been delivered when the run ended, which a layer may delay by {}; remove "
+                             "`stop_at` or lower `within`",
+                             counted(undecided_, "confirmed message"), rounded(within_)),
+                 {{"cases", undecided_}});
+    return found;
   }
 
  private:
@@ -95,7 +128,14 @@ class SenderBelief final : public DeliveryChecker {
     copy->event = static_cast<std::uint32_t>(event.number);
     copy->given_up = settled.state != "delivered";
     copy->given_up ? given_up_++ : delivered_++;
+    awaited_ += is_awaited(*copy, settled.to);
     forget_if_true(*copy);
+  }
+
+  /// True if the copy is confirmed and not delivered, but a layer of its receiver may still hold it.
+  bool is_awaited(const Copy& copy, AgentId to) const {
+    return copy.told != kNever && !copy.given_up && copy.received == kNever &&
+           std::ranges::any_of(holding_, [to](const AgentRange& group) { return group.contains(to); });
   }
 
   /// Equal marks take no memory.
@@ -105,7 +145,10 @@ class SenderBelief final : public DeliveryChecker {
   }
 
   const Duration within_;
+  std::vector<AgentRange> holding_;  ///< the groups that may deliver a message after they have confirmed it
   CopyBook<Copy> book_;
+  std::uint64_t awaited_ = 0;
+  std::uint64_t undecided_ = 0;
   std::uint64_t delivered_ = 0;
   std::uint64_t given_up_ = 0;
 };
