@@ -1,4 +1,4 @@
-// The note for a stated `backoff` whose growth ends at a `timeout_max` that the user has not set.
+// The note for a stated growth of the timeout that ends at a `timeout_max` which the user has not set.
 #pragma once
 
 #include "core/derivation.hpp"
@@ -6,10 +6,13 @@
 
 namespace conclave {
 
+inline void note_capped_growth(std::string_view option, Duration timeout_max, Derivation& derivation) {
+  if (derivation.given(option) && !derivation.given("timeout_max"))
+    derivation.note(option, "lengthens the timeout only up to " + text(timeout_max) + ", the default of `timeout_max`");
+}
+
 inline void note_capped_timeout(Factor backoff, Duration timeout_max, Derivation& derivation) {
-  if (backoff.millionths > Factor::kOne && derivation.given("backoff") && !derivation.given("timeout_max"))
-    derivation.note("backoff",
-                    "lengthens the timeout only up to " + text(timeout_max) + ", the default of `timeout_max`");
+  if (backoff.millionths > Factor::kOne) note_capped_growth("backoff", timeout_max, derivation);
 }
 
 }  // namespace conclave

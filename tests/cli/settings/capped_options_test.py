@@ -32,6 +32,11 @@ class CappedOptions(CliTest):
         self.assertIn("the default of `entries_in_flight`",
                       self.notes(consensus("raft", options={"entries_per_append": 50_000}), "edition=3"))
 
+    def test_the_default_that_ends_a_large_timeout_step_is_named(self):
+        for options, is_named in (({"timeout_step": "20s"}, True), ({"timeout_step": "1s"}, False),
+                                  ({"timeout_step": "20s", "timeout_max": "1min"}, False)):
+            self.assertEqual(is_named, "1min, the default of `timeout_max`" in self.notes(consensus("tendermint", options=options)))
+
     def test_the_default_that_ends_a_stated_backoff_is_named(self):
         for protocol in ("hotstuff", "simplex", "tendermint"):
             self.assertIn("1min, the default of `timeout_max`", self.notes(consensus(protocol, options={"backoff": 10})))

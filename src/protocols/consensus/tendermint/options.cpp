@@ -122,6 +122,9 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   derivation.at_least("gossip", options.gossip,
                       retransmission_period(start + proposal(batches.usual()) + repeated(votes, 2)));
   note_capped_timeout(options.backoff, options.timeout_max, derivation);
+  constexpr int kLikelyRounds = 10;  // a height rarely has more, so a limit that is reached later needs no note
+  if (repeated(options.timeout_step, kLikelyRounds) > options.timeout_max - first)
+    note_capped_growth("timeout_step", options.timeout_max, derivation);
   const Duration timeout = std::min(first, options.timeout_max);
   const Duration view_max =
       derivation.given(first_name) || derivation.given("timeout_max") ? longest_view(timeout, start) : timeout;
