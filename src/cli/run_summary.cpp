@@ -434,11 +434,10 @@ class RunSummary {
   }
 
   std::string checks_without_case() const {
-    const bool is_quiet = !full_ && report_.passed();
     std::vector<std::string> names;
     for (const CheckResult& check : report_.checks) {
       if (check.vacuity != Vacuity::no_case || std::ranges::count(names, check.name) > 0) continue;
-      if (!is_quiet || is_mostly_unjudged(check.verdict) || !could_not_apply(check.name, scenario_.resolved))
+      if (full_ || is_mostly_unjudged(check.verdict) || !could_not_apply(check.name, scenario_.resolved))
         names.push_back(check.name);
     }
     return names.empty() ? "" : lines_.prose("  - untested: ", join_text(names, ", "));

@@ -156,7 +156,8 @@ class Progress final : public Checker {
     if (refused_ > 0) detail += fmt::format("; {} of them were refused", refused_);
     if (unjudged_ > 0) detail += fmt::format("; {} others were issued too late to judge", unjudged_);
     if (has_queued_) detail += kQueuedWorkText;
-    return {true, std::move(detail), judged_};
+    std::string reworded = heal_at_ > kStartOfRun ? detail + "; the time before `heal_at` does not count" : "";
+    return {.detail = std::move(detail), .judged = judged_, .reworded = std::move(reworded)};
   }
 
   /// Between honest agents: nobody promises anything about the others.

@@ -76,7 +76,8 @@ class ModelProgress final : public Checker {
     if (cases.undecided > 0) detail += fmt::format("; {} others are not due before the end", cases.undecided);
     if (lost_ > 0) detail += fmt::format("; {} others were lost with their client", lost_);
     if (older_ && older_->has_excused()) detail += kQueuedWorkText;
-    return {true, std::move(detail), judged_};
+    std::string reworded = heal_at_ > kStartOfRun ? detail + "; the time before `heal_at` does not count" : "";
+    return {.detail = std::move(detail), .judged = judged_, .reworded = std::move(reworded)};
   }
 
   void judge(const WorkUnit& request, Time end) {

@@ -94,6 +94,8 @@ void TimerCosts::on_emitted(const Event& event, GroupCosts& costs) {
     executed_at_[event.agent] = event.time;
     if (executed->sequence > costs.executed) costs.progressed_at = event.time;
     costs.executed = std::max(costs.executed, executed->sequence);
+  } else if (record.as<Proposed>()) {
+    proposed_at_ = event.time;
   } else if (record.as<RequestCompleted>()) {
     costs.progressed_at = event.time;
   } else if (const auto* timeout = record.as<PhaseTimedOut>(); timeout && timeout->phase != "fetch") {
@@ -113,7 +115,7 @@ void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) co
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
   if (!open_ || now == stalled_since || now - stalled_since < cost.length / 2) return;
   if (cost.stalls.empty() || cost.stalls.back().charged.until <= stalled_since)
-    cost.stalls.push_back({.charged = {stalled_since, stalled_since}});
+    cost.stalls.push_back({.charged = {stalled_since, stalled_since}, .proposed = proposed_at_ > stalled_since});
   Stall& stall = cost.stalls.back();
   const Time charged_until = costs.is_retry(option) ? stall.charged.until : std::exchange(costs.timed_out_at, now);
   stall.own += now - std::max(charged_until, stalled_since);
@@ -154,12 +156,14 @@ nlohmann::ordered_json TimerCosts::value() const {
 }
 
 /// Agents retransmit in vain if nothing is missing, and while they wait for a leader's timeout. Only a client's retry
-/// helps long after a fault, because it goes to other replicas.
+/// helps long after a fault, because it goes to other replicas, which is useless once a leader has proposed. A stall
+/// that never ends shows no effect of any timer.
 TimerCosts::Blame TimerCosts::blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const {
   const bool of_replicas = costs.executed > 0;
   Blame sum{.option = option};
   for (const Stall& stall : cost.stalls) {
-    const bool missing = !stall.delayed && (of_replicas ? stall.after_loss : has_losses_);
+    if (costs.progressed_at <= stall.charged.from) continue;
+    const bool missing = !stall.delayed && (of_replicas || stall.proposed ? stall.after_loss : has_losses_);
     if (stall.cut || (costs.is_retry(option) && (!missing || overlaps_leader_timeout(stall.charged)))) continue;
     sum.stalls++;
     sum.waited += stall.own;

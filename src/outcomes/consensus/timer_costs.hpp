@@ -47,6 +47,7 @@ class TimerCosts {
  private:
   struct Stall {
     TimeWindow charged;       ///< from its start to the timer's last expiry in it
+    bool proposed = false;    ///< a replica made a proposal in it, before the timer's first expiry
     bool cut = false;         ///< a partition or link outage dropped a message meanwhile
     bool after_loss = false;  ///< something was lost in it, or within one timer before it
     bool delayed = false;     ///< a fault delayed a message or a step in that time, which no retry shortens
@@ -89,6 +90,7 @@ class TimerCosts {
   Time cut_at_{};                         ///< when a partition or link outage last dropped a message
   std::optional<Time> lost_at_;           ///< the last loss, apart from drops at a host that was off
   std::optional<Time> delayed_at_;
+  Time proposed_at_{};
   bool has_losses_ = false;
   bool open_ = false;
   Time open_since_{};

@@ -5,7 +5,7 @@ import json
 import re
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 
 def consensus(protocol, workload, clients=1, **sections):
@@ -86,6 +86,22 @@ class Traps(CliTest):
             {"behaviour": "crash", "agents": "replica[3]", "at": "1s"},
             {"link": "slow", "agents": "client", "by": "500ms", "from": "500ms"}])
         self.assertEqual([], self.notes(document, "costly_timer"))
+
+    def test_no_timer_is_blamed_for_a_busy_link_or_a_lost_quorum(self):
+        for name, change, code in ("catch_up", "raft.catch_up=true", OK), ("raft_failover", "count=3", CHECK_FAILED):
+            with self.subTest(name):
+                result = self.run_json(PROJECT / f"scenarios/gallery/{name}.yaml", f"--set=agents.replica.{change}", code=code)
+                self.assertNotIn("costly_timer", [each["kind"] for each in result["advisories"]])
+
+    def test_a_bound_that_counts_from_heal_at_says_so(self):
+        self.write("a.yaml", json.dumps(consensus("pbft", {"requests": 3}, edition=4)))
+        for settings in [], ["--set=heal_at=100ms"]:
+            printed = self.expect(OK, self.conclave("run", "a.yaml", "--verbose", *settings)).stdout
+            self.assertEqual(bool(settings), "the time before `heal_at` does not count" in printed)
+
+    def test_a_failure_does_not_list_a_check_that_could_not_apply(self):
+        self.write("a.yaml", json.dumps(hierarchy("1s", edition=4, checks=[{"completion": {"within": "1ms"}}])))
+        self.assertNotIn("job_stop", self.expect(CHECK_FAILED, self.conclave("run", "a.yaml")).stdout)
 
     def test_a_stall_is_no_saturation(self):
         for requests, end in (30, "4s"), (100, "10s"):
