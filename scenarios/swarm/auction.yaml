@@ -12,6 +12,8 @@ agents:
       tasks: [{ name: render, operations: 200Mf, spread: 50%, input: 1MB, result: 500kB, reserve: 80, quality_least: 0.2 }]
     workload: { requests: 20, every: 100ms }         # so close that one bidder cannot do it all
   - { group: bidder, count: 6, stack: [bidder], handling: 10us }
+# One bidder always sends two different bids, so that `accountability` has accusations to check.
+faults: [{ behaviour: two_bids, agents: "bidder[5]" }]
 swarm:
   of: bidder
   victims: 1..2
@@ -42,4 +44,3 @@ swarm:
 # and again after another call.
 stop_at: 10min
 checks: [auction_holders, auction_progress, auction_bids, auction_awards, auction_payments, auction_trust, accountability]
-expect: { warnings: [family_absent] }
