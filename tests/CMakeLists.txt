@@ -133,6 +133,7 @@ endif()
 
 # Tests of the program as its users meet it: from outside.
 find_program(CONCLAVE_PYTHON python3 HINTS /usr/bin REQUIRED)
+include(without_ns3.cmake)
 add_subdirectory(programs)
 add_subdirectory(cli)
 # For a folder whose tests are quick, but whose programs take long to build.

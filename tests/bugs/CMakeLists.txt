@@ -50,3 +50,4 @@ if(CONCLAVE_PYTHON)
 endif()
 
 conclave_label_all_slow()
+conclave_test_without_ns3()

@@ -9,6 +9,7 @@ foreach(file ${CLI_TESTS})
   endif()
   conclave_python_test("cli: ${name}" ${file} ${environment})
 endforeach()
+conclave_test_without_ns3()
 
 # The first runs every shipped scenario, and the others read its results (shipped.py).
 set_tests_properties("cli: shipped_scenarios" PROPERTIES FIXTURES_SETUP baseline)

@@ -2,14 +2,10 @@
 
 import collections
 import json
-import os
 import re
-import sys
 import textwrap
 
 from support import OK, CliTest
-
-os.environ["CONCLAVE_PYTHON"] = sys.executable
 
 
 def group(name, run, options="", count=1):

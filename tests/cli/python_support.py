@@ -1,13 +1,10 @@
 """What the tests of components in Python share."""
 
 import json
-import os
-import sys
 import textwrap
 
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
-os.environ["CONCLAVE_PYTHON"] = sys.executable
 TEMPLATES = PROJECT / "docs/templates/python"
 
 HEADER = """\

@@ -11,6 +11,7 @@ import re
 import resource
 import signal
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
@@ -18,6 +19,9 @@ import unittest
 PROJECT = pathlib.Path(__file__).resolve().parents[2]
 PROGRAM = os.path.abspath(os.environ["CONCLAVE"])
 PBFT_4 = PROJECT / "scenarios/consensus/pbft_4.yaml"
+
+# The first `python3` on the PATH may lack the tests' packages, or start through a slow wrapper.
+os.environ["CONCLAVE_PYTHON"] = sys.executable
 
 # The contract of architecture section 6.
 OK, CHECK_FAILED, USAGE, INTERNAL, INTERRUPTED = 0, 1, 2, 3, 130
@@ -91,8 +95,11 @@ def unwrapped(console):
 
 
 def clean_environment(changes=None):
-    """The environment without what would change the program's output."""
-    environment = {key: value for key, value in os.environ.items() if key not in ("CI", "NO_COLOR")}
+    """The environment without what would change the program's output.
+
+    With our PYTHONPATH, an application would take the tests for its own modules and read them all.
+    """
+    environment = {key: value for key, value in os.environ.items() if key not in ("CI", "NO_COLOR", "PYTHONPATH")}
     environment.update(changes or {})
     return environment
 

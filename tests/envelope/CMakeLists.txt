@@ -1,12 +1,25 @@
 # Random scenarios with default timers, run through the engine. `make envelope` runs many more of them.
 set(environment CONCLAVE=$<TARGET_FILE:conclave> PYTHONDONTWRITEBYTECODE=1)
+
+# Runs a generator on COUNT seeds from FIRST on, and on the next FURTHER seeds in a slow test. It gets the other arguments.
+function(conclave_generator_test name script)
+  cmake_parse_arguments(PARSE_ARGV 2 SEEDS "" "FIRST;COUNT;FURTHER" "")
+  set(command ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script} $<TARGET_FILE:conclave> ${SEEDS_UNPARSED_ARGUMENTS})
+  math(EXPR next "${SEEDS_FIRST} + ${SEEDS_COUNT}")
+  add_test(NAME "envelope: ${name}" COMMAND ${command} --first ${SEEDS_FIRST} --count ${SEEDS_COUNT})
+  add_test(NAME "envelope: ${name}, further seeds" COMMAND ${command} --first ${next} --count ${SEEDS_FURTHER})
+  conclave_label_slow("envelope: ${name}, further seeds")
+endfunction()
+
 add_test(NAME "envelope: generator" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
 set(seeds 7)
 if(CONCLAVE_SANITIZE)
   set(seeds 2)
 endif()
 add_test(NAME "envelope: scenarios"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 60 --jobs 1)
+         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --count 20 --jobs 1)
+add_test(NAME "envelope: scenarios, further seeds"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/envelope.py $<TARGET_FILE:conclave> --first 2 --count 40 --jobs 1)
 add_test(NAME "envelope: defaults of edition 3"
          COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/defaults.py $<TARGET_FILE:conclave> --count 20 --jobs 1)
 add_test(NAME "envelope: defaults with failed tasks, slow links and many retries"
@@ -15,38 +28,29 @@ add_test(NAME "envelope: defaults with failed tasks, slow links and many retries
 add_test(NAME "envelope: laws" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/laws_test.py)
 add_test(NAME "envelope: sustained load"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/sustained.py $<TARGET_FILE:conclave> --count ${seeds} --jobs 1)
-add_test(NAME "envelope: lasting faults"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/degraded.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
-add_test(NAME "envelope: outages"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/outages.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
+conclave_generator_test("lasting faults" degraded.py FIRST 1 COUNT 2 FURTHER 4 --jobs 1)
+conclave_generator_test("outages" outages.py FIRST 1 COUNT 2 FURTHER 4 --jobs 1)
 add_test(NAME "envelope: replacement"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/replacement.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
 # Seed 65 cuts off the last PBFT replicas, which then change views alone.
-add_test(NAME "envelope: zones"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/zones.py $<TARGET_FILE:conclave> --size 10 --first 65 --count 13 --jobs 1)
-add_test(NAME "envelope: recovery"
-         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/recovery.py $<TARGET_FILE:conclave> --largest 10 --count 20 --jobs 1)
+conclave_generator_test("zones" zones.py FIRST 65 COUNT 3 FURTHER 10 --size 10 --jobs 1)
+conclave_generator_test("recovery" recovery.py FIRST 1 COUNT 5 FURTHER 15 --largest 10 --jobs 1)
 add_test(NAME "envelope: collapses" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/recovery_test.py)
-add_test(NAME "envelope: offered load"
-         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/offered.py $<TARGET_FILE:conclave> --count 6 --jobs 1)
-add_test(NAME "envelope: capacity"
-         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/capacity.py $<TARGET_FILE:conclave> --first 81 --count 16 --jobs 1)
-add_test(NAME "envelope: beyond the fault model"
-         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/beyond.py $<TARGET_FILE:conclave> --count 18 --jobs 1)
+conclave_generator_test("offered load" offered.py FIRST 1 COUNT 2 FURTHER 4 --jobs 1)
+conclave_generator_test("capacity" capacity.py FIRST 81 COUNT 4 FURTHER 12 --jobs 1)
+conclave_generator_test("beyond the fault model" beyond.py FIRST 1 COUNT 6 FURTHER 12 --jobs 1)
 add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)
-add_test(NAME "envelope: stops"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/stops.py $<TARGET_FILE:conclave> --count 18)
-add_test(NAME "envelope: idle workers"
-         COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --count 12 --members 30)
+conclave_generator_test("stops" stops.py FIRST 1 COUNT 6 FURTHER 12)
+conclave_generator_test("idle workers" idle_workers.py FIRST 1 COUNT 4 FURTHER 8 --members 30)
 add_test(NAME "envelope: a task is recalled at the instant of its end"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 5143 --count 1)
 add_test(NAME "envelope: idle workers after reorganisations, loans and copies"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave>
                  --seeds 5019 5058 5101 5147 5149 6113 6239)
 set_tests_properties("envelope: generator" "envelope: scenarios" "envelope: laws" "envelope: sustained load"
-                     "envelope: lasting faults" "envelope: outages" "envelope: replacement" "envelope: zones" "envelope: collapses"
-                     PROPERTIES ENVIRONMENT "${environment}")
+                     "envelope: replacement" "envelope: collapses" PROPERTIES ENVIRONMENT "${environment}")
+conclave_label_slow("envelope: scenarios, further seeds" "envelope: defaults of edition 3")
 
 if(NOT CONCLAVE_SANITIZE)
   add_test(NAME "envelope: scenarios, in full"
@@ -58,3 +62,4 @@ if(NOT CONCLAVE_SANITIZE)
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/idle_workers.py $<TARGET_FILE:conclave> --first 13 --count 50)
   conclave_label_slow("envelope: idle workers, in full" "envelope: scenarios, in full" "envelope: late protocols, in full")
 endif()
+conclave_test_without_ns3()

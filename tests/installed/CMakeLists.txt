@@ -5,10 +5,11 @@ if(NOT CONCLAVE_SANITIZE)
     add_test(NAME "installed: ${name}" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/installed_test.py ${CMAKE_COMMAND}
                                                ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${part})
   endforeach()
-  # The tutorial builds a project of one's own too, and the templates are tested below.
-  conclave_label_slow("installed: outside" "installed: begun")
   add_test(NAME "installed: tutorials"
            COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/tutorial_test.py ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
+  # `installed: installed` builds a project against the installed files too, and the templates are tested below. Of the manual,
+  # `make test` runs the README.
+  conclave_label_slow("installed: outside" "installed: begun" "installed: tutorials")
 endif()
 
 # The projects that `conclave new` gives to people, as parts of this one.

@@ -122,3 +122,4 @@ add_test(NAME "mutants: every checker kills one"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/coverage_test.py $<TARGET_FILE:conclave> ${CHECKERS})
 
 conclave_label_all_slow()
+conclave_test_without_ns3()

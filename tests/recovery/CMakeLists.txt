@@ -6,7 +6,7 @@ foreach(file ${SUBJECTS})
   get_filename_component(name ${file} NAME_WE)
   add_test(NAME "recovery: ${name}" COMMAND conclave_recovery ${file})
   # `make test` has each protocol with and without a disk. These variants repeat one of them with many more steps.
-  if(name MATCHES "^disk_.*_(snapshots|byzantine|view_change)$|^hierarchy_direct_teams$")
+  if(name MATCHES "^disk_.*_(snapshots|byzantine|view_change)$|^hierarchy_(direct_)?teams$")
     conclave_label_slow("recovery: ${name}")
   endif()
 endforeach()

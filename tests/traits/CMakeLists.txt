@@ -14,3 +14,4 @@ target_link_libraries(conclave_run_each PRIVATE ${CONCLAVE_PARTS})
 
 conclave_python_test("every option" ${CMAKE_CURRENT_SOURCE_DIR}/every_option_test.py CONCLAVE=$<TARGET_FILE:conclave>
                      RUN_EACH=$<TARGET_FILE:conclave_run_each>)
+conclave_test_without_ns3()

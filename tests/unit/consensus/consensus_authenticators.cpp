@@ -25,6 +25,7 @@
 #include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
+#include "test_size.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -163,8 +164,10 @@ TEST_CASE("authenticators per decision grow as in HotStuff's table 1: leader fai
   check(pbft, Leaders::one_fails, 3);
   check(tendermint, Leaders::one_fails, 2);
   check(hotstuff, Leaders::one_fails, 1);
-  check(pbft, Leaders::f_fail, 4);
-  check(tendermint, Leaders::f_fail, 3);
+  if (test_size(0, 1) > 0) {  // these two take seconds
+    check(pbft, Leaders::f_fail, 4);
+    check(tendermint, Leaders::f_fail, 3);
+  }
   // HotStuff's own part of a view that fails is nothing at all: its cost is the pacemaker's.
   check(hotstuff, Leaders::f_fail, 1);
   CHECK(std::abs(growth(hotstuff, Leaders::one_fails, 4, 256, pacemaker_authenticators).exponent - 2) < 0.2);

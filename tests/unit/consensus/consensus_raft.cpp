@@ -7,6 +7,7 @@
 
 #include "core/quorum.hpp"
 #include "lab/rehearsal.hpp"
+#include "test_size.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -84,7 +85,8 @@ TEST_CASE(
 
 TEST_CASE("raft: at most one leader a term, and each has the votes of a majority") {
   std::size_t terms = 0;
-  for (std::uint64_t seed = 1; seed <= 200; seed++) {
+  const std::uint64_t seeds = test_size(30, 200);
+  for (std::uint64_t seed = 1; seed <= seeds; seed++) {
     CAPTURE(seed);
     Rehearsal rehearsal(seed);
     rehearsal.add("replica", 5, "raft{election_timeout=20ms, election_spread=10ms, heartbeat=5ms}");
@@ -106,7 +108,7 @@ TEST_CASE("raft: at most one leader a term, and each has the votes of a majority
     }
     terms += leaders.size();
   }
-  CHECK(terms > 200 * 5);  // what is checked has happened often
+  CHECK(terms > seeds * 5);  // what is checked has happened often
 }
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "lab/rehearsal.hpp"
+#include "test_size.hpp"
 #include "words/delivery/contracts.hpp"
 #include "words/delivery/events.hpp"
 
@@ -159,7 +160,7 @@ TEST_CASE("delivery contracts: what is said to hold holds") {
     CAPTURE(std::string(name(contract.faults)));
     const bool consensus = contract.stack == "pbft";
     if (consensus && !done.insert(std::string(contract.stack)).second) continue;
-    for (std::uint64_t seed = 1; seed <= kSeeds; seed++) {
+    for (std::uint64_t seed = 1; seed <= test_size(1, kSeeds); seed++) {
       CAPTURE(seed);
       consensus ? expect_consensus(seed) : expect_to_hold(contract, seed);
     }
