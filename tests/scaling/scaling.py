@@ -72,6 +72,9 @@ class Survey:
         return Cost(max(0.0, whole.seconds - self.start_up.seconds), max(0.0, whole.mebibytes - self.start_up.mebibytes),
                     whole.events, whole.notes, whole.work)
 
+    def median_cost(self, scenario: dict) -> Cost:
+        return sorted((self.cost(scenario) for _ in range(5)), key=lambda cost: cost.seconds)[2]
+
     def growth(self, small: dict, large: dict, expected: bool) -> Growth:
         first = self.cost(small)
         if not first.events:
@@ -80,8 +83,9 @@ class Survey:
         for note in growth.large.notes:
             if "never triggered" in note:
                 raise CaseError(note)
-        if growth.large.events and growth.excesses() and not expected:  # another process may have slowed it down
-            growth.large = min(growth.large, self.cost(large), key=lambda cost: cost.seconds)
+        # Another process may have slowed the larger run down, and the smaller one is little longer than the noise of a start.
+        if growth.large.events and growth.excesses() and not expected:
+            return Growth(self.median_cost(small), self.median_cost(large))
         return growth
 
     def run(self, name: str, case: cases.Case) -> dict[str, list[str]]:
@@ -170,7 +174,7 @@ def survey_settings(options: argparse.Namespace, _: object) -> tuple[list[str], 
     for name, (family, scenario) in selected_variants(options).items():
         try:
             if family not in plain:
-                plain[family] = sorted((survey.cost(settings.PLAIN[family]) for _ in range(3)), key=lambda cost: cost.seconds)[1]
+                plain[family] = survey.median_cost(settings.PLAIN[family])
             growth = Growth(plain[family], survey.cost(scenario))
             if growth.large.events and growth.excesses(settings.LIMIT) and name not in settings.KNOWN:
                 growth.large = min(growth.large, survey.cost(scenario), key=lambda cost: cost.seconds)
