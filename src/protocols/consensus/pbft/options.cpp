@@ -91,8 +91,10 @@ PbftViewChangeCost view_change_with_full_log(const Pbft::Options& options, const
 /// Notes the cubic size of a view change, if one is likely: the first primary has a fault, the replicas without
 /// faults are no quorum, or the network disconnects agents.
 void note_large_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
-  // From about this size on, a view change occupies links of 1 Gbit/s for longer than `progress` waits.
   constexpr double kExpensiveViewChangeBytes = 1e10;
+  constexpr std::uint64_t kTimeoutsPerBound = 10;  // the least that a derived bound of `progress` waits
+  constexpr std::string_view kRemedy =
+      "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`";
   const AgentRange replicas = deployment.group.agents;
   const bool is_full = options.new_view != NewViewForm::digests;
   if (!is_full && options.certificates != ProofForm::list) return;
@@ -101,11 +103,17 @@ void note_large_view_change(const Pbft::Options& options, const Deployment& depl
   std::uint32_t faulty = 0;
   for (const AgentId replica : replicas) faulty += has_fault(replica);
   const bool replicas_cause_it = has_fault(replicas[options.first_leader.value_or(0)]) || n - faulty < quorum;
-  const auto each = static_cast<double>(view_change_with_full_log(options, deployment, quorum).change.bytes);
+  const PbftViewChangeCost cost = view_change_with_full_log(options, deployment, quorum);
+  const auto each = static_cast<double>(cost.change.bytes);
   if (const double bytes = each * n * (n + (is_full ? quorum : 0)); bytes >= kExpensiveViewChangeBytes)
-    note_protocol_growth(derivation, "a view change with a full log", n, bytes,
-                         "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`",
-                         replicas_cause_it ? std::string_view() : kAfterDisconnection);
+    return note_protocol_growth(derivation, "a view change with a full log", n, bytes, kRemedy,
+                                replicas_cause_it ? std::string_view() : kAfterDisconnection);
+  if (!replicas_cause_it) return;
+  const Duration length = cost.new_view(deployment.estimate.between(replicas, replicas), quorum, !is_full);
+  if (length > repeated(std::max(options.view_timeout, Pbft::Options().view_timeout), kTimeoutsPerBound))
+    derivation.note({}, fmt::format("can need {} for a view change with a full log, which a derived bound of "
+                                    "`progress` does not allow for. {}, or set the check's `within`",
+                                    text(rounded_up(length)), kRemedy));
 }
 
 /// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log. Returns
