@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 439036192db27a5631dcee649f86d0509609fb56
+  CONCLAVE_VERSION: 12c2eeb775fc920d66db2a45cda76347fc2f6e3c
 jobs:
   test:
     runs-on: ubuntu-latest
