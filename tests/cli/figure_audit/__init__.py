@@ -57,4 +57,5 @@ def agrees(expected, reported, rounding):
     if not isinstance(expected, (int, float, Between)) or not isinstance(reported, (int, float)):
         return expected == reported
     least, most = expected if isinstance(expected, Between) else (expected, expected)
-    return least - rounding <= reported <= most + rounding or math.isclose(least, reported, rel_tol=1e-12)
+    equals_both = all(math.isclose(end, reported, rel_tol=1e-12) for end in (least, most))
+    return least - rounding <= reported <= most + rounding or equals_both

@@ -82,8 +82,8 @@ def benchmark(run, tasks, welfare):
     stopped = run.scenario.get("faults") or run.scenario.get("outages")
     lost = {key for lot in lots for key in lot if stopped} - {(each.by, each.task) for each in run.events("task_closed")}
     bounds = [sum(best_assignment(lot.values(), side) for lot in lots) / MILLION for side in (0, 1)]
-    # Only a cheat, or a retry that gives a bidder a second task of a lot, can beat the best assignment. In other runs the
-    # reported optimum must not exceed it, and so neither may the welfare.
+    # A cheat, or a retry that gives a bidder a second task of a lot, can beat the best assignment. Without faults and retries,
+    # the reported optimum must not exceed it, and so neither may the welfare.
     calls = collections.Counter((call.by, task["number"]) for call in run.events("auction_opened") for task in call.tasks)
     can_beat = run.scenario.get("faults") or any(calls[key] > 1 for lot in lots if len(lot) > 1 for key in lot)
     bounds = [max(welfare, bounds[0]), max(welfare, bounds[1]) if can_beat else bounds[1]]

@@ -3,6 +3,7 @@
 import json
 import re
 import unittest
+from unittest import mock
 
 import shipped
 from figure_audit import Audit, laws
@@ -73,6 +74,12 @@ def market(task, requests, every, **options):
 
 
 class Welfare(AuditTest):
+    def test_an_optimum_that_was_raised_to_the_welfare_is_found(self):
+        run = self.run_of(scenario(market({}, 1, "1s", mechanism="first_price")))
+        self.assertEqual([], Audit(*run).disagreements)
+        with mock.patch("figure_audit.auction.best_assignment", return_value=45_000_000):  # half of the welfare
+            self.assertIn("outcome.auction.optimum", [each[0] for each in Audit(*run).disagreements])
+
     def test_rejected_work_costs_welfare_even_without_operations(self):
         cheat = {"behaviour": "below_specification", "agents": "bidder[0]"}
         outcome = self.outcome("auction", market({}, 1, "1s", mechanism="first_price"), [cheat])
