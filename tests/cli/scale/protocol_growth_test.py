@@ -51,7 +51,8 @@ class Growth(CliTest):
         for bandwidth, faults, options, is_named in (("10Mbps", CRASH, {}, True), ("10Mbps", CRASH, SHORT, False),
                                                      ("10Mbps", [], {}, False), ("1Gbps", CRASH, {}, False)):
             content = consensus("pbft", 31, faults, **options) | {"platform": {"star": {"bandwidth": bandwidth}}}
-            self.assertEqual(is_named, "derived bound of `progress`" in self.said(content, "validate"))
+            ran = self.conclave("run", self.write("a.yaml", json.dumps(content)), "--set=stop_at=10s", "--cause-runs=0")
+            self.assertEqual(is_named, "derived bound of `progress`" in ran.stdout)
 
     def test_many_programs_get_the_note(self):
         self.expect(OK, self.conclave("new", "scenario", "maelstrom"))

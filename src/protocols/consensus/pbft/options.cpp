@@ -109,7 +109,9 @@ void note_large_view_change(const Pbft::Options& options, const Deployment& depl
     return note_protocol_growth(derivation, "a view change with a full log", n, bytes, kRemedy,
                                 replicas_cause_it ? std::string_view() : kAfterDisconnection);
   if (!replicas_cause_it) return;
-  const Duration length = cost.new_view(deployment.estimate.between(replicas, replicas), quorum, !is_full);
+  const PathEstimate peers = deployment.estimate.between(replicas, replicas);
+  const Duration length =
+      peers.all_to_all(cost.change) + cost.new_view(peers, quorum, !is_full) + cost.repeated_votes(peers);
   if (length > repeated(std::max(options.view_timeout, Pbft::Options().view_timeout), kTimeoutsPerBound))
     derivation.note({}, fmt::format("can need {} for a view change with a full log, which a derived bound of "
                                     "`progress` does not allow for. {}, or set the check's `within`",
