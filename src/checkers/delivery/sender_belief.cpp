@@ -4,6 +4,7 @@
 // last answer can always be lost. Such errors are counted.
 
 #include "checkers/delivery_checker.hpp"
+#include "core/derived_end.hpp"
 #include "core/group_stack.hpp"
 #include "core/run_end.hpp"
 #include "core/setting_scope.hpp"
@@ -32,12 +33,14 @@ bool may_delay_delivery(const SettingScope& scope) {
   for (const Value* group : scope.groups()) {
     const Value* stack = group->find("stack");
     for (std::size_t i = 0; stack && i + 1 < stack->items.size(); i++)
-      if (can_hold_back(traits_of(LayerKind::kName, stack->items[i].text))) return true;
+      if (const std::string& layer = stack->items[i].text;
+          can_hold_back(traits_of(LayerKind::kName, layer)) || option_in<bool>(group->find(layer), "durable") == true)
+        return true;
   }
   return false;
 }
 
-class SenderBelief final : public DeliveryChecker, public TimeDemand {
+class SenderBelief final : public DeliveryChecker, public TimeDemand, public OwnDeadlines {
  public:
   struct Options : DeliveryCheckerOptions {
     Duration within{};
@@ -45,7 +48,8 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand {
       static const auto table =
           delivery_checker_params<Options>()
               .add("within", &Options::within,
-                   "time by which an ordering layer may delay a delivery after its confirmation")
+                   "time by which an ordering or durable layer may delay a delivery after its confirmation; a derived "
+                   "bound replaces the default")
               .only_if("a stack has a layer that can hold messages back, or if `faulty` is `true`", may_delay_delivery);
       return table;
     }
@@ -72,6 +76,7 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand {
   }
 
   bool needs_time(Time) const override { return awaited_ > 0; }
+  Time latest_deadline(Time) const override { return awaited_ > 0 ? awaited_until_ : kStartOfRun; }
 
   Verdict conclude(const RunEnd& end) override {
     std::uint64_t in_vain = 0;
@@ -128,7 +133,10 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand {
     copy->event = static_cast<std::uint32_t>(event.number);
     copy->given_up = settled.state != "delivered";
     copy->given_up ? given_up_++ : delivered_++;
-    awaited_ += is_awaited(*copy, settled.to);
+    if (is_awaited(*copy, settled.to)) {
+      awaited_++;
+      awaited_until_ = event.time + within_;
+    }
     forget_if_true(*copy);
   }
 
@@ -148,6 +156,7 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand {
   std::vector<AgentRange> holding_;  ///< the groups that may deliver a message after they have confirmed it
   CopyBook<Copy> book_;
   std::uint64_t awaited_ = 0;
+  Time awaited_until_ = kStartOfRun;
   std::uint64_t undecided_ = 0;
   std::uint64_t delivered_ = 0;
   std::uint64_t given_up_ = 0;

@@ -21,6 +21,7 @@ class SenderBelief(CliTest):
                 self.assertEqual(["assumed_values"], [each["kind"] for each in self.result(OK, *layers, **end)["advisories"]])
                 checks = self.result(CHECK_FAILED, *layers, faults=[LIAR], **end)["checks"]
                 self.assertEqual(["sender_belief"], [check["name"] for check in checks if check["verdict"] == "fail"])
+                self.assertEqual(0, checks[0]["cases"]["undecided"])
 
     def test_a_run_that_ends_while_an_order_may_hold_the_message_says_so(self):
         result = self.result(OK, "fifo", faults=[LIAR], stop_at="2s")

@@ -61,6 +61,8 @@ QUIET = [
     (gossip("gossipsub"), ["agents.peer.gossipsub={idontwant: false, idontwant_threshold: 1B}"]),
     (consensus("raft"), ["agents.replica.raft.f=1"]),
     (delivery("exactly_once fifo", crypto={}), ["checks=[{sender_belief: {within: 1s}}]"]),
+    (delivery("exactly_once", crypto={}),
+     ["agents.peer.disk={sync: 1ms}", "agents.peer.exactly_once.durable=true", "checks=[{sender_belief: {within: 1s}}]"]),
 ]
 
 OWN_PROTOCOL = """\
