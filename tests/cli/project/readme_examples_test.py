@@ -4,7 +4,7 @@ import re
 import unittest
 
 from python_support import PythonTest
-from sizes import FULL, in_both_sizes, only_in_full
+from sizes import FULL, count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT
 
 README = (PROJECT / "README.md").read_text()
@@ -27,9 +27,9 @@ class Examples(PythonTest):
         self.assertEqual({"replica[0]"}, self.culprits(self.result("example.yaml", "strict=true")))
         self.assertIn("progress", self.failed("example.yaml", 'faults[+]={behaviour: crash, agents: "replica[1..2]", at: 7s}'))
 
-    @only_in_full
+    @in_both_sizes
     def test_four_families(self):
-        example = "docs/examples/four_families.yaml", "agents.contractor.count=900"
+        example = "docs/examples/four_families.yaml", f"agents.contractor.count={count(100, 900)}"
         result = self.result(*example, "strict=true")
         self.assertEqual({"board[0]"}, self.culprits(result))
         self.assertEqual(3, result["outcome"]["hierarchy"]["structure"]["levels"])

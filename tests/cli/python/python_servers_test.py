@@ -159,7 +159,6 @@ class Searches(ApplicationTest):
         self.scenario(group("replica", "replica.py", "arguments: ['{host:4321}', '{*peers:4321}']", count=3),
                       group("auditor", "auditor.py"), more=more, stop_at="22s")
 
-    @only_in_full
     def test_pysyncobj_recovers_from_its_journal(self):
         self.replicas("faults: [{ behaviour: process_kill, agents: 'replica[0]', at: 8s, lasts: 1s }]")
         self.assertGreater(int(self.output("--no-trace", "--twice")["auditor[0]"][-1]), 15)
