@@ -6,7 +6,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 12c2eeb775fc920d66db2a45cda76347fc2f6e3c
+  CONCLAVE_VERSION: 0e2ae8bc8dae337ec4b9e6e2b2a0df89ac94a4e4
 jobs:
   test:
     runs-on: ubuntu-latest

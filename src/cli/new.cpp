@@ -35,7 +35,7 @@ constexpr std::string_view kStarters = "starters";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "12c2eeb775fc920d66db2a45cda76347fc2f6e3c";
+constexpr std::string_view kTemplateCommit = "0e2ae8bc8dae337ec4b9e6e2b2a0df89ac94a4e4";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
