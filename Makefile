@@ -66,8 +66,19 @@ define install
 	fi
 endef
 
+# Prints the heading $(1), and the targets $(2) with the comments of their rules.
+define describe
+	@printf '%b\n' "$(1)"; for target in $(2); do sed -nE "s/^($$target):.*## (.*)/  make \1\t\2/p" Makefile; done | expand -t 24
+endef
+
 help: ## this list
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1\t\2/' | expand -t 20
+	$(call describe,Using Conclave,run test install wheel clean help)
+	$(call describe,\nBuilding and packaging,build packages tools package page)
+	$(call describe,\nChecking a change,check lint format test-slow test-all golden test-times)
+	$(call describe,\nLooking for bugs,explore swarm chaos envelope fuzz sanitize sanitize-engine races)
+	$(call describe,\nTesting other systems and installations,matrix container outside pip fetched interpreters frameworks)
+	$(call describe,\nMeasuring speed and accuracy,bench peer scaling big bugs closed-forms published)
+	$(call describe,\nUpdating the manual,docs tables pictures figures site)
 
 packages: ## install what is missing from Debian's packages
 	$(call install,$(PACKAGES))

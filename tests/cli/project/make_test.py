@@ -29,6 +29,11 @@ class Help(unittest.TestCase):
             for target in ("help", "build", "run", "test", "clean"):
                 self.assertIn(target, targets)
 
+    def test_begins_with_what_users_need_and_omits_nothing(self):
+        listed = re.findall(r"^  make ([a-z-]+) ", make("help"), re.MULTILINE)
+        self.assertEqual(["run", "test", "install"], listed[:3])
+        self.assertCountEqual(re.findall(r"^([a-z-]+):.*## ", (PROJECT / "Makefile").read_text(), re.MULTILINE), listed)
+
 
 class Packages(unittest.TestCase):
     """A header of a package that `make` does not install breaks the build on a fresh machine only."""
