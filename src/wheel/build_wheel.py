@@ -27,7 +27,9 @@ def unpack_python_package(scratch: pathlib.Path) -> pathlib.Path:
     (source / "analysis").mkdir()
     for name in ("pyproject.toml", "README.md", "LICENSE", "analysis/conclave_results.py"):
         shutil.copy(PROJECT / name, source / name)
-    output_of(sys.executable, "-m", "pip", "wheel", "--no-index", "--no-deps", "--no-build-isolation", "-w", scratch, source)
+    # CONCLAVE tells the backend that the binary comes from elsewhere.
+    output_of("env", "CONCLAVE=conclave", sys.executable, "-m", "pip", "wheel", "--no-index", "--no-deps", "--no-build-isolation",
+              "-w", scratch, source)
     return unpack(next(scratch.glob("*.whl")), scratch)
 
 

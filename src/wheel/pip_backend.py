@@ -7,6 +7,7 @@ import platform
 import shutil
 import subprocess
 import sys
+import sysconfig
 import tempfile
 from typing import Any
 
@@ -18,13 +19,21 @@ def __getattr__(hook: str) -> Any:
 
 
 def has_installed_program() -> bool:
-    """The command of an earlier wheel does not count. It is a script, and pip is about to remove its binary."""
+    """Only a binary counts. A script can lead to the binary of an earlier wheel, which pip is about to remove."""
     if os.environ.get("CONCLAVE"):
         return True
     if not (found := shutil.which("conclave")):
         return False
     with open(found, "rb") as program:
-        return b"conclave._program" not in program.read(1024)
+        return program.read(4) == b"\x7fELF"
+
+
+def has_bundled_program() -> bool:
+    """Whether a wheel that is installed for this interpreter contains the binary."""
+    folders = [sysconfig.get_path("platlib")]
+    if sys.prefix == sys.base_prefix:
+        folders.append(sysconfig.get_path("platlib", "posix_user"))
+    return any(pathlib.Path(folder, "conclave/_prefix/bin/conclave").exists() for folder in folders)
 
 
 def configured_build() -> pathlib.Path | None:
@@ -40,6 +49,9 @@ def configured_build() -> pathlib.Path | None:
 def build_wheel(wheel_directory: str, config_settings: Any = None, metadata_directory: str | None = None) -> str:
     package = pathlib.Path(wheel_directory, SETUPTOOLS.build_wheel(wheel_directory, config_settings, metadata_directory))
     if has_installed_program() or not (build := configured_build()):
+        if has_bundled_program() and not has_installed_program():
+            sys.exit("conclave: no binary can be built here, so this package would remove the installed one. Install a wheel or "
+                     "the build tools (`make packages`), or set CONCLAVE to the path of another binary.")
         print("conclave: the package gets no binary, because one is installed or none can be built here", file=sys.stderr)
         return package.name
     import build_wheel as steps  # a source distribution has neither this module nor the C++ source

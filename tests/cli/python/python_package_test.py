@@ -9,7 +9,7 @@ import unittest
 
 from python_support import PythonTest
 from sizes import in_both_sizes, only_in_full, sample
-from support import OK, PBFT_4, PROJECT
+from support import OK, PBFT_4, PROJECT, shorten_searches
 
 sys.path.insert(0, str(PROJECT / "src/python"))
 import conclave  # noqa: E402
@@ -116,10 +116,22 @@ class Projects(PythonTest):
             with self.subTest(family):
                 name = f"my_{family}"
                 self.expect(OK, self.conclave("new", "protocol", name, "--python", "--family", family))
+                shorten_searches(self.folder / name)
                 self.expect(OK, self.conclave("test", "scenarios", "--jobs", 1, cwd=self.folder / name))
         tests = "import test_my_delivery as tests; [test() for name, test in vars(tests).items() if name.startswith('test_')]"
         subprocess.run([sys.executable, "-c", tests], cwd=self.folder / "my_delivery", check=True,
                        env={**os.environ, "PYTHONPATH": str(PROJECT / "src/python")})
+
+    def test_pip_keeps_the_program_behind_a_shim(self):
+        self.write("shims/conclave", '#!/bin/sh\nexec pyenv exec conclave "$@"\n').chmod(0o755)
+        self.write(f"user/lib/python3.{sys.version_info.minor}/site-packages/conclave/_prefix/bin/conclave", "")
+        self.write("source/pyproject.toml", '[project]\nname = "conclave"\nversion = "1"\n')
+        for folder, is_refused in (self.folder / "shims", True), (os.path.dirname(os.environ["CONCLAVE"]), False):
+            built = subprocess.run([sys.executable, "-B", "-c", "import pip_backend; pip_backend.build_wheel('..')"],
+                                   cwd=self.folder / "source", capture_output=True, text=True,
+                                   env={"PATH": folder, "PYTHONPATH": PROJECT / "src/wheel",
+                                        "PYTHONUSERBASE": self.folder / "user"})
+            self.assertEqual((is_refused, is_refused), (built.returncode != 0, "would remove" in built.stderr), built.stderr)
 
     @only_in_full
     def test_pip_installs_the_package_from_git(self):
@@ -129,7 +141,7 @@ class Projects(PythonTest):
             shutil.copy(PROJECT / name, self.folder / "clone")
         subprocess.run("git init -q && git add . && git -c user.name=a -c user.email=a@b commit -qm a", shell=True, check=True,
                        cwd=self.folder / "clone")
-        documented, = re.findall(r'pip install "(.*)"', (PROJECT / "docs/reference/packages.md").read_text())
+        documented, = re.findall(r'pip install --no-cache-dir "(.*)"', (PROJECT / "docs/reference/packages.md").read_text())
         requirement = documented.replace("/path/to/conclave", f"{self.folder}/clone")
         subprocess.run([sys.executable, "-m", "pip", "install", "-q", "--no-index", "--no-build-isolation", "--target", "packages",
                         "--no-deps", requirement], cwd=self.folder, check=True, capture_output=True)
