@@ -78,5 +78,16 @@ class RunsOf7ec179f4(ReleasedRuns):
             self.expect(code, self.conclave("test", "tiny.yaml", "--tolerance", "10%"))
 
 
+class RunsOfB9649a94(RunsOf7ec179f4):
+    """Also written by `conclave test --update noisy.yaml --seeds 5`."""
+    commit, version = "b9649a94", "0.8.0"
+
+    def test_recorded_spreads_are_the_noise(self):
+        original = (self.folder / "noisy.yaml").read_text()
+        for edited, code in (original + "seed: 100\n", OK), (original.replace("1ms", "3ms"), CHECK_FAILED):
+            self.write("noisy.yaml", edited)
+            self.expect(code, self.conclave("test", "noisy.yaml", "--tolerance", "1%", "--seeds", 5))
+
+
 if __name__ == "__main__":
     unittest.main()
