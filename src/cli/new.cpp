@@ -32,6 +32,7 @@ constexpr std::string_view kTemplateName = "unison";
 constexpr std::string_view kForAllFamilies = "common";
 constexpr std::string_view kPythonTemplates = "python";
 constexpr std::string_view kStarters = "starters";
+constexpr std::string_view kSearchTemplates = "searches";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
@@ -100,7 +101,7 @@ std::vector<std::string> known_families(const fs::path& templates) {
   if (fs::is_directory(templates))
     for (const auto& entry : fs::directory_iterator(templates))
       if (entry.path().filename() != kForAllFamilies && entry.path().filename() != kPythonTemplates &&
-          entry.path().filename() != kStarters)
+          entry.path().filename() != kStarters && entry.path().filename() != kSearchTemplates)
         families.push_back(entry.path().filename());
   std::sort(families.begin(), families.end());
   return families;

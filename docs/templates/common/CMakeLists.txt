@@ -1,5 +1,8 @@
 cmake_minimum_required(VERSION 3.24)
 project(unison LANGUAGES CXX)
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release or RelWithDebInfo" FORCE)
+endif()
 
 find_package(Conclave REQUIRED)
 

@@ -11,5 +11,10 @@ def test_scenarios_pass_with_several_seeds() -> None:
             conclave.run(scenario, seed=seed, trace=False).assert_passed()
 
 
+def test_searches_find_no_violation() -> None:
+    for scenario in sorted(SCENARIOS.glob("search*.yaml")):
+        conclave.explore(scenario).assert_passed()
+
+
 def test_runs_are_deterministic() -> None:
     conclave.run(SCENARIOS / "unison.yaml", twice=True, trace=False).assert_passed()

@@ -35,16 +35,16 @@ jobs:
         run: apt-get update && apt-get install -y --no-install-recommends /opt/conclave-packages/*.deb g++ cmake make python3 jq
       - name: Build
         run: cmake -B build && cmake --build build
-      - name: Scenarios
+      - name: Scenarios and searches
         run: |
           mkdir -p results
           build/unison_conclave test scenarios --strict --junit results/scenarios.xml --github --json >results/scenarios.json
       - name: Tests
-        run: ctest --test-dir build --output-on-failure
+        run: ctest --test-dir build --output-on-failure --exclude-regex '^scenarios$'
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |
-          { jq -r '.scenarios[]? | select(.passed | not) | .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
+          { jq -r '.scenarios[]? | select(.passed | not) | .search.counterexample // .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
             while read -r file; do build/unison_conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
       - uses: actions/upload-artifact@v7
         if: always()

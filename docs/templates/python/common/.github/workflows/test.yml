@@ -37,17 +37,17 @@ jobs:
           python3 -m venv --system-site-packages /opt/venv
           /opt/venv/bin/pip install --no-index /opt/conclave-wheel/*.whl
           echo /opt/venv/bin >>"$GITHUB_PATH"
-      - name: Scenarios
+      - name: Scenarios and searches
         run: |
           mkdir -p results
           conclave test scenarios --strict --junit results/scenarios.xml --github --json >results/scenarios.json
       # A search in a test writes its counterexample to results/.
       - name: Tests
-        run: python3 -m pytest
+        run: python3 -m pytest -k 'not test_searches_find_no_violation'
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |
-          { jq -r '.scenarios[]? | select(.passed | not) | .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
+          { jq -r '.scenarios[]? | select(.passed | not) | .search.counterexample // .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
             while read -r file; do conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
       - uses: actions/upload-artifact@v7
         if: always()

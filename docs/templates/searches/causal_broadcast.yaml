@@ -1,0 +1,14 @@
+# Broadcasts and their answers fill a small buffer, and some are given up.
+edition: 4
+x-components: [causal]
+platform: { star: { latency: 5ms } }
+agents:
+  - group: peer
+    count: 3
+    stack: [exactly_once, causal, traffic]
+    exactly_once: { attempts: 4 }
+    causal: { algorithm: matrix, buffer: 4 }
+    traffic: { pattern: all, answers: 40%, generations: 3 }
+    workload: { requests: 8, every: 20ms }
+explore: { schedules: 40000 }
+expect: { verdict: pass }

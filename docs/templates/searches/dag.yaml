@@ -1,0 +1,14 @@
+# Messages depend on earlier ones, which may be given up or forgotten.
+edition: 4
+x-components: [dag]
+platform: { star: { latency: 5ms } }
+agents:
+  - group: peer
+    count: 2
+    stack: [exactly_once, dag, traffic]
+    exactly_once: { attempts: 4 }
+    dag: { buffer: 3, history: 3 }
+    traffic: { burst: 4, requires: 70% }
+    workload: { requests: 12, every: 20ms }
+explore: { schedules: 40000, lost_state: [peer] }
+expect: { verdict: pass }

@@ -1,0 +1,9 @@
+# Locks, later rounds, snapshots and power failures, with a Byzantine validator.
+edition: 4
+x-components: [tendermint]
+platform: { star: { latency: 5ms } }
+agents:
+  - { group: replica, count: 4, stack: [tendermint], tendermint: { history: 3, batch: 2 }, disk: { sync: 2ms } }
+  - { group: client, count: 2, stack: [consensus_client], workload: { requests: 12, every: 100ms } }
+explore: { schedules: 26000 }
+expect: { verdict: pass }
