@@ -484,6 +484,7 @@ VALUES = {
     "auctioneer.bidders": ["other"],
     "adaptive_window": [True, False],
     "demote_managers": [True, False],
+    "rebalance": [False],
     "shortest_window": ["20ms"],
     "mechanism": ["second_price"],
     "scoring": ["topsis"],
@@ -558,7 +559,6 @@ EMBEDDED = {"calls": ("model_client", "max_tokens"), "caller": ("model_client", 
 
 # Options for which no scenario here shows an effect, with the reason.
 NOT_SHOWN = {
-    "auctioneer.criteria.weight": "the weights must add up to 1, so one cannot change alone",
     **{f"{layer}.durable": "it needs a `disk`, which needs it, so it cannot change alone"
        for layer in ("at_least_once", "exactly_once")},
     "sender_belief.within": "the built-in layers confirm a message only after its delivery",

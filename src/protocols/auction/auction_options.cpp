@@ -43,7 +43,94 @@ bool weighs_criteria(const SettingScope& scope) {
   return chooses_by_score(scope) && !rule_in<ScoringCatalog>(scope, "scoring")->quasi_linear();
 }
 
+CriterionOptions criterion_defaults(Measure measure) {
+  CriterionOptions options;
+  options.of = measure;
+  switch (measure) {
+    case Measure::cost:
+    case Measure::completion:
+      options.unit = measure == Measure::cost ? "EUR" : "s";
+      options.better = Better::lower;
+      options.scaled_to_tasks = true;
+      break;
+    case Measure::performance:
+      options.unit = "Mf";
+      options.most = Factor::of(2000);
+      break;
+    case Measure::quality:
+    case Measure::reliability:
+    case Measure::innovation: options.unit = "share"; break;
+    case Measure::custom: break;
+  }
+  return options;
+}
+
+/// The criteria as the items of a list, in whichever form they were written.
+std::vector<Value> listed_criteria(const Value& written) {
+  std::vector<Value> items = written.items;
+  for (const Value::Entry& entry : written.entries) {
+    Value& item = items.emplace_back(entry.value.is_map() ? entry.value : Value::map(entry.at));
+    if (!entry.value.is_map()) item.set("weight", entry.value);
+    item.set("of", Value::scalar(entry.key, false, entry.at));
+  }
+  return items;
+}
+
+/// Rounds the running total, so that the weights sum to exactly 1.
+void normalise_weights(std::vector<Criterion>& criteria) {
+  Millionths sum = 0, total = 0, assigned = 0;
+  for (const Criterion& each : criteria) sum += each.weight;
+  if (sum == 0) return;
+  for (Criterion& each : criteria) {
+    total += each.weight;
+    each.weight = scaled(total, kOne, sum) - assigned;
+    assigned += each.weight;
+  }
+}
+
+void set_derived_bound(const CriterionOptions& options, Millionths most, Criterion& criterion) {
+  criterion.most = most;
+  if (!options.ideal && options.better == Better::higher) criterion.ideal = most;
+}
+
 }  // namespace
+
+std::string ParamType<std::vector<CriterionOptions>>::schema() {
+  const std::string item = CriterionOptions::params().schema();
+  return fmt::format(R"({{"type":["array","object"],"items":{},"additionalProperties":{{"anyOf":[{},{}}}]}}}})", item,
+                     ParamType<Factor>::schema(), item.substr(0, item.rfind(R"(,"required")")));
+}
+
+std::optional<std::vector<CriterionOptions>> ParamType<std::vector<CriterionOptions>>::read(const Value& value,
+                                                                                            Diagnostics& diagnostics) {
+  if (!value.is_list() && !value.is_map()) {
+    params_detail::wrong_type(value, "weights such as `{ cost: 0.6, quality: 0.4 }`, or a list", diagnostics);
+    return std::nullopt;
+  }
+  for (const Value::Entry& entry : value.entries)
+    if (const Value* of = entry.value.is_map() ? entry.value.find("of") : nullptr)
+      diagnostics.error(of->at, fmt::format("the key `{}` already names the measure", entry.key), "remove `of`");
+  std::vector<CriterionOptions> criteria;
+  for (const Value& item : listed_criteria(value)) {
+    const Value* of = item.is_map() ? item.find("of") : nullptr;
+    Diagnostics reported_below;
+    const auto measure = of ? ParamType<Measure>::read(*of, reported_below) : std::nullopt;
+    CriterionOptions& options = criteria.emplace_back(criterion_defaults(measure.value_or(Measure::custom)));
+    CriterionOptions::params().read(item, &options, diagnostics);
+    options.scaled_to_tasks = options.scaled_to_tasks && !item.find("most");
+  }
+  return criteria;
+}
+
+Value ParamType<std::vector<CriterionOptions>>::write(const std::vector<CriterionOptions>& criteria) {
+  Value list = Value::list();
+  for (const CriterionOptions& each : criteria) {
+    Value& item = list.items.emplace_back(CriterionOptions::params().write(&each));
+    if (each.scaled_to_tasks)
+      std::erase_if(item.entries, [](const Value::Entry& entry) { return entry.key == "most"; });
+  }
+  return list;
+}
 
 std::optional<MeasureChoice> ParamType<MeasureChoice>::read(const Value& value, Diagnostics& diagnostics) {
   if (value.is_scalar()) {
@@ -74,14 +161,19 @@ const ParamTable& CriterionOptions::params() {
           .require(
               "of", &CriterionOptions::of,
               "the measure that is scored; `completion` is the promised time in seconds, including the bidder's queue")
-          .require("unit", &CriterionOptions::unit, "label of the measure's unit, for example `EUR`, `Mf` or `share`")
-          .add("better", &CriterionOptions::better, "whether lower or higher values are better")
+          .add("unit", &CriterionOptions::unit,
+               "label of the measure's unit. By default `EUR` for cost, `s` for completion, `Mf` for performance, and "
+               "`share` for the other built-in measures")
+          .add("better", &CriterionOptions::better,
+               "whether lower or higher values are better. By default lower for cost and completion")
           .add("least", &CriterionOptions::least, "lower bound; a bid outside the bounds is not considered")
-          .add("most", &CriterionOptions::most, "upper bound; for cost it is at least the highest reserve")
+          .add("most", &CriterionOptions::most,
+               "upper bound; for cost it is at least the highest reserve. By default 2000 for performance, and the "
+               "longest `within` of the auction's tasks for completion")
           .add("ideal", &CriterionOptions::ideal, "for spotis: the best value; by default the better bound")
           .only_if("scoring is spotis")
           .add("weight", &CriterionOptions::weight,
-               "weight in the score; all weights must add up to 1, and only a quasi-linear rule needs none")
+               "weight in the score, which is divided by the sum of all weights; only a quasi-linear rule needs none")
           .only_if("the mechanism chooses by score and the scoring rule is not quasi-linear", weighs_criteria)
           .add("worth", &CriterionOptions::worth, "for quasi_linear: money per unit of the measure, or of its root")
           .only_if("scoring is quasi_linear")
@@ -144,20 +236,16 @@ Value ParamType<GroupNames>::write(const GroupNames& groups) {
 }
 
 std::vector<CriterionOptions> AuctioneerOptions::usual_criteria() {
-  const auto criterion = [](Measure of, std::string unit, Better better, double most, double weight) {
-    CriterionOptions options;
-    options.of = of;
-    options.unit = std::move(unit);
-    options.better = better;
-    options.most = Factor::of(most);
-    options.weight = Factor::of(weight);
-    return options;
-  };
-  return {criterion(Measure::cost, "EUR", Better::lower, 100, 0.4),
-          criterion(Measure::quality, "share", Better::higher, 1, 0.2),
-          criterion(Measure::performance, "Mf", Better::higher, 2000, 0.1),
-          criterion(Measure::reliability, "share", Better::higher, 1, 0.2),
-          criterion(Measure::innovation, "share", Better::higher, 1, 0.1)};
+  std::vector<CriterionOptions> criteria;
+  for (const auto& [measure, weight] : {std::pair(Measure::cost, 0.4),
+                                        {Measure::quality, 0.2},
+                                        {Measure::performance, 0.1},
+                                        {Measure::reliability, 0.2},
+                                        {Measure::innovation, 0.1}})
+    criteria.emplace_back(criterion_defaults(measure)).weight = Factor::of(weight);
+  criteria.front().most = TaskOptions().reserve;
+  criteria.front().scaled_to_tasks = false;
+  return criteria;
 }
 
 constexpr const char* kCloseEarlyHelp =
@@ -170,10 +258,9 @@ constexpr const char* kBidWindowHelp =
     "time from the call for bids to the deadline. By default twice the time of the call and all bids plus the bidders' "
     "`thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h";
 constexpr const char* kAdaptiveWindowHelp =
-    "derive `shortest_window`, unless `bid_window` or `round` is given or `close_early` is false. True from edition 4 "
-    "on";
+    "derive `shortest_window`, unless `bid_window` or `round` is given or `close_early` is false";
 constexpr const char* kShortestWindowHelp =
-    "the bidding ends when all bidders have answered, and silent ones get this time, or more after slow answers. With "
+    "bidding ends when all bidders have answered. This is the minimum wait for one that stays silent. With "
     "`adaptive_window` by default 1.25 times the time of the call and all bids, plus the bidders' `thinking`";
 
 const ParamTable& AuctioneerOptions::params() {
@@ -186,7 +273,8 @@ const ParamTable& AuctioneerOptions::params() {
                "the rule that combines a bid's measures into one score; by default quasi_linear if the mechanism needs "
                "it")
           .only_if("the mechanism chooses by score", chooses_by_score)
-          .add("criteria", &Self::criteria, "the measures that are scored, with their bounds and weights")
+          .add("criteria", &Self::criteria,
+               "the measures that are scored, with their weights, such as `{ cost: 0.6, quality: 0.4 }`")
           .add("tasks", &Self::tasks, "task descriptions, used in turn for each request and each place in its lot")
           .add("lot", &Self::lot, "number of tasks in one auction", {.least = 1, .most = 1000})
           .add("bid_window", &Self::bid_window, kBidWindowHelp, {.least = Duration(1)})
@@ -255,32 +343,34 @@ Location place(const Value& written, std::string_view key) {
 
 void check_criteria(const AuctioneerOptions& options, const Value& written, Diagnostics& diagnostics) {
   const Location at = place(written, "criteria");
-  const Value* list = written.is_map() ? written.find("criteria") : nullptr;
+  const Value* stated = written.is_map() ? written.find("criteria") : nullptr;
+  const std::vector<Value> items = stated ? listed_criteria(*stated) : std::vector<Value>();
   const bool in_money = make_by_name<ScoringCatalog>(options.scoring.published())->quasi_linear();
+  const AuctionTerms terms = options.terms();
+  const std::size_t errors_before = diagnostics.count();
   std::uint64_t weights = 0;
   for (std::size_t i = 0; i < options.criteria.size(); i++) {
     const CriterionOptions& each = options.criteria[i];
-    const Location own = list && list->is_list() && i < list->items.size() ? list->items[i].at : at;
-    const Criterion criterion = each.criterion();
-    if (!in_money && list && i < list->items.size() && list->items[i].is_map() && !list->items[i].find("weight"))
+    const Location own = i < items.size() ? items[i].at : at;
+    const Criterion& criterion = terms.criteria[i];
+    const Factor most = each.scaled_to_tasks ? Factor{static_cast<std::uint64_t>(criterion.most)} : each.most;
+    if (!in_money && i < items.size() && items[i].is_map() && !items[i].find("weight"))
       diagnostics.error(own, "missing key `weight`", "expected its weight in the score, such as `weight: 0.5`");
     weights += each.weight.millionths;
-    if (each.of == Measure::completion && each.better == Better::higher)
-      diagnostics.error(own, "this criterion prefers a later completion", "expected `better: lower`");
-    if (each.least >= each.most)
+    if (each.least >= most)
       diagnostics.error(
-          own, fmt::format("the bounds of {} are empty: {} to {}", name(criterion), text(each.least), text(each.most)),
+          own, fmt::format("the bounds of {} are empty: {} to {}", name(criterion), text(each.least), text(most)),
           "expected `least` below `most`");
-    if (each.ideal && (*each.ideal < each.least || each.most < *each.ideal))
+    if (each.ideal && (*each.ideal < each.least || most < *each.ideal))
       diagnostics.error(own,
                         fmt::format("the ideal {} of {} is outside of its bounds", text(*each.ideal), name(criterion)));
     for (std::size_t k = 0; k < i; k++)
       if (name(options.criteria[k].criterion()) == name(criterion))
         diagnostics.error(own, fmt::format("there are two criteria of {}", name(criterion)));
   }
-  if (weights != static_cast<std::uint64_t>(kOne) && !(in_money && weights == 0 && !options.criteria.empty()))
-    diagnostics.error(at, fmt::format("the weights of all criteria together are {}", text(Factor{weights})),
-                      "expected 1");
+  if (weights == 0 && (!in_money || options.criteria.empty()) && diagnostics.count() == errors_before)
+    diagnostics.error(at, "no criterion has a weight above 0",
+                      "expected weights such as `{ cost: 0.6, quality: 0.4 }`");
 }
 
 void check_groups(const GroupNames& asked, const Roster& roster, const Value& written, Diagnostics& diagnostics) {
@@ -404,8 +494,22 @@ AuctionTerms AuctioneerOptions::terms() const {
   for (const CriterionOptions& each : criteria) {
     Criterion& criterion = terms.criteria.emplace_back(each.criterion());
     if (each.of == Measure::cost) criterion.most = std::max(criterion.most, millionths(highest));
+    if (each.scaled_to_tasks)
+      set_derived_bound(each, each.of == Measure::cost ? criterion.most : millionths(Factor{Factor::kMost}), criterion);
   }
+  normalise_weights(terms.criteria);
   return terms;
+}
+
+AuctionTerms AuctioneerOptions::terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold) const {
+  for (std::size_t i = 0; i < criteria.size(); i++) {
+    const CriterionOptions& each = criteria[i];
+    if (!each.scaled_to_tasks || each.of != Measure::completion) continue;
+    Millionths most = std::max(millionths(each.least) + 1, millionths(each.ideal.value_or(each.least)));
+    for (const AuctionTask& task : sold) most = std::max<Millionths>(most, nanoseconds(task.within) / 1000);
+    set_derived_bound(each, most, general.criteria[i]);
+  }
+  return general;
 }
 
 Learning AuctioneerOptions::learning() const {

@@ -8,6 +8,7 @@
 
 #include "protocols/auction/history.hpp"
 #include "protocols/auction/own_data.hpp"
+#include "words/auction/amounts.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/rules.hpp"
 #include "words/models/conversation.hpp"
@@ -65,8 +66,18 @@ struct CriterionOptions {
   Factor worth;
   Curve curve = Curve::linear;
   Missing missing = Missing::refused;
+  bool scaled_to_tasks = false;  ///< a cost or completion without `most`, which then follows `reserve` or `within`
   static const ParamTable& params();
   Criterion criterion() const;
+};
+
+/// A list of criteria, or a map from measures to weights or options. It is always written as a list.
+template <>
+struct ParamType<std::vector<CriterionOptions>> {
+  static std::string name() { return "list of: section, or map from measure to weight or section"; }
+  static std::string schema();
+  static std::optional<std::vector<CriterionOptions>> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const std::vector<CriterionOptions>& criteria);
 };
 
 struct TaskOptions {
@@ -146,7 +157,10 @@ struct AuctioneerOptions {
   std::unique_ptr<Mechanism> make_mechanism() const { return make_by_name<MechanismCatalog>(mechanism.published()); }
   /// Whom it asks, in the order of their numbers. Requires that the groups exist.
   std::vector<AgentRange> asked(const Roster& roster) const;
+  /// The weights sum to 1. A completion without `most` has no upper bound yet.
   AuctionTerms terms() const;
+  /// `general`, which comes from terms(), with the bound of such a completion for one auction.
+  AuctionTerms terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold) const;
   Learning learning() const;
   /// The `number`-th task; `draws` are those of the run's tasks.
   AuctionTask task(std::uint64_t number, const Stream& draws) const;
@@ -158,9 +172,5 @@ struct AuctioneerOptions {
   /// From the deadline of an auction to the end of its last task.
   Duration ends_within() const;
 };
-
-inline Millionths millionths(Factor factor) {
-  return static_cast<Millionths>(factor.millionths);
-}
 
 }  // namespace conclave

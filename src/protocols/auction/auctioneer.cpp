@@ -31,6 +31,8 @@
 
 #include "protocols/auction/auctioneer.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <numeric>
 
@@ -57,6 +59,19 @@ constexpr std::size_t kReasonMax = 100;
 std::unique_ptr<AdaptiveWindow> make_adaptive_window(const AuctioneerOptions& options) {
   if (!options.shortest_window || !options.may_adapt_window()) return nullptr;
   return std::make_unique<AdaptiveWindow>(*options.shortest_window);
+}
+
+/// The usual bound is not noted, because every recorded scenario states it.
+void note_raised_cost_bound(const AuctioneerOptions& options, Derivation& derivation) {
+  const AuctionTerms terms = options.terms();
+  for (std::size_t i = 0; i < terms.criteria.size(); i++) {
+    const CriterionOptions& stated = options.criteria[i];
+    if (stated.scaled_to_tasks || stated.weight == Factor() || stated.most == TaskOptions().reserve) continue;
+    if (terms.criteria[i].most > millionths(stated.most))
+      derivation.no_effect("criteria",
+                           fmt::format("scores cost up to the highest `reserve`, {}, so its lower `most` has no effect",
+                                       amount(terms.criteria[i].most)));
+  }
 }
 }  // namespace
 
@@ -100,10 +115,9 @@ void Auctioneer::derive(Options& options, const Deployment& deployment, Derivati
   if (deployment.group.protocol != "auctioneer" && !derivation.given("busy_retries"))
     derivation.at_least("busy_wait", options.busy_wait, kWaitOfSale);
   const bool calls = std::ranges::any_of(options.tasks, [](const TaskOptions& task) { return task.calls.has_value(); });
-  if (calls && !derivation.given("criteria") && options.make_mechanism()->by_score())
-    derivation.note("criteria", "scores cost from 0 to 100 by default, so the price of model calls hardly counts");
   if (calls && !offered_tokens(deployment.estimate, deployment.group.agents, deployment.self).empty())
     derivation.note("tasks", "takes the token counts of each request's first task from the replayed table");
+  note_raised_cost_bound(options, derivation);
   derive_timers(options, deployment, derivation);
 }
 
@@ -333,7 +347,7 @@ void Auctioneer::open(const View& view, std::vector<AuctionTask> tasks, Outbox& 
   if (window_) window_->note_call(session.number, {view.now, session.deadline});
   AuctionOpened event;
   event.auction = session.number;
-  event.terms = terms_;
+  event.terms = options_.terms_for(terms_, session.tasks);
   event.tasks = session.tasks;
   event.asked = asked() - static_cast<std::uint32_t>(session.excluded.size());
   for (const AgentRange group : bidders_) event.bidders.push_back({group.first, group.count});
@@ -367,7 +381,7 @@ Time Auctioneer::latest_end(const View& view, const Session& session) const {
 void Auctioneer::call(const View& view, const Session& session, Outbox& out) const {
   CallForBids call;
   call.auction = session.number;
-  call.terms = terms_;
+  call.terms = options_.terms_for(terms_, session.tasks);
   call.tasks = session.tasks;
   call.deadline = AuctionDeadlines::to_send(view, session.deadline);
   call.answer_by = AuctionDeadlines::to_send(view, session.deadline + options_.answer_within);
@@ -476,8 +490,9 @@ void Auctioneer::close_bidding(const View& view, Session& session, Outbox& out) 
   const std::map<AgentId, Assessment> assessments = assess_bidders(session, out);
   const std::vector<TaskOffers> offers = mechanism_->in_rounds() ? session.rounds.held() : session.offers();
   session.evaluated.reserve(offers.front().size());
+  const AuctionTerms terms = options_.terms_for(terms_, session.tasks);
   for (std::size_t at = 0; at < session.tasks.size(); at++)
-    for (Evaluated& each : evaluate(terms_, *scoring_, session.tasks[at], offers[at], assessments, history_.archive(),
+    for (Evaluated& each : evaluate(terms, *scoring_, session.tasks[at], offers[at], assessments, history_.archive(),
                                     lots_.child(session.number), measures_)) {
       announce(session.number, each, out);
       if (each.missed != BidLimit::none) session.states[at].setback.missed.insert(each.missed);

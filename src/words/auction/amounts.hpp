@@ -3,10 +3,14 @@
 
 #include <string>
 
+#include "core/units.hpp"
 #include "words/auction/terms.hpp"
 
 namespace conclave {
 
+inline Millionths millionths(Factor factor) {
+  return static_cast<Millionths>(factor.millionths);
+}
 /// In whole units.
 inline double units(Millionths value) {
   return static_cast<double>(value) / static_cast<double>(kOne);

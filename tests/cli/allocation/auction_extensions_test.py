@@ -99,7 +99,6 @@ class Extensions(CliTest):
             ("mechanism: second_price", "strategy: best_response", "do not publish their bids"),
             ("mechanism: { contract_net: { publish: bids } }", "strategy: best_response", "do not sell one task by sealed price"),
             (f"mechanism: first_price, criteria: [{COST}, {COMPLETION}]", "", "`completion` would have no effect"),
-            ("criteria: [{ of: completion, unit: s, weight: 1 }]", "", "expected `better: lower`"),
             ("mechanism: second_score, scoring: quasi_linear, criteria: [{ of: quality, unit: share, weight: 1 }]", "",
              "no criterion scores the price"),
         ):

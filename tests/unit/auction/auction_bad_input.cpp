@@ -38,16 +38,16 @@ TEST_CASE("auctioneer: options that contradict each other are refused with their
   check_refused(errors_of("{ tasks: [] }"), "there are no tasks");
 }
 
-TEST_CASE("auctioneer: criteria need weights that are 1 together, and bounds with something between them") {
+TEST_CASE("auctioneer: criteria need weights, and bounds with something between them") {
   const auto criteria = [](const std::string& second) {
     return "{ criteria: [{ of: cost, unit: EUR, better: lower, most: 100, weight: 0.5 }, " + second + "] }";
   };
   CHECK(errors_of(criteria("{ of: quality, unit: share, weight: 0.5 }")).empty());
-  check_refused(errors_of(criteria("{ of: quality, unit: share, weight: 0.4 }")), "are 0.9");
+  CHECK(errors_of(criteria("{ of: quality, weight: 0.4 }")).empty());
   check_refused(errors_of(criteria("{ of: quality, unit: share, weight: 0.5, least: 1 }")), "are empty: 1 to 1");
   check_refused(errors_of(criteria("{ of: quality, unit: share, weight: 0.5, ideal: 2 }")), "outside of its bounds");
   check_refused(errors_of(criteria("{ of: cost, unit: EUR, weight: 0.5, most: 100 }")), "two criteria of cost");
-  check_refused(errors_of(criteria("{ of: quality, weight: 0.5 }")), "missing key `unit`");
+  check_refused(errors_of(criteria("{ of: quality }")), "missing key `weight`");
 }
 
 TEST_CASE("bidder: bounds the wrong way round are refused") {

@@ -1,0 +1,70 @@
+"""Criteria need only their weights, and a scale that makes one useless is noted."""
+
+import unittest
+
+from support import USAGE, CliTest
+
+MARKET = """\
+edition: 4
+agents:
+  - group: buyer
+    stack: [auctioneer]
+    auctioneer: { tasks: [{ %s }], %s }
+    workload: { requests: 2, every: 100s }
+  - { group: bidder, count: 3, stack: [bidder], bidder: { %s } }
+"""
+MEMBERS = ("members: [{ cost: 10, quality: 0.8, speed: 100Mf }, { cost: 40, quality: 0.9, speed: 200Mf }, "
+           "{ cost: 70, quality: 0.8, speed: 1Gf }]")
+
+
+class Criteria(CliTest):
+    def market(self, options, *arguments, task="operations: 200Mf, reserve: 80", bidder=MEMBERS):
+        return self.run_json(self.write("s.yaml", MARKET % (task, options, bidder)), "--no-trace", "--out", "out", *arguments)
+
+    def price(self, *arguments, **keys):
+        return self.market(*arguments, **keys)["outcome"]["auction"]["auctions"][0]["tasks"][0]["payment"]
+
+    def test_each_measure_has_its_direction_and_scale_and_a_stated_one_wins(self):
+        for criteria, price in (("{ cost: 0.6, quality: 0.4 }", 10), ("{ cost: 1, quality: 9 }", 40),
+                                ("[{ of: cost, unit: EUR, weight: 0.6 }, { of: quality, unit: share, weight: 0.4 }]", 10),
+                                ("{ cost: 1, performance: 2 }", 70), ("{ cost: 1, performance: { weight: 2, most: 200 } }", 40),
+                                ("{ cost: { weight: 1, better: higher } }", 70)):
+            with self.subTest(criteria):
+                self.assertEqual(price, self.price(f"criteria: {criteria}"))
+
+    def test_the_scale_of_completion_admits_long_tasks_also_in_the_recorded_scenario(self):
+        result = self.market("criteria: { completion: 1 }", task="operations: 30Gf")
+        self.assertEqual(70, result["outcome"]["auction"]["auctions"][0]["tasks"][0]["payment"])
+        self.assertEqual(result["fingerprint"], self.run_json("out/scenario.yaml")["fingerprint"])
+
+    def test_the_defaults_a_map_and_a_list_agree(self):
+        weights = {"cost": 4, "quality": 2, "performance": 1, "reliability": 2, "innovation": 1}
+        listed = [{"of": measure, "weight": weight * 3} for measure, weight in weights.items()]
+        forms = ("", f"criteria: {weights}", f"criteria: {listed}")
+        self.assertEqual(1, len({self.market(each, task="")["fingerprint"] for each in forms}))
+
+    def test_one_weight_can_be_overridden_and_is_ranked(self):
+        self.assertEqual(40, self.price("criteria: { cost: 1, quality: 2 }", "--set", "agents.buyer.auctioneer.criteria.quality=9"))
+        ranking = self.conclave("sweep", "sensitivity", "s.yaml", "--path", "criteria", "--figure", "welfare", "--seeds", 1)
+        self.assertIn("criteria.quality = 2 (stated)", ranking.stdout, ranking.stderr)
+
+    def test_small_prices_are_noted_unless_they_count(self):
+        for options, reserve, note in (("", 1, "hardly counts"), ("scoring: min_max", 1, ""), ("mechanism: first_price", 1, ""),
+                                       ("criteria: { cost: 1 }", 1, ""), ("criteria: { cost: 1 }, risk_aversion: 0", 100, ""),
+                                       ("criteria: { cost: { weight: 1, most: 1 } }", 2, "`most` has no effect")):
+            with self.subTest(options, reserve=reserve):
+                cheap = "cost_least: 0.1, cost_most: 0.5"
+                notes = self.market(options, "--strict", task=f"reserve: {reserve}", bidder=cheap)["notes"]
+                self.assertEqual([True] if note else [], [note in each for each in notes if "criteria" in each], notes)
+
+    def test_mistakes_have_a_position_and_a_remedy(self):
+        for criteria, error in (("{ cots: 1 }", r"5:46(.|\n)*did you mean `cost`"), ("{ cost: 0 }", "5:44.*no criterion has"),
+                                ("{ cost: high }", "5:52"), ("{ cost: { most: 5 } }", "missing key `weight`"),
+                                ("{ cost: { of: quality, weight: 1 } }", "remove `of`"), ("cost", "such as `{ cost: 0.6")):
+            with self.subTest(criteria):
+                scenario = self.write("s.yaml", MARKET % ("", f"criteria: {criteria}", ""))
+                self.assertRegex(self.expect(USAGE, self.conclave("validate", scenario)).stderr, error)
+
+
+if __name__ == "__main__":
+    unittest.main()
