@@ -189,6 +189,7 @@ struct Agent {
   Time last_flow_end{};        ///< of a flow from it or to it
   Duration queued_at_crash{};  ///< the longest that its link still had to send
   Duration handled_ahead{};    ///< the part of `handling` that it has spent on the first input of its inbox
+  std::uint64_t wanted = 0;    ///< requests that it has taken from an unpaced workload
   /// Null until it first asks.
   std::unique_ptr<PeerQueues> queued;
   TimerTable timers;

@@ -23,6 +23,7 @@
 #include "core/assert.hpp"
 #include "core/raw_bytes.hpp"
 #include "core/run_end.hpp"
+#include "core/unpaced_workload.hpp"
 #include "core/work_control.hpp"
 #include "engine/agent_process.hpp"
 #include "engine/departure.hpp"
@@ -72,6 +73,7 @@ class Mechanics {
   void on_flow(const QueueEntry& entry);
   void on_timer(const QueueEntry& entry);
   void on_request(const QueueEntry& entry);
+  void schedule_requests(Agent& agent, Time asked, std::uint32_t count);
   void on_wake(Agent& agent);
   void on_outage_begins(Agent& agent);
   void on_outage_ends(Agent& agent);
@@ -245,7 +247,7 @@ void Mechanics<Derived>::prepare(Agent& agent) {
   }
   if (agent.process) prepare_resets(agent);
   const OfferSchedule offers = simulation_.workloads->schedule(agent.group, agent.id);
-  if (offers.requests > 0)
+  if (offers.requests > 0 && !is_unpaced(offers))
     derived().schedule({.time = offers.at(1), .agent = agent.id, .what = Occurrence::request, .number = 1});
 }
 
@@ -384,14 +386,26 @@ template <class Derived>
 void Mechanics<Derived>::on_request(const QueueEntry& entry) {
   Agent& asked = agent(entry.agent);
   const OfferSchedule offers = simulation_.workloads->schedule(asked.group, asked.id);
-  if (entry.number < offers.requests) {
+  if (entry.number < offers.requests && !is_unpaced(offers)) {
     QueueEntry next = entry;
     next.time = offers.at(++next.number);
     derived().schedule(next);
   }
   if (!asked.running) return;  // nobody is there to be asked
-  offer(asked,
-        {.kind = WaitingInput::Kind::request, .payload = offers.payload_bytes(entry.number), .of = entry.number});
+  const std::uint32_t payload = is_unpaced(offers)
+                                    ? simulation_.workloads->sample_payload_bytes(asked.group, asked.id, entry.number)
+                                    : offers.payload_bytes(entry.number);
+  offer(asked, {.kind = WaitingInput::Kind::request, .payload = payload, .of = entry.number});
+}
+
+template <class Derived>
+void Mechanics<Derived>::schedule_requests(Agent& agent, Time asked, std::uint32_t count) {
+  const OfferSchedule offers = simulation_.workloads->schedule(agent.group, agent.id);
+  CONCLAVE_ASSERT(is_unpaced(offers));
+  const Time at = std::max(asked, offers.start);
+  if (const bool has_duration = offers.until > offers.start; has_duration && at >= offers.until) return;
+  for (; count > 0 && agent.wanted < offers.requests; count--)
+    derived().schedule({.time = at, .agent = agent.id, .what = Occurrence::request, .number = ++agent.wanted});
 }
 
 template <class Derived>
@@ -648,6 +662,8 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
                        if (request->action != WorkControl::Action::move) note = &request->note;
                        return control(agent, done, wanted.event);
                      }
+                     if (const auto* requests = wanted.event->as<RequestsWanted>()) [[unlikely]]
+                       return schedule_requests(agent, done, requests->count);
                      stream_.emitted(agent.log, agent.id, done, wanted.event);
                      if (tcp_) [[unlikely]]
                        tcp_->observe(now_, agent, *wanted.event);
@@ -680,7 +696,7 @@ template <class Derived>
 void Mechanics<Derived>::leave_behind(Agent& agent, Time died) {
   const Time last = std::max(now_, died - std::chrono::nanoseconds(1));
   for (const Effect& effect : out_.effects())
-    if (const auto* said = std::get_if<Emit>(&effect))
+    if (const auto* said = std::get_if<Emit>(&effect); said && !said->event->as<RequestsWanted>())
       said->event->as<WorkControl>() ? control(agent, last, said->event)
                                      : stream_.emitted(agent.log, agent.id, last, said->event);
 }

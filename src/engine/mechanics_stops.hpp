@@ -74,6 +74,7 @@ void Mechanics<Derived>::abandon_step(Agent& agent) {
   process.abandon_step(process.step->begun, now_, process.step->effects);
   for (const Effect& effect : process.step->effects.effects()) {
     const RecordPtr& said = std::get<Emit>(effect).event;
+    if (said->as<RequestsWanted>()) continue;
     said->as<WorkControl>() ? control(agent, now_, said) : stream_.emitted(agent.log, agent.id, now_, said);
   }
   process.step.reset();

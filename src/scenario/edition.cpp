@@ -41,7 +41,8 @@ EditionDefaults edition_defaults(const Scenario& scenario) {
   return {.crypto = {.signatures = edition >= 2 ? SignatureScheme::modelled : SignatureScheme::ed25519},
           .placement = edition >= 3 ? PlacementOrder::spread : PlacementOrder::packed,
           .sizes_regions = edition >= 3,
-          .opens_loops = edition >= 3};
+          .opens_loops = edition >= 3,
+          .unpaced_loops = edition >= 4};
 }
 
 // Edition 1 adds no key to the resolved scenario, whose hash is stored with results.

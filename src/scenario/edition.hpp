@@ -16,6 +16,7 @@ struct EditionDefaults {
   PlacementOrder placement = PlacementOrder::packed;
   bool sizes_regions = false;  ///< regions without `hosts` have a host for each agent
   bool opens_loops = false;    ///< a client with default sessions has `arrivals`, also without `rate`
+  bool unpaced_loops = false;  ///< the workload of a closed loop has no default for `every`
 };
 
 EditionDefaults edition_defaults(const Scenario& scenario);

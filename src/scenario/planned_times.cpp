@@ -14,6 +14,7 @@
 #include "core/promises.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/stack_components.hpp"
+#include "scenario/workload/section.hpp"
 
 namespace conclave {
 
@@ -27,7 +28,7 @@ bool declares_its_activity(const ComponentInfo& component) {
 
 /// Empty if the end can be derived.
 std::string why_end_is_unknown(const Scenario& scenario) {
-  bool has_work = false, is_built_in = true;
+  bool has_work = false;
   for (const GroupSection& group : scenario.groups) {
     const std::vector<StackComponent> stack = stack_components(group);
     const ComponentInfo& protocol = *stack.back().info;
@@ -38,11 +39,10 @@ std::string why_end_is_unknown(const Scenario& scenario) {
       if (!declares_its_activity(*component.info))
         return fmt::format("`{}` has none of the traits `promises`, `serves`, `quorum` and `idle_when_silent`",
                            component.info->name);
-      is_built_in = is_built_in && component.info->built_in;
     }
     has_work = has_work || group.workload || promises_of(protocol.name).creates_work_until;
   }
-  if (has_work || (is_built_in && last_planned_event(scenario) > kStartOfRun)) return {};
+  if (has_work || last_planned_event(scenario) > kStartOfRun) return {};
   return "no group has a `workload`";
 }
 
@@ -51,7 +51,9 @@ Duration expected_plan_length(const Scenario& scenario) {
   Duration length = last_planned_event(scenario) - kStartOfRun;
   for (const GroupSection& group : scenario.groups)
     if (const std::optional<WorkloadSection>& workload = group.workload)
-      length = std::max(length, workload->start + repeated(workload->every, workload->requests));
+      length =
+          std::max(length, workload->start + (is_unpaced(*workload) ? workload->duration.value_or(Duration())
+                                                                    : repeated(workload->every, workload->requests)));
   return length;
 }
 

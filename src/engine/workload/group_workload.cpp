@@ -41,17 +41,21 @@ std::vector<Time> generated_times(const WorkloadSection& workload, const RatePro
   return times;
 }
 
-std::vector<std::uint32_t> sampled_sizes(const WorkloadSection& workload, const Stream& draws, std::uint64_t count) {
+/// A function from the random stream of a request to its size.
+auto size_sampler(const WorkloadSection& workload) {
   const SizeSection& section = *workload.sizes;
   const DurationLaw law = section.distribution;
   const double shape = section.shape ? section.shape->value() : law == DurationLaw::normal ? 0.25 : 2.5;
   const double scale = static_cast<double>(workload.payload.bytes) / standard_mean(law, shape);
+  return [law, shape, scale, cap = static_cast<double>(section.cap.bytes)](const Stream& own) {
+    return static_cast<std::uint32_t>(std::min(std::round(scale * standard_variate(law, shape, own.at(0), own)), cap));
+  };
+}
+
+std::vector<std::uint32_t> sampled_sizes(const WorkloadSection& workload, const Stream& draws, std::uint64_t count) {
+  const auto sample = size_sampler(workload);
   std::vector<std::uint32_t> sizes(count);
-  for (std::uint64_t i = 0; i < count; i++) {
-    const Stream own = draws.child(i);
-    const double bytes = std::round(scale * standard_variate(law, shape, own.at(0), own));
-    sizes[i] = static_cast<std::uint32_t>(std::min(bytes, static_cast<double>(section.cap.bytes)));
-  }
+  for (std::uint64_t i = 0; i < count; i++) sizes[i] = sample(draws.child(i));
   return sizes;
 }
 
@@ -63,6 +67,7 @@ std::uint64_t most_rows_within(const std::vector<Duration>& times, Duration wind
 }
 
 std::uint64_t most_generated_within(const WorkloadSection& workload, std::uint32_t agents, Duration window) {
+  if (is_unpaced(workload)) return workload.requests * agents;
   const auto length = static_cast<double>(std::min(window, workload.duration.value_or(window)).count());
   const double nominal = RateProfile(workload.profile).most_nominal_within(length);
   const double each = nominal / arrival_interval(workload);
@@ -85,6 +90,7 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
       lists_times_(has_listed_times(section_)),
       periodic_{Time(section_.start), section_.every, section_.requests,
                 static_cast<std::uint32_t>(section_.payload.bytes)},
+      size_draws_(seed, "sizes of " + group.name),
       agents_(lists_times_ || section_.sizes ? count_ : 0),
       largest_payload_bytes_(section_.payload.bytes),
       last_offer_(lists_times_ ? periodic_.start : periodic_.at(periodic_.requests)) {
@@ -96,15 +102,17 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
     for (std::uint32_t rank = 0; rank < count_; rank++)
       agents_[rank].times = generated_times(section_, profile, draws.child(rank), rank, count_, stop_at);
   }
-  if (section_.sizes) sample_sizes(Stream(seed, "sizes of " + group.name), stop_at);
+  if (section_.sizes) sample_sizes(stop_at);
   for (const Listed& agent : agents_)
     if (!agent.times.empty()) last_offer_ = std::max(last_offer_, agent.times.back());
   declared_end_ = periodic_.start + declared_length();
+  if (is_unpaced(section_) && !section_.requests_max) last_offer_ = declared_end_;
 }
 
 // Each request stands for one mean interval, so a steady workload reads as its own rate. Requests that all come at the
 // start have no interval.
 Duration GroupWorkload::declared_length() const {
+  if (is_unpaced(section_)) return section_.duration.value_or(Duration::zero());
   if (last_offer_ == periodic_.start && !section_.duration) return Duration::zero();
   if (!lists_times_) return repeated(section_.every, section_.requests);
   Duration length = section_.duration.value_or(kLongestDuration);
@@ -141,10 +149,15 @@ void GroupWorkload::deal_rows() {
   if (!table.sizes.empty()) largest_payload_bytes_ = std::ranges::max(table.sizes);
 }
 
-void GroupWorkload::sample_sizes(const Stream& draws, Time stop_at) {
+std::uint32_t GroupWorkload::sample_payload_bytes(std::uint32_t rank, std::uint64_t number) const {
+  return section_.sizes ? size_sampler(section_)(size_draws_.child(rank).child(number - 1)) : periodic_.payload;
+}
+
+void GroupWorkload::sample_sizes(Time stop_at) {
   constexpr std::uint64_t kSampleMax = 1000;
-  for (std::uint32_t rank = 0; rank < count_; rank++)
-    agents_[rank].sizes = sampled_sizes(section_, draws.child(rank), schedule(rank).before(stop_at + Duration(1)));
+  for (std::uint32_t rank = 0; rank < count_ && !is_unpaced(section_); rank++)
+    agents_[rank].sizes =
+        sampled_sizes(section_, size_draws_.child(rank), schedule(rank).before(stop_at + Duration(1)));
   const std::uint64_t sample = std::min(section_.requests * count_, kSampleMax);
   largest_payload_bytes_ =
       std::max<std::uint64_t>(std::min(section_.payload, section_.sizes->cap).bytes,
@@ -162,6 +175,7 @@ std::span<const RecordedJob> GroupWorkload::jobs() const {
 }
 
 Duration GroupWorkload::peak_interval() const {
+  if (is_unpaced(section_)) return Duration(1);
   const double interval = static_cast<double>(section_.every.count()) / RateProfile(section_.profile).peak_factor();
   const auto longest = static_cast<double>(kLongestDuration.count());
   return section_.profile ? Duration(std::llround(std::clamp(interval, 1.0, longest))) : section_.every;

@@ -29,6 +29,8 @@ class GroupWorkload final : public OfferedLoad, public OfferedJobs {
     schedule.sizes = own.sizes;
     return schedule;
   }
+  /// The size of one request. An unpaced workload lists no sizes, because the number of its requests is unknown.
+  std::uint32_t sample_payload_bytes(std::uint32_t rank, std::uint64_t number) const;
   /// For random sizes, the largest of a sample of up to 1,000 that does not depend on the seed.
   std::uint64_t largest_payload_bytes() const { return largest_payload_bytes_; }
   /// The mean time between two requests of one agent while the rate is highest.
@@ -52,12 +54,13 @@ class GroupWorkload final : public OfferedLoad, public OfferedJobs {
   void deal_rows();
   /// Requires the listed times.
   Duration declared_length() const;
-  void sample_sizes(const Stream& draws, Time stop_at);
+  void sample_sizes(Time stop_at);
 
   const WorkloadSection& section_;
   const std::uint32_t count_;
   const bool lists_times_;
   const OfferSchedule periodic_;
+  const Stream size_draws_;
   std::vector<Listed> agents_;  ///< by rank; empty if all follow `periodic_`
   std::uint64_t largest_payload_bytes_;
   Time last_offer_;

@@ -28,6 +28,9 @@ class Workloads {
   OfferSchedule schedule(std::size_t group, AgentId id) const {
     return of(group) ? of(group)->schedule(groups_[group].agents.rank(id)) : OfferSchedule{};
   }
+  std::uint32_t sample_payload_bytes(std::size_t group, AgentId id, std::uint64_t number) const {
+    return of(group)->sample_payload_bytes(groups_[group].agents.rank(id), number);
+  }
   std::uint64_t largest_payload_bytes() const { return largest_payload_bytes_; }
 
  private:

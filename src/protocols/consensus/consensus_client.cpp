@@ -38,6 +38,7 @@
 #include "core/quorum.hpp"
 #include "core/relay_estimate.hpp"
 #include "core/stake.hpp"
+#include "core/unpaced_workload.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/consensus/common_options.hpp"
@@ -230,16 +231,16 @@ class ConsensusClient final : public Protocol {
                    "unless "
                    "the latency or the backlog of many clients needs more. Retries also back off if those of all "
                    "clients would load a "
-                   "replica's link. By default true from edition 4 on")
+                   "replica's link")
               .add("outstanding", &Options::outstanding,
                    "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
                    "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
-                   "`phase`, `burst`, `profile` or `replay`, and from edition 3 on if it has `every`",
+                   "`phase`, `burst`, `profile`, `replay` or `every`",
                    {.least = 1, .most = kSessionsMax})
               .add("closed_loop", &Options::closed_loop,
                    "whether a request counts as offered only when the client issues it, so that its wait for a free "
                    "session is not part of its latency or of `progress`. By default true if the workload's `every` is "
-                   "at most 1us")
+                   "at most 1us. Stating true keeps all sessions busy unless the workload states a pace")
               .add("read_only", &Options::read_only,
                    "share of requests that are reads. `pbft` answers them without ordering, which implies "
                    "`quorum_replies`; `raft` follows its option `reads`; the other protocols order them like "
@@ -278,6 +279,8 @@ class ConsensusClient final : public Protocol {
                                          : Duration::zero()),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         reports_queue_(deployment.group.protocol != kConsensusClientName && !options.closed_loop.value_or(false)),
+        unpaced_(deployment.group.protocol == kConsensusClientName &&
+                 is_unpaced(offer_schedule(deployment.estimate, deployment.self))),
         sessions_max_(options.outstanding.value_or(1)) {
     if (const Group& replicas = *deployment.roster.find(options.replicas);
         !options.outstanding && is_open_loop(deployment, replicas)) {
@@ -346,6 +349,11 @@ class ConsensusClient final : public Protocol {
     }
     derivation.at_least("retry", options.retry, retransmission_period(loaded));
     if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
+    if (const Duration every = deployment.estimate.of(deployment.group.agents).every;
+        options.closed_loop == true && derivation.given("outstanding") && repeated(every, open) > 2 * latency)
+      derivation.note("closed_loop", fmt::format("does not measure the peak throughput, because the workload offers "
+                                                 "each client only one request every {}",
+                                                 rounded(every)));
     warn_about_peers(options, deployment, derivation);
   }
 
@@ -376,6 +384,7 @@ class ConsensusClient final : public Protocol {
     match(
         input,
         [&](const Request& wanted) {
+          asked_for_ -= asked_for_ > 0;
           waiting_.push_back(wanted);
           issue_waiting(view, out);
           if (reports_queue_ && !waiting_.empty()) out.emit(RequestQueued{.request = wanted.number});
@@ -386,6 +395,7 @@ class ConsensusClient final : public Protocol {
         [&](const Restarted&) {  // timers went with the host, and answers that came meanwhile
           probe_.reset();
           suspended_.clear();
+          asked_for_ = 0;
           for (std::uint32_t rank = 0; rank < sessions_.size(); rank++)
             if (sessions_[rank].awaited() != 0) out.set_timer(retry_of(rank), retry_);
         },
@@ -399,6 +409,7 @@ class ConsensusClient final : public Protocol {
           if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);
           out.set_timer(retry_of(rank), *completed_at_ + retry_ - view.now);
         });
+    if (unpaced_) ask_for_requests(out);
     pacing_.record(view, out);
   }
 
@@ -458,6 +469,14 @@ class ConsensusClient final : public Protocol {
     const std::uint32_t rank = idle_.back();
     idle_.pop_back();
     return rank;
+  }
+
+  void ask_for_requests(Outbox& out) {
+    const std::size_t taken = open_requests() + waiting_.size() + asked_for_;
+    if (taken >= sessions_max_) return;
+    const auto count = static_cast<std::uint32_t>(sessions_max_ - taken);
+    asked_for_ += count;
+    out.emit(RequestsWanted{.count = count});
   }
 
   void issue_waiting(const View& view, Outbox& out) {
@@ -705,6 +724,8 @@ class ConsensusClient final : public Protocol {
   std::optional<ReplicaChoice> choice_;
   std::optional<ReplicaQueues> queues_;  ///< under load, if every replica proposes
   const bool reports_queue_;             ///< it is embedded, so no workload says when its requests are offered
+  const bool unpaced_;
+  std::uint32_t asked_for_ = 0;  ///< requests that an unpaced workload has not offered yet
   std::uint32_t sessions_max_;
   std::uint32_t usual_open_ = kSessionsMax;
   std::uint64_t view_ = 0;

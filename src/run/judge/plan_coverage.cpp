@@ -39,7 +39,7 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
     const OfferSchedule schedule = offer_schedule(estimate, id);
     const std::uint64_t offered = schedule.before(end + Duration(1));
     reach.offered += offered;
-    reach.at_end += offered - schedule.before(end);
+    if (!is_unpaced(workload)) reach.at_end += offered - schedule.before(end);
     if (offered >= schedule.requests) continue;
     reach.left += schedule.requests - offered;
     reach.next = std::min(reach.next, schedule.at(offered + 1));
@@ -86,6 +86,17 @@ void apply_closed_loop(const Group& group, const Roster& roster, std::span<const
   }
   reach.is_closed_loop = listed + reach.at_end < reach.offered;
   if (reach.is_closed_loop) reach.left += std::exchange(reach.offered, listed) - listed;
+}
+
+/// An unpaced workload with a `duration` plans no number of requests, so the rest follows from its rate so far.
+void apply_unpaced_duration(const WorkloadSection& workload, AgentRange agents, Time end, WorkloadReach& reach) {
+  if (!is_unpaced(workload) || !workload.duration) return;
+  const Duration passed = std::min(end - Time(workload.start), *workload.duration);
+  const double rest = passed <= Duration::zero()
+                          ? agents.count
+                          : static_cast<double>(reach.offered) * seconds(*workload.duration - passed) / seconds(passed);
+  reach.is_estimate = rest < static_cast<double>(reach.left);
+  if (reach.is_estimate) reach.left = static_cast<std::uint64_t>(std::ceil(rest));
 }
 
 void warn_never_began(const std::string& option, std::string_view what, Time due, Report& report) {
@@ -145,6 +156,7 @@ void compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& esti
     if (const auto& workload = report.scenario.groups[i].workload) {
       WorkloadReach reach = workload_reach(*workload, group.agents, estimate, report.result.end.at);
       apply_closed_loop(group, roster, requests, reach);
+      apply_unpaced_duration(*workload, group.agents, report.result.end.at, reach);
       compare_workload(group, reach, report);
     }
     if (group.plan) compare_changes(group, *group.plan, report);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/decimal.hpp"
+#include "core/group_stack.hpp"
 #include "core/quantity.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
@@ -97,7 +98,7 @@ Params<Section>& add_job_columns(Params<Section>& table) {
 /// A stated load without an end lasts as long as the run.
 void end_with_run(WorkloadSection& workload, const Value& written, const std::string& group, Draft& draft) {
   if (written.find("requests") || written.find("duration")) return;
-  const bool has_load = written.find("rate") || written.find("every");
+  const bool has_load = written.find("rate") || written.find("every") || is_unpaced(workload);
   if (!has_load || !draft.document.find("stop_at"))
     return draft.diagnostics.error(written.at, "the workload has no end",
                                    has_load ? "expected `requests` or `duration`, or a `stop_at` for the scenario"
@@ -134,6 +135,14 @@ bool has_default_sessions(const Value& entry, const GroupSection& group) {
   const Value* options = entry.find(group.stack.back());
   const Value* sessions = options && options->is_map() ? options->find("outstanding") : nullptr;
   return !sessions || !sessions->is_scalar();
+}
+
+/// A user's protocol may have an option of this name, but cannot ask for requests.
+bool states_closed_loop(const Value& entry, const GroupSection& group) {
+  const ComponentInfo* protocol =
+      group.stack.empty() ? nullptr : find_component(ProtocolKind::kName, group.stack.back());
+  const Value* options = protocol && protocol->built_in ? entry.find(group.stack.back()) : nullptr;
+  return options && options->is_map() && option_in<bool>(options, "closed_loop") == true;
 }
 
 /// The gap of a periodic stream in whole nanoseconds. Its rounding must not change the number of requests, so
@@ -454,7 +463,8 @@ const ParamTable& WorkloadSection::params() {
           .add("duration", &WorkloadSection::duration, "time from `start` during which requests are offered",
                {.least = Duration(1)})
           .add("every", &WorkloadSection::every,
-               "mean interval between the requests of one agent; from edition 3 on an open loop, like `rate`",
+               "mean interval between the requests of one agent; an open loop, like `rate`. "
+               "A client with `closed_loop: true` has no default interval",
                {.least = Duration(1)})
           .add("rate", &WorkloadSection::rate,
                "offered load of the whole group instead of `every`, such as `200/s` or `30/min`; a plain number is per "
@@ -496,7 +506,13 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
     if (workload.replay) complete_replay(group, *written, draft);
     return;
   }
+  const bool states_pace = written->find("every") || written->find("rate") || has_listed_times(workload);
+  if (!states_pace && edition_defaults(draft.scenario).unpaced_loops && states_closed_loop(entry, group)) {
+    workload.every = Duration::zero();
+    workload.requests = workload.requests_max.value_or(kRequestsMax);
+  }
   end_with_run(workload, *written, group.name, draft);
+  if (is_unpaced(workload)) return;
   check_generated(workload, *written, draft.diagnostics);
   convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
   if (edition_defaults(draft.scenario).opens_loops && has_default_sessions(entry, group) && !has_listed_times(workload))
@@ -506,10 +522,10 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
 
 Value resolved_workload(const WorkloadSection& workload) {
   Value map = WorkloadSection::params().write(&workload);
-  if (workload.replay)
-    std::erase_if(map.entries, [&](const Value::Entry& entry) {
-      return entry.key == "every" || (entry.key == "payload" && !workload.replay->table.sizes.empty());
-    });
+  std::erase_if(map.entries, [&](const Value::Entry& entry) {
+    if (entry.key == "every") return workload.replay || is_unpaced(workload);
+    return entry.key == "payload" && workload.replay && !workload.replay->table.sizes.empty();
+  });
   return map;
 }
 

@@ -50,6 +50,11 @@ struct ReplaySection : ArrivalColumns {
 /// Whether the requests have other times than `start`, `start` + `every`, and so on.
 bool has_listed_times(const WorkloadSection& workload);
 
+/// See core/unpaced_workload.hpp. Its `requests` is only a limit.
+inline bool is_unpaced(const WorkloadSection& workload) {
+  return workload.every == Duration::zero();
+}
+
 /// Checks the options of the group's workload against each other, reads its table, and sets `requests`. For a table it
 /// also sets `every` and `payload` to their means. `entry` is the group as written.
 void complete_workload(const Value& entry, GroupSection& group, Draft& draft);
