@@ -110,6 +110,7 @@ class ReliableLayer : public Layer {
     std::uint32_t skipped = 0;       ///< timeouts without a retransmission since the receiver fell silent
     std::uint32_t attempts = 0;
     std::uint32_t answered = 0;  ///< attempts before the last answer that said that it waits
+    std::uint16_t advanced = 0;  ///< attempts that were made ahead of their timeouts
     Stage stage = Stage::waiting;
     bool deferred = false;  ///< the timeout of its last attempt was extended because the link was busy
     bool queued = false;    ///< at its last timeout, data was waiting in the connection to its receiver
@@ -139,6 +140,7 @@ class ReliableLayer : public Layer {
     std::uint32_t probe_bytes = 0;
     std::uint32_t unanswered = 0;  ///< retransmitted beside probes since the last acknowledgement of a pending message
     Duration backed_off{};         ///< the longest wait of a probe since the last measurement of the round trip
+    Time next_early_probe{};
     std::uint32_t suspended = 0;
     std::uint64_t first_suspended = 0;                                 ///< no lower number is suspended
     std::uint64_t stored = std::numeric_limits<std::uint64_t>::max();  ///< numbers from here on wait for a sync
@@ -210,6 +212,7 @@ class ReliableLayer : public Layer {
   bool inherit_backoff(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   static bool has_probe(const Outgoing& stream);
   bool may_probe(const View& view, Outgoing& stream, std::uint64_t sequence) const;
+  void probe_early(const View& view, AgentId to, Outgoing& stream, Outbox& out);
   static bool waits_in_connection(const View& view, AgentId to, Pending& pending);
   void skip_attempt(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);
   void suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence);

@@ -28,6 +28,8 @@ constexpr std::uint32_t kProbeMessages = 8;
 constexpr std::uint64_t kProbeBytes = 8192;
 /// After this many of them are unanswered, random loss is an unlikely cause, and only the probe is sent.
 constexpr std::uint32_t kUnansweredMax = 32;
+/// Early probes are this fraction of the silence apart, so they find its end that much later at most.
+constexpr std::int64_t kSilencePart = 16;
 /// A send buffer shorter than this fraction of the timeout does not defer a retransmission.
 constexpr std::int64_t kBacklogPart = 8;
 /// A probe with more than this left to wait is retransmitted as soon as its receiver answers another message.
@@ -76,7 +78,11 @@ void ReliableLayer::on_timeout(const View& view, AgentId to, std::uint64_t seque
   const bool lost =
       stream.acknowledged > pending.transmission && pending.stage != Stage::held && pending.stage != Stage::refused;
   if (options_.congestion_control && !lost && defer(view, to, stream, sequence)) return;
-  if (stream.heard >= pending.skipped_at) pending.skipped = 0;
+  if (stream.heard >= pending.skipped_at) pending.skipped = pending.advanced = 0;
+  if (pending.advanced > 0 && has_probe(stream)) {
+    pending.advanced--;
+    return start_timeout(to, stream, sequence, view.now);
+  }
   if (pending.attempts - pending.answered + pending.skipped >= options_.attempts)
     return over(TokenState::dead_lettered, kNoAttemptAnswered);
   if (!options_.congestion_control) {
@@ -153,6 +159,27 @@ bool ReliableLayer::may_probe(const View& view, Outgoing& stream, std::uint64_t 
   return true;
 }
 
+/// A full window lets no new message find out that a silent receiver is back, and the probe's backoff grows long. So a
+/// suspended message makes a later attempt now, and omits it then. It keeps half of its attempts, and any retry budget.
+void ReliableLayer::probe_early(const View& view, AgentId to, Outgoing& stream, Outbox& out) {
+  if (view.now < stream.next_early_probe || options_.budget || !has_probe(stream)) return;
+  if (!window_open(stream) || view.unacknowledged_bytes(to) > 0) return;
+  const Duration silence = view.now - std::max(stream.heard, stream.pending[stream.probe].first_sent);
+  stream.next_early_probe = view.now + std::max(timeout_of(stream), silence / kSilencePart);
+  for (std::uint64_t i = std::max(stream.first_suspended, stream.pending.first()); i < stream.untried; i++) {
+    Pending& pending = stream.pending[i];
+    if (pending.stage != Stage::suspended || pending.advanced == UINT16_MAX) continue;
+    if (pending.attempts - pending.answered + pending.skipped >= options_.attempts / 2) continue;
+    const Time due = pending.due;
+    const Backoff::State backoff = pending.backoff;
+    retransmit(view, to, stream, i, out);
+    enter(stream, pending, Stage::suspended);
+    pending.advanced++;
+    pending.backoff = backoff;
+    return await(to, stream, i, due);
+  }
+}
+
 /// True if the connection has unsent data. The last of it is still in flight afterwards, so it has one more timeout.
 bool ReliableLayer::waits_in_connection(const View& view, AgentId to, Pending& pending) {
   if (pending.stage != Stage::flying && pending.stage != Stage::suspended) return false;
@@ -170,7 +197,7 @@ void ReliableLayer::skip_attempt(const View& view, AgentId to, Outgoing& stream,
   start_timeout(to, stream, sequence, view.now);
 }
 
-/// Skips a retransmission, and takes the message out of the window until its receiver answers.
+/// Skips a retransmission, and frees the message's bytes in the window until its receiver answers.
 void ReliableLayer::suspend(const View& view, AgentId to, Outgoing& stream, std::uint64_t sequence) {
   Pending& pending = stream.pending[sequence];
   if (pending.stage == Stage::flying) {
@@ -188,7 +215,7 @@ void ReliableLayer::resume_suspended(const View& view, AgentId to, Outgoing& str
     Pending& pending = stream.pending[next];
     if (pending.stage != Stage::suspended) continue;
     pending.backoff = {};
-    pending.skipped = 0;
+    pending.skipped = pending.advanced = 0;
     if (stream.acknowledged > pending.transmission && budget_left()) {
       retransmit(view, to, stream, next, out);
     } else {

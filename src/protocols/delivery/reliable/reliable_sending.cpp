@@ -65,9 +65,11 @@ std::optional<ReliableLayer::CopyKey> ReliableLayer::accept(const View& view, Ag
   if (level <= options_.buffer || !is_declaration(*body)) high_water_.reaches(level, to, out);
   if (sequence != stream.untried || !has_room(stream, sequence)) {
     if (options_.deadline) await(to, stream, sequence, view.now + *options_.deadline);
-    // Timeouts free the window of a silent receiver. Each new message then lets the oldest waiting one go out, so
-    // the sender notices a recovery soon and still sends no faster than its application.
-    if (stream.suspended > 0 && stream.probe != 0) send_untried(view, to, stream, 1, out);
+    // Each new message lets one go out to a silent receiver, so the sender notices a recovery soon and still sends no
+    // faster than its application. It is a waiting one, for which timeouts have freed bytes, unless the window is full.
+    if (stream.suspended > 0 && stream.probe != 0)
+      stream.flying + stream.suspended < stream.granted ? send_untried(view, to, stream, 1, out)
+                                                        : probe_early(view, to, stream, out);
     return {};
   }
   return CopyKey{sequence, stream.floor, patience_with(stream, *body)};
@@ -123,8 +125,8 @@ bool ReliableLayer::window_open(const Outgoing& stream) const {
 
 /// True if a message may be sent for the first time.
 bool ReliableLayer::has_room(const Outgoing& stream, std::uint64_t sequence) const {
-  return stream.refused == 0 && window_open(stream) && sequence < stream.stored &&
-         sequence < stream.missing + std::uint64_t{stream.granted} * kAhead;
+  return stream.refused == 0 && window_open(stream) && stream.flying + stream.suspended < stream.granted &&
+         sequence < stream.stored && sequence < stream.missing + std::uint64_t{stream.granted} * kAhead;
 }
 
 /// Resends refused messages: as many as the receiver has delivered since, and always the next one in sequence.
