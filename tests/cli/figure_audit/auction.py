@@ -99,10 +99,13 @@ def auctions(run):
     awards = last(run.events("task_awarded"), "by", "auction", "task")
     bids = grouped(run.events("bid_scored"), "by", "auction")
     assessed = last(run.events("capability_assessed"), "by", "auction", "bidder")
+    ends = last(run.events("task_put_off", "task_closed"), "by", "auction", "task")
+    refused = grouped(run.events("bid_refused"), "by", "auction")  # `why` also counts late bids
 
     def task_entry(call, number):
         if not (award := awards.get((call.by, call.auction, number))):
-            return {"task": number}
+            end = ends.get((call.by, call.auction, number))
+            return {"task": number, "why": end.reason} if end and not refused[call.by, call.auction] else {"task": number}
         entry = {"task": number, "winner": run.names[award.bidder], "reason": award.reason, "score": award.score / MILLION,
                  "payment": award.payment / MILLION}
         if known := assessed.get((call.by, call.auction, award.bidder)):

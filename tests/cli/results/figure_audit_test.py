@@ -47,7 +47,8 @@ class Recount(AuditTest):
 
     @in_both_sizes
     def test_shipped_scenarios_cover_the_tables_of_the_guides(self):
-        compared = self.audit(generated(11)).compared
+        one_unsold = scenario(market({}, 2, "1s", tasks=[{}, {"reserve": 5}]))
+        compared = self.audit(generated(11)).compared | self.audit(one_unsold).compared
         for file in shipped.SCENARIOS:
             name = f"{file.parent.name}/{file.stem}"
             if name in SHIPPED or count(False, re.match(ALSO_IN_FULL, name)):
