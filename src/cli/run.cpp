@@ -12,6 +12,7 @@
 #include <limits>
 #include <optional>
 
+#include "cli/allocator.hpp"
 #include "cli/commands.hpp"
 #include "cli/node_logs.hpp"
 #include "cli/run_progress.hpp"
@@ -29,10 +30,10 @@
 #include "engine/cores.hpp"
 #include "process/jobs.hpp"
 #include "process/shell_word.hpp"
+#include "run/advice/cost_notes.hpp"
 #include "run/judge/expectations.hpp"
 #include "run/judge/judged_run.hpp"
 #include "run/judge/streamed_run.hpp"
-#include "run/results/cost_notes.hpp"
 #include "run/results/output_guard.hpp"
 #include "run/trials/determinism_check.hpp"
 #include "run/trials/flow_estimate.hpp"
@@ -181,27 +182,20 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   }
   if (report.result.end.interrupted) return kExitInterrupted;
   if (second) print_determinism(report, *second, command.json);
+  is_about_to_exit = true;
   return report.passed() ? kExitOk : kExitCheckFailed;
 }
 
-/// False after saying that the machine's memory will not do by far. Warns if it may not.
-bool fits_memory(const RunCommand& command, const GivenScenario& given, const Scenario& scenario) {
-  if (command.any_memory) return true;
-  const Overrides overrides{.set = command.set, .seed = command.seed, .swarm = command.swarm};
-  const std::optional<MemoryEstimate> estimate = estimate_memory(given, overrides, scenario);
-  if (!estimate || estimate->fits()) return true;
-  const std::string needed = rounded_bytes(estimate->needed_bytes), free = rounded_bytes(estimate->free_bytes);
-  if (estimate->may_fit()) {
-    fmt::print(
-        stderr,
-        "{}: warning: this run may need up to {} of memory (estimated from smaller trial runs), and {} is free\n",
-        command.file, needed, free);
-    return true;
-  }
+/// False after saying that the machine's memory will not do.
+bool fits_memory(const RunCommand& command, const Scenario& scenario) {
+  const std::uint64_t needed = least_voting_bytes(scenario.roster);
+  if (command.any_memory || needed == 0) return true;
+  const std::uint64_t free = free_memory();
+  if (needed <= free) return true;
   fmt::print(stderr,
-             "{}: error: this run needs about {} of memory (estimated from smaller trial runs), but only {} is free\n"
+             "{}: error: this run needs about {} of memory or more for its all-to-all votes, but only {} is free\n"
              "      = use fewer agents, or run it anyway with `--any-memory`\n",
-             command.file, needed, free);
+             command.file, rounded_bytes(needed), rounded_bytes(free));
   return false;
 }
 
@@ -236,7 +230,7 @@ int execute(const RunCommand& command) {
     return kExitUsage;
   }
   if (second) return second->perform(*loaded.scenario), kExitOk;
-  if (!fits_memory(command, given, *loaded.scenario)) return kExitUsage;
+  if (!fits_memory(command, *loaded.scenario)) return kExitUsage;
   if (const auto warning =
           flow_warning(given, {.set = command.set, .seed = command.seed, .swarm = command.swarm}, *loaded.scenario))
     fmt::print(stderr, "{}: warning: {}\n", command.file, *warning);

@@ -7,7 +7,6 @@
 #include "core/derivation.hpp"
 #include "core/link_rule.hpp"
 #include "core/protocol_growth.hpp"
-#include "engine/derived_timers.hpp"
 #include "engine/platform/platform.hpp"
 
 namespace conclave {
@@ -35,55 +34,6 @@ void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
     options.set(option.key, kept ? *kept : option.value);
   }
   group.set(derived.name, std::move(options));
-}
-
-/// The options that the user has set, and without which the timer would be shorter. `path` is that of the group.
-template <class Chosen>
-std::vector<std::string> options_behind(const DerivedTimer& timer, const Chosen& loaded, const Deployment& deployment,
-                                        const std::string& path) {
-  using Own = std::conditional_t<std::is_same_v<Chosen, LayerCatalog::Chosen>, LayerCatalog, ProtocolCatalog>;
-  std::vector<std::string> options;
-  if (!loaded.written || !Own::has(loaded.name)) return options;
-  for (const Value::Entry& option : loaded.written->entries) {
-    Value rest = *loaded.written;
-    std::erase_if(rest.entries, [&](const Value::Entry& each) { return each.key == option.key; });
-    Diagnostics errors;
-    Advisories ignored;
-    Chosen without = Own::configure(loaded.name, rest, errors);
-    if (errors.empty()) without.check(deployment, errors);  // a derivation requires valid options
-    if (!errors.empty()) continue;
-    try {
-      Derivation(deployment, path, ignored).apply(without.name, without);
-    } catch (const UserError&) {
-      continue;  // the other options need this one
-    }
-    for (const DerivedTimer& same : derived_timers(nullptr, without.options, path + "." + loaded.name))
-      if (same.path == timer.path && same.value < timer.value) options.push_back("`" + option.key + "`");
-  }
-  return options;
-}
-
-/// `path` is that of the group.
-template <class Chosen>
-void note_long_timers(const Chosen& loaded, const Chosen& derived, const Deployment& deployment,
-                      const std::string& path, std::vector<Advisory>& notes) {
-  const std::string own = path + "." + loaded.name;
-  std::vector<DerivedTimer> timers = derived_timers(&loaded.options, derived.options, own);
-  const auto derive = [&](const NetworkEstimate& estimate) -> std::vector<DerivedTimer> {
-    const Deployment other{
-        .roster = deployment.roster, .group = deployment.group, .self = deployment.self, .estimate = estimate};
-    Advisories ignored;
-    Chosen again = loaded;
-    try {
-      Derivation(other, path, ignored).apply(again.name, again);
-    } catch (const UserError&) {
-      return timers;  // that deployment shows nothing about the cause
-    }
-    return derived_timers(&loaded.options, again.options, own);
-  };
-  const auto options = [&](const DerivedTimer& timer) { return options_behind(timer, loaded, deployment, path); };
-  if (std::optional<Advisory> note = long_timer_note(timers, derive, options, deployment.estimate, deployment.roster))
-    notes.push_back(std::move(*note));
 }
 
 /// True if the scenario has an outage, a partition or heavy loss.
@@ -114,9 +64,6 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     } catch (const UserError& error) {
       throw PlatformError(error.what());
     }
-    for (std::size_t i = 0; i < stack.layers.size(); i++)
-      note_long_timers(section.layers[i], stack.layers[i], deployment, "agents." + section.name, advisories_.notes);
-    note_long_timers(section.protocol, stack.protocol, deployment, "agents." + section.name, advisories_.notes);
   }
   std::erase_if(advisories_.notes, [&](const Advisory& note) {
     return note.kind == kProtocolGrowth && text_named(note.values, "condition") == kAfterDisconnection &&

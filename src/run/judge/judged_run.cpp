@@ -12,7 +12,6 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/outcome.hpp"
-#include "core/signature_count.hpp"
 #include "core/streamed_outcome.hpp"
 #include "observe/event_work.hpp"
 #include "observe/fault_recorder.hpp"
@@ -20,6 +19,7 @@
 #include "observe/user_work.hpp"
 #include "observe/warm_up_reader.hpp"
 #include "observe/work_recorder.hpp"
+#include "run/advice/run_advice.hpp"
 #include "run/causes/broken_assumptions.hpp"
 #include "run/causes/cause_tester.hpp"
 #include "run/judge/advisers.hpp"
@@ -35,17 +35,11 @@
 #include "run/judge/streamed_run.hpp"
 #include "run/judge/strict_check.hpp"
 #include "run/judge/work_end.hpp"
-#include "run/results/cost_notes.hpp"
 #include "run/results/figure_values.hpp"
 #include "run/results/group_zones.hpp"
-#include "run/results/heartbeat_share.hpp"
 #include "run/results/instance_outcomes.hpp"
-#include "run/results/long_timers.hpp"
-#include "run/results/measurement_notes.hpp"
 #include "run/results/measurement_period.hpp"
 #include "run/results/performance.hpp"
-#include "run/results/session_limit.hpp"
-#include "run/results/stall_traffic.hpp"
 #include "run/results/trace_recorder.hpp"
 #include "run/results/work_ledger.hpp"
 #include "run/results/work_summary.hpp"
@@ -68,16 +62,6 @@ void add_advisories(const Advisories& advisories, Report& report) {
 void add_vacuity_warnings(Report& report) {
   for (const CheckResult& check : report.checks)
     if (auto warning = vacuity_warning(check)) report.warnings.push_back(std::move(*warning));
-}
-
-/// Requires the report's checks and work.
-void add_long_timers(const Run& run, const WorkLedger& ledger, Report& report) {
-  const auto open = [&](const WorkCount& work) { return ledger.has_overdue(work); };
-  const auto vacuous = [](const CheckResult& check) { return check.state() == CheckState::vacuous; };
-  if (report.result.end.interrupted) return;
-  if (std::ranges::none_of(report.work, open) && std::ranges::none_of(report.checks, vacuous)) return;
-  if (auto warning = long_timers_warning(report.scenario, run.resolved()))
-    report.warnings.push_back(std::move(*warning));
 }
 
 using NamedOutcomes = std::vector<std::pair<std::string, std::unique_ptr<Outcome>>>;
@@ -276,16 +260,6 @@ class EarlyEnds {
   std::unique_ptr<DecidedEnd> decided_;  ///< replaces the others
 };
 
-/// Those that say where the time of the run went. Requires the report's checks, work and performance.
-void add_timing_advisories(const Run& run, const WorkLedger& ledger, const HeartbeatShare& heartbeats,
-                           StallTraffic& stall, const EarlyEnds& early_ends, Report& report) {
-  add_long_timers(run, ledger, report);
-  add_advisories({.notes = session_limit_notes(ledger, report.scenario, run.estimate())}, report);
-  if (auto note = heartbeats.note(report.result.metrics.messages_sent)) report.notes.push_back(*note);
-  if (auto note = stall.note(ledger, report.result)) report.notes.push_back(*note);
-  early_ends.add_notes(ledger, report);
-}
-
 std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
   std::vector<const Outcome*> observed;
   for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
@@ -329,26 +303,23 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   const WarningSources sources(scenario, options.observers);
   const UserWork& user_work = work.source<UserWork>(facts);
   const std::vector<const EventWork*> event_work = make_event_work(scenario, facts);
-  StallTraffic stall(scenario, facts);
-  options.observers.push_back(&stall);
-  HeartbeatShare heartbeats(scenario, options.observers);
+  RunAdvice advice(scenario, facts, options.observers);
   std::optional<DiskObserver> disks;
   if (std::ranges::any_of(scenario.groups, stores_on_disk)) options.observers.push_back(&disks.emplace());
 
   PerformanceMeter performance(scenario, detail, options.observers);
   EarlyEnds early_ends(scenario, facts, checkers, outcomes, user_work, finds_settled_point, options);
 
-  const std::uint64_t signed_before = ed25519_signatures_made();
   Report report{.scenario = scenario, .plan = run.plan(), .result = run.start(options)};
   const RunEnd& end = report.result.end;
+  for (const WorkAccount* account : all_accounts(outcomes, user_work, event_work)) account->close();
   report.detail = detail;
   report.expect = std::move(expect);
   add_setup_advisories(scenario, run, strikes, report);
-  const InstanceService service(scenario, instances, all_accounts(outcomes, user_work));
+  const InstanceService service(scenario, instances, all_accounts(outcomes, user_work), strikes.onsets(report.result));
   report.checks = checkers.conclude(end, &service);  // first, because users' checkers can cause warnings
   sources.advise(facts, report.warnings, report.notes);
   promote_application_notes(recorder.timeline(), report);
-  if (auto note = signing_note(report, ed25519_signatures_made() - signed_before)) report.notes.push_back(*note);
   add_vacuity_warnings(report);
   add_checker_advisories(checkers, report.checks, report.warnings, report.notes);
   const PartResources resources(report.result.metrics, run.placement(), disks ? &*disks : nullptr);
@@ -367,8 +338,8 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);
   for (const auto& [name, outcome] : outcomes) performance.add_cost(name, *outcome, end);
   performance.conclude(ledger, report);
-  add_advisories({.notes = measurement_notes(ledger, report, strikes.triggered_entries(report.result))}, report);
-  add_timing_advisories(run, ledger, heartbeats, stall, early_ends, report);
+  advice.conclude(run, ledger, strikes.triggered_entries(report.result), report);
+  early_ends.add_notes(ledger, report);
   if (scenario.strict) add_strict_check(report);
   return report;
 }

@@ -14,8 +14,8 @@
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/served_work.hpp"
+#include "run/advice/stall_traffic.hpp"
 #include "run/causes/fault_list.hpp"
-#include "run/results/stall_traffic.hpp"
 
 namespace conclave {
 

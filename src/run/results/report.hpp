@@ -71,6 +71,7 @@ struct Report {
   std::uint32_t agents_per_host_max = 0;
   /// The requests of workloads that the run did not reach, by the kind of work that they were for.
   std::map<std::string, std::uint64_t> never_offered{};
+  std::vector<std::string> long_timers{};  ///< the derived timers far above their base values, in words
 
   /// The busiest resource of the whole run.
   ResourceUse bottleneck() const;

@@ -44,19 +44,12 @@ class OpenLoop(WorkloadTest):
                        options=ETCD, stop_at="1ms")
         self.assertEqual([], [text for text in self.report(busy, "--no-trace")["warnings"] if "election_timeout" in text])
 
-    def test_a_real_burst_raises_the_timers_and_a_note_says_why(self):
+    def test_a_real_burst_raises_the_timers(self):
         burst = {"requests": 10_000, "every": "1us", "start": "1s"}
-        report = self.report(cluster("raft", burst, client={"outstanding": 10_000}, stop_at="1ms"), "--no-trace")
-        note = next(text for text in report["notes"] if "election_timeout" in text)
-        self.assertIn(f"is {self.recorded('election_timeout')} instead of its default of 150ms, because of", note)
-        self.assertIn("concurrent requests", note)
-        self.assertNotIn("latencies", note)
+        self.report(cluster("raft", burst, client={"outstanding": 10_000}, stop_at="1ms"), "--no-trace")
+        self.assertRegex(self.recorded("election_timeout"), r"^((1[5-9]|[2-9]\d|\d{3,})\d\dms|([2-9]|\d\d+)s)$")  # 1.5 s or more
         report = self.report(cluster("raft", burst, client={"outstanding": 10_000}, options=ETCD, stop_at="1ms"), "--no-trace")
         self.assertTrue(any("election_timeout` is 1s, but it needs" in text for text in report["warnings"]), report["warnings"])
-
-    def test_the_note_names_a_long_latency(self):
-        notes = self.report(cluster("raft", {"requests": 1}, latency="300ms"), "--no-trace")["notes"]
-        self.assertRegex(notes[0], r"election_timeout` is \w+ instead of its default of 150ms, because of latencies of up to 600")
 
     def test_an_open_loop_needs_no_number_of_sessions(self):
         workload = {"arrivals": "poisson", "every": "10ms", "start": "3s", "duration": "2s"}

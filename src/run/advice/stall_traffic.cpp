@@ -1,4 +1,4 @@
-#include "run/results/stall_traffic.hpp"
+#include "run/advice/stall_traffic.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "run/results/heartbeat_share.hpp"
+#include "run/advice/heartbeat_share.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "run/results/session_limit.hpp"
+#include "run/advice/session_limit.hpp"
 
 #include <fmt/format.h>
 

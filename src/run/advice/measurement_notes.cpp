@@ -1,4 +1,4 @@
-#include "run/results/measurement_notes.hpp"
+#include "run/advice/measurement_notes.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "run/results/cost_notes.hpp"
+#include "run/advice/cost_notes.hpp"
 
 #include <fmt/format.h>
 

@@ -1,0 +1,29 @@
+#include "run/advice/run_advice.hpp"
+
+#include <utility>
+
+#include "core/signature_count.hpp"
+#include "run/advice/cost_notes.hpp"
+#include "run/advice/long_timers.hpp"
+#include "run/advice/measurement_notes.hpp"
+#include "run/advice/session_limit.hpp"
+
+namespace conclave {
+
+RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vector<Observer*>& observers)
+    : stall_(scenario, facts), heartbeats_(scenario, observers), signed_before_(ed25519_signatures_made()) {
+  observers.push_back(&stall_);
+}
+
+void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::vector<ListedFault>& faults,
+                         Report& report) {
+  std::vector<Advisory>& notes = report.notes;
+  if (auto note = signing_note(report, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
+  for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
+  advise_on_long_timers(run.resolved(), ledger, faults, report);
+  for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
+  if (auto note = heartbeats_.note(report.result.metrics.messages_sent)) notes.push_back(*note);
+  if (auto note = stall_.note(ledger, report.result)) notes.push_back(*note);
+}
+
+}  // namespace conclave
