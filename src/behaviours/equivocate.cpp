@@ -36,7 +36,7 @@ class Equivocate final : public RivalValues {
                    "names of the fields to alter; by default digests, or else strings, numbers or flags")
               .add("rival_values", &Options::rival_values,
                    "whether a consensus replica proposes two valid values, instead of altering the fields of its "
-                   "proposal. By default true from edition 4 on")
+                   "proposal")
               .only_if("fields is not given");
       return table;
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "cli/option_defaults.hpp"
 #include "core/assumption_text.hpp"
 #include "core/join_text.hpp"
 #include "core/promises.hpp"
@@ -33,10 +34,11 @@ nlohmann::ordered_json options_value(const ParamTable& table) {
     nlohmann::ordered_json option{{"name", param.name},
                                   {"type", param.type},
                                   {"required", param.required},
-                                  {"default", param.default_value},
+                                  {"default", newest_default(param).value},
                                   {"limits", param.limits},
                                   {"meaning", param.meaning},
                                   {"only_if", condition_text(param)}};
+    if (newest_default(param).is_derived) option["derived"] = true;
     if (!param.same_as.empty()) option["same_as"] = param.same_as;
     if (param.section) option["options"] = options_value(*param.section);
     options.push_back(std::move(option));

@@ -16,7 +16,9 @@
 #include "cli/component_text.hpp"
 #include "cli/families.hpp"
 #include "cli/metric_text.hpp"
+#include "cli/option_defaults.hpp"
 #include "cli/option_paths.hpp"
+#include "cli/record_fields.hpp"
 #include "cli/reference.hpp"
 #include "cli/result_topics.hpp"
 #include "cli/starters.hpp"
@@ -47,6 +49,7 @@ constexpr const char* kContracts = "contracts";
 /// Nor this: what a sweep can keep of a run.
 constexpr const char* kMetrics = "metrics";
 constexpr const char* kMainFigures = "main_figures";
+constexpr const char* kRecordKinds = "record_kinds";
 constexpr const char* kAdvisoriesPart = "advisories";
 
 /// "duration, default 500ms, at most 1s".
@@ -55,7 +58,7 @@ std::string facts(const Param& param) {
   if (param.required) {
     out += ", required";
   } else {
-    out += default_of(param).empty() ? ", optional" : ", default " + default_of(param);
+    out += default_text(param).empty() ? ", optional" : ", " + default_text(param);
   }
   if (!param.limits.empty()) out += ", " + param.limits;
   return out;
@@ -191,7 +194,7 @@ void print_options_at(const std::string& path, const PrintTitle& title, const St
   }
 }
 
-/// A choice of an option, or a kind of message or event.
+/// A choice of an option.
 void print_values_named(const std::string& name, const PrintTitle& title, const Style& style) {
   for (const ComponentInfo& component : all_components())
     for (const Param& param : component.params->params()) {
@@ -199,11 +202,6 @@ void print_values_named(const std::string& name, const PrintTitle& title, const 
       title(fmt::format("value of an option of the {} `{}`", component.kind, component.name));
       print_param(param, style);
     }
-  if (!find_record_type(name)) return;
-  title("kind of message or event");
-  fmt::print("{}\n",
-             paragraph("The trace has its fields. `metrics.messages_by_kind` counts each kind of message, and a link "
-                       "fault selects them with `kinds`."));
 }
 
 /// Prints everything that has this name; false if nothing has.
@@ -222,6 +220,10 @@ bool explain_name(const std::string& name) {
     if (component.name != name) continue;
     title(fmt::format("{} ({}): {}", component.kind, component.family, component.summary));
     print_component(component, style);
+  }
+  if (name == kRecordKinds) {
+    title("the kinds of messages and events; `conclave explain KIND` lists the fields of one");
+    fmt::print("{}\n", paragraph(join_text(record_type_names(), ", ")));
   }
   if (name == kMetrics) {
     title("metrics of a run, for use in sweeps and `expect`");
@@ -248,11 +250,16 @@ bool explain_name(const std::string& name) {
     fmt::print("{}", metrics);
   }
   if (!found) print_values_named(name, title, style);
+  if (const RecordType* type = find_record_type(name)) {
+    title("kind of message or event, with these fields in the trace");
+    fmt::print("{}", record_fields_text(*type));
+  }
   return found;
 }
 
 std::vector<std::string> all_names() {
-  std::set<std::string> names{kContracts, kMetrics, kMainFigures};
+  std::set<std::string> names{kContracts, kMetrics, kMainFigures, kRecordKinds};
+  for (std::string& kind : record_type_names()) names.insert(std::move(kind));
   for (const AdvisoryKind& kind : advisory_kinds()) names.emplace(kind.name);
   for (const MainFigure& figure : all_main_figures()) names.insert(figure.name);
   for (std::string& family : family_names()) names.insert(std::move(family));
@@ -350,6 +357,7 @@ void add_explain(const Command& app) {
   command.examples(R"(conclave explain pbft                       the options of a component
 conclave explain platform.star.latency      an option, by the path that a run prints
 conclave explain incomplete_work            a kind of warning or note
+conclave explain contract_ended             the fields of a message or event; record_kinds lists all
 conclave explain metrics                    the numbers in results
 conclave explain 'winning bid'              where the results answer a question
 conclave explain --reference consensus      a page of the reference)");

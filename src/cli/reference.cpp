@@ -7,6 +7,7 @@
 
 #include "cli/component_text.hpp"
 #include "cli/families.hpp"
+#include "cli/option_defaults.hpp"
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/setting_scope.hpp"
@@ -38,8 +39,9 @@ std::string markdown_table(const ParamTable& table) {
   if (table.params().empty()) return "No options.\n\n";
   std::string out = "| key | type | default | limits | meaning |\n|---|---|---|---|---|\n";
   for (const ParamTable::Param& param : table.params()) {
-    std::string by_default = markdown_cell(default_of(param));
-    if (!by_default.empty()) by_default = fmt::format("`{}`", by_default);
+    const auto [value, is_derived] = newest_default(param);
+    std::string by_default = value.empty() || value.starts_with('{') ? "" : fmt::format("`{}`", markdown_cell(value));
+    if (is_derived) by_default.insert(0, by_default.empty() ? "derived" : "derived, plain default ");
     const std::string mode = param.condition.empty() ? "" : ". Only if " + condition_text(param);
     out += fmt::format("| `{}` | {} | {} | {} | {} |\n", param.name, markdown_cell(param.type),
                        param.required ? "required" : by_default, markdown_cell(param.limits),
@@ -128,10 +130,6 @@ std::string family_reference(std::string_view family) {
 }
 
 }  // namespace
-
-std::string default_of(const ParamTable::Param& param) {
-  return param.default_value.starts_with('{') ? "" : param.default_value;
-}
 
 std::vector<std::string> reference_parts() {
   const std::vector<std::string> families = family_names();

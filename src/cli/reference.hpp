@@ -5,8 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "core/params.hpp"
-
 namespace conclave {
 
 /// `scenario` for the keys of the file, followed by the families of all registered components.
@@ -17,8 +15,5 @@ std::string reference_part(const std::string& part);
 
 /// All parts as one document.
 std::string whole_reference();
-
-/// The default value to show for an option. Empty for a section, whose keys have their own defaults.
-std::string default_of(const ParamTable::Param& param);
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include "cli/commands.hpp"
+#include "cli/option_defaults.hpp"
 #include "sweep/design/design.hpp"
 
 namespace conclave {
@@ -17,7 +18,7 @@ void add_schema(const Command& app) {
   command.flag("--sweep", *of_sweeps, "that of sweep files instead");
   command.examples("conclave schema > scenario.schema.json\nconclave schema --sweep > sweep.schema.json");
   command.runs([of_sweeps] {
-    fmt::print("{}\n", *of_sweeps ? sweep_schema() : scenario_schema());
+    fmt::print("{}\n", *of_sweeps ? sweep_schema() : scenario_schema(default_text));
     return kExitOk;
   });
 }

@@ -15,6 +15,16 @@ namespace conclave {
 
 inline constexpr std::uint64_t kOptionalPartMarker = 0xf3a9'c71d'85e4'6bb2;
 
+/// Also sees the parts that are absent, which are created for it.
+class EveryPartVisitor : public codec::FieldVisitor {
+ public:
+  /// Announces that the next field is such a part.
+  virtual void before_part() = 0;
+
+ protected:
+  ~EveryPartVisitor() = default;
+};
+
 /// Call it in `fields` in place of `field(name, part)`. `part` is a std::optional.
 template <class Visitor, class Part>
 void optional_part(Visitor& field, std::string_view name, Part& part) {
@@ -29,6 +39,9 @@ void optional_part(Visitor& field, std::string_view name, Part& part) {
       decoder->get(word);
       part.emplace();
     }
+  } else if (auto* lister = dynamic_cast<EveryPartVisitor*>(&field)) {
+    lister->before_part();
+    if (!part) part.emplace();
   }
   if (part) field(name, *part);
 }

@@ -13,7 +13,7 @@ class WithdrawBids final : public Behaviour {
     Duration after = std::chrono::milliseconds(10);
     static const ParamTable& params() {
       static const auto table = message_params<Options>().add(
-          "after", &Options::after, "time from a bid to its withdrawal; 0s from edition 4 on");
+          "after", &Options::after, "time from a bid to its withdrawal");
       return table;
     }
   };

@@ -22,9 +22,21 @@ constexpr std::string_view kLinkEndPattern =
     R"(^([A-Za-z][A-Za-z0-9_-]*(\[([0-9]+(\.\.[0-9]+)?|leader|next_leader|proposer|rest|)"
     R"( *(largest|smallest|random)? *stake *[<>]=?[0-9 ./%]+)\])?|host:.+)$)";
 
+void describe_defaults(Json& schema, const ParamTable& table, DefaultText default_text) {
+  if (!default_text || !schema.contains("properties")) return;
+  for (const ParamTable::Param& param : table.params()) {
+    const auto option = schema["properties"].find(param.name);
+    if (option == schema["properties"].end()) continue;
+    if (const std::string words = default_text(param); !words.empty() || param.section)
+      (*option)["description"] = param.meaning + (words.empty() ? "" : " (" + words + ")");
+    if (param.section) describe_defaults(*option, *param.section, default_text);
+  }
+}
+
 /// The options of a component, as a schema.
-Json options_of(const ComponentInfo& component) {
+Json options_of(const ComponentInfo& component, DefaultText default_text) {
   Json schema = parse_json<Json>(component.params->schema());
+  describe_defaults(schema, *component.params, default_text);
   schema["description"] = component.summary;
   return schema;
 }
@@ -38,13 +50,13 @@ std::vector<ComponentInfo> components_of(std::string_view kind) {
 
 constexpr const char* kAnyMap = R"({"type":"object"})";
 
-Json group_schema() {
+Json group_schema(DefaultText default_text) {
   Json entry = parse_json<Json>(GroupSection::params().schema());
   Json names = Json::array();
   for (const std::string_view kind : {LayerKind::kName, ProtocolKind::kName}) {
     for (const ComponentInfo& component : components_of(kind)) {
       names.push_back(component.name);
-      entry["properties"][std::string(component.name)] = options_of(component);
+      entry["properties"][std::string(component.name)] = options_of(component, default_text);
     }
   }
   if (!names.empty()) entry["properties"]["stack"]["items"] = Json{{"enum", names}};
@@ -79,18 +91,18 @@ void add_period_aliases(Json& entry) {
   if (entry.contains("required") && entry["required"].empty()) entry.erase("required");
 }
 
-Json fault_schema() {
+Json fault_schema(DefaultText default_text) {
   Json kinds = Json::array();
   const auto add = [&](const ComponentInfo& component, const std::string& key, const ParamTable& declared) {
     Json entry = parse_json<Json>(declared.schema());
     entry["description"] = component.summary;
     entry["properties"][key] = Json{{"const", component.name}, {"description", component.summary}};
-    const Json options = options_of(component);
+    const Json options = options_of(component, default_text);
     entry["properties"].update(options["properties"]);
     if (options.contains("required"))
       entry["required"].insert(entry["required"].end(), options["required"].begin(), options["required"].end());
     if (const ComponentInfo* restart = restart_instead_of(component)) {
-      const Json further = options_of(*restart);
+      const Json further = options_of(*restart, default_text);
       for (const auto& option : further["properties"].items())
         entry["properties"].emplace(option.key(), Json(option.value()));
     }
@@ -103,13 +115,13 @@ Json fault_schema() {
   return kinds.empty() ? parse_json<Json>(FaultSection::params().schema()) : Json{{"oneOf", kinds}};
 }
 
-Json check_schema() {
+Json check_schema(DefaultText default_text) {
   Json names = Json::array();
   Json with_options = {{"type", "object"}, {"additionalProperties", false}, {"minProperties", 1}, {"maxProperties", 1}};
   with_options["properties"] = Json::object();
   for (const ComponentInfo& checker : components_of(CheckerKind::kName)) {
     names.push_back(checker.name);
-    with_options["properties"][std::string(checker.name)] = options_of(checker);
+    with_options["properties"][std::string(checker.name)] = options_of(checker, default_text);
   }
   const Json name = names.empty() ? Json{{"type", "string"}} : Json{{"enum", names}};
   return Json{{"anyOf", {name, with_options}}};
@@ -139,13 +151,14 @@ std::string CheckEntry::schema() {
   return kAnyMap;
 }
 
-std::string scenario_schema() {
+std::string scenario_schema(DefaultText default_text) {
   Json schema = {{"$schema", "http://json-schema.org/draft-07/schema#"}, {"title", "A Conclave scenario"}};
   schema.update(parse_json<Json>(ScenarioSection::params().schema()));
+  describe_defaults(schema, ScenarioSection::params(), default_text);
   Json& properties = schema["properties"];
-  properties["agents"]["items"] = group_schema();
-  properties["faults"]["items"] = fault_schema();
-  properties["checks"]["items"] = check_schema();
+  properties["agents"]["items"] = group_schema(default_text);
+  properties["faults"]["items"] = fault_schema(default_text);
+  properties["checks"]["items"] = check_schema(default_text);
   properties["platform"]["minProperties"] = 1;
   properties["platform"]["maxProperties"] = 1;
   properties["agents"]["minItems"] = 1;

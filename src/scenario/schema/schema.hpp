@@ -3,8 +3,13 @@
 
 #include <string>
 
+#include "core/params.hpp"
+
 namespace conclave {
 
-std::string scenario_schema();
+/// The words for an option's default in its description. If it is null or gives none, the declared default stays.
+using DefaultText = std::string (*)(const ParamTable::Param&);
+
+std::string scenario_schema(DefaultText default_text = nullptr);
 
 }  // namespace conclave

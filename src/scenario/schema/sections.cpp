@@ -97,8 +97,7 @@ const ParamTable& RegionsSection::params() {
           .add("names", &RegionsPlatform::names, "names of the regions; with `file`, those to take from it")
           .add("round_trips", &RegionsPlatform::round_trips,
                "symmetric matrix of round-trip times; the diagonal is the time within a region")
-          .add("hosts", &RegionsPlatform::hosts,
-               "hosts per region; from edition 3 on by default one for each of its agents", kSomeHosts)
+          .add("hosts", &RegionsPlatform::hosts, "hosts per region; by default one for each of its agents", kSomeHosts)
           .only_if("sizes is not given")
           .add("sizes", &RegionsPlatform::sizes, "hosts of each region, in the order of the names; replaces `hosts`")
           .add("bandwidth", &RegionsPlatform::bandwidth, "bandwidth of each access link, per direction", kSomeBandwidth)
@@ -201,7 +200,7 @@ const ParamTable& CryptoSection::params() {
   static const auto table = Params<CryptoSection>()
                                 .add("signatures", &CryptoSection::signatures,
                                      "ed25519: real signatures; modelled: placeholders with the same size and "
-                                     "simulated cost, which are faster to simulate, and the default from edition 2 on")
+                                     "simulated cost, which are faster to simulate")
                                 .add("sign", &CryptoSection::sign, "simulated time to create one signature")
                                 .add("verify", &CryptoSection::verify, "simulated time to verify one signature");
   return table;
@@ -327,35 +326,33 @@ const ParamTable& ResultsSection::params() {
       Params<ResultsSection>()
           .add("trace", &ResultsSection::trace,
                "when `conclave run` keeps the trace; small: if it has at most 20,000 events and the run sends at "
-               "most 200,000 messages, or if the run has external programs. By default small from edition 2 on, and "
-               "always in edition 1")
+               "most 200,000 messages, or if the run has external programs")
           .add("lists", &ResultsSection::lists,
                "short: lists in the outcome end after 100 entries; long: most end after 1,000. Totals cover all "
-               "entries, and `--tables` lists them. By default short from edition 2 on, and long in edition 1");
+               "entries, and `--tables` lists them");
   return table;
 }
 
 constexpr std::string_view kPromisedChecksMeaning =
     "also run the checks that the components promise, with derived bounds; one without a case does not "
-    "fail. By default true from edition 3 on, unless `checks` replaces them. A run stores them as a list";
+    "fail. Without `merge_checks`, `checks` replaces them. A run stores them as a list";
 
 constexpr std::string_view kMergeChecksMeaning =
-    "`checks` adds to the promised checks and follows their rules, so an entry changes only the options that it names; "
-    "by default true in edition 4";
+    "`checks` adds to the promised checks and follows their rules, so an entry changes only the options that it names";
 
 constexpr std::string_view kInconclusiveChecksMeaning =
-    "what an entry of `checks` does if it has cases, but none that could have failed; by default fail from "
-    "edition 3 on, and warn before";
+    "what an entry of `checks` does if it has cases, but none that could have failed";
 
 constexpr const char* kDerivedWaitsMeaning =
-    "what derived liveness bounds and a derived end allow for. actual, the default from edition 4 on: the scenario's "
+    "what derived liveness bounds and a derived end allow for. actual: the scenario's "
     "own faults; worst_case: the worst order of leaders and the size of each group, and the end can be 12.5% late";
 
 const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
           .add("edition", &ScenarioSection::edition,
-               "selects the defaults of other keys; 4 is recommended, and a scenario without this key has edition 1",
+               "selects the defaults of other keys; 4 is recommended, and the help gives its defaults. A scenario "
+               "without this key has edition 1",
                {.least = 1, .most = kLatestEdition})
           .add("include", &ScenarioSection::include,
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
@@ -372,8 +369,8 @@ const ParamTable& ScenarioSection::params() {
           .only_if("python is given")
           .require("platform", &ScenarioSection::platform, "hosts and links; give exactly one kind; a star by default")
           .add("placement", &ScenarioSection::placement,
-               "how groups without `hosts` take the hosts. packed: in the order of their names; spread, the default "
-               "from edition 3 on: one from each region, rack or zone in turn")
+               "how groups without `hosts` take the hosts. packed: in the order of their names; spread: "
+               "one from each region, rack or zone in turn")
           .add("network", &ScenarioSection::network, "network model")
           .add("crypto", &ScenarioSection::crypto, "signature scheme and its simulated cost")
           .only_if("stack reads crypto")
@@ -396,7 +393,7 @@ const ParamTable& ScenarioSection::params() {
                    {.least = Duration{1}})
           .add("stop_early", &ScenarioSection::stop_early,
                "end the run before `stop_at` once all work and faults are over and only heartbeats remain, if all its "
-               "components have the trait `idle_when_silent`; by default true from edition 2 on")
+               "components have the trait `idle_when_silent`")
           .only_if("stop_after_work is not given and stop_at is given")
           .add("stop_after_work", &ScenarioSection::stop_after_work,
                "end the run this long after its last unit of work has ended, even if faults last; the checkers "
@@ -416,7 +413,10 @@ const ParamTable& ScenarioSection::params() {
           .add("inconclusive_checks", &ScenarioSection::inconclusive_checks, kInconclusiveChecksMeaning)
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
-               "listed as `pass`");
+               "listed as `pass`")
+          .add(kExploreKey, &ScenarioSection::explore,
+               "options of `conclave explore`, which its flags override; `conclave test` also searches a scenario that "
+               "has this section, unless it is `false`");
   static const WithDerivedKeys keys(table, {"platform", "stop_at"});
   return keys;
 }

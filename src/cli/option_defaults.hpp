@@ -1,0 +1,23 @@
+// The defaults that the help, the option pages and the schema give: those of the newest edition. An option's
+// declaration has the default of edition 1.
+#pragma once
+
+#include <string>
+
+#include "core/params.hpp"
+
+namespace conclave {
+
+struct OptionDefault {
+  std::string value;        ///< empty if the option has none
+  bool is_derived = false;  ///< a run can choose another value, from the platform, the load or other options
+};
+
+/// Requires that the components of Python files are declared before the first call.
+OptionDefault newest_default(const ParamTable::Param& param);
+
+/// `default 100`, `derived` or `derived, plain default 2s`. Empty if there is no default, and for a section, whose keys
+/// have their own.
+std::string default_text(const ParamTable::Param& param);
+
+}  // namespace conclave
