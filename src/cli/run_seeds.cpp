@@ -30,7 +30,7 @@ constexpr std::size_t kFailedSeedsShown = 10;
 
 /// Times with the unit that suits them.
 std::string number_text(const std::string& path, double value) {
-  return unit_of_path(path) == "ns" ? rounded(Duration(std::llround(value))) : fmt::format("{:.5g}", value);
+  return unit_of_path(path) == "ns" ? rounded(Duration(std::llround(value))) : rounded_number(value, 5);
 }
 
 /// A run without a result is listed as if it had failed a check named `crash`.

@@ -13,8 +13,8 @@
 
 #include "cli/instance_summary.hpp"
 #include "cli/style.hpp"
+#include "cli/work_rows.hpp"
 #include "core/join_text.hpp"
-#include "core/main_figures.hpp"
 #include "core/units.hpp"
 #include "core/utf8.hpp"
 #include "core/wording.hpp"
@@ -48,8 +48,8 @@ std::string per_second(std::uint64_t count, double wall_s) {
 constexpr double kBusy = 0.1;
 constexpr double kVeryBusy = 0.5;
 
-/// The lines that the short summary tries to fit.
-constexpr std::ptrdiff_t kScreenLines = 20;
+/// The causes that the short summary shows. The results list them with the most telling first.
+constexpr std::size_t kCausesShown = 3;
 /// The executor affects only the speed of a run, so the full summary names it from this many agents on.
 constexpr std::uint32_t kAgentsForExecutor = 100;
 
@@ -124,10 +124,10 @@ SummaryFigures disk_figures(const DiskUse& disk) {
 
 SummaryFigures energy_figures(const Report& report) {
   SummaryFigures figures;
-  figures.add_key(fmt::format("{:.6g} J", total_joules(report.result.metrics.energy)));
+  figures.add_key(rounded_number(total_joules(report.result.metrics.energy), 6) + " J");
   if (const auto each = report.performance.find("joules_per_unit");
       each != report.performance.end() && each->is_number())
-    figures.add_key(fmt::format("{:.6g} J per completed unit", each->get<double>()));
+    figures.add_key(rounded_number(each->get<double>(), 6) + " J per completed unit");
   return figures;
 }
 
@@ -135,83 +135,14 @@ std::string rounded_ns(const nlohmann::ordered_json& time_ns) {
   return rounded(Duration(time_ns.get<std::int64_t>()));
 }
 
-std::string rate_text(double per_s) {
-  constexpr double kFiveDigits = 9999.5;
-  return per_s < kFiveDigits ? fmt::format("{:.4g}", per_s) : fmt::format("{:.0f}", per_s);
-}
-
-/// The main figures that are times or rates. `timing` is the kind's entry of `work_timing` or of `over_time`, and
-/// `rate` the key of its rate. A `brief` text has only the rate and the mean latency. Empty if nothing completed.
-std::string timing_text(const Report& report, const WorkCount& work, const nlohmann::ordered_json& timing,
-                        const char* rate, bool brief) {
-  const auto& latency = timing.at("latency_ns");
-  if (latency.at("count") == 0 || timing.at(rate).is_null()) return {};
-  if (brief)
-    return fmt::format("{} per second · latency {} mean", rate_text(timing.at(rate).get<double>()),
-                       rounded_ns(latency.at("mean")));
-  const auto gap = [&](const std::string& key) {
-    const auto& from = timing.at(key + "_from_ns");
-    // The length of such a gap depends on the end of the run, which can be long after its last event.
-    const bool is_unfinished =
-        work.open() > 0 && from.get<std::int64_t>() + timing.at(key + "_ns").get<std::int64_t>() >=
-                               report.work_timing.at(work.kind).at("active_until_ns").get<std::int64_t>();
-    return fmt::format("{} (at {}{})", rounded_ns(timing.at(key + "_ns")), from == 0 ? "0 s" : rounded_ns(from),
-                       is_unfinished ? ", until the run stopped waiting for the open work" : "");
-  };
-  std::string throughput, latencies, gaps;
-  for (const MainFigure& figure : measured_work_figures()) {
-    const std::string key = figure.path.substr(figure.path.rfind('.') + 1);
-    if (latency.contains(key))
-      latencies += fmt::format("{} {}, ", figure.text(latency.at(key).get<double>()), key == "p50" ? "median" : key);
-    else if (key == "completed_per_s")
-      throughput = figure.text(timing.at(rate).get<double>());
-    else if (key == "longest_gap_ns" && work.offered > 1 && timing.value(key, std::int64_t{0}) > 0)
-      gaps = fmt::format(" · {} {}", figure.label, gap("longest_gap"));
-  }
-  if (!gaps.empty() && !report.injected_faults.empty() && timing.at("later_gap_ns") > 0 &&
-      rounded_ns(timing.at("later_gap_ns")) != rounded_ns(timing.at("longest_gap_ns")))
-    gaps += ", or " + gap("later_gap") + " after the first completion";
-  const std::string worst = rounded_ns(latency.at("max"));
-  return fmt::format("{}{} · latency {}", throughput, gaps,
-                     rounded_ns(latency.at("min")) == worst ? worst : latencies + worst + " worst");
-}
-
-/// If the scenario has a warm-up, the key figures are those after it.
-SummaryFigures work_figures(const Report& report, const WorkCount& work, bool brief) {
-  std::string counts = fmt::format("{} of {} completed", work.completed, work.offered);
-  if (work.failed > 0) counts += fmt::format(", {} failed", work.failed);
-  std::string stopped;
-  for (const auto& [count, how] :
-       {std::pair(work.cancelled, "cancelled"), {work.expired, "expired"}, {work.refused, "refused"}})
-    if (count > 0) stopped += fmt::format(", {} {}", count, how);
-  counts += stopped;
-  if (work.open() > 0) counts += fmt::format(", {} open", work.open());
-  SummaryFigures figures;
-  figures.add(fmt::format("{}: {} offered, {} completed, {} failed{}, {} open", kind_in_words(work.kind), work.offered,
-                          work.completed, work.failed, stopped, work.open()),
-              counts);
-  if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
-    figures.add_key(counted(left->second, "request") + " never offered");
-  if (!report.work_timing.contains(work.kind)) return figures;
-  const std::string whole = timing_text(report, work, report.work_timing.at(work.kind), "completed_per_s", brief);
-  const auto& steps = report.scenario.over_time;
-  if (!steps || steps->after == Duration::zero() || !report.over_time.contains(work.kind)) {
-    figures.add_key(whole);
-    return figures;
-  }
-  const std::string steady = timing_text(report, work, report.over_time.at(work.kind), "done_per_s", brief);
-  figures.add(whole, fmt::format("from {}: {}", rounded(steps->after), steady.empty() ? "nothing to measure" : steady));
-  return figures;
-}
-
 std::string series_text(const nlohmann::ordered_json& series) {
   if (series.at("done_per_s").is_null())
     return fmt::format("nothing to measure from {}", rounded_ns(series.at("from_ns")));
   const auto& mean = series.at("latency_ns").at("mean");
-  return fmt::format("{} completed per second, {:.4g} open on average, {} mean latency, measured from {} to {}",
-                     rate_text(series.at("done_per_s").get<double>()), series.at("open").get<double>(),
-                     mean.is_null() ? "no" : rounded_ns(mean), rounded_ns(series.at("from_ns")),
-                     rounded_ns(series.at("until_ns")));
+  return fmt::format("{} completed per second, {} open on average, {} mean latency, measured from {} to {}",
+                     rounded_number(series.at("done_per_s").get<double>()),
+                     rounded_number(series.at("open").get<double>()), mean.is_null() ? "no" : rounded_ns(mean),
+                     rounded_ns(series.at("from_ns")), rounded_ns(series.at("until_ns")));
 }
 
 /// Wraps the lines of a summary. Text in backticks and the scenario's path are never broken, because users copy them.
@@ -237,7 +168,7 @@ class SummaryLines {
     }
     for (std::size_t space = text.find(' ', 1); space != text.npos; space = text.find(' ', space + 1)) {
       const std::string word = text.substr(space + 1, text.find_first_of(" ,.:;)", space + 1) - space - 1);
-      const bool unit = word == "s" || word == "ms" || word == "us" || word == "ns";
+      const bool unit = word == "h" || word == "s" || word == "ms" || word == "us" || word == "ns";
       if (unit && is_digit(text[space - 1])) text[space] = kBoundSpace;
     }
     std::string out;
@@ -264,11 +195,11 @@ class SummaryLines {
   std::vector<std::string> paths_;
 };
 
-/// Warnings, the cause test, the evidence that it has not superseded, and notes.
-std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style) {
+/// Warnings, the cause test, and the evidence that it has not superseded.
+std::string findings_text(const Report& report, const SummaryLines& lines, const Style& style, bool full) {
   std::string out;
   const std::size_t indent = std::string_view("  ! warning: ").size();
-  for (const Advisory& warning : report.warnings)
+  for (const Advisory& warning : report.all_warnings())
     out += lines.wrapped(fmt::format("  {} warning: ", style.red("!")), indent, shown_finding(warning.text),
                          LineBreaks::between_words);
   const auto of_test = [&](const char* key) {
@@ -280,9 +211,18 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
     out += lines.prose("    " + line.substr(0, clause), shown_finding(line.substr(clause)));
   }
   const std::vector<std::string> superseded = of_test("superseded_causes");
-  for (const std::string& cause : report.causes)
-    if (std::ranges::find(superseded, cause) == superseded.end())
-      out += lines.prose("    cause: ", shown_finding(cause));
+  std::vector<std::string> causes = report.causes;
+  std::erase_if(causes, [&](const std::string& cause) { return std::ranges::count(superseded, cause) > 0; });
+  if (!full && causes.size() > kCausesShown) {
+    causes[kCausesShown - 1] += fmt::format(" · {} more with --verbose", causes.size() - kCausesShown);
+    causes.resize(kCausesShown);
+  }
+  for (const std::string& cause : causes) out += lines.prose("    cause: ", shown_finding(cause));
+  return out;
+}
+
+std::string notes_text(const Report& report, const SummaryLines& lines) {
+  std::string out;
   for (const Advisory& note : report.notes)
     if (note.kind != kAssumedValues) out += lines.prose("    note: ", shown_finding(note.text));
   return out;
@@ -308,34 +248,18 @@ class RunSummary {
       : report_(report), scenario_(report.scenario), lines_(scenario_), style_(colour), full_(full) {
     for (const CheckResult& check : report.checks)
       if (has_own_line(check)) width_ = std::max(width_, check.name.size());
-    if (full) return;
     for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
   }
 
-  /// The short summary of a passing run takes the first layout that fits.
+  /// Checks, figures and advice. The findings of a run that did not pass stay with the checks that they explain.
   std::string text() const {
-    for (const Layout layout : {Layout::spacious, Layout::compact})
-      if (std::string out = laid_out(layout);
-          full_ || !report_.passed() || std::ranges::count(out, '\n') <= kScreenLines)
-        return out;
-    return laid_out(Layout::dense);
+    const std::string findings = findings_text(report_, lines_, style_, full_);
+    return heading() + own_checks() + passing_checks() + checks_without_case() +
+           (report_.passed() ? figures() + findings : findings + figures()) + notes_text(report_, lines_) +
+           verdict_text(report_, style_);
   }
 
  private:
-  enum class Layout : std::uint8_t {
-    spacious,
-    compact,  ///< It has no empty lines, and names as many passing checks as fit one line.
-    dense,    ///< It also has no title, one line for the time and the fingerprint, and one for each unmeasured kind of
-              ///< work.
-  };
-
-  std::string laid_out(Layout layout) const {
-    const bool compact = layout != Layout::spacious, dense = layout == Layout::dense;
-    const std::string gap = compact ? "" : "\n";
-    return heading(gap, dense) + own_checks() + passing_checks(compact) + checks_without_case() +
-           findings_text(report_, lines_, style_) + gap + figures(dense) + gap + verdict_text(report_, style_);
-  }
-
   /// A check that passes can still have something to say: that it examined little or nothing, or whom it convicts.
   bool has_own_line(const CheckResult& check) const {
     const Verdict& verdict = check.verdict;
@@ -344,23 +268,20 @@ class RunSummary {
            is_mostly_unjudged(verdict);
   }
 
-  std::string heading(const std::string& gap, bool dense) const {
+  std::string heading() const {
     std::string title = lines_.prose("", scenario_.title);
     title.pop_back();
-    std::string out = (dense ? "" : style_.bold(title) + "\n") + style_.dim(setting(dense) + gap);
-    for (const Advisory& warning : report_.result.warnings)
-      out += lines_.prose("  warning: ", shown_finding(warning.text));
-    if (!report_.result.warnings.empty()) out += gap;
+    std::string out = (scenario_.title == scenario_.name ? "" : style_.bold(title) + "\n") + style_.dim(setting());
     for (const std::string& fault : scenario_.drawn) out += lines_.prose("  generated fault: ", fault);
-    return scenario_.drawn.empty() ? out : out + gap;
+    return out;
   }
 
   /// The network model is named only if the scenario has chosen one.
-  std::string setting(bool dense) const {
+  std::string setting() const {
     const RunPlan& plan = report_.plan;
     std::string rest;
     if (report_.agents_per_host_max > 1) rest = fmt::format(" (up to {} share a host)", report_.agents_per_host_max);
-    if (!full_) rest += dense ? " · more with --verbose" : " · more with --verbose or `conclave explain NAME`";
+    if (!full_) rest += " · more with --verbose";
     if (full_ && scenario_.roster.size() >= kAgentsForExecutor)
       rest += fmt::format(" · {} executor ({})", plan.executor, plan.executor_reason);
     std::string text = lines_.wrapped(
@@ -372,7 +293,8 @@ class RunSummary {
     if (full_ && (chosen.model != usual.model || chosen.fluid != usual.fluid || chosen.flow_above || chosen.tcp()))
       text += wrapped_line("", 0, fmt::format("network: {}; SimGrid {}", plan.network, plan.simgrid_version));
     for (const Advisory& note : report_.notes)
-      if (note.kind == kAssumedValues) text += lines_.prose("", note.text);
+      if (note.kind == kAssumedValues && !text_named(note.values, "shown").empty())
+        text += lines_.prose("assumed: ", std::string(text_named(note.values, "shown")));
     return text;
   }
 
@@ -401,20 +323,21 @@ class RunSummary {
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);
   }
 
-  /// The short summary names as many as fit one line. A failing run has the cause test instead.
+  /// The short summary names as many as fit about two lines. A failing run has the cause test instead.
   std::string injected_faults() const {
     const std::vector<std::string>& all = report_.injected_faults;
     if (all.empty() || full_) return join_text(all, " · ");
-    const std::size_t end = width_ + std::string_view("       · and 99 more").size();
+    constexpr std::size_t kCharactersMax = 150;
     std::string text = all.front();
     std::size_t named = 1;
-    for (; named < all.size() && text.size() + all[named].size() + 3 + end <= kConsoleColumns; named++)
-      text += " · " + all[named];
+    for (; named < all.size() && text.size() + all[named].size() <= kCharactersMax; named++) text += " · " + all[named];
     return named == all.size() ? text : fmt::format("{} · and {} more", text, all.size() - named);
   }
 
-  /// Those without a line of their own. A checker that the scenario lists several times is named once.
-  std::string passing_checks(bool one_line) const {
+  /// Those without a line of their own. A checker that the scenario lists several times is named once. A long list is
+  /// cut to one line.
+  std::string passing_checks() const {
+    constexpr std::size_t kNamedMax = 12;
     std::vector<std::string> names;
     std::size_t count = 0;
     for (const CheckResult& check : report_.checks) {
@@ -426,7 +349,7 @@ class RunSummary {
     const std::string label = counted(count, "check passes", "checks pass") + ": ";
     const std::size_t indent = 4 + label.size(), all = names.size();
     std::string list = join_text(names, ", ");
-    while (one_line && indent + list.size() > kConsoleColumns && names.size() > 1) {
+    while (all > kNamedMax && indent + list.size() > kConsoleColumns && names.size() > 1) {
       names.pop_back();
       list = fmt::format("{} and {}", join_text(names, ", "), counted(all - names.size(), "more checker"));
     }
@@ -458,17 +381,9 @@ class RunSummary {
     return row(name, full_ ? figures.all() : figures.key());
   }
 
-  std::string figures(bool dense) const {
-    const auto is_measured = [&](const WorkCount& work) {
-      return work.kind ==
-             (report_.performance.is_null() ? report_.work.front().kind : report_.performance.value("kind", ""));
-    };
+  std::string figures() const {
     std::string out;
-    for (const WorkCount& work : report_.work)
-      out += row(!full_        ? kind_in_words(work.kind)
-                 : out.empty() ? "work"
-                               : "",
-                 work_figures(report_, work, dense && !is_measured(work)));
+    for (const InstanceLine& line : work_rows(report_, full_)) out += row(line.name, line.text);
     for (const OutcomeResult& outcome : report_.outcomes) out += row(outcome.family, outcome.summary);
     for (const InstanceLine& line : instance_lines(report_.instances, full_)) out += row(line.name, line.text);
     std::string series_lines;
@@ -477,6 +392,7 @@ class RunSummary {
         series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
     if (report_.passed()) out += row("faults", injected_faults());
+    if (full_) out += row("derived", join_text(report_.long_timers, " · "));
     out += row("placement", placement_text(report_.group_zones, full_));
     out += row("network", network_figures(report_));
     const Metrics& metrics = report_.result.metrics;
@@ -488,11 +404,9 @@ class RunSummary {
                              report_.wall_time_s));
     time.add(per_second(metrics.messages_delivered, report_.wall_time_s) + " deliveries/s");
     if (report_.result.settled_at != kNever) time.add_key("ended when all work had settled");
-    if (report_.result.end_moved)
-      time.add_key(has_derived_end(scenario_) ? "ended when the checks were decided" : "ended by `stop_after_work`");
-    if (dense) time.add_key("fingerprint " + report_.result.fingerprint.text());
-    out += row("time", time);
-    if (!dense) out += row("fingerprint", report_.result.fingerprint.text());
+    if (report_.result.end_moved && !has_derived_end(scenario_)) time.add_key("ended by `stop_after_work`");
+    if (report_.result.trace_omitted) time.add_key("no trace; --trace keeps it");
+    out += row("time", time) + row("fingerprint", report_.result.fingerprint.text());
     return out + fmt::format("    {:<{}}  {}\n", "results", width_, as_typed(report_.folder));
   }
 

@@ -67,15 +67,14 @@ bool declare_main_figures(std::string_view outcome, std::vector<OutcomeFigure> f
 }
 
 std::string MainFigure::text(double value) const {
-  constexpr double kFiveDigits = 9999.5, kLargestInteger = 1e18;
-  if (share) return fmt::format("{:.4g}%", 100 * value);
+  constexpr double kLargestInteger = 1e18;
+  if (share) return rounded_number(100 * value) + "%";
   if (std::abs(value) > kLargestInteger) return fmt::format("{:.4g}", value);
   const std::string unit = unit_of_path(path), sign = value < 0 ? "-" : "";
   const std::int64_t size = std::llround(std::abs(value));
   if (unit == "ns") return sign + rounded(Duration(size));
   if (unit == "B") return sign + rounded_bytes(static_cast<std::uint64_t>(size));
-  const std::string number = std::abs(value) < kFiveDigits ? fmt::format("{:.4g}", value) : sign + std::to_string(size);
-  return number + (unit == "1/s" ? " per second" : unit == "s" ? " s" : "");
+  return unit == "1/s" ? rounded_rate(value) : rounded_number(value) + (unit == "s" ? " s" : "");
 }
 
 std::vector<MainFigure> measured_work_figures() {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 #include <span>
 
@@ -164,7 +165,29 @@ std::string text(Factor value) {
   return out;
 }
 
+std::string rounded_number(double value, int digits) {
+  const double size = std::abs(value);
+  std::string number = fmt::format("{:.{}g}", value, digits);
+  if (number.find('e') == std::string::npos || size < 1e-9 || size > 1e18) return number;
+  if (size >= 1) return fmt::format("{:.0f}", value);
+  number = fmt::format("{:.{}f}", value, digits - 1 - std::stoi(number.substr(number.find('e') + 1)));
+  return number.erase(number.find_last_not_of('0') + 1);
+}
+
+std::string rounded_rate(double per_s) {
+  const bool is_rare = per_s != 0 && std::abs(per_s) < 0.001;
+  return is_rare ? rounded_number(per_s * 3600) + " per hour" : rounded_number(per_s) + " per second";
+}
+
+// The hours follow from the rounded seconds, so a `says` that was written with those can be translated exactly.
 std::string rounded(Duration value) {
+  std::string in_seconds = rounded_for_record(value);
+  if (in_seconds.find('e') == std::string::npos) return in_seconds;
+  std::string_view number = in_seconds;
+  return rounded_number(Decimal::take(number)->divided_by(3600), 3) + " h";
+}
+
+std::string rounded_for_record(Duration value) {
   const double ns = static_cast<double>(value.count());
   if (ns < 1e3) return fmt::format("{} ns", value.count());
   if (ns < 1e6) return fmt::format("{:.4g} us", ns / 1e3);

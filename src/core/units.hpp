@@ -66,8 +66,14 @@ std::string text(ComputeSpeed value);
 std::string text(Probability value);
 std::string text(Factor value);
 
-/// For people: three or four digits, `12.3 ms`.
+/// For people: three or four digits, `12.3 ms`. From 10,000 s on, hours: `3.5 h`.
 std::string rounded(Duration value);
+/// The same without hours. It never changes, so it suits the texts in records, which count in fingerprints.
+std::string rounded_for_record(Duration value);
+/// With that many significant digits, or with all those before the point. Only extreme values get an exponent.
+std::string rounded_number(double value, int digits = 4);
+/// `8256 per second`. Below 0.001 per second, `0.2859 per hour`.
+std::string rounded_rate(double per_s);
 std::string rounded_count(std::uint64_t value);
 std::string rounded_bytes(std::uint64_t bytes);
 

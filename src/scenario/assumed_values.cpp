@@ -103,7 +103,7 @@ std::uint32_t rack_size(std::uint32_t racks, std::uint32_t even, const Draft& dr
 }  // namespace
 
 void AssumedValues::complete_document(Value& document) {
-  if (!document.find("seed")) add("seed", fmt::format("seed {}", ScenarioSection().seed));
+  if (!document.find("seed")) add_count("seed", fmt::format("seed {}", ScenarioSection().seed));
   if (!document.find("platform")) {
     document.set("platform", Value::map(document.at));
     document.find("platform")->set("star", Value::map(document.at));
@@ -152,37 +152,46 @@ void AssumedValues::count_hosts(Draft& draft) {
     star.hosts = hosts_in_each_of(1);
     check_spread(star, kind.value, draft.diagnostics);
     draft.scenario.platform = star;
-    const std::string hosts = counted(star.hosts, "host");
-    add(option, kind.value.entries.empty() ? fmt::format("a star of {} with links of {} and {}", hosts,
-                                                         text(star.latency), text(star.bandwidth))
-                                           : hosts);
+    add_count(option, counted(star.hosts, "host"));
+    if (kind.value.entries.empty()) {
+      const std::string links = fmt::format("with links of {} and {}", text(star.latency), text(star.bandwidth));
+      words_.back() = fmt::format("a star of {} {}", words_.back(), links);
+      shown_.push_back("a star " + links);
+    }
   } else if (platform.cluster) {
     ClusterPlatform& cluster = *platform.cluster;
     cluster.hosts = rack_size(cluster.racks, hosts_in_each_of(cluster.racks), draft);
     draft.scenario.platform = cluster;
-    add(option, counted(cluster.hosts, "host") + " per rack");
+    add_count(option, counted(cluster.hosts, "host") + " per rack");
   } else if (platform.regions && edition_defaults(draft.scenario).sizes_regions) {
     RegionsPlatform& regions = *platform.regions;
     const std::uint32_t even = hosts_in_each_of(regions.names.size());
     const std::vector<std::uint32_t> sizes = zone_sizes(regions.names, even, draft);
     if (std::ranges::all_of(sizes, [even](std::uint32_t size) { return size == even; })) {
       regions.hosts = even;
-      add(option, counted(even, "host") + " per region");
+      add_count(option, counted(even, "host") + " per region");
     } else {
       regions.sizes = sizes;
-      add("platform.regions.sizes", fmt::format("up to {} hosts per region", std::ranges::max(sizes)));
+      add_count("platform.regions.sizes", fmt::format("up to {} hosts per region", std::ranges::max(sizes)));
     }
     draft.scenario.platform = regions;
   }
 }
 
 void AssumedValues::add(std::string option, std::string words) {
+  if (!contains(shown_, words)) shown_.push_back(words);
+  add_count(std::move(option), std::move(words));
+}
+
+void AssumedValues::add_count(std::string option, std::string words) {
   options_.push_back(std::move(option));
   if (!contains(words_, words)) words_.push_back(std::move(words));
 }
 
 void AssumedValues::report(Diagnostics& diagnostics) const {
-  if (!words_.empty()) diagnostics.note(kAssumedValues, "assumed: " + join_text(words_, "; "), {{"options", options_}});
+  if (!words_.empty())
+    diagnostics.note(kAssumedValues, "assumed: " + join_text(words_, "; "),
+                     {{"options", options_}, {"shown", join_text(shown_, "; ")}});
 }
 
 }  // namespace conclave

@@ -19,6 +19,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "core/work_control.hpp"
+#include "observe/agent_pages.hpp"
 #include "observe/computation_borrower.hpp"
 #include "outcomes/auction/auction_ledger.hpp"
 #include "outcomes/auction/auction_waste.hpp"
@@ -79,16 +80,14 @@ class AuctionOutcome final : public StreamedOutcome,
                            },
                            [&](const CapabilityAssessed& assessed) {
                              if (Auction* auction = find(event, assessed.auction))
-                               auction->assessed.emplace(assessed.bidder, record(assessed));
+                               if (auto& first = auction->assessed[assessed.bidder]; !first) first = record(assessed);
                            },
                            [&](const BidScored& scored) { on_scored(event, scored); },
                            [&](const TaskAwarded& awarded) { on_awarded(event, awarded); },
                        });
     dispatch<TaskPutOff, TaskHeld, TaskBegun, TaskLeft, BidderPaid, TaskClosed>(
         *event.record, Overload{
-                           [&](const TaskPutOff& later) {
-                             if (End* end = find_task(event, later.auction, later.task)) end->put_off = record(later);
-                           },
+                           [&](const TaskPutOff& later) { on_put_off(event, later); },
                            [&](const TaskHeld& held) {
                              if (const auto work = work_.find({held.auctioneer, held.task}); work != work_.end())
                                work->second.push_back({.bidder = event.agent, .from = event.time});
@@ -161,13 +160,13 @@ class AuctionOutcome final : public StreamedOutcome,
     figures.add(fmt::format("{} of {} done, {} failed", tasks.completed, counted(tasks.offered, "task"), tasks.failed));
     if (tasks.cancelled > 0) figures.add(fmt::format("{} withdrawn", tasks.cancelled));
     figures.add(fmt::format("{}, {}", counted(ledger_.auctions(), "auction"), counted(awards_, "award")));
-    std::string welfare = fmt::format("paid {:.6g}, welfare {:.6g}", static_cast<double>(balance.paid) / 1e6,
-                                      static_cast<double>(balance.welfare()) / 1e6);
+    const auto amount = [](auto millionths) { return rounded_number(static_cast<double>(millionths) / 1e6, 6); };
+    std::string welfare = fmt::format("paid {}, welfare {}", amount(balance.paid), amount(balance.welfare()));
     if (balance.optimum_known) {
       const std::optional<double> share = balance.gap();
       welfare += share ? fmt::format(", {:.2f}% of {}", 100 * (1 - *share),
                                      balance.lots > 1 ? "its upper bound" : "the optimum")
-                       : fmt::format(", {:.6g} below the optimum, 0", static_cast<double>(-balance.welfare()) / 1e6);
+                       : fmt::format(", {} below the optimum, 0", amount(-balance.welfare()));
       if (balance.optimum_of_bids) welfare += " (from the bids)";
     }
     figures.add_key(welfare);
@@ -200,7 +199,7 @@ class AuctionOutcome final : public StreamedOutcome,
     std::uint64_t scores = 0;
     std::vector<std::shared_ptr<const BidScored>>
         scored;  ///< once it is over, the first kBidsListed and those that won
-    std::map<AgentId, std::shared_ptr<const CapabilityAssessed>> assessed;  ///< likewise
+    AgentPages<std::shared_ptr<const CapabilityAssessed>> assessed;  ///< likewise
     std::map<std::uint64_t, End> tasks;
   };
   /// A time for which a bidder held a task.
@@ -262,24 +261,30 @@ class AuctionOutcome final : public StreamedOutcome,
     if (!end) return;
     end->closed = std::static_pointer_cast<const TaskClosed>(event.record);
     end->closed_at = event.time;
-    Auction& auction = *find(event, closed.auction);
-    if (std::all_of(auction.tasks.begin(), auction.tasks.end(), [](const auto& task) { return task.second.closed; }))
-      forget_unlisted(auction);
+    forget_unlisted(*find(event, closed.auction));
   }
 
-  /// Keeps the bids that will be written out: the first kBidsListed and those that won.
+  void on_put_off(const Event& event, const TaskPutOff& later) {
+    End* end = find_task(event, later.auction, later.task);
+    if (!end) return;
+    end->put_off = std::static_pointer_cast<const TaskPutOff>(event.record);
+    forget_unlisted(*find(event, later.auction));
+  }
+
+  /// Once no task can have another award, keeps only the first kBidsListed bids and those that won.
   void forget_unlisted(Auction& auction) const {
+    const auto is_over = [](const auto& task) { return task.second.closed || task.second.put_off; };
+    if (!std::ranges::all_of(auction.tasks, is_over)) return;
     const std::size_t most = result_detail().entries_most("bids", kBidsListed);
     std::vector<std::shared_ptr<const BidScored>> kept;
-    std::map<AgentId, std::shared_ptr<const CapabilityAssessed>> assessed;
+    AgentPages<std::shared_ptr<const CapabilityAssessed>> assessed;
     for (const auto& bid : auction.scored) {
       const auto& awards = auction.tasks.at(bid->task).awards;
       const bool won =
           std::any_of(awards.begin(), awards.end(), [&](const auto& award) { return award->bidder == bid->bidder; });
       if (!won && kept.size() >= most) continue;
       kept.push_back(bid);
-      if (const auto known = auction.assessed.find(bid->bidder); known != auction.assessed.end())
-        assessed.insert(*known);
+      assessed[bid->bidder] = auction.assessed.get(bid->bidder);
     }
     auction.scored = std::move(kept);
     auction.assessed = std::move(assessed);
@@ -424,9 +429,9 @@ class AuctionOutcome final : public StreamedOutcome,
 
   /// What speaks against the winner, by experience: its chance of failing, and how far it stays behind its promises.
   static OrderedJson risk_factors(const Auction& auction, const BidScored& bid) {
-    const auto known = auction.assessed.find(bid.bidder);
-    if (known == auction.assessed.end()) return OrderedJson::object();
-    const CapabilityAssessed& assessment = *known->second;
+    const auto known = auction.assessed.get(bid.bidder);
+    if (!known) return OrderedJson::object();
+    const CapabilityAssessed& assessment = *known;
     return {{"failure", units(assessment.failure)},
             {"quality_shortfall", units(kOne - assessment.quality_calibration)},
             {"performance_shortfall", units(kOne - assessment.performance_calibration)}};
@@ -437,8 +442,8 @@ class AuctionOutcome final : public StreamedOutcome,
     sink.member("task", bid.task);
     sink.member("bidder", roster_.name(bid.bidder));
     sink.member("price", units(bid.price));
-    if (const auto known = auction.assessed.find(bid.bidder); known != auction.assessed.end()) {
-      const CapabilityAssessed& assessment = *known->second;
+    if (const auto known = auction.assessed.get(bid.bidder)) {
+      const CapabilityAssessed& assessment = *known;
       sink.key("assessment");
       sink.begin_object();
       sink.member("contracts", assessment.contracts);

@@ -137,7 +137,7 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
       if (totals.optimum) done += fmt::format(", {:.2f}% below", 100 * gap(totals.done_value, *totals.optimum));
       figures.add_key(done);
     }
-    figures.add_key(fmt::format("value of completed tasks {:.6g}", static_cast<double>(totals.done_value) / 1e6));
+    figures.add_key("value of completed tasks " + rounded_number(static_cast<double>(totals.done_value) / 1e6, 6));
     return figures;
   }
 
@@ -178,8 +178,8 @@ class Bundles final : public Outcome, public ComputationReader, public Computati
     std::shared_ptr<const BundlesBegun> begun;
     std::shared_ptr<const BundleAgreed> agreed;
     Time begun_at = kNever, agreed_at{};
-    std::set<std::size_t> done;  ///< positions of the tasks that it has executed
-    std::vector<Work> work;      ///< in order
+    std::set<std::size_t> done;      ///< positions of the tasks that it has executed
+    std::vector<Work> work;          ///< in order
     std::vector<std::uint64_t> won;  ///< the tasks, if it allocates continuously; then it has no `begun`
 
     bool has_agreed() const { return agreed || !won.empty(); }

@@ -96,15 +96,13 @@ std::vector<Advisory> ReservationWaits::notes() const {
   constexpr double kShareLeast = 0.25;
   if (blocked_s_ <= kShareLeast * open_s_) return {};
   const double share = blocked_s_ / open_s_;
-  const std::string reason = remedies_.empty() ? ", because some answers were slow or missing"
-                                               : fmt::format(" (`{}`)", join_text(remedies_, "`, `"));
+  const std::string reason = remedies_.empty()
+                                 ? "while answers were slow or missing"
+                                 : fmt::format("for a whole `bid_window` (`{}`)", join_text(remedies_, "`, `"));
   return {{"reserved_bidders",
-           fmt::format("tasks spent {:.0f}% of their time waiting for idle bidders that other auctions had reserved, {}"
-                       "; raise the bidders' `capacity`, or use `mechanism: confirmed_contract_net`, whose bids "
-                       "reserve nothing",
-                       100 * share,
-                       2 * full_windows_ > blocked_calls_ ? "each for a whole `bid_window`" + reason
-                                                          : "because a bid binds until the award"),
+           fmt::format("tasks spent {:.0f}% of their time waiting for idle bidders that other auctions had reserved {}"
+                       "; raise the bidders' `capacity`, or use `mechanism: confirmed_contract_net`",
+                       100 * share, 2 * full_windows_ > blocked_calls_ ? reason : "until their awards"),
            {{"calls", blocked_calls_},
             {"most_in_a_row", most_in_a_row_},
             {"share", share},

@@ -179,8 +179,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     const bool has_terms = std::ranges::any_of(
         roster_.groups(), [](const Group& group) { return replica_traits(group).quorum == QuorumRule::majority; });
     if (views_ > 0)
-      figures.add_key(fmt::format("reached {} {}{}", has_terms && !has_views ? "term" : "view", views_,
-                                  rotates ? " (views advance without faults too)" : ""));
+      figures.add_key(fmt::format("{} {}{}", has_terms && !has_views ? "the last leader had term" : "reached view",
+                                  views_, rotates ? " (views advance without faults too)" : ""));
     add_excess_faults(figures, end.at);
     if (!caught_.empty())
       figures.add_key("detected as Byzantine: " + join_text(ranges({caught_.begin(), caught_.end()}), ", "));

@@ -74,11 +74,11 @@ std::optional<Advisory> RetriedRequests::note() const {
     const double percent = 100 * static_cast<double>(waited.count()) / clients.latency_ns;
     if (retried < kRetriedLeast || percent < kRetriedPercentLeast) continue;
     const std::string path = timer_path(*clients.group, clients.option);
-    return Advisory("costly_timer",
-                    fmt::format("{} requests waited for `{}`, {} in all, which is {:.0f}% of the sum of all latencies; "
-                                "the results depend on this timer",
-                                retried, path, rounded(waited), percent),
-                    {{"option", path}, {"requests", retried}, {"waited_ns", waited}});
+    return Advisory(
+        "costly_timer",
+        fmt::format("{} requests waited for `{}` ({}), {} in all, which is {:.0f}% of the sum of all latencies",
+                    retried, path, rounded(clients.retry), rounded(waited), percent),
+        {{"option", path}, {"requests", retried}, {"waited_ns", waited}});
   }
   return std::nullopt;
 }

@@ -24,6 +24,8 @@ constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledPercentForNote = 20;
 /// After a fault, a leader timeout gets it for fewer stalls if they alone make up this share.
 constexpr double kStalledPercentOfFew = 50;
+/// A leader timeout of this length gets it for any stall.
+constexpr Duration kLongLeaderTimeout = std::chrono::seconds(5);
 
 /// A protocol can have a timeout of its own for each phase, which is named after it.
 std::string option_of_phase(const NetworkEstimate& estimate, const Group& group, const std::string& phase) {
@@ -114,14 +116,19 @@ void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) co
   cost.expiries++;
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
   if (!open_ || now == stalled_since || now - stalled_since < cost.length / 2) return;
-  if (cost.stalls.empty() || cost.stalls.back().charged.until <= stalled_since)
+  const bool is_first = cost.stalls.empty() || cost.stalls.back().charged.until <= stalled_since;
+  // The stall can begin before the timer is set. Later expiries follow each other, and may have backed off.
+  const Duration most = is_first && cost.length > Duration::zero() ? cost.length : Duration::max();
+  if (is_first)
     cost.stalls.push_back({.charged = {stalled_since, stalled_since}, .proposed = proposed_at_ > stalled_since});
   Stall& stall = cost.stalls.back();
   const Time charged_until = costs.is_retry(option) ? stall.charged.until : std::exchange(costs.timed_out_at, now);
-  stall.own += now - std::max(charged_until, stalled_since);
+  const Duration own = now - std::max(charged_until, stalled_since);
+  stall.own += own;
+  stall.waited += std::min(most, own);
   stall.after_loss = lost_at_ && *lost_at_ + cost.length >= stalled_since;
   stall.delayed = delayed_at_ && *delayed_at_ + cost.length >= stalled_since;
-  cost.waited += now - std::exchange(stall.charged.until, now);
+  cost.waited += std::min(most, now - std::exchange(stall.charged.until, now));
   stall.cut = cut_at_ > stalled_since;
 }
 
@@ -166,7 +173,8 @@ TimerCosts::Blame TimerCosts::blame(const GroupCosts& costs, std::string_view op
     const bool missing = !stall.delayed && (of_replicas || stall.proposed ? stall.after_loss : has_losses_);
     if (stall.cut || (costs.is_retry(option) && (!missing || overlaps_leader_timeout(stall.charged)))) continue;
     sum.stalls++;
-    sum.waited += stall.own;
+    sum.stalled += stall.own;
+    sum.waited += stall.waited;
   }
   return sum;
 }
@@ -180,25 +188,32 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
     for (const auto& [first, costs] : groups_) {
       Blame most;
       Duration together{};
+      bool has_long_stall = false;
       for (const auto& [option, cost] : costs.by_option) {
         if (of_retries != costs.is_retry(option)) continue;
         const Blame each = blame(costs, option, cost);
         const bool dominates =
-            disturbed_ && !of_retries && each.stalls > 0 && percent(each.waited) >= kStalledPercentOfFew;
-        if (each.stalls < kStallsForNote && !dominates) continue;
-        together += each.waited;
-        if (each.waited > most.waited) most = each;
+            disturbed_ && !of_retries && each.stalls > 0 && percent(each.stalled) >= kStalledPercentOfFew;
+        const bool is_long = disturbed_ && !of_retries && each.stalls > 0 && cost.length >= kLongLeaderTimeout;
+        if (each.stalls < kStallsForNote && !dominates && !is_long) continue;
+        has_long_stall = has_long_stall || is_long;
+        together += each.stalled;
+        if (each.stalled > most.stalled) most = each;
       }
-      if (most.stalls == 0 || percent(together) < kStalledPercentForNote) continue;
+      if (most.stalls == 0 || (percent(together) < kStalledPercentForNote && !has_long_stall)) continue;
       const std::string path = timer_path(*costs.group, most.option);
+      const Duration length = costs.by_option.find(most.option)->second.length;
+      const bool has_repeats = seconds(most.waited) > 1.01 * static_cast<double>(most.stalls) * seconds(length);
+      const std::string value =
+          length > Duration::zero() ? fmt::format(" ({}{})", rounded(length), has_repeats ? ", with repeats" : "") : "";
       Advisory note("costly_timer",
-                    fmt::format("requests waited {} for `{}`, {} in all, which is {:.0f}% of the time "
-                                "with pending requests; the results depend on this timer",
-                                counted(most.stalls, "time"), path, rounded(most.waited), percent(most.waited)),
+                    fmt::format("requests waited {} for `{}`{}, {} in all or {:.0f}% of the time "
+                                "with pending requests",
+                                counted(most.stalls, "time"), path, value, rounded(most.waited), percent(most.waited)),
                     {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
-      if (most.stalls < kStallsForNote)
+      if (most.stalls < kStallsForNote && percent(most.stalled) >= kStalledPercentOfFew)
         note.values.emplace_back("bottleneck", fmt::format("the wait for `{}`", path));
-      else if (!of_retries && disturbed_)
+      else if (most.stalls >= kStallsForNote && !of_retries && disturbed_)
         suggest_skipping(estimate_, *costs.group, note);
       return note;
     }

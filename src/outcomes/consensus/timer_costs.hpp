@@ -52,11 +52,13 @@ class TimerCosts {
     bool after_loss = false;  ///< something was lost in it, or within one timer before it
     bool delayed = false;     ///< a fault delayed a message or a step in that time, which no retry shortens
     Duration own{};           ///< the part of `charged` that no other leader timeout was charged with before
+    Duration waited{};        ///< the part of `own` after the timer was set
   };
   /// The stalls that only one timer explains.
   struct Blame {
     std::string_view option;
     std::uint64_t stalls = 0;
+    Duration stalled{};  ///< their length, which decides whether there is a note
     Duration waited{};
   };
   struct Cost {

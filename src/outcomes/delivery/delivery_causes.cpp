@@ -18,7 +18,7 @@
 namespace conclave {
 namespace {
 
-/// Retransmissions are a cause from this share of an agent's transmissions, and from this number.
+/// Retransmissions are a cause from this share of all transmissions, and from this number.
 constexpr double kRetransmittedShare = 0.5;
 constexpr std::uint64_t kRetransmissionsLeast = 10;
 
@@ -41,11 +41,11 @@ std::string_view explained(std::string_view reason) {
   return reason;
 }
 
-void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::string_view unit, std::string_view verb,
+void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::string_view verb,
                    std::vector<std::string>& clauses) {
   for (const auto& [reason, count] : counts)
-    clauses.push_back(
-        fmt::format("{} {} {} because {}", counted(count, unit), count == 1 ? "was" : "were", verb, explained(reason)));
+    clauses.push_back(fmt::format("{} {} {} because {}", counted(count, "transmission"), count == 1 ? "was" : "were",
+                                  verb, explained(reason)));
 }
 
 }  // namespace
@@ -127,21 +127,16 @@ void DeliveryCauses::observe(const Event& event) {
   }
 }
 
-/// Names the agent with the most retransmissions among those that mostly retransmit.
 void DeliveryCauses::add_retransmissions(std::vector<std::string>& clauses) const {
-  std::uint64_t most = kRetransmissionsLeast - 1;
-  std::string clause;
-  for (std::uint32_t i = 0; i < agents_.size(); i++) {
-    const Agent& sender = agents_[i];
-    if (sender.retransmissions <= most) continue;
-    const std::uint64_t all = sender.retransmissions + std::max(sender.copies, sender.highest_token);
-    const double share = static_cast<double>(sender.retransmissions) / static_cast<double>(all);
-    if (share < kRetransmittedShare) continue;
-    most = sender.retransmissions;
-    clause = fmt::format("{:.0f}% of the {} transmissions of {} were retransmissions (`timeout`, `congestion_control`)",
-                         share * 100, all, roster_->name(agent(i)));
+  std::uint64_t repeated = 0, all = 0;
+  for (const Agent& sender : agents_) {
+    repeated += sender.retransmissions;
+    all += sender.retransmissions + std::max(sender.copies, sender.highest_token);
   }
-  if (!clause.empty()) clauses.push_back(std::move(clause));
+  if (repeated < kRetransmissionsLeast) return;
+  if (const double share = static_cast<double>(repeated) / static_cast<double>(all); share >= kRetransmittedShare)
+    clauses.push_back(fmt::format(
+        "{:.0f}% of the {} transmissions were retransmissions (`timeout`, `congestion_control`)", share * 100, all));
 }
 
 DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
@@ -204,18 +199,21 @@ std::vector<std::string> DeliveryCauses::clauses(Time end) const {
   const auto add = [&](std::uint64_t count, std::string_view rest, std::string_view unit = "message") {
     if (count > 0) clauses.push_back(fmt::format("{} {}s {}", count, unit, rest));
   };
-  add(missing.receiver_down, "are addressed to agents that were down at the end");
-  add(missing.cut_off, "are addressed to agents that were cut off from their sender at the end");
-  add(missing.sender_failed, "were still undelivered when their sender went down or lost its state");
-  add(missing.offered_while_down, "were lost because the workload offered them while their sender was down");
-  add(missing.not_submitted, "were offered by the workload, but their sender never submitted them");
-  add_by_reason(missing.given_up, "message", "given up", clauses);
+  std::multimap<std::uint64_t, std::string, std::greater<>> by_count{
+      {missing.receiver_down, "are addressed to agents that were down at the end"},
+      {missing.cut_off, "are addressed to agents that were cut off from their sender at the end"},
+      {missing.sender_failed, "were still undelivered when their sender went down or lost its state"},
+      {missing.offered_while_down, "were lost because the workload offered them while their sender was down"},
+      {missing.not_submitted, "were offered by the workload, but their sender never submitted them"}};
+  for (const auto& [reason, count] : missing.given_up)
+    by_count.emplace(count, fmt::format("never arrived: {}", explained(reason)));
+  for (const auto& [count, rest] : by_count) add(count, rest);
   // The events of a layer also count its control messages and repeated copies, so these are not called messages.
-  add_by_reason(dead_letters_, "transmission", "given up", clauses);
+  add_by_reason(dead_letters_, "given up", clauses);
   if (gaps_matter)
     for (const std::string& reason : skipped_)
       clauses.push_back("an ordering layer skipped sequence numbers because " + reason);
-  add_by_reason(refused_, "transmission", "rejected", clauses);
+  add_by_reason(refused_, "rejected", clauses);
   add(too_old_, "were discarded because they arrived after their number had been skipped (`window`, `naks`)",
       "transmission");
   add(no_room_, "found no room at their receiver (`buffer`, `window`)", "transmission");

@@ -381,7 +381,7 @@ void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::strin
     return !member.second && timeline().live(member.first, end.at);
   });
   if (designed_ && outside > 0)
-    causes.push_back(fmt::format("{} of {} members were up but had no place at the end", outside, placed_.size()));
+    causes.push_back(fmt::format("{} of {} members were up but outside the tree at the end", outside, placed_.size()));
   if (results_lost_ > 0)
     causes.push_back(fmt::format("{} results were lost with their workers and computed again (`data`)", results_lost_));
 }

@@ -182,9 +182,8 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     if (!detections_.empty()) {
       const auto& [member, detection] = *detections_.begin();
       const Cluster& cluster = cluster_of(member);
-      found.push_back(fmt::format("{} went down {} before the end{}, and a suspicion lasts up to {}",
+      found.push_back(fmt::format("{} went down {} before the end, and a suspicion lasts up to {} (`stop_at`)",
                                   roster().name(member), rounded(end.at - failures_[detection.failure].at),
-                                  has_stop_at_ ? " (`stop_at`)" : "",
                                   rounded(cluster.options.suspicion_lasts(cluster.agents.count, 0))));
     }
     if (const std::uint64_t listed = live_listed_dead(); listed > 0) {

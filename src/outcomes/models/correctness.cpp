@@ -119,7 +119,7 @@ void Correctness::add_figures(double cost, SummaryFigures& figures) const {
     figures.add(fmt::format("{} of {} correct · {} accepted wrong · {} undecided", correct(), counted(total, "result"),
                             results_.wrong(), results_.undecided()));
     if (cost > 0 && correct() > 0)
-      figures.add(fmt::format("cost {:.4g} per correct result", cost / static_cast<double>(correct())));
+      figures.add(fmt::format("cost {} per correct result", rounded_number(cost / static_cast<double>(correct()))));
     figures.new_line();
     const ShareInterval interval = results_.interval(correct());
     const std::uint64_t distinct = results_.distinct_tasks();

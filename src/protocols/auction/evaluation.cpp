@@ -51,8 +51,8 @@ std::pair<BidLimit, std::string> why_infeasible(const AuctionTerms& terms, const
   if (offer.price < 0) return {BidLimit::criteria, "asks for a negative price"};
   if (offer.price > task.reserve) return {BidLimit::reserve, over_reserve(terms, task, offer)};
   if (offer.duration <= Duration::zero() || offer.duration > task.within)
-    return {BidLimit::within,
-            fmt::format("takes {}, more than the {} allowed", rounded(offer.duration), rounded(task.within))};
+    return {BidLimit::within, fmt::format("takes {}, more than the {} allowed", rounded_for_record(offer.duration),
+                                          rounded_for_record(task.within))};
   if (task.quality_least > 0 && offer.quality.value_or(0) < task.quality_least)
     return {BidLimit::quality_least, fmt::format("promises a quality of {}, where {} is due",
                                                  amount(offer.quality.value_or(0)), amount(task.quality_least))};
@@ -147,8 +147,10 @@ std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& ru
                                 const InnovationArchive& archive, const Stream& lots, const CustomMeasures& custom) {
   std::vector<Evaluated> all;
   all.reserve(offers.size());
+  auto next = assessments.begin();  // offers are usually in the same order
   for (const auto& [bidder, offer] : offers) {
-    const Assessment& assessment = assessments.at(bidder);
+    const bool is_next = next != assessments.end() && next->first == bidder;
+    const Assessment& assessment = is_next ? next++->second : assessments.at(bidder);
     Evaluated& bid = all.emplace_back();
     bid.bidder = bidder;
     bid.offer = offer;

@@ -113,8 +113,8 @@ Shape design(StructureKind kind, std::uint32_t members, std::uint32_t span, cons
     shape = regular(kind, members, best);
     shape.reason = span > 0 ? "the span is given"
                             : fmt::format("span {} reaches {} members in {}, the least for latency {} and {} a message",
-                                          best, members, rounded(reach_time(members, best, costs)),
-                                          rounded(costs.latency), rounded(costs.message));
+                                          best, members, rounded_for_record(reach_time(members, best, costs)),
+                                          rounded_for_record(costs.latency), rounded_for_record(costs.message));
   } else if (kind == StructureKind::deep) {
     shape = regular(kind, members, span > 0 ? span : 2);
     shape.reason = "few reports for each manager, and many levels";

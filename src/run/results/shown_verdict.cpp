@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/units.hpp"
 #include "core/wording.hpp"
 
 namespace conclave {
@@ -35,6 +36,7 @@ std::vector<SixDecimalTime> six_decimal_times(std::string_view text) {
 
 std::string time_with_decimals(double time_s, int decimals) {
   if (time_s > 0 && time_s < 1) return fmt::format("{:.{}g} ms", time_s * 1e3, decimals + 1);
+  if (time_s >= 1e4 && time_s < 1e9 && decimals == 3) return rounded(Duration(static_cast<std::int64_t>(time_s * 1e9)));
   std::string number = fmt::format("{:.{}f}", time_s, decimals);
   number.erase(number.find_last_not_of('0') + 1);
   if (number.ends_with('.')) number.pop_back();

@@ -58,7 +58,7 @@ std::string measured_limit(const WorkAccount& account, std::span<const Outcome* 
 }
 
 std::string rate_in_note(double per_s) {
-  return per_s < 100 ? fmt::format("{:.3g}", per_s) : fmt::format("{:.0f}", per_s);
+  return rounded_number(per_s, 3);
 }
 
 /// A system that works at its capacity completes equally much in both halves of its time.

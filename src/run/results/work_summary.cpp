@@ -15,6 +15,7 @@
 #include "run/results/report.hpp"
 #include "run/results/tcp_summary.hpp"
 #include "run/results/work_assessment.hpp"
+#include "scenario/planned_times.hpp"
 
 namespace conclave {
 
@@ -61,8 +62,10 @@ void add_saturation(const Report& report, const FaultLog& faults, bool late, std
   const std::string_view options = most.kind == Kind::handling ? handling
                                    : most.kind == Kind::cpu    ? "`speed`, `cores`"
                                                                : "`bandwidth`";
-  causes.push_back(fmt::format("{} was saturated{}, busy for {:.0f}% of the run ({})", most.name(),
-                               most.utilisation < kSaturated ? " at times" : "", most.utilisation * 100, options));
+  // It usually explains the outcomes' causes, so it belongs among the three that the short summary shows.
+  causes.insert(late && !causes.empty() ? causes.begin() + 1 : causes.end(),
+                fmt::format("{} was saturated{}, busy for {:.0f}% of the run ({})", most.name(),
+                            most.utilisation < kSaturated ? " at times" : "", most.utilisation * 100, options));
 }
 
 /// A disk that explains the failure comes first, because queues and elections are then its consequences.
@@ -108,6 +111,17 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
   if (!parts.empty())
     causes.push_back(fmt::format("{} of {} messages were dropped: {}", metrics.dropped(),
                                  metrics.messages_sent + metrics.messages_duplicated, join_text(parts, ", ")));
+}
+
+/// A cause ends with the options that concern it, and outcomes do not know whether the scenario has a `stop_at`. One
+/// that names nothing else only describes the end of the run, so it comes last.
+void remove_stop_at(std::vector<std::string>& causes) {
+  constexpr std::string_view kAlone = " (`stop_at`)", kLast = ", `stop_at`)";
+  std::ranges::stable_partition(causes, [&](const std::string& cause) { return !cause.ends_with(kAlone); });
+  for (std::string& cause : causes) {
+    if (cause.ends_with(kAlone)) cause.resize(cause.size() - kAlone.size());
+    if (cause.ends_with(kLast)) cause.replace(cause.size() - kLast.size(), kLast.size(), ")");
+  }
 }
 
 /// An outcome does not know the checks. Its finding of a violation is a warning unless one of them has examined it.
@@ -162,6 +176,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
   add_saturation(report, faults, open || violation, report.causes);
   add_tcp_causes(report.result.metrics, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
+  if (has_derived_end(report.scenario)) return remove_stop_at(report.causes);
   const bool cut_off = open && std::ranges::any_of(report.work, [](const WorkCount& each) { return each.open() > 0; });
   if (cut_off && report.causes.empty() && end.at >= Time(report.scenario.stop_at))
     report.causes.push_back(fmt::format("the run ended at {} (`stop_at`)", text(report.scenario.stop_at)));

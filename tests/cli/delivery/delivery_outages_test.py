@@ -55,7 +55,7 @@ class Outages(CliTest):
     def test_causes_count_each_failed_message_once(self):
         result = self.losing_states(6, 10, history=10)
         self.assertGreater(result["outcome"]["delivery"]["given_up_but_delivered"], 0)
-        counts = re.findall(r"^(\d+) messages? w", "\n".join(result["causes"]), re.MULTILINE)
+        counts = re.findall(r"^(\d+) messages? (?:w|never arrived)", "\n".join(result["causes"]), re.MULTILINE)
         self.assertEqual(result["work"]["messages"]["failed"], sum(map(int, counts)))
 
     def test_a_cause_counts_no_control_messages(self):
@@ -64,7 +64,7 @@ class Outages(CliTest):
                    "workload": {"requests": 300, "every": "10s"}}, {"group": "consumer", "count": 1, "stack": stack}]
         result = self.simulate({"star": {"hosts": 2}}, agents, stop_at="1h",
                                faults=[{"behaviour": "crash_recover", "agents": "consumer", "at": "100s", "lasts": "2500s"}])
-        self.assertIn(f"{result['outcome']['delivery']['given_up']} messages were given up", " ".join(result["causes"]))
+        self.assertIn(f"{result['outcome']['delivery']['given_up']} messages never arrived", " ".join(result["causes"]))
 
     def test_a_full_downlink_is_not_the_core_if_regions_are_closer_than_their_hosts(self):
         regions = {"names": ["a", "b"], "round_trips": [["180ms", "116ms"], ["116ms", "80ms"]], "hosts": 10,

@@ -83,11 +83,11 @@ class Results(DeliveryTest):
         scenario = pair(ONCE, 10, "100ms", exactly_once={"deadline": "1s"})
         report = self.simulate(scenario, outages=[{"host": "host-1", "at": "450ms"}])
         self.assertEqual({"offered": 10, "completed": 5, "failed": 5, "open": 0}, report["work"]["messages"])
-        self.assert_some("5 messages were given up because they expired (`deadline`)", report["causes"])
+        self.assert_some("5 messages never arrived: they expired (`deadline`)", report["causes"])
 
     def test_a_retry_storm_is_named(self):
         scenario = pair(ONCE, 30, "2s", "10Mbps", "1MB", exactly_once={"timeout": "200ms", "congestion_control": False})
-        self.assert_some("of producer[0] were retransmissions", self.simulate(scenario)["causes"])
+        self.assert_some("transmissions were retransmissions", self.simulate(scenario)["causes"])
 
     def test_carried_heartbeats_are_no_open_work(self):
         crash = "faults[+]={behaviour: crash, agents: 'member[6]', at: 9s}"

@@ -8,20 +8,18 @@ import re
 
 from .recorded_run import UNITS_NS, Between
 
-SCALES = {**UNITS_NS, "%": 0.01, "B": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, None: 1}
+SCALES = {**UNITS_NS, "h": 3600e9, "/s": 1, "/h": 1 / 3600, "%": 0.01, "B": 1, "kB": 1e3, "MB": 1e6, "GB": 1e9, None: 1}
 NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))})(?!\w))?"
 
 # These are compared with the ledger's results, which recomputed_test.py recounts from the trace.
-WORK = ("<completed> of <offered> completed", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
-        "<refused> refused", "<rate> per second",
-        "latency <latency_ns.mean> mean, <latency_ns.p50> median, <latency_ns.p99> p99, <latency_ns.max> worst",
-        "latency <latency_ns.mean>", r"gap in service <longest_gap_ns> \(at <longest_gap_from_ns>",
-        r"or <later_gap_ns> \(at <later_gap_from_ns>",
-        "from <>:", "<> requests? never offered")  # restate the scenario
+WORK = ("^<completed> of <offered>", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
+        "<refused> refused", "<rate> +<latency_ns.mean> +<latency_ns.p50> +<latency_ns.p99> +<latency_ns.max>",
+        r"first completion <later_gap_ns> \(at <later_gap_from_ns>", r"<longest_gap_ns> \(at <longest_gap_from_ns>",
+        "measured? from <>", "<> requests? never offered")  # restate the scenario
 PHRASES = {
     "consensus": (
         "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided",
-        "reached (?:view|term) <highest_view>",
+        "(?:reached view|leader had term) <highest_view>",
         "<_conflicts> slots? with conflicting decisions",
         *(rf"<leader_slots.{how}.total> {how}(?: \(<leader_slots.{how}.direct> directly, <leader_slots.{how}.indirect> indirectly)?"
           for how in ("committed", "skipped")),
@@ -37,12 +35,13 @@ PHRASES = {
     "hierarchy": (
         "of <structure.members> members?, span <structure.span>, <structure.levels> levels?",
         "<deadlines.met> of <deadlines.jobs> deadlines met",
-        r"job took <_first.measured.makespan_ns> \(<_first.predicted.makespan> predicted",
-        "job took <_ratio> times its minimum of <_bound>", "jobs took up to <_ratio> times their minimum",
+        r"job took <_first.measured.makespan_ns> after the tree was built \(<_first.predicted.makespan> predicted",
+        "job took <_ratio> times its minimum of <_bound>",
+        "managers moved <> scheduled tasks?",  # recounted by stated_schedules_test.py
         "<role_changes> role changes?",
         "<reorganisations> reorganisations?", r"<waste.accusations> accusations?(?: \(<waste.false_accusations> false\))?",
         r"<waste.repeated_executions> repeated executions?(?: \(<_repeated_ns>\))?",
-        r"<_stopped> executions? for stopped jobs \(<_stopped_ns>\)", "<_unplaced> members? without a place",
+        r"<_stopped> executions? for stopped jobs \(<_stopped_ns>\)", "<_unplaced> members? outside the tree",
         "<waste.fallbacks> fallback executions?", "<_created.created> tasks? created", "<_created.review> reviews?",
         "<_attempts.failed> failed attempts?", "<_attempts.rejected> rejections?", "<_attempts.limit> tasks? stopped by",
         "<_preemptions> preemptions?"),

@@ -51,7 +51,7 @@ class MainFigures(CliTest):
             yield self.said("sweep", "status", f"results/w{number}.sqlite")
 
     def test_every_command_shows_them(self):
-        self.assertRegex(self.said("run", self.write("s.yaml", MARKET)), r"(?s)per second.*gap in service.*paid \d.*welfare \d")
+        self.assertRegex(self.said("run", self.write("s.yaml", MARKET)), r"(?s)throughput.*median.*p99.*paid \d.*welfare \d")
         for table in self.tables():
             for label in ("mean latency", "median latency", "99th percentile latency", "throughput", "completed",
                           "longest gap in service", "welfare", "payments", "messages sent", "bytes sent"):
@@ -84,9 +84,9 @@ class MainFigures(CliTest):
         self.assertIn('expected "lower" or "higher"', self.expect(USAGE, self.conclave("run", "s.yaml")).stderr)
 
     def test_a_failover_is_told_from_the_first_election(self):
-        self.assertRegex(self.said("run", self.write("s.yaml", RAFT)), r"(?s)gap in service.* \(at 2 s\).*reached term")
+        self.assertRegex(self.said("run", self.write("s.yaml", RAFT)), r"(?s)gap in service.* \(at 2 s\).*leader had term")
         slow_start = RAFT.replace("faults: [", "faults: [{ link: loss, until: 1200ms }, ").replace("at: 2s", "at: 3500ms")
-        self.assertRegex(self.said("run", self.write("s.yaml", slow_start)), r"\(at 0 s\), or .* \(at 3.5 s\) after the first")
+        self.assertRegex(self.said("run", self.write("s.yaml", slow_start)), r"\(at 0 s\)\n.* first completion .* \(at 3.5 s\)")
 
     def test_a_gap_that_never_ends_says_so(self):
         halted = self.write("s.yaml", RAFT.replace("[leader]", "[0..1]"))

@@ -46,7 +46,7 @@ class Plan(CliTest):
                 self.assertEqual([], found(whole, "note", "shortened_workload"))
                 self.assertEqual([{"group": "client", "offered": offered, "never_offered": planned - offered}],
                                  found(cut, "note", "shortened_workload"))
-        self.assertIn("2 of 2 completed · 3 requests never offered", self.conclave("run", "s.yaml").stdout)
+        self.assertRegex(self.conclave("run", "s.yaml").stdout, r" 2 of 2 .*\n +3 requests never offered")
 
     def test_a_part_that_never_begins_is_a_warning(self):
         self.assertEqual([("agents.client.workload", 11)], self.never_began(service({"requests": 2, "start": "11s"})))

@@ -3,7 +3,8 @@
 import re
 import unittest
 
-from support import CHECK_FAILED, OK, SMALL, CliTest
+from sizes import only_in_full
+from support import CHECK_FAILED, OK, PROJECT, SMALL, CliTest
 
 JOB = """\
 seed: 1
@@ -13,6 +14,20 @@ agents:
   - { group: owner, count: 1, stack: [job_owner], job_owner: { job: { tasks: 2, work: 1Gf } }, workload: { requests: 1 } }
 stop_at: 5s
 checks: [role_holder, assignment_certificate, { completion: { within: 500ms } }]
+"""
+SERVICE = """\
+edition: 4
+platform: { star: { latency: 1ms } }
+agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 4s } }
+"""
+CRASH = 'faults: [{ behaviour: crash, agents: "replica[leader]", at: 1s }]\n'
+LONG_JOB = """\
+edition: 4
+agents:
+  - { group: member, count: 4, stack: [hierarchy_member], hierarchy_member: { heartbeat: 10s } }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 3, work: 12590Gf } }, workload: { requests: 1 } }
 """
 
 
@@ -26,7 +41,7 @@ class Summary(CliTest):
         short, full = (self.printed(SMALL + "edition: 2\n", *flags) for flags in ((), ("--verbose",)))
         self.assertEqual((1, 4, 4), (short.count("✔"), full.count("✔"), self.printed(SMALL).count("✔")))
         self.assertRegex(short, r"✔ 4 checks pass: agreement, .*progress\n")
-        self.assertRegex(short, r"\n    requests +3 of 3 completed · [\d.]+ per second · .*\s+latency [\d.]+ ms")
+        self.assertRegex(short, r"completed +throughput +mean latency.*\n    requests +3 of 3 +[\d.]+/s +[\d.]+ ms")
         for line in (r"fingerprint +(\w{32})\n", r"results +(.*)\n", r"\n(PASS .*)\n$"):
             self.assertEqual(re.search(line, full)[1], re.search(line, short)[1])
 
@@ -67,9 +82,74 @@ class Summary(CliTest):
             self.write("a.yaml", lenient + f'expect: {{ checks: {{ completion: {{ verdict: pass, says: "{says}" }} }} }}\n')
             self.expect(OK, self.conclave("test", "--update", "a.yaml"))
 
-    def test_a_long_timer_names_the_option_behind_it(self):
-        slow = JOB.replace("[hierarchy_member]", "[hierarchy_member], hierarchy_member: { span: 2, heartbeat: 10s }")
-        self.assertIn("because of `heartbeat`;", self.conclave("run", self.write("a.yaml", slow)).stdout)
+    def test_a_plain_run_says_nothing_that_is_usual(self):
+        printed = self.conclave("run", self.write("a.yaml", SERVICE)).stdout
+        self.assertNotRegex(printed, r"assumed|ended|gap in service|note:|no trace")
+        self.assertIn("gap in service", self.printed(SERVICE, "--verbose"))
+
+    def test_checks_come_before_figures_and_advice(self):
+        for flags in ((), ("--verbose",)):
+            self.assertRegex(self.printed(SERVICE + CRASH, *flags),
+                             r"(?s)✔.*gap in service.*\(at 1 s\).*    results .*note: .*PASS")
+
+    def test_a_derived_timer_is_named_only_if_the_run_waited_for_it(self):
+        short = LONG_JOB.replace("12590Gf", "2Gf")
+        self.assertNotIn("hierarchy_member.", self.printed(short))
+        self.assertIn("hierarchy_member.lease` is 40 s", self.printed(short, "--verbose"))
+        self.assertRegex(self.printed(short + CRASH.replace("replica", "member")), r"(?s)note: no work ended .*\.lease`\s+\(40 s\)")
+
+    def test_one_long_failover_in_a_long_run_is_named(self):
+        slow = SERVICE.replace("1ms", "250ms").replace("10/s, duration: 4s", "1/s, duration: 100s")
+        self.assertNotIn("view_timeout", self.printed(slow))
+        self.assertRegex(self.printed(slow + CRASH.replace("1s", "10s")),
+                         r"waited 1 time for `agents.replica.pbft.view_timeout` \([\d.]+ s\)")
+
+    def test_a_timer_is_not_charged_with_the_time_before_it_was_set(self):
+        chain = SERVICE.replace("[pbft]", "[tendermint], tendermint: { timeout_propose: 3s, timeout_commit: 500ms }")
+        report = self.run_json(self.write("a.yaml", chain.replace("4s", "30s") + CRASH.replace("leader", "3")))
+        note, = (each["values"] for each in report["advisories"] if each["kind"] == "costly_timer")
+        self.assertAlmostEqual(3, note["waited_ns"] / note["stalls"] / 1e9, delta=0.01)
+
+    def test_long_times_are_hours_and_says_matches_their_former_form(self):
+        bounded = LONG_JOB + "checks: [{ completion: { within: 4h } }]\n"
+        printed = self.printed(bounded, "--verbose")
+        self.assertRegex(printed, r"jobs +1 of 1 +0\.2859/h +3\.5 h")
+        self.assertNotRegex(printed, r"\de[+-]\d")
+        for says, code in (("within 1.44e+04 s", OK), ("within 4 h", OK), ("within 1.8e+04 s", CHECK_FAILED)):
+            self.write("a.yaml", SERVICE + "checks: [{ progress: { within: 4h } }]\n"
+                       f'expect: {{ checks: {{ progress: {{ verdict: pass, says: "{says}" }} }} }}\n')
+            self.expect(code, self.conclave("test", "--update", "a.yaml"))
+
+    def test_a_failure_shows_three_causes(self):
+        lost = (PROJECT / "scenarios/gallery/lost_write.yaml").read_text()
+        short, full = (self.printed(lost, "--cause-runs=0", *flags, code=CHECK_FAILED) for flags in ((), ("--verbose",)))
+        self.assertEqual(3, short.count("cause: "))
+        self.assertRegex(short, rf"(?s)cause: replica\[1\]'s disk lost.* {full.count('cause: ') - 3} more with --verbose")
+
+    def test_the_reasons_for_missing_messages_begin_with_the_most_frequent(self):
+        causes = self.run_json(PROJECT / "scenarios/delivery/atomic_broadcast.yaml")["causes"]
+        counts = [int(cause.split()[0]) for cause in causes[:3]]
+        self.assertEqual(sorted(counts, reverse=True), counts)
+
+    def test_only_a_stated_end_is_blamed(self):
+        late = LONG_JOB + "checks: [{ completion: { within: 1s } }]\n"
+        for end in ("", "stop_at: 100s\n"):
+            causes = self.run_json(self.write("a.yaml", late + end), code=CHECK_FAILED)["causes"]
+            self.assertEqual(bool(end), "`stop_at`" in " ".join(causes), causes)
+
+    def test_a_run_says_that_it_kept_no_trace(self):
+        self.write("a.yaml", SERVICE.replace("count: 4", "count: 19"))
+        self.assertIn("no trace; --trace keeps it", self.conclave("run", "a.yaml", "--out", "out").stdout)
+        self.assertNotIn("out/trace.jsonl", self.files())
+
+    @only_in_full
+    def test_the_run_of_make_run_fits_one_screen(self):
+        printed = self.expect(OK, self.conclave("run", "docs/examples/four_families.yaml", "--out", self.folder / "out",
+                                                cwd=PROJECT)).printed
+        self.assertLessEqual(len(printed.splitlines()), 24, printed)
+        self.assertIn("two_faced: board[0]", printed)
+        before_rates = re.findall(r"^(.*  )(?:throughput|[\d.]+/s)  ", printed, re.MULTILINE)
+        self.assertEqual([len(before_rates[0])] * 6, list(map(len, before_rates)))
 
     def test_a_misspelt_key_of_a_fault_is_the_only_error(self):
         fault = 'faults: [{ behavior: crash, agents: "replica[leader]", at: 1s }]'
@@ -80,7 +160,7 @@ class Summary(CliTest):
         report = self.run_json(self.write("a.yaml", SMALL + "edition: 2\nover_time: { every: 50ms, after: 50ms }\n"))
         rate = report["over_time"]["requests"]["done_per_s"]
         self.assertNotAlmostEqual(rate, report["work_timing"]["requests"]["completed_per_s"], places=1)
-        self.assertIn(f"from 50 ms: {rate:.4g} per second", self.conclave("run", "a.yaml").stdout)
+        self.assertRegex(self.conclave("run", "a.yaml").stdout, rf" {rate:.4g}/s .*\n +measured from 50 ms")
 
 
 if __name__ == "__main__":

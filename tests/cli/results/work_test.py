@@ -36,7 +36,7 @@ class Work(CliTest):
         self.assertEqual(["only 1 of 3 requests completed: 2 still open at the end"], report["warnings"])
         self.assertTrue(any("by a partition" in cause for cause in report["causes"]), report["causes"])
         text = self.expect(OK, self.conclave("run", "s.yaml")).stdout
-        self.assertIn("requests: 3 offered, 1 completed, 0 failed, 2 open", text)
+        self.assertRegex(text, r"requests +1 of 3 .*\n +2 open")
         self.assertIn("PASS with 1 warning", text)
 
     def test_a_saturated_link_is_named(self):

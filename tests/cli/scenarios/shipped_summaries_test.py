@@ -38,15 +38,19 @@ class ShippedSummaries(unittest.TestCase):
                       if each in failed or (each["kind"] == "vacuous" and each["name"] in warned)]
             self.assertEqual(sorted(marked, key=lambda each: each[0] == "?"), re.findall(r"^  ([✘?]) (\w+)", summary, re.MULTILINE))
             self.assertEqual(len(failed), len(re.findall(r"^ +required: ", summary, re.MULTILINE)))
-            for label, key in (("warning", "warnings"), ("(?:note|assumed)", "notes"), ("cause", "causes")):
-                self.assertEqual(len(report[key]), len(re.findall(rf"^[ !]*{label}: ", summary, re.MULTILINE)), key)
+            notes = [each for each in report["advisories"] if each["level"] == "note" and each["values"].get("shown") != ""]
+            for label, listed in (("warning", report["warnings"]), ("(?:note|assumed)", notes), ("cause", report["causes"][:3])):
+                self.assertEqual(len(listed), len(re.findall(rf"^[ !]*{label}: ", summary, re.MULTILINE)), label)
+            if report["causes"][3:]:
+                self.assertIn(f" {len(report['causes']) - 3} more with --verbose", unwrapped(summary))
         self.check_each(check)
 
     def test_each_kind_of_work_stands_once_and_counts_add_up(self):
         def check(summary, report):
             for kind, work in report["work"].items():
-                (line,) = re.findall(rf"^    {kind.replace('_', ' ')}  +(\d+ of \d+ completed[^·\n]*)", summary, re.MULTILINE)
-                completed, offered, *rest = map(int, re.findall(r"\d+", line))
+                (row,) = re.findall(rf"^    {kind.replace('_', ' ')}  +(\d+) of (\d+)(?:  .*)?\n( {{8}}.*)?", summary, re.MULTILINE)
+                ended = re.findall(r"(\d+) (?:failed|cancelled|expired|refused|open)", row[2])
+                completed, offered, *rest = map(int, (*row[:2], *ended))
                 self.assertEqual((work["completed"], work["offered"]), (completed, offered))
                 self.assertEqual(offered, completed + sum(rest))
             sides = re.search(r"^    network  +([^:]*):([^·\n]*)", summary, re.MULTILINE).groups()

@@ -112,7 +112,9 @@ class AssumedValues(ShortScenario):
 
     def test_the_summary_names_them(self):
         printed = self.expect(OK, self.conclave("run", self.file(consensus(platform={"cluster": {"racks": 2}})))).stdout
-        self.assertIn("\nassumed: `replicas: node`; seed 1; 1 agent in `client`; 3 hosts per rack\n", printed)
+        self.assertIn("\nassumed: `replicas: node`\n", printed)
+        self.assertIn("assumed: `replicas: node`; seed 1; 1 agent in `client`; 3 hosts per rack",
+                      self.simulate(consensus(platform={"cluster": {"racks": 2}}))["notes"])
 
     def test_each_family_finds_its_servers(self):
         model, calls = {"name": "m", "first_token": "1s", "per_token": "1ms"}, {"input_tokens": 9, "output_tokens": 9}
