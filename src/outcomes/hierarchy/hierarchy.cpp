@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/derivation.hpp"
 #include "core/estimate.hpp"
 #include "core/fault_events.hpp"
 #include "core/group_stack.hpp"
@@ -32,6 +33,7 @@
 #include "words/hierarchy/cores_note.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/move_note.hpp"
 #include "words/hierarchy/role_events.hpp"
 
 namespace conclave {
@@ -208,6 +210,7 @@ class HierarchyOutcome final : public Outcome,
   void annotated(Time at, const Record& note) override {
     executions_.annotated(at, note);
     if (const auto* own = note.as<CoresNote>()) cores_[own->member] = own->cores;
+    if (const auto* move = note.as<TaskMoveNote>()) moved_.emplace(move->job, move->task);
   }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
@@ -227,10 +230,7 @@ class HierarchyOutcome final : public Outcome,
     put_list(out, "jobs", std::move(jobs), jobs_.size());
     progress_.add_ends(out, whole_->warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
-    if (!members_.empty()) {
-      const Group& group = roster_.group_of(members_.begin()->first);
-      out["coordination"] = coordination_of(estimate_.options(group.name, group.protocol), designed_);
-    }
+    if (!members_.empty()) out["coordination"] = coordination_of(member_options(), designed_);
     add_assignments(out);
     OrderedJson& unassigned = out["unassigned_roles"] = OrderedJson::array();
     for (const RecordPtr& role : unassigned_) unassigned.push_back(value_of(role));
@@ -278,11 +278,9 @@ class HierarchyOutcome final : public Outcome,
     figures.add_key(progress_.deadline_summary(end.at));
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan)
-      figures.add_key(fmt::format(
-          "the {}job took {} ({} predicted{}{})", jobs_.size() > 1 ? "first " : "", rounded(*first.makespan),
-          rounded(first.predicted->as<PerformancePredicted>()->makespan),
-          first.predicted->as<PerformancePredicted>()->other_choices ? " for the earliest finish times" : "",
-          first.sold ? " without the auctions" : ""));
+      figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
+                                  rounded(*first.makespan), prediction_text(first)));
+    figures.add_key(moves_text());
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
                               rounded(latency.max)));
@@ -327,6 +325,34 @@ class HierarchyOutcome final : public Outcome,
     std::map<std::uint32_t, AgentId> workers;                   ///< whose result has counted, of such tasks
     bool open = false;
   };
+
+  const Value* member_options() const {
+    if (members_.empty()) return nullptr;
+    const Group& group = roster_.group_of(members_.begin()->first);
+    return estimate_.options(group.name, group.protocol);
+  }
+
+  static std::string prediction_text(const Job& job) {
+    const auto& predicted = *job.predicted->as<PerformancePredicted>();
+    return fmt::format("{} predicted{}{}{}", rounded(predicted.makespan),
+                       predicted.other_choices ? " for the earliest finish times" : "",
+                       predicted.ignores_fallback ? " with `fallback: generalist`" : "",
+                       job.sold ? " without the auctions" : "");
+  }
+
+  std::uint64_t tasks_moved() const {
+    const auto is_own = [&](const auto& task) { return jobs_.contains(task.first); };
+    return static_cast<std::uint64_t>(std::ranges::count_if(whole_->moved_, is_own));
+  }
+
+  /// Empty unless managers have overruled a scheduler that the scenario names.
+  std::string moves_text() const {
+    const Value* options = member_options();
+    if (!options || !is_given(*options, "scheduler") || tasks_moved() == 0) return {};
+    const bool is_off = is_given(*options, "rebalance") && options->find("rebalance")->text == "false";
+    return fmt::format("managers moved {} {}", counted(tasks_moved(), "scheduled task"),
+                       is_off ? "after reorganisations" : "(see `rebalance`)");
+  }
 
   /// Of the message inside the envelopes of delivery layers.
   static std::string_view kind_of(const Event& event) {
@@ -426,6 +452,7 @@ class HierarchyOutcome final : public Outcome,
     out["hand_over"] = {{"messages", hand_over_messages_}, {"bytes", hand_over_bytes_}, {"downtime_ns", down_.count()}};
     out["escalations"] = escalations_;
     out["tasks_exchanged"] = exchanged_;
+    out["tasks_moved"] = tasks_moved();
     OrderedJson& accusations = out["accusations"] = OrderedJson::array();
     for (const auto& [what, count] : accusations_)
       accusations.push_back({{"agent", roster_.name(what.first)}, {"offence", what.second}, {"times", count}});
@@ -588,6 +615,8 @@ class HierarchyOutcome final : public Outcome,
     std::vector<std::string_view> assumed;
     if (job.predicted && job.predicted->as<PerformancePredicted>()->other_choices)
       assumed.emplace_back("each task goes to the worker that finishes it first, which this scheduler need not choose");
+    if (job.predicted && job.predicted->as<PerformancePredicted>()->ignores_fallback)
+      assumed.emplace_back("any worker does the tasks of a vacant role, as with `fallback: generalist`");
     if (job.sold) assumed.emplace_back("a sale takes no time, and finds a free contractor as fast as its seller");
     if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
@@ -717,9 +746,10 @@ class HierarchyOutcome final : public Outcome,
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  const HierarchyOutcome* whole_ = this;  ///< the outcome of the whole run, which alone is told the next two
+  const HierarchyOutcome* whole_ = this;  ///< the outcome of the whole run, which alone is told the next three
   Time warm_up_end_ = kStartOfRun;
   std::map<AgentId, std::uint32_t> cores_;
+  std::set<std::pair<std::uint64_t, std::uint32_t>> moved_;  ///< jobs and tasks
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;

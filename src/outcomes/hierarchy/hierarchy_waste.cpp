@@ -33,6 +33,7 @@ bool shows_fault(const Event& event) {
 void HierarchyWaste::observe(const Event& event) {
   if (!faults_ && shows_fault(event)) faults_ = true, void_bounds(kAfterFault);
   if (event.kind != EventKind::emitted) return;
+  follow_profiles(event);
   const auto on_started = [&](const TaskStarted& task) { repeated_ += !started_.emplace(task.job, task.task).second; };
   const auto on_job_finished = [&](const JobFinished& finished) {
     if (open_.erase(finished.job) == 0) return;
@@ -45,9 +46,11 @@ void HierarchyWaste::observe(const Event& event) {
     bounded_.erase(stopped->job);
   }
   if (event.record->as<RoleChanged>()) void_bounds("a worker changed its role during the job");
+  if (const auto* said = event.record->as<PerformancePredicted>()) ignores_fallback_ = said->ignores_fallback;
+  if (event.record->as<FallbackExecuted>() && ignores_fallback_) void_bounds("managers did the tasks of a vacant role");
   const auto on_bounded = [&](const MakespanBounded& bound) {
     const auto job = jobs_.find(bound.job);
-    if (job != jobs_.end() && !job->second.lower && !has_layer(event.agent, kAuctionedWork))
+    if (job != jobs_.end() && !job->second.lower && !has_false_profile_ && !has_layer(event.agent, kAuctionedWork))
       job->second.lower = bound.lower;
   };
   dispatch<TaskStarted, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused, FallbackExecuted,
@@ -61,6 +64,20 @@ void HierarchyWaste::observe(const Event& event) {
           [&](const MemberAccused& said) { accusations_++, false_accusations_ += roster_.truthful(said.accused); },
           [&](const FallbackExecuted&) { fallbacks_++; },
           [&](const Reorganised&) { void_bounds("the organisation changed during the job"); },
+      });
+}
+
+void HierarchyWaste::follow_profiles(const Event& event) {
+  const auto on_registered = [&](AgentId member) { has_false_profile_ |= falsifiers_.contains(member); };
+  dispatch<FaultInjected, AssignmentCertified, RoleAssigned, MemberDeclined>(
+      *event.record,
+      Overload{
+          [&](const FaultInjected& fault) {
+            if (fault.message == "hierarchy_profile" && !roster_.truthful(event.agent)) falsifiers_.insert(event.agent);
+          },
+          [&](const AssignmentCertified& problem) { std::ranges::for_each(problem.agents, on_registered); },
+          [&](const RoleAssigned& role) { on_registered(role.holder); },
+          [&](const MemberDeclined& declined) { on_registered(declined.member); },
       });
 }
 
@@ -125,10 +142,9 @@ OrderedJson HierarchyWaste::value(std::uint64_t unplaced, const TaskExecutions::
 
 void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced,
                                  const TaskExecutions::Totals& times) const {
-  if (const std::optional<Comparison> worst = least_efficient())
-    figures.add_key(jobs_.size() > 1 ? fmt::format("jobs took up to {:.2f} times their minimum", worst->ratio())
-                                     : fmt::format("the job took {:.2f} times its minimum of {}", worst->ratio(),
-                                                   rounded(worst->lower)));
+  // With several jobs, the ratio would mostly show that a small one had to queue.
+  if (const std::optional<Comparison> only = jobs_.size() == 1 ? least_efficient() : std::nullopt)
+    figures.add_key(fmt::format("the job took {:.2f} times its minimum of {}", only->ratio(), rounded(only->lower)));
   std::vector<std::string> losses;
   const auto add = [&](std::uint64_t count, std::string_view noun, std::string_view more = {}) {
     if (count > 0) losses.push_back(counted(count, noun).append(more));
@@ -137,7 +153,7 @@ void HierarchyWaste::add_figures(SummaryFigures& figures, std::uint64_t unplaced
   const Duration repeating = times.wasted - times.aborted;
   add(repeated_, "repeated execution", repeating > Duration() ? fmt::format(" ({})", rounded(repeating)) : "");
   add(times.aborts, "execution", fmt::format(" for stopped jobs ({})", rounded(times.aborted)));
-  add(unplaced, "member", " without a place");
+  add(unplaced, "member", " outside the tree");
   add(fallbacks_, "fallback execution");
   if (!losses.empty()) figures.add_key("waste: " + join_text(losses, ", "));
 }

@@ -47,6 +47,7 @@ class HierarchyWaste {
     double ratio() const { return seconds(makespan) / seconds(lower); }
   };
 
+  void follow_profiles(const Event& event);
   void on_predicted(const Event& event, std::uint64_t id, bool bounded);
   /// The bound holds for no job that is open now.
   void void_bounds(std::string_view reason);
@@ -60,6 +61,9 @@ class HierarchyWaste {
   std::set<std::uint64_t> open_;
   std::set<std::uint64_t> bounded_;  ///< open, and no reason against the upper bound has come up
   bool faults_ = false;
+  bool ignores_fallback_ = false;   ///< of the last prediction
+  std::set<AgentId> falsifiers_;    ///< Byzantine members whose fault has acted on their profile
+  bool has_false_profile_ = false;  ///< a root has registered one of them, so its lower bounds are unreliable
   std::set<std::pair<std::uint64_t, std::uint32_t>> started_;  ///< jobs and tasks
   std::uint64_t accusations_ = 0;
   std::uint64_t false_accusations_ = 0;

@@ -385,6 +385,7 @@ struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
   std::optional<OrderPosition> position{};  ///< empty if it is the default
   /// Follows from the group's options, which every member knows, so it is not among the fields.
   StatedOrder stated_order{};
+  bool binding_plan = false;  ///< `only` comes from a schedule that is not optional; likewise not among the fields
   std::uint64_t turn() const { return position ? position->turn : 0; }
   TaskName follows() const { return {name.job, position ? position->follows : kNoTask}; }
   static void fields(auto& self, auto& field) {

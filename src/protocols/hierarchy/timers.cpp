@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <vector>
 
+#include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
 #include "words/consensus/commit_estimate.hpp"
 
 namespace conclave {
@@ -23,19 +26,32 @@ constexpr std::uint64_t kNodeBytes = 50;
 /// Heartbeats may use the inverse of this share of a manager's link and processor.
 constexpr std::uint64_t kHeartbeatHeadroom = 4;
 
-/// The largest of the jobs that owners offer to this group.
-JobSize largest_job(const Deployment& deployment) {
-  JobSize largest;
+/// The jobs of one group of owners.
+struct OwnerLoad {
+  JobSize job;                ///< the largest
+  const OfferedLoad* offers;  ///< null without a workload
+};
+
+std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
+  std::vector<OwnerLoad> owners;
   for (const Group& group : deployment.roster.groups()) {
     const Value* owner = deployment.estimate.options(group.name, "job_owner");
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
     Diagnostics none;  // the owner has read it already
     const std::optional<JobSection> section = ParamType<JobSection>::read(*owner->find("job"), none);
     const ReplayedJobs log(deployment.estimate, deployment.roster, group);
-    const JobSize size = section ? size_of_job(largest_replayed_job(*section, log)) : JobSize();
-    largest = {std::max(largest.tasks, size.tasks), std::max(largest.offer_bytes, size.offer_bytes),
-               std::max(largest.data_bytes, size.data_bytes)};
+    if (section)
+      owners.push_back(
+          {size_of_job(largest_replayed_job(*section, log)), offered_load(deployment.estimate, group.agents)});
   }
+  return owners;
+}
+
+JobSize largest_job(const std::vector<OwnerLoad>& owners) {
+  JobSize largest{.least_flops = UINT64_MAX};
+  for (const auto& [size, offers] : owners)
+    largest = {std::max(largest.tasks, size.tasks), std::max(largest.offer_bytes, size.offer_bytes),
+               std::max(largest.data_bytes, size.data_bytes), std::min(largest.least_flops, size.least_flops)};
   return largest;
 }
 
@@ -55,17 +71,47 @@ Shape expected_shape(const MemberOptions& options, std::uint32_t members) {
   return shape;
 }
 
+/// True if the root may give out all tasks at once.
+bool may_lack_window(const MemberOptions& options) {
+  return options.structure == StructureKind::teams || options.structure == StructureKind::hybrid ||
+         options.structure == StructureKind::best;
+}
+
 /// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders.
 Duration burst_time(const MemberOptions& options, const PathEstimate& path, const JobSize& job) {
   const std::uint64_t members = path.receivers.count;
   const std::uint64_t copies = std::min<std::uint64_t>(options.electors, members);
-  const bool all_at_once = options.structure == StructureKind::teams || options.structure == StructureKind::hybrid ||
-                           options.structure == StructureKind::best;
-  const std::uint64_t orders = all_at_once ? job.tasks : std::min(job.tasks, members * options.window);
+  const std::uint64_t orders = may_lack_window(options) ? job.tasks : std::min(job.tasks, members * options.window);
   const MessageEstimate order{.bytes = kOrderBytes + job.data_bytes};
   const Duration outgoing = path.broadcast({.bytes = members * kNodeBytes}, copies) + path.broadcast(order, orders);
   const Duration incoming = path.message({.bytes = job.offer_bytes}) + path.fan_in(order, std::min(orders, members));
   return std::max(outgoing, incoming) - 2 * (path.worst + path.hold);
+}
+
+/// The tasks of the root's longest busy period, if it begins after `start` and needs `each` for a result.
+std::uint64_t tasks_in_busy_period(const std::vector<OwnerLoad>& owners, Duration start, Duration each) {
+  constexpr std::uint64_t kOpenJobsMost = 1000;  // that a root holds, so the iteration ends
+  for (std::uint64_t tasks = 0;;) {
+    std::uint64_t offered = 0;
+    for (const auto& [job, offers] : owners)
+      if (offers) offered += job.tasks * std::min(kOpenJobsMost, offers->most_within(start + repeated(each, tasks)));
+    if (offered <= tasks) return tasks;
+    tasks = offered;
+  }
+}
+
+/// The longest time that the root needs for the results that wait for its processor. Each core can end a task at the
+/// same time, and its further tasks add to the queue as far as the workers together are faster than the root.
+Duration result_queue_time(const MemberOptions& options, const AgentsEstimate& members,
+                           const std::vector<OwnerLoad>& owners) {
+  const Duration each = members.handling + members.verify;
+  if (each == Duration() || owners.empty()) return {};
+  const std::uint64_t cores = std::uint64_t{members.count} * (options.all_cores ? std::max(1U, members.host_cores) : 1);
+  std::uint64_t orders = tasks_in_busy_period(owners, 2 * options.register_for, each);
+  if (!may_lack_window(options)) orders = std::min(orders, cores * options.window);
+  if (orders <= cores) return repeated(each, orders);
+  const Duration task = work_time(largest_job(owners).least_flops, std::max(members.speed.flops, options.speed.flops));
+  return repeated(each, cores) + repeated(each - task / static_cast<std::int64_t>(cores), orders - cores);
 }
 
 void derive_planning(MemberOptions& options, const PathEstimate& path, Derivation& derivation) {
@@ -101,6 +147,23 @@ Duration heartbeat_stall(const PathEstimate& path) {
   return std::max(path.stall, repeated(path.repair(), 3));
 }
 
+Duration wanted_lease(Duration beat, Duration round_trip, Duration burst, Duration stall) {
+  return std::max(beat * 4, beat * 2 + 2 * (round_trip + burst) + stall);
+}
+
+/// The queue of results with the heartbeats' share, or zero if it cannot outlast the lease. A renewal waits in it
+/// twice: as the root's timer, and as the electors' answer.
+Duration critical_result_queue(Duration queue, Duration beat, Duration lease) {
+  if (2 * (beat + queue) <= std::max(lease, MemberOptions().lease)) return {};
+  return queue + queue / static_cast<std::int64_t>(kHeartbeatHeadroom - 1);
+}
+
+/// Behind such a queue all tasks seem late. No window limits the results of their copies, so they would prolong it.
+void derive_speculation(MemberOptions& options, Duration queue, const Derivation& derivation) {
+  if (!options.speculate || options.speculate_after || derivation.given("lease")) return;
+  derivation.at_least("speculate_after", options.speculate_after.emplace(), queue);
+}
+
 void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,
                               Derivation& derivation) {
   const Duration beat = options.heartbeat;
@@ -110,7 +173,7 @@ void derive_failure_detection(MemberOptions& options, Duration round_trip, Durat
   derivation.at_least("timeout", options.timeout, std::max(beat * 7 / 2, beat + delays),
                       by_timeout ? beat + round_trip : Duration(),
                       "the first heartbeat of a new subordinate may take that long");
-  derivation.at_least("lease", options.lease, std::max(beat * 4, beat * 2 + delays),
+  derivation.at_least("lease", options.lease, wanted_lease(beat, round_trip, burst, stall),
                       by_lease ? beat * 2 + round_trip : Duration(),
                       "a distant elector confirms a heartbeat of the root after that time");
 }
@@ -121,6 +184,7 @@ JobSize size_of_job(const JobSection& section) {
   HierarchyJob job;
   job.tasks = make_job(section, Stream(0, "job"));
   JobSize size{.tasks = job.tasks.size(), .offer_bytes = job.encode().wire_bytes()};
+  if (!job.tasks.empty()) size.least_flops = std::ranges::min_element(job.tasks, {}, &JobTask::flops)->flops;
   for (const JobTask& task : job.tasks)
     if (task.bytes <= kBulkBytes)
       size.data_bytes =
@@ -142,10 +206,16 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   derive_planning(options, path, derivation);
   const Shape shape = expected_shape(options, group.count);
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
-  const Duration burst = burst_time(options, path, largest_job(deployment));
+  const std::vector<OwnerLoad> owners = owner_loads(deployment);
+  Duration burst = burst_time(options, path, largest_job(owners));
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
   if (options.heartbeat > Duration()) {
     derive_heartbeat(options, path, shape.span, derivation);
+    const Duration queue =
+        critical_result_queue(result_queue_time(options, path.receivers, owners), options.heartbeat,
+                              wanted_lease(options.heartbeat, placing, burst, heartbeat_stall(path)));
+    if (queue > burst) derive_speculation(options, queue, derivation);
+    burst = std::max(burst, queue);
     derive_failure_detection(options, placing, burst, heartbeat_stall(path), derivation);
   }
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,

@@ -13,6 +13,7 @@ struct JobSize {
   std::uint64_t tasks = 0;
   std::uint64_t offer_bytes = 0;  ///< of the message that offers the job
   std::uint64_t data_bytes = 0;   ///< the most data of one task that travel in a message, not in a transfer
+  std::uint64_t least_flops = 0;  ///< the estimated work of its shortest task
 };
 JobSize size_of_job(const JobSection& section);
 

@@ -213,6 +213,8 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   std::uint64_t load_max = 0;
   /// The scheduler chooses workers by a rule of its own, while the makespan assumes the earliest finish. Not encoded.
   bool other_choices = false;
+  /// The makespan assumes that any worker does the tasks of a vacant role, although `fallback` differs. Not encoded.
+  bool ignores_fallback = false;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);

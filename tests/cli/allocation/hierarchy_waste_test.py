@@ -234,7 +234,7 @@ class Reports(WasteTest):
         document = scenario(5, options, {"tasks": 8, "kinds": 2, "work": "1Gf"}, 10, [crash(3, 0.5)])
         text = " ".join(self.conclave("run", self.write("scenario.yaml", json.dumps(document)), "--no-trace").stdout.split())
         self.assertRegex(text, r"the job took 2\.\d\d times its minimum of 1\.6 s")
-        self.assertRegex(text, r"waste: 1 repeated execution \(\d+ ms\), 1 member without a place, [45] fallback executions")
+        self.assertRegex(text, r"waste: 1 repeated execution \(\d+ ms\), 1 member outside the tree, [45] fallback executions")
 
     def test_a_false_accusation_is_counted(self):
         """The members declare a hundred times their real speed."""

@@ -134,6 +134,8 @@ def wasted(run, started):
 def jobs(run):
     predicted, begun, finished, bounds = (first(run.events(name), "job") for name in (
         "performance_predicted", "job_started", "job_finished", "makespan_bounded"))
+    if any(each.by in run.byzantine and each.get("message") == "hierarchy_profile" for each in run.events("fault_injected")):
+        bounds = {}
     for job in first(run.events("job_submitted"), "job"):
         entry = {"job": job}
         if job in predicted:

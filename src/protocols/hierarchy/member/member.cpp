@@ -122,13 +122,13 @@ void HierarchyMember::check(const Options& options, const Deployment& deployment
 }
 
 void HierarchyMember::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
-  derive_timers(options, deployment, derivation);
-  if (options.caller) note_capped_backoff(*options.caller, derivation);
-  options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   // The root's estimates do not include the auction, so sold tasks always seem to be late.
   if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
   if (!derivation.given("speculate") && options.caller) options.speculate = false;
+  derive_timers(options, deployment, derivation);
+  if (options.caller) note_capped_backoff(*options.caller, derivation);
+  options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many
   report_unused_caller(options, deployment, derivation);
   warn_about_options(options, deployment, derivation);
 }

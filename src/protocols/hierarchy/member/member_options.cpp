@@ -20,6 +20,9 @@ void add_plan(Params<MemberOptions>& table) {
            {.most = 1'000'000})
       .add("scheduler", &O::scheduler,
            "decides the order of tasks and their workers; by default `adaptive`, and `heft` for `structure: heft`")
+      .add("rebalance", &O::rebalance,
+           "move waiting tasks to idle workers, unless a static schedule has placed them. True by default; false keeps "
+           "each task where the scheduler put it")
       .add("job_order", &O::job_order,
            "order of jobs within a priority: the oldest first, equal shares of the work for their owners, or by the "
            "ranks of their tasks. By default `arrival`, or `rank` if the scheduler gives priorities")
@@ -36,6 +39,10 @@ void add_plan(Params<MemberOptions>& table) {
       .add("speculate", &O::speculate,
            "give a late task to a second worker as well; false by default with a `caller`, and inside the layer "
            "`auctioned`")
+      .add("speculate_after", &O::speculate_after,
+           "copy a task only once it is this late. By default there is no such wait, unless the derived `lease` "
+           "allows for a queue of results at the root")
+      .only_if("speculate is true")
       .add("caller", &O::caller, "provider, model and retries for tasks with `calls`")
       .add("delegation_tokens", &O::delegation_tokens,
            "tokens that each manager adds to the context of a task with `calls` when it delegates the task",
@@ -131,7 +138,7 @@ void add_care(Params<MemberOptions>& table) {
            "time that a subordinate may keep a task, per level of its branch, or three times its expected work if "
            "that is more. The second violation that no wrong estimate explains dismisses it. 0s: no limit")
       .add("demote_managers", &O::demote_managers,
-           "the root demotes a manager if a member repeatedly fails to join below it. True from edition 4 on")
+           "the root demotes a manager if a member repeatedly fails to join below it")
       .only_if("heartbeat is not 0s")
       .add("probation", &O::probation, "time for which a dismissed member gets no place");
 }

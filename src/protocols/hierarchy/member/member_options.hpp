@@ -87,6 +87,8 @@ struct MemberOptions {
   bool switch_roles = false;
   bool single_computation = false;
   std::optional<bool> demote_managers{};  ///< optional, so that earlier editions keep their resolved scenario
+  std::optional<bool> rebalance{};        ///< likewise; true if empty
+  std::optional<Duration> speculate_after{};
   static const ParamTable& params();
 };
 

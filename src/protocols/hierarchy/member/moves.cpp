@@ -7,6 +7,7 @@
 
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/team/load.hpp"
+#include "words/hierarchy/move_note.hpp"
 
 namespace conclave {
 
@@ -48,6 +49,7 @@ void HierarchyMember::on_reclaim(const View& view, AgentId from, const Hierarchy
   };
   const std::vector<OrderPtr> orders =
       team_.empty() ? labour_.release(view, request, out) : team_.take_waiting(named, request.most);
+  for (const OrderPtr& order : orders) note_task_move(order->name.job, order->name.task, out);
   give_back(view, orders, out);
   auto missing = static_cast<std::uint32_t>(request.most - orders.size());
   missing -= team_.forward_reclaim(request, missing, out);
@@ -74,6 +76,7 @@ bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name,
 
 /// Lends a task to a peer. A task that was borrowed from that peer is returned instead, so that it can move again.
 void HierarchyMember::lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out) {
+  note_task_move(order->name.job, order->name.task, out);
   if (exchange_.last_creditor(order->name) == peer) return give_back(view, {order}, out);
   exchange_.lend(view, peer, order, place_.epoch(), out);
 }
@@ -81,7 +84,7 @@ void HierarchyMember::lend(const View& view, AgentId peer, const OrderPtr& order
 /// Asks the peers for tasks for this team's idle cores. It is not called on an order, because while a job is being
 /// distributed a leader is idle only until its own share arrives.
 void HierarchyMember::seek_work(Outbox& out) {
-  if (!exchange_.may_seek()) return;
+  if (!exchange_.may_seek() || !options_.rebalance.value_or(true)) return;
   const Team::IdleCores idle = team_.idle_cores();
   exchange_.seek(place_.epoch(), idle.skills, idle.cores, idle.speed, out);
 }
@@ -91,7 +94,7 @@ void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySt
   const bool admitted = exchange_.admit(from, steal, view.now);
   const auto may_go = [&](TaskName name) { return admitted && !exchange_.loan_to(from, name); };
   const auto suits = [&](const HierarchyDelegate& order) {
-    return Team::can_lend(order, steal.skills) && may_go(order.name);
+    return Team::can_lend(order, steal.skills) && !team_.is_pinned(order) && may_go(order.name);
   };
   const auto share_of_kind = [&](std::uint32_t kind) { return exchange_.share_for(steal, kind); };
   std::vector<OrderPtr> orders = team_.give_away_half(steal.skills, may_go, share_of_kind);

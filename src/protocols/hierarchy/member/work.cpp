@@ -12,7 +12,8 @@ Team HierarchyMember::new_team() const {
   // With a task timeout, redundant copies are not recalled, so the timeout exposes a member that only claims to work.
   return Team({options_.window, options_.latency, bandwidth_of(options_), options_.task_timeout.count() == 0,
                options_.data == DataPath::direct, scheduler_->chooses() ? scheduler_.get() : nullptr,
-               options_.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, profile_.machine.memory},
+               options_.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, profile_.machine.memory,
+               options_.rebalance.value_or(true), options_.speculate_after},
               kOrderSent);
 }
 

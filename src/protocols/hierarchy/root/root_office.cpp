@@ -40,6 +40,12 @@ bool has_whole_script(const HierarchyJob& job) {
   return announced == job.later.size();
 }
 
+/// True if `fallback: manager` leaves all tasks of vacant roles to the root. A constrained task goes to any worker.
+bool root_does_fallback(const HierarchyJob& job, const std::vector<OrgNode>& nodes) {
+  return std::ranges::all_of(nodes, [](const OrgNode& node) { return node.parent == 0; }) &&
+         std::ranges::none_of(job.tasks, [](const JobTask& task) { return details_of(task).constrained(); });
+}
+
 }  // namespace
 
 RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler,
@@ -205,12 +211,19 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
   std::uint32_t needed = 0;
   for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
-  const std::uint32_t own = kinds_left_to_root(nodes, needed);
-  if (own == 0) return predict(epoch, job.job, job.tasks, nodes, facts, plan, urgencies, queue);
-  std::vector<OrgNode> with_working_root = nodes;
-  with_working_root[0].skills |= own;
-  rate(with_working_root);
-  return predict(epoch, job.job, job.tasks, with_working_root, facts, plan, urgencies, queue);
+  std::uint32_t own = kinds_left_to_root(nodes, needed), vacant = needed & ~own;
+  for (const OrgNode& node : nodes) vacant &= ~node.skills;
+  if (rules_.fallback == Fallback::manager && root_does_fallback(job, nodes)) own |= std::exchange(vacant, 0);
+  std::vector<OrgNode> with_working_root;
+  if (own != 0) {
+    with_working_root = nodes;
+    with_working_root[0].skills |= own;
+    rate(with_working_root);
+  }
+  PerformancePredicted predicted =
+      predict(epoch, job.job, job.tasks, own == 0 ? nodes : with_working_root, facts, plan, urgencies, queue);
+  predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
+  return predicted;
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
@@ -238,8 +251,8 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   if (open) return quickest.second == wanted.structure ? wanted : plan_as(quickest.second);
   if (quickest.first * 5 <= expected * 4) {
     StructureDesigned designed = *wanted.events.front()->as<StructureDesigned>();
-    designed.quicker =
-        fmt::format("{}: {} instead of {}", name(quickest.second), rounded(quickest.first), rounded(expected));
+    designed.quicker = fmt::format("{}: {} instead of {}", name(quickest.second), rounded_for_record(quickest.first),
+                                   rounded_for_record(expected));
     wanted.events.front() = share(std::move(designed));
   }
   return wanted;
@@ -560,6 +573,7 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
   if (uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
   order.only = timetable_->worker(order.name);
+  order.binding_plan = order.only != kNobody && !timetable_->is_optional(order.name.job);
   order.stated_order = timetable_->stated_order(order.name.job);
   const OrderPosition position{timetable_->turn(order.name), timetable_->follows(order.name)};
   if (position != OrderPosition()) order.position = position;

@@ -336,7 +336,7 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
   std::map<std::uint32_t, double> quota;  // by kind
   for (const auto& [rank, order] : queue_) {
     const std::uint32_t kind = order->task.kind;
-    if (!can_lend(*order, skills) || !may_go(order->name)) continue;
+    if (!can_lend(*order, skills) || is_pinned(*order) || !may_go(order->name)) continue;
     theirs.push_back(rank);
     quota[kind] += share_of_kind(kind);
   }

@@ -59,6 +59,8 @@ class Team {
     Scheduler* scheduler = nullptr;  ///< borrowed; asked for each task that has no planned worker, if set
     std::uint32_t own_cores = 1;     ///< of the manager, for tasks that fit none of its workers
     std::optional<std::uint64_t> own_memory{};
+    bool rebalance = true;  ///< otherwise every task is pinned
+    std::optional<Duration> speculate_after{};
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
@@ -183,6 +185,8 @@ class Team {
   bool has_queue() const { return !queue_.empty(); }
   /// True if a task waits here, or in a branch that has more tasks than workers for them.
   bool has_waiting() const;
+  /// True if the task must not move for the sake of an idle worker, as long as the organisation stays the same.
+  bool is_pinned(const HierarchyDelegate& order) const;
   /// Whether a team with these skills may be lent the task.
   static bool can_lend(const HierarchyDelegate& order, std::uint32_t skills);
   /// At most `most` of the least urgent tasks in the queue; they are gone from here.
@@ -376,6 +380,7 @@ class Team {
   void unload(const View& view, const Given& given);
   void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
+  bool waits_at_worker(const Report& report, const Given& given) const;
   bool forgive(TaskName name);
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
   void note_size(const Given& given);

@@ -10,6 +10,8 @@
 // A manager counts cores: a branch has an idle worker if it has fewer tasks of a kind than workers for it, and a
 // waiting task if it has more. A task stays if the idle worker would end it later, because it is slow or lacks the
 // data. A branch whose load differs from what it was given says so (load.hpp).
+//
+// Moves would flatter a bad scheduler, so a static schedule pins its tasks, and `rebalance: false` pins all.
 
 #include <algorithm>
 #include <chrono>
@@ -130,6 +132,10 @@ Team::IdleCores Team::idle_cores() const {
   }
   idle.speed /= std::max(1U, idle.cores);
   return idle;
+}
+
+bool Team::is_pinned(const HierarchyDelegate& order) const {
+  return !rules_.rebalance || (order.binding_plan && follows_plan(order));
 }
 
 /// True if a team with these skills may borrow the task. A restricted task is never lent, because that team may have no
@@ -276,7 +282,8 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   };
   const auto gains = [&](const Given& given) {
     const HierarchyDelegate& order = *given.order;
-    if (given.at > last_beat || (!given.plan_outdated && given.due >= view.now && follows_plan(order))) return false;
+    const bool stays = is_pinned(order) || (given.due >= view.now && follows_plan(order));
+    if (given.at > last_beat || (stays && !given.plan_outdated)) return false;
     const AgentId worker = opening_of(order).worker;
     if (worker == kNobody) return false;
     const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));

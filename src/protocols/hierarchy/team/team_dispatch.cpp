@@ -7,6 +7,7 @@
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/team/team.hpp"
+#include "words/hierarchy/move_note.hpp"
 
 namespace conclave {
 
@@ -66,10 +67,11 @@ Workforce::Work Team::work_of(const HierarchyDelegate& order) {
   return {order.task.flops, order.task.kind, by_role, order.task.details ? &*order.task.details : nullptr};
 }
 
-/// True if the order names a worker that can execute it. A plan is ignored once that worker's estimated speed has been
-/// corrected, but a further attempt still goes to the author of the previous one.
+/// True if the order names a worker that can execute it. With `rebalance`, a plan is ignored once that worker's
+/// estimated speed has been corrected, but a further attempt still goes to the author of the previous one.
 bool Team::follows_plan(const HierarchyDelegate& order) const {
   if (order.only == kNobody || !workforce_.can(order.only, work_of(order))) return false;
+  if (order.binding_plan && !rules_.rebalance) return true;
   return !misjudged_.contains(order.only) || details_of(order.task).previous != kNoTask;
 }
 
@@ -290,6 +292,8 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
       continue;
     }
     if (give_in_role(view, waiting, choice.worker)) continue;
+    if (order->binding_plan && misjudged_.contains(order->only) && choice.worker != order->only)
+      note_task_move(order->name.job, order->name.task, out);
     waiting = queue_.erase(waiting);
     give(view, to, order, choice);
   }
@@ -297,6 +301,16 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
   send_waiting(view, epoch, out);
   cancel_bookings(view.now, reserved);
   return own;
+}
+
+/// True if the tasks that the worker was given earlier leave too few cores for this one.
+bool Team::waits_at_worker(const Report& report, const Given& given) const {
+  std::uint32_t slots = 0;
+  for (const auto& [name, other] : report.given) {
+    const bool is_ahead = other.worker == given.worker && std::tie(other.at, other.due) < std::tie(given.at, given.due);
+    if (is_ahead && !other.over && !other.finished) slots += other.slots;
+  }
+  return slots > 0 && slots + given.slots > workforce_.cores(given.worker);
 }
 
 void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
@@ -308,6 +322,9 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
         continue;
       if (overdue_copies(*given.order) > 0) continue;
       if (given.due >= view.now && follows_plan(*given.order)) continue;  // on schedule
+      if (rules_.speculate_after && view.now - given.due < *rules_.speculate_after) continue;
+      // A copy of a task that has not started would move it.
+      if (is_pinned(*given.order) && !given.plan_outdated && waits_at_worker(report, given)) continue;
       late.emplace_back(given.due < view.now ? view.now - given.due : given.due - view.now, name, agent);
     }
   std::sort(late.rbegin(), late.rend());
