@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 
+#include "checkers/hierarchy/member_option.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -23,19 +24,20 @@ class SupervisionJudge final : public Checker {
  public:
   struct Options {
     std::optional<std::uint32_t> restarts;
-    Duration period = std::chrono::seconds(5);
+    std::optional<Duration> period;
     static const ParamTable& params() {
-      static const auto table = Params<Options>()
-                                    .add("restarts", &Options::restarts,
-                                         "incidents within `period` after which work may still be restarted; by "
-                                         "default as many as a manager tolerates")
-                                    .add("period", &Options::period, "time window for `restarts`");
+      static const auto table =
+          Params<Options>()
+              .add("restarts", &Options::restarts,
+                   "incidents within `period` after which work may still be restarted; by "
+                   "default as many as a manager tolerates")
+              .add("period", &Options::period, "time window for `restarts`; by default that of the members");
       return table;
     }
   };
 
   SupervisionJudge(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), restarts_(options.restarts), period_(options.period) {}
+      : roster_(facts.roster), estimate_(facts.estimate), restarts_(options.restarts), period_(options.period) {}
 
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent) || violation_) return;
@@ -77,6 +79,17 @@ class SupervisionJudge final : public Checker {
     std::uint32_t borne = 0;    ///< incidents that it may bear, as it was when this one began
   };
 
+  std::uint32_t restarts_allowed(AgentId manager, std::uint32_t reports) const {
+    if (restarts_) return *restarts_;
+    return hierarchy_option<std::uint32_t>(estimate_, roster_.group_of(manager), "restarts")
+        .value_or(reports == kAboveAll ? kAboveAll : restarts_borne(reports));
+  }
+
+  Duration period_of(AgentId manager) const {
+    if (period_) return *period_;
+    return hierarchy_option<Duration>(estimate_, roster_.group_of(manager), "period").value_or(std::chrono::seconds(5));
+  }
+
   void on_stopped(const Event& event, const WorkStopped& stopped) {
     Manager& own = managers_[event.agent];
     if (own.incident != stopped.incident) {
@@ -87,7 +100,7 @@ class SupervisionJudge final : public Checker {
              false,
              std::move(own.restarts),
              own.reports,
-             restarts_.value_or(own.reports == kAboveAll ? kAboveAll : restarts_borne(own.reports))};
+             restarts_allowed(event.agent, own.reports)};
       incidents_++;
     } else if (stopped.order >= own.order) {
       violation_.note(
@@ -100,26 +113,28 @@ class SupervisionJudge final : public Checker {
 
   void on_escalated(const Event& event, const Escalated& escalated) {
     Manager& own = managers_[event.agent];
-    own.escalated = own.incident == escalated.incident;
+    if (own.incident == escalated.incident) own.escalated = true;  // a later incident may have had no work to stop
     given_up_++;
   }
 
   /// The incident under way is over: if it was not given up, work has begun again.
   void close(AgentId manager, Manager& own) {
     if (own.incident == 0 || own.escalated) return;
-    while (!own.restarts.empty() && own.restarts.front() + period_ < own.begun.time) own.restarts.pop_front();
+    const Duration period = period_of(manager);
+    while (!own.restarts.empty() && own.restarts.front() + period < own.begun.time) own.restarts.pop_front();
     own.restarts.push_back(own.begun.time);
     most_ = std::max(most_, own.restarts.size());
     if (own.restarts.size() > own.borne)
       violation_.note(
           fmt::format("{} begins again after {} incidents within {}, the last at {:.6f} s, where {} are the most",
-                      roster_.name(manager), own.restarts.size(), rounded(period_), seconds(own.begun.time), own.borne),
+                      roster_.name(manager), own.restarts.size(), rounded(period), seconds(own.begun.time), own.borne),
           {{manager}, {{"incident", own.incident}}, {own.begun}});
   }
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   const std::optional<std::uint32_t> restarts_;
-  const Duration period_;
+  const std::optional<Duration> period_;
   std::map<AgentId, Manager> managers_;
   bool members_ = false;  ///< the run has a hierarchy
   std::uint64_t incidents_ = 0;

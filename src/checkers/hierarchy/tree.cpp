@@ -20,6 +20,7 @@
 #include <set>
 #include <vector>
 
+#include "checkers/hierarchy/member_option.hpp"
 #include "checkers/tcp_stalls.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -46,8 +47,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
               .add("orphaned", &Options::orphaned, "longest time without a live manager",
                    {.least = std::chrono::nanoseconds(1)})
               .add("outside", &Options::outside,
-                   "longest time that a live member may stay without a place. By default `orphaned` plus the members' "
-                   "`calm`, `join_within` and 20 heartbeats",
+                   "longest time that a live member may stay outside the tree. By default `orphaned` plus the "
+                   "members' `calm`, `join_within` and 20 heartbeats",
                    {.least = std::chrono::nanoseconds(1)});
       return table;
     }
@@ -82,7 +83,13 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
     if (const auto* joined = event.record->as<MemberJoined>()) on_joined(event, *joined);
   }
 
-  bool needs_time(Time stop_at) const override { return !violation_ && !judge_end({stop_at, false}).holds; }
+  /// A tree whose root is being replaced violates nothing, but gives no evidence either.
+  bool needs_time(Time stop_at) const override {
+    if (violation_) return false;
+    if (!judge_end({stop_at, false}).holds) return true;
+    const CaseCounts counts = cases(stop_at);
+    return counts.held == 0 && counts.undecided > 0;
+  }
   /// A member whose messages are cut off gets a later deadline with each of them, so the run does not wait for it.
   Time latest_deadline(Time now) const override {
     Time latest = kStartOfRun;
@@ -109,8 +116,13 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
     for (const auto& [agent, place] : places_) {
       if (!faults_.live(agent, end.at)) continue;
       inside += !outside_.contains(agent);
-      if (const std::string problem = judge(agent, place, end.at); !problem.empty() && !is_just_back(agent, end.at))
-        return {false, problem, places_.size(), {{agent}, {}, {place.joined}}};
+      if (outside_.contains(agent) && root_awaits_job(end.at)) continue;
+      if (const Problem problem = judge(agent, place, end.at); !problem.detail.empty() && !is_just_back(agent, end.at))
+        return {.holds = false,
+                .detail = problem.detail,
+                .judged = places_.size(),
+                .subject = {{agent}, {}, {place.joined}},
+                .reworded = problem.reworded};
     }
     for (const auto& [agent, outside] : outside_)
       if (const std::string problem = judge_outside(agent, outside, end.at); !problem.empty())
@@ -132,6 +144,13 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
     return counts;
   }
 
+  /// A root that was elected without knowing an organisation builds one only for the next job. Until then, the places
+  /// that members have left cannot be replaced.
+  bool root_awaits_job(Time end) const {
+    return elected_since_job_ != kNobody && outside_.contains(elected_since_job_) &&
+           faults_.live(elected_since_job_, end);
+  }
+
   /// Nothing is known of the places above a Byzantine manager.
   bool has_live_superiors(AgentId member, Time end) const {
     for (std::size_t steps = 0; steps <= places_.size() && member != kNobody; steps++) {
@@ -150,6 +169,12 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
     std::uint32_t position;
     AgentId manager;
     EventPlace joined;
+  };
+
+  /// The texts of a Verdict.
+  struct Problem {
+    std::string detail{};
+    std::string reworded{};
   };
 
   struct Outside {
@@ -178,9 +203,14 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
     if (member != outside_.end()) member->second.cut_off = event.time;
   }
 
+  /// A member that was removed for the first reason, its silence, may return at once.
+  static bool is_dismissal(const Reorganised& change) {
+    return std::count(kRemovalReasons.begin() + 1, kRemovalReasons.end(), change.reason) > 0;
+  }
+
   void note_membership(const Event& event) {
     dispatch<ProfileDeclared, PlaceLeft, MemberJoined, AssignmentCertified, RoleAssigned, MemberDeclined, MemberAccused,
-             AbilityObserved, JobSubmitted>(
+             Reorganised, AbilityObserved, LeaderElected, JobSubmitted>(
         *event.record,
         Overload{
             [&](const ProfileDeclared&) { outside_[event.agent] = {event}; },
@@ -193,8 +223,12 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
             [&](const RoleAssigned& role) { unwanted_.erase(role.holder); },
             [&](const MemberDeclined& declined) { unwanted_.insert(declined.member); },
             [&](const MemberAccused& accusation) { unwanted_.insert(accusation.accused); },
+            [&](const Reorganised& change) {
+              if (is_dismissal(change)) unwanted_.insert(change.about);
+            },
             [&](const AbilityObserved& seen) { unwanted_.insert(seen.agent); },
-            [&](const JobSubmitted&) { last_job_ = event.time; },
+            [&](const LeaderElected&) { elected_since_job_ = event.agent; },
+            [&](const JobSubmitted&) { last_job_ = event.time, elected_since_job_ = kNobody; },
         });
   }
 
@@ -231,11 +265,8 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
 
   Duration outside_most(const Group& group) const {
     if (outside_most_) return *outside_most_;
-    const Value* options = estimate_.options(group.name, group.protocol);
     const auto option = [&](std::string_view name, Duration otherwise) {
-      const Value* value = options ? options->find(name) : nullptr;
-      Diagnostics none;  // the members have read it already
-      return value ? ParamType<Duration>::read(*value, none).value_or(otherwise) : otherwise;
+      return hierarchy_option<Duration>(estimate_, group, name).value_or(otherwise);
     };
     return orphaned_ + option("calm", std::chrono::seconds(5)) + option("join_within", std::chrono::seconds(1)) +
            20 * option("heartbeat", std::chrono::milliseconds(100));
@@ -286,28 +317,29 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
   }
 
   /// What is wrong with a live member's place at the end; empty if nothing is, or if there is still time.
-  std::string judge(AgentId agent, const Place& place, Time end) const {
+  Problem judge(AgentId agent, const Place& place, Time end) const {
     if (agent == root_) return {};
     AgentId at = place.manager;
     std::set<AgentId> path{agent};
     while (at != kNobody && roster_.truthful(at)) {
-      if (!path.insert(at).second) return fmt::format("{} is above itself", roster_.name(agent));
+      if (!path.insert(at).second) return {fmt::format("{} is above itself", roster_.name(agent))};
       if (const std::optional<Time> dead = down_since(at, end)) {
         if (in_time(*dead, end)) return {};
         const Time due = std::max(*dead, repairable_since_) + orphaned_;
-        if (!roster_.honest(at)) return judge_faulty(agent, at, end);  // the same failure, in its released words
-        return fmt::format("{} stands below {}, which is gone since {:.6f} s, and has no other place by {:.6f} s",
-                           roster_.name(agent), roster_.name(at), seconds(*dead), seconds(due));
+        if (!roster_.honest(at)) return {judge_faulty(agent, at, end)};  // the same failure, in its released words
+        return {fmt::format("{} stands below {}, which is gone since {:.6f} s, and has no other place by {:.6f} s",
+                            roster_.name(agent), roster_.name(at), seconds(*dead), seconds(due))};
       }
       if (at == root_) return {};
       const auto above = places_.find(at);
       if (above == places_.end())
-        return fmt::format("{} reports to {}, which has no place", roster_.name(agent), roster_.name(at));
+        return {fmt::format("{} reports to {}, which has no place", roster_.name(agent), roster_.name(at))};
       at = above->second.manager;
     }
-    if (at != kNobody) return judge_faulty(agent, at, end);
+    if (at != kNobody) return {judge_faulty(agent, at, end)};
     if (in_time(place.joined.time, end)) return {};
-    return fmt::format("{} does not stand below the newest root, {}", roster_.name(agent), roster_.name(root_));
+    return {fmt::format("{} does not stand below the newest root, {}", roster_.name(agent), roster_.name(root_)),
+            fmt::format("{} is not in the tree of the current root, {}", roster_.name(agent), roster_.name(root_))};
   }
 
   /// A faulty manager may stand in the tree as long as it is not gone.
@@ -329,8 +361,9 @@ class Tree final : public Checker, public TcpStalls, public TimeDemand, public O
   const std::optional<Duration> outside_most_;
   std::map<AgentId, Place> places_;  ///< the last one of each
   std::map<AgentId, Outside> outside_;
-  std::set<AgentId> unwanted_;  ///< a root has considered them and given them no role, or they were accused
+  std::set<AgentId> unwanted_;  ///< a root has given them no role or dismissed them, or they were accused
   Time last_job_;
+  AgentId elected_since_job_ = kNobody;
   mutable Time repairable_since_;  ///< the network has healed and a root can be elected; set by judge_end()
   bool truthful_root_ = true;
   std::uint32_t span_ = 0;
