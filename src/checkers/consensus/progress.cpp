@@ -16,9 +16,11 @@
 #include <set>
 #include <vector>
 
+#include "checkers/met_bound.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/derived_end.hpp"
 #include "core/fault_traits.hpp"
 #include "core/join_text.hpp"
 #include "core/liveness_options.hpp"
@@ -59,7 +61,7 @@ bool judges_marked_work_of(const Group& group, std::optional<bool> stated, const
                       std::ranges::none_of(facts.roster.whole().groups(), is_of_consensus);
 }
 
-class Progress final : public Checker {
+class Progress final : public Checker, public OwnDeadlines {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
@@ -79,8 +81,7 @@ class Progress final : public Checker {
               .add("deltas", &Options::deltas, "the bound as a multiple of Δ, instead of `within`")
               .add(kAfterOlderWorkOption, &Options::after_older_work, kAfterOlderWorkMeaning)
               .add(kMarkedWorkOption, &Options::marked_work,
-                   "also judge the units that protocols mark with work events; by default true in edition 4, and "
-                   "before that only for a protocol that promises this check, or in a run without consensus");
+                   "also judge the units that protocols mark with work events");
       return table;
     }
   };
@@ -128,6 +129,19 @@ class Progress final : public Checker {
     if (marked_) marked_->observe(event);
   }
 
+  Time latest_deadline(Time) const override { return kStartOfRun; }  // the run knows `within`
+
+  /// Only an open request counts, because a system that answers late can still complete the work that depends on it.
+  bool has_failed(Time now) const override {
+    const WorkAccount::Source requests = judged_requests();
+    OlderWork older(requests, now);
+    bool is_overdue = false;
+    requests(now, [&](const WorkUnit& unit) {
+      is_overdue = is_overdue || (unit.state == WorkState::open && deadline(unit, older) < now);
+    });
+    return is_overdue;
+  }
+
   Advisories advisories() const override { return tally_.advisories(); }
 
   Verdict conclude(const RunEnd& end) override {
@@ -145,6 +159,8 @@ class Progress final : public Checker {
               {{slowest_to_}, {}, {}}};
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
+      verdict.reworded = fmt::format("{} of {} {} missed their deadline. The first: {}", tally_.cases().violated,
+                                     judged_, kinds, verdict.detail);
       verdict.detail = fmt::format("{} of {} {}: {}", tally_.cases().violated, judged_, kinds, verdict.detail);
       verdict.values.emplace_back("count", tally_.cases().violated);
       return verdict;
@@ -155,9 +171,7 @@ class Progress final : public Checker {
       detail += fmt::format(" = {} Δ, the slowest after {:.1f} Δ", within_ / delta_, seconds(worst_) / seconds(delta_));
     if (refused_ > 0) detail += fmt::format("; {} of them were refused", refused_);
     if (unjudged_ > 0) detail += fmt::format("; {} others were issued too late to judge", unjudged_);
-    if (has_queued_) detail += kQueuedWorkText;
-    std::string reworded = heal_at_ > kStartOfRun ? detail + "; the time before `heal_at` does not count" : "";
-    return {.detail = std::move(detail), .judged = judged_, .reworded = std::move(reworded)};
+    return met_bound(std::move(detail), judged_, has_queued_, heal_at_);
   }
 
   /// Between honest agents: nobody promises anything about the others.
@@ -179,14 +193,23 @@ class Progress final : public Checker {
     });
   }
 
-  /// Returns the kinds of work that it has judged, in words.
-  std::string judge_all(Time end) {
-    std::vector<std::string> kinds;
-    judge_kind(kRequestsWork, end, [&](Time at, const WorkAccount::Visit& visit) {
+  WorkAccount::Source judged_requests() const {
+    return [this](Time at, const WorkAccount::Visit& visit) {
       requests_->each(at, [&](const WorkUnit& unit) {
         if (!bundling_[index(unit.owner)]) visit(unit);
       });
-    });
+    };
+  }
+
+  Time deadline(const WorkUnit& unit, OlderWork& older) const {
+    const Time due = tally_.deadline(unit, within_);
+    return after_older_work_ ? older.deadline(unit, due, within_, requests_->timeline()) : due;
+  }
+
+  /// Returns the kinds of work that it has judged, in words.
+  std::string judge_all(Time end) {
+    std::vector<std::string> kinds;
+    judge_kind(kRequestsWork, end, judged_requests());
     if (judged_ > 0) kinds.emplace_back(kRequestsWork);
     for (const WorkAccount* account : marked_ ? (*marked_)->accounts() : std::vector<const WorkAccount*>()) {
       if (account->kind().role != WorkRole::workload) continue;
@@ -209,10 +232,7 @@ class Progress final : public Checker {
 
   void judge_kind(std::string_view kind, Time end, const WorkAccount::Source& units) {
     OlderWork older(units, end);
-    units(end, [&](const WorkUnit& unit) {
-      const Time due = tally_.deadline(unit, within_);
-      judge(kind, unit, after_older_work_ ? older.deadline(unit, due, within_, requests_->timeline()) : due, end);
-    });
+    units(end, [&](const WorkUnit& unit) { judge(kind, unit, deadline(unit, older), end); });
     has_queued_ = has_queued_ || older.has_excused();
     tally_.look_for_stop(units, end);
   }

@@ -17,6 +17,8 @@ namespace {
 
 /// Scheduled surveys are this part of the wait so far apart, so their number grows with its logarithm.
 constexpr std::int64_t kLooksPerWait = 8;
+/// The same for the reviews of a stalled run, in which the checkers compute all their deadlines.
+constexpr std::int64_t kReviewsPerWait = 32;
 /// Each extension for a computation adds that part too, so one task can take about 12,000 bounds.
 constexpr unsigned kWaitExtensionsMost = 80;
 
@@ -66,7 +68,7 @@ std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
   if (pending.events > last_activity_.events) last_activity_ = {now, pending.events};
   if (now < next_survey_.at && pending.events < next_survey_.events) return next_look(now);
 
-  WorkSurvey survey{.last_end = planned_until_};
+  WorkSurvey survey{.last_end = planned_until_, .last_completion = planned_until_};
   for (const WorkAccount* account : accounts_())
     if (account->kind().role != WorkRole::auxiliary) add_to_survey(*account, now, survey);
   const Time end = end_after(survey, now, pending);
@@ -121,7 +123,9 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
     if (needs_peer && unit.state != WorkState::completed && is_down_for_good(unit.peer, now)) return;
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
-      if (is_planned && unit.ended < now) survey.last_end = std::max(survey.last_end, unit.ended);
+      if (!is_planned || unit.ended >= now) return;
+      survey.last_end = std::max(survey.last_end, unit.ended);
+      if (unit.state == WorkState::completed) survey.last_completion = std::max(survey.last_completion, unit.ended);
       return;
     }
     if (!is_planned && unit.offered > planned_until_ + bound_) return;
@@ -132,18 +136,45 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
   });
 }
 
+bool DecidedEnd::has_failed(Time now) const {
+  return std::ranges::any_of(deadlines_, [now](const OwnDeadlines* checker) { return checker->has_failed(now); });
+}
+
+Time DecidedEnd::latest_deadline(Time now) const {
+  Time latest = kStartOfRun;
+  for (const OwnDeadlines* checker : deadlines_) latest = std::max(latest, checker->latest_deadline(now));
+  return latest;
+}
+
+Time DecidedEnd::busy_until(const WorkSurvey& survey) const {
+  return last_busy_ + std::max(bound_, (last_busy_ - survey.last_end) / kLooksPerWait);
+}
+
+bool DecidedEnd::is_lost(const WorkSurvey& survey, Time now) const {
+  const bool is_idle = busy_until(survey) < now;
+  const auto has_passed = [now](Time deadline) { return deadline > kStartOfRun && deadline < now; };
+  if (!has_failed(now))  // only work could still move a deadline that has passed
+    return is_idle && std::max(survey.due.value_or(now), survey.last_end + bound_) < now &&
+           has_passed(latest_deadline(now));
+  if (latest_deadline(now) < now) return true;
+  // The checks of dependent work get one more bound, so that the result can show what the failure has caused.
+  const auto is_due = [&](const OwnDeadlines* checker) { return has_passed(checker->latest_deadline(now)); };
+  return is_idle && (now - survey.last_completion - bound_ > bound_ || std::ranges::any_of(deadlines_, is_due));
+}
+
 Time DecidedEnd::end_of_wait(const WorkSurvey& survey, Time now) {
+  if (survey.due && now > std::max(survey.last_completion + bound_, next_review_)) {
+    if (is_lost(survey, now)) return now;
+    next_review_ = now + (now - planned_until_) / kReviewsPerWait;
+  }
   if (survey.last_end > extended_at_) extensions_ = 0;
   const Time end =
       std::max({survey.due.value_or(kStartOfRun), survey.last_end + bound_, extended_until_}) + Duration(1);
   if (now < end || extensions_ == kWaitExtensionsMost) return end;
   extensions_++;
   extended_at_ = now;
-  const auto has_failed = [now](const OwnDeadlines* checker) { return checker->has_failed(now); };
-  if (survey.due && std::ranges::none_of(deadlines_, has_failed))
-    extended_until_ = last_busy_ + std::max(bound_, (last_busy_ - survey.last_end) / kLooksPerWait);
-  for (const OwnDeadlines* checker : deadlines_)
-    extended_until_ = std::max(extended_until_, checker->latest_deadline(now));
+  if (survey.due && !has_failed(now)) extended_until_ = busy_until(survey);
+  extended_until_ = std::max(extended_until_, latest_deadline(now));
   return extended_until_ + Duration(1);
 }
 

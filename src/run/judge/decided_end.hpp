@@ -3,7 +3,8 @@
 //   - until a catch-up time, or `stop_after_work`, after the last unit of work has ended; or
 //   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound.
 //
-// It also waits for the checkers' own deadlines, and for the delayed effects of faults.
+// It also waits for the checkers' own deadlines, and for the delayed effects of faults. Once a liveness check has
+// failed, only completed units prolong the run, because a dead system can go on failing its units for hours.
 //
 // The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
 // number of times. The checkers conclude at that time, as with `stop_after_work`.
@@ -60,6 +61,7 @@ class DecidedEnd final : public EndRule {
  private:
   struct WorkSurvey {
     Time last_end{};            ///< of the plan, or of a planned unit
+    Time last_completion{};     ///< the same without the units that ended in another way
     std::optional<Time> due{};  ///< the latest deadline of the open units; nothing if none is open
     std::uint64_t open = 0;     ///< the number of these units
   };
@@ -75,6 +77,12 @@ class DecidedEnd final : public EndRule {
   Time next_look(Time now) const;
   bool is_down_for_good(AgentId id, Time now) const;
   void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
+  bool has_failed(Time now) const;
+  Time latest_deadline(Time now) const;
+  /// Until when the computations, transfers and movements so far prolong the wait.
+  Time busy_until(const WorkSurvey& survey) const;
+  /// True if a missed deadline has decided the run, and no work is under way whose results are worth the wait.
+  bool is_lost(const WorkSurvey& survey, Time now) const;
   /// Until when the run waits for open work or an undecided check.
   Time end_of_wait(const WorkSurvey& survey, Time now);
 
@@ -98,6 +106,7 @@ class DecidedEnd final : public EndRule {
   EventCount next_survey_;
   EventCount last_activity_;  ///< the last look that found new events
   Time last_busy_{};          ///< the last look that found a computation, a transfer or a movement
+  Time next_review_{};        ///< when is_lost() is next asked
   Time extended_at_{};
   Time extended_until_{};
   unsigned extensions_ = 0;  ///< since a planned unit last ended
