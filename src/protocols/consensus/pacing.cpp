@@ -3,6 +3,7 @@
 #include <numeric>
 
 #include "core/backoff.hpp"
+#include "core/group_stack.hpp"
 #include "protocols/consensus/client_load.hpp"
 
 namespace conclave {
@@ -17,6 +18,8 @@ Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures) 
 }
 
 namespace {
+
+constexpr std::uint64_t kLeaderTimePerRelayTime = 10;
 
 bool is_recipient(const Recipients& to, AgentId peer) {
   return to.as_list() ? std::ranges::binary_search(*to.as_list(), peer) : to.as_range().contains(peer);
@@ -106,6 +109,24 @@ bool RetransmitPacing::relays(const View& view, std::uint64_t request_bytes) con
   const std::uint64_t copies = std::max<std::uint64_t>(answer_bytes_ / 5 / sessions_ / request_bytes, 2);
   if (relay_one_in_ > 1 && relay_one_in_ > replicas_ / copies) return view.random.below(relay_one_in_) == 0;
   return copies >= replicas_ || view.random.below(replicas_) < copies;
+}
+
+RelayBudget::RelayBudget(RetransmitMode mode, Duration burst, const Deployment& deployment)
+    : credit_(repeated(burst, kLeaderTimePerRelayTime)) {
+  const Group& replicas = deployment.group;
+  const auto chooses_followers = [&](const Group* clients) {
+    const auto ask = option_in<std::string>(deployment.estimate.options(clients->name, "consensus_client"), "ask");
+    return ask == "nearest" || ask == "spread";
+  };
+  if (mode == RetransmitMode::paced &&
+      std::ranges::none_of(deployment.estimate.groups_naming(deployment.roster, replicas), chooses_followers))
+    interval_ = repeated(duplicate_cost(deployment, replicas), kLeaderTimePerRelayTime * (replicas.agents.count - 1));
+}
+
+bool RelayBudget::take(Time now) {
+  if (interval_ > Duration::zero() && earned_at_ > now + credit_) return false;
+  earned_at_ = std::max(earned_at_, now) + interval_;
+  return true;
 }
 
 void RecentAnswers::note(const View& view, AgentId peer, std::uint64_t position, std::uint64_t bytes,

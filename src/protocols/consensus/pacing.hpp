@@ -142,6 +142,21 @@ class RetransmitPacing {
   SendHistory history_;
 };
 
+/// A token bucket for the requests that a follower passes on. Most are copies of retries that the leader has received
+/// too, so those of all followers get 10% of its processor. There is no limit if clients choose followers on purpose.
+class RelayBudget {
+ public:
+  /// The copies that all followers pass on at once occupy the leader for about `burst`.
+  RelayBudget(RetransmitMode mode, Duration burst, const Deployment& deployment);
+  /// Deducts one request and returns true if it fits.
+  bool take(Time now);
+
+ private:
+  Duration interval_{};  ///< in which one request is earned
+  Duration credit_;
+  Time earned_at_{};  ///< when all requests so far will have been earned
+};
+
 /// The last answer above one packet that each peer was given. A reliable layer can hold back a peer's retries during a
 /// partition and deliver them all at once. Only the first of them is answered.
 class RecentAnswers {

@@ -122,7 +122,7 @@ void Raft::lead(const View& view, Outbox& out) {
   appended_.clear();
   out.cancel_timer(kElection);
   if (options_.check_quorum) out.set_timer(kElection, options_.election_timeout);
-  out.set_timer(kHeartbeat, timing_.after(view, options_.heartbeat));
+  await_heartbeat(view, out);
   read_queue_.clear();
   served_stage_ = needed_stage();
   await_change(view, out);

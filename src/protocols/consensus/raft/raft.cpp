@@ -61,7 +61,11 @@ Raft::Raft(const Options& options, const Deployment& deployment)
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
       lease_(options.lease.value_or(options.safe_lease(options.max_drift.share().value()))),
       first_incarnation_(deployment.instance == 0),
-      timing_(options.tick) {}
+      inputs_queue_(duplicate_cost(deployment, deployment.group) +
+                        deployment.estimate.of(deployment.group.agents).sign >
+                    Duration::zero()),
+      timing_(options.tick),
+      relay_budget_(options.retransmit, backlog_limit(), deployment) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {
   if (view.disk && !std::holds_alternative<Start>(input)) compact_disk(view, out);
@@ -80,6 +84,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       [&](const WorkFinished& sync) {
         if (sync.completed) on_synced(view, sync.key, out);
       });
+  if (is_heartbeat_overdue(view)) on_heartbeat(view, out);
   if (plan_) advance_plan(view, out);
   // Only committed entries are executed, and only executed entries are discarded.
   CONCLAVE_ASSERT(log_.base() <= executed_ && executed_ <= commit_);

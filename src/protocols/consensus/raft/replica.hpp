@@ -160,6 +160,8 @@ class Raft final : public Protocol {
   void append(const View& view, const ClientRequestPtr& request, Outbox& out);
   void propose(const View& view, const RaftEntry& entry, Outbox& out);
   void accepted(const View& view, std::uint64_t index, Outbox& out) const;
+  void await_heartbeat(const View& view, Outbox& out);
+  bool is_heartbeat_overdue(const View& view) const;
   void on_heartbeat(const View& view, Outbox& out);
   void replicate(const View& view, bool heartbeat, Outbox& out);
   std::uint32_t entries_from(std::uint64_t next) const;
@@ -167,8 +169,8 @@ class Raft final : public Protocol {
   Duration backlog_limit() const;
   std::uint32_t window_of(const RaftFollower& follower) const;
   RecordPtr append_from(std::uint64_t next, std::uint32_t count) const;
-  bool relays(const View& view, std::uint64_t bytes) const;
-  void forward(const View& view, const ClientRequestPtr& request, Outbox& out) const;
+  bool relays(const View& view, std::uint64_t bytes);
+  void forward(const View& view, const ClientRequestPtr& request, Outbox& out);
   void on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out);
   void on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out);
   void hear_leader(const View& view, AgentId leader, std::uint64_t term, Outbox& out);
@@ -247,7 +249,9 @@ class Raft final : public Protocol {
   const RetransmitPacing pacing_;
   const Duration lease_;
   const bool first_incarnation_;
+  const bool inputs_queue_;  ///< handling them takes time
   RaftTiming timing_;
+  RelayBudget relay_budget_;
 
   // Kept over a restart, or rebuilt from the disk.
   std::uint64_t term_ = 0;
@@ -262,6 +266,7 @@ class Raft final : public Protocol {
   Role role_ = Role::follower;
   AgentId leader_ = kNobody;  ///< of this term, as far as known
   std::optional<Time> heard_leader_;
+  Time heartbeat_due_{};                               ///< a leader's
   bool has_led_ = false;                               ///< clients may still take this replica for the leader
   VoteSet votes_;                                      ///< for this replica's candidacy
   std::vector<RaftFollower> followers_;                ///< by rank; a leader's

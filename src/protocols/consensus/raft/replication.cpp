@@ -23,13 +23,15 @@ void Raft::on_request(const View& view, const ClientRequestPtr& request, Outbox&
 }
 
 /// A client sends a new request to the first leader or to the last one that it knows, and a retry to all replicas. So
-/// these two always forward, and of the others only as many as the leader's link can take.
-bool Raft::relays(const View& view, std::uint64_t bytes) const {
-  if (plan_ && view.self == view.peers[plan_->first_member(due_stage(view))]) return true;  // in place of a non-member
-  return has_led_ || view.self == view.peers[options_.first_leader.value_or(0)] || pacing_.relays(view, bytes);
+/// these two forward, and of the others only as many as the leader's link can take. Its processor limits them all.
+bool Raft::relays(const View& view, std::uint64_t bytes) {
+  const bool replaces_non_member = plan_ && view.self == view.peers[plan_->first_member(due_stage(view))];
+  const bool is_asked_first =
+      replaces_non_member || has_led_ || view.self == view.peers[options_.first_leader.value_or(0)];
+  return (is_asked_first || pacing_.relays(view, bytes)) && relay_budget_.take(view.now);
 }
 
-void Raft::forward(const View& view, const ClientRequestPtr& request, Outbox& out) const {
+void Raft::forward(const View& view, const ClientRequestPtr& request, Outbox& out) {
   if (relays(view, request->bytes())) out.send(leader_, request);
 }
 
@@ -62,8 +64,20 @@ void Raft::accepted(const View& view, std::uint64_t index, Outbox& out) const {
   out.emit(Voted{.phase = "append", .view = log_.term_at(index), .sequence = index, .digest = log_.at(index).digest});
 }
 
+void Raft::await_heartbeat(const View& view, Outbox& out) {
+  const Duration wait = timing_.after(view, options_.heartbeat);
+  heartbeat_due_ = view.now + wait;
+  out.set_timer(kHeartbeat, wait);
+}
+
+/// The timer waits in one queue with the requests. A new leader starts with the backlog of a whole election, and
+/// would be deposed before it has worked that off.
+bool Raft::is_heartbeat_overdue(const View& view) const {
+  return role_ == Role::leader && inputs_queue_ && pacing_.paced() && view.now > heartbeat_due_ + backlog_limit();
+}
+
 void Raft::on_heartbeat(const View& view, Outbox& out) {
-  out.set_timer(kHeartbeat, timing_.after(view, options_.heartbeat));
+  await_heartbeat(view, out);
   await_change(view, out);
   renew_leadership(view, out);
   replicate(view, true, out);
