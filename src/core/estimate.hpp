@@ -1,5 +1,5 @@
 // An estimate of the fault-free deployment: delays, bandwidths, processing costs and workload. It holds the facts that
-// an operator knows when choosing timeouts. It does not depend on the seed, `faults`, `outages` or `swarm`.
+// an operator knows when choosing timeouts. No time depends on the seed, `faults`, `outages` or `swarm`.
 //
 //   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
 //   const Duration round = peers.broadcast({.bytes = 1000, .signatures = 1}) + peers.fan_in({.bytes = 100});
@@ -67,6 +67,12 @@ struct PathEstimate {
   /// The time for which those layers can hold a message behind a lost one, or for a silent agent. Only a timer that
   /// takes silence for a failure should add it.
   Duration stall{};
+  /// The share of TCP's segments that links lose at random; 0 without TCP. It is the only fact that follows `faults`,
+  /// because it limits the rate of a connection. No time below includes it.
+  struct SegmentLoss {
+    double lasting = 0;  ///< during most of the workload, and until its end
+    double peak = 0;     ///< at any time
+  } segment_loss{};
 
   /// One message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;

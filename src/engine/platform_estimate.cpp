@@ -6,9 +6,11 @@
 #include "core/assert.hpp"
 #include "core/geography.hpp"
 #include "engine/agent_clocks.hpp"
+#include "engine/network/edge_loss.hpp"
 #include "engine/processors.hpp"
 #include "host/clock_options.hpp"
 #include "host/disk_section.hpp"
+#include "scenario/faults/link_loss.hpp"
 
 namespace conclave {
 
@@ -36,6 +38,16 @@ Bandwidth share_of(SerialisationRate rate, std::uint32_t users) {
 template <class Amount>
 Amount least_known(Amount a, Amount b) {
   return a == Amount{} || (b != Amount{} && b < a) ? b : a;
+}
+
+/// A shorter period of loss ends within a few timeouts, so it is no reason to configure the whole run for it.
+constexpr Duration kPeakLossLengthLeast = std::chrono::seconds(10);
+
+bool side_has_all(const LinkSide& side, AgentRange agents) {
+  const auto has = [&](AgentId id) {
+    return std::ranges::any_of(side.agents, [id](AgentRange range) { return range.contains(id); });
+  };
+  return side.everyone() || std::all_of(agents.begin(), agents.end(), has);
 }
 
 }  // namespace
@@ -100,6 +112,7 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;
   if (network.tcp()) path.initial_window = network.initial_window;
+  path.segment_loss = out.segment_loss;
   return path;
 }
 
@@ -135,6 +148,48 @@ PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
   const auto last =
       std::partition_point(first, groups.end(), [&](const Group& group) { return index(group.agents.first) < end; });
   return {static_cast<std::size_t>(first - groups.begin()), static_cast<std::size_t>(last - groups.begin())};
+}
+
+/// Requires a span that is not empty.
+AgentRange PlatformEstimate::agents_of(GroupSpan span) const {
+  const AgentRange first = scenario_.roster.groups()[span.first].agents;
+  const AgentRange last = scenario_.roster.groups()[span.second - 1].agents;
+  return {first.first, index(last.first) + last.count - index(first.first)};
+}
+
+/// True if the period begins in the first third of the declared offers, and outlasts them.
+bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
+  const Time end_of_run(scenario_.stop_at);
+  for (std::size_t position = 0; position < scenario_.groups.size(); position++) {
+    const GroupWorkload* offered = workloads_->of(position);
+    if (!offered) continue;
+    const WorkloadSection& workload = *scenario_.groups[position].workload;
+    const Duration length = workload.duration.value_or(repeated(workload.every, workload.requests));
+    const Time start(workload.start), end = offered->open_loop() ? std::min(start + length, end_of_run) : end_of_run;
+    if (from > start + length / 3 || until < end) return false;
+  }
+  return true;
+}
+
+/// Of the faults on all links between the two sets, and of a graph's edges as seen from the first sender.
+PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) const {
+  const auto has_all_links = [&](const LinkDirection& direction) {
+    return side_has_all(direction.senders, senders) &&
+           std::ranges::any_of(direction.receivers,
+                               [&](const LinkSide& side) { return side_has_all(side, receivers); });
+  };
+  double peak = mean_edge_loss(scenario_, placed_[index(senders.first)],
+                               std::span(placed_).subspan(index(receivers.first), receivers.count));
+  double arrives = 1;
+  if (scenario_.heal_at == Duration::zero() || lasts_through_offers(kStartOfRun, Time(scenario_.heal_at)))
+    arrives -= peak;
+  for (const LinkFault& fault : scenario_.link_faults) {
+    if (!fault.directions.empty() && std::ranges::none_of(fault.directions, has_all_links)) continue;
+    const double rate = random_loss_rate(fault, scenario_.roster);
+    if (fault.until - fault.from >= kPeakLossLengthLeast) peak = std::max(peak, rate);
+    if (lasts_through_offers(fault.from, fault.until)) arrives *= 1 - rate;
+  }
+  return {.lasting = 1 - arrives, .peak = std::max(peak, 1 - arrives)};
 }
 
 const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const {
@@ -237,6 +292,7 @@ const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSp
       }
     }
   }
+  if (scenario_.network.tcp() && made.pairs > 0) made.segment_loss = segment_loss(agents_of(from), agents_of(to));
   return made;
 }
 

@@ -72,9 +72,13 @@ class PlatformEstimate final : public NetworkEstimate {
     double total_ns = 0;  ///< over all pairs
     double pairs = 0;
     SerialisationRate slowest;
+    PathEstimate::SegmentLoss segment_loss;
   };
 
   GroupSpan span_of(AgentRange agents) const;
+  AgentRange agents_of(GroupSpan span) const;
+  bool lasts_through_offers(Time from, Time until) const;
+  PathEstimate::SegmentLoss segment_loss(AgentRange senders, AgentRange receivers) const;
   // These require the lock.
   const Summary& summary(GroupSpan span) const;
   const Delays& delays(GroupSpan from, GroupSpan to) const;

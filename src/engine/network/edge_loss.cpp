@@ -13,6 +13,22 @@ namespace conclave {
 
 namespace {
 
+double loss_on_route(const PlatformGraph& graph, GraphRoutes& routes, std::uint32_t from, std::uint32_t to) {
+  double arrives = 1;
+  for (const GraphRoutes::Arc arc : routes.path(from, to))
+    arrives *= 1 - graph.links[arc / 2].directions.at(arc % 2).loss.value();
+  return 1 - arrives;
+}
+
+/// Null unless the platform has an edge with loss.
+std::shared_ptr<const PlatformGraph> graph_with_loss(const Scenario& scenario) {
+  const auto* file = std::get_if<PlatformFile>(&scenario.platform);
+  const auto loses = [](const GraphLink& link) {
+    return link.directions[0].loss != Probability() || link.directions[1].loss != Probability();
+  };
+  return file && file->graph && std::ranges::any_of(file->graph->links, loses) ? file->graph : nullptr;
+}
+
 class EdgeLoss final : public EachCopy<EdgeLoss> {
  public:
   EdgeLoss(std::shared_ptr<const PlatformGraph> graph, std::vector<std::uint32_t> placed)
@@ -34,10 +50,7 @@ class EdgeLoss final : public EachCopy<EdgeLoss> {
   Probability loss_between(std::uint32_t from, std::uint32_t to) const {
     if (from == to) return {};
     if (const auto known = losses_.find({from, to}); known != losses_.end()) return known->second;
-    double arrives = 1;
-    for (const GraphRoutes::Arc arc : routes_.path(from, to))
-      arrives *= 1 - graph_->links[arc / 2].directions.at(arc % 2).loss.value();
-    return losses_[{from, to}] = Probability::of(1 - arrives);
+    return losses_[{from, to}] = Probability::of(loss_on_route(*graph_, routes_, from, to));
   }
 
   const std::shared_ptr<const PlatformGraph> graph_;
@@ -49,12 +62,21 @@ class EdgeLoss final : public EachCopy<EdgeLoss> {
 }  // namespace
 
 std::unique_ptr<const LinkRule> edge_loss_rule(const Scenario& scenario, const std::vector<std::uint32_t>& placed) {
-  const auto* file = std::get_if<PlatformFile>(&scenario.platform);
-  const auto loses = [](const GraphLink& link) {
-    return link.directions[0].loss != Probability() || link.directions[1].loss != Probability();
-  };
-  if (!file || !file->graph || std::ranges::none_of(file->graph->links, loses)) return nullptr;
-  return std::make_unique<EdgeLoss>(file->graph, placed);
+  const auto graph = graph_with_loss(scenario);
+  return graph ? std::make_unique<EdgeLoss>(graph, placed) : nullptr;
+}
+
+double mean_edge_loss(const Scenario& scenario, std::uint32_t from, std::span<const std::uint32_t> hosts) {
+  const auto graph = graph_with_loss(scenario);
+  if (!graph) return 0;
+  GraphRoutes routes(*graph);
+  double total = 0, count = 0;
+  for (const std::uint32_t to : hosts) {
+    if (to == from) continue;
+    total += loss_on_route(*graph, routes, from, to);
+    count++;
+  }
+  return count > 0 ? total / count : 0;
 }
 
 }  // namespace conclave

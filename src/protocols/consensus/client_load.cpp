@@ -12,6 +12,7 @@
 
 #include "core/group_stack.hpp"
 #include "core/offers.hpp"
+#include "core/tcp.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/configured.hpp"
 
@@ -302,6 +303,18 @@ std::uint64_t two_digits_down(std::uint64_t number) {
   return number / unit * unit;
 }
 
+/// The bytes that a typical TCP connection carries in this time at this loss rate, and at least an initial
+/// window: the throughput equation of Padhye et al. (1998). Without loss it is the maximum.
+std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time) {
+  constexpr double kSegmentsMax = 1e12;
+  if (loss <= 0) return std::numeric_limits<std::uint64_t>::max();
+  const double round_trip = 2 * in_seconds(path.typical), timeout = round_trip + in_seconds(kRetransmissionMarginMin);
+  const double timeouts = std::min(1.0, 3 * std::sqrt(3 * loss / 8)) * loss * (1 + 32 * loss * loss);
+  const double segments = in_seconds(time) / (round_trip * std::sqrt(2 * loss / 3) + timeout * timeouts);
+  return two_digits_down(kSegmentBytes * static_cast<std::uint64_t>(std::clamp(
+                                             segments, static_cast<double>(path.initial_window), kSegmentsMax)));
+}
+
 }  // namespace
 
 MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
@@ -523,6 +536,11 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
                                      Duration plain_time, Duration view_max, Derivation& derivation) const {
   if (batch_bytes) return;
   conclave::derive_batch_bytes(batch_bytes, peers, time, load_.bulk, concurrent_);
+  // After one late view, each leader would otherwise propose the whole backlog, which grows faster than its timeout.
+  // A quorum includes connections below the mean rate, so the batch gets half of the time that the timeout leaves.
+  const Duration spare = (view_max - view_time_({})) / 2;
+  std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
+  if (batch_bytes) batch_bytes->bytes = std::min(batch_bytes->bytes, carried);
   if (!batch_bytes || !load_.open_loop)
     return note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
   std::optional<ByteCount> plain;
@@ -531,13 +549,16 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   const double usual = usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
   const MessageEstimate draining =
       std::ranges::min(batch_of(kViewsPerDrainingBatch * usual), full_, {}, &MessageEstimate::bytes);
-  const std::uint64_t least = batch_bytes->bytes, wanted = std::max({least, plain->bytes, draining.bytes});
+  // Loss in a part of the run must not limit the throughput of the rest.
+  carried = std::min(carried, std::max(bytes_despite_loss(peers, peers.segment_loss.peak, spare), draining.bytes));
+  const std::uint64_t least = std::min(batch_bytes->bytes, carried),
+                      wanted = std::min(std::max({least, plain->bytes, draining.bytes}), carried);
   std::uint64_t bytes = wanted;
   while (bytes > least && view_time_({.bytes = bytes, .signatures = draining.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
   batch_bytes = ByteCount{bytes};
   note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
-  if (bytes < draining.bytes && draining.bytes > load_.request_bytes)
+  if (bytes < std::min(draining.bytes, carried) && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
                                 "that is set, so a backlog drains slowly or not at all",
