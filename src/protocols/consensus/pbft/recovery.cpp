@@ -160,7 +160,10 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
   if (status.executed < low() && turn.small) out.send(from, checkpoints_.stable());
   for (const auto& [sequence, votes] : checkpoints_.votes())
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
-  if (status.view == view_ && active_ && status.active) send_slots_again(view, from, status, turn, budget, out);
+  if (status.view == view_ && active_ && status.active) {
+    send_slots_again(view, from, status, turn, budget, out);
+    ask_for_laggard(view, status, out);
+  }
   const bool knows_next_digest = !status.missing.empty() && status.missing.front().sequence == status.executed + 1;
   if (status.view > view_ && active_ && !status.active && !knows_next_digest)
     send_decisions(view, from, status.executed, kSlotsAgainMax, out);
@@ -201,6 +204,25 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
     }
     if (const auto& prepare = slot.prepares.of(self)) out.send(to, prepare);
     if (slot.own_commit) out.send(to, on_the_wire(slot.own_commit, 1, out));
+  }
+}
+
+/// A laggard can need the COMMIT of every live replica in this view, also for a slot that some have executed in an
+/// earlier one. If such a replica has lost a PREPARE, it is not stuck itself, so it asks on behalf of the laggard.
+///
+/// Safety: a STATUS only makes others repeat their messages, and the COMMIT still needs a prepared certificate of this
+/// view. Without one, this replica's next VIEW-CHANGE would deny its COMMIT, which proves an offence (forensics.cpp).
+/// The STATUS claims no accepted slot, so it causes no further one. A Byzantine laggard gets two per slot and period.
+void Pbft::ask_for_laggard(const View& view, const PbftStatus& status, Outbox& out) {
+  if (status.executed < low() || resend_timer_.quiet(view.now)) return;
+  const std::uint64_t last = std::min({executed_, status.highest, status.executed + kSlotsAgainMax});
+  for (auto entry = slots_.upper_bound(status.executed); entry != slots_.end() && entry->first <= last; ++entry) {
+    auto& [sequence, slot] = *entry;
+    if (slot.prepared || (slot.proposal && slot.decided != slot.proposal->digest)) continue;
+    if (view.now - slot.stated_at < pacing_.period() / 2) return;
+    const RecordPtr query = share(
+        PbftStatus{.view = view_, .active = true, .stable = low(), .executed = sequence - 1, .highest = sequence - 1});
+    return pacing_.broadcast_again(view, view.peers, query, std::exchange(slot.stated_at, view.now), out);
   }
 }
 

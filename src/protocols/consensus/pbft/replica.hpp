@@ -80,6 +80,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   static void check(const Options& options, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation);
+  /// The time for the messages of a view change with a full log.
+  static Duration longest_view_change(const Value& resolved, const Deployment& deployment);
   void step(const View& view, const Input& input, Outbox& out) override;
   std::uint32_t tally_of(const Message& message) const override;
   std::size_t absorb(std::span<const Ballot> run) override;
@@ -195,6 +197,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::vector<PbftStatus::Missing> missing_batches(std::size_t most) const;
   void tell_status(const View& view, Outbox& out);
   void on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out);
+  void ask_for_laggard(const View& view, const PbftStatus& status, Outbox& out);
   void send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
                        Outbox& out) const;
   void send_slots_again(const View& view, AgentId to, const PbftStatus& status, Turn turn, ByteBudget& budget,

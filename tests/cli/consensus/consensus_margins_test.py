@@ -1,0 +1,110 @@
+"""At default options, the consensus protocols keep deciding near the limits of what they tolerate."""
+
+import itertools
+import json
+import re
+import unittest
+
+from consensus_support import ConsensusTest
+from sizes import count, in_both_sizes, sample
+
+LOSS = {"link": "loss", "probability": "2%"}
+
+
+def group(protocol, n, workload, *, clients=1, replica=None, client=None, **sections):
+    return {"edition": 4,
+            "agents": [{"group": "replica", "count": n, "stack": [protocol], **(replica or {})},
+                       {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client or {},
+                        "workload": workload}], **sections}
+
+
+def parse_bytes(text):
+    number, prefix = re.fullmatch(r"([\d.]+)(k|M|)B", text).groups()
+    return float(number) * {"": 1, "k": 1e3, "M": 1e6}[prefix]
+
+
+def slowest(result):
+    return result["performance"]["latency_ns"]["max"] / 1e9
+
+
+class PbftLaggard(ConsensusTest):
+    def test_a_replica_that_has_executed_a_slot_fetches_the_prepares_that_a_laggard_needs(self):
+        """Replica[3] misses slot 1 in view 0, and needs the COMMIT of replica[2], which loses the first PREPAREs of view 1."""
+        faults = [{"link": "loss", "receivers": "replica[3]", "when": {"phase": "commit", "view": 0}},
+                  {"behaviour": "crash", "agents": "replica[0]", "at": "100ms"},
+                  {"link": "loss", "kinds": ["prepare"], "receivers": "replica[2]", "from": "100ms", "until": "3300ms"}]
+        for replica in ({}, {"disk": {"sync": "1ms"}}, {"pbft": {"commits": "macs"}}):
+            with self.subTest(replica):
+                content = group("pbft", 4, {"requests": 40, "every": "200ms"}, replica=replica, faults=faults)
+                self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", "out")
+                events = map(json.loads, (self.folder / "out/trace.jsonl").read_text().splitlines())
+                records = [event["record"] for event in events if event.get("agent") == 2 and "record" in event]
+                steps = [(each["name"], each.get("phase")) for each in records if each.get("view") == each.get("sequence") == 1]
+                self.assertEqual([("voted", "prepare"), ("certified", "prepare"), ("voted", "commit")], steps[:3])
+
+    @in_both_sizes
+    def test_f_crashes_and_loss(self):
+        faults = [{"behaviour": "crash", "agents": agents, "at": "2s"} for agents in ("replica[0]", "replica[10..12]")]
+        for seed in range(count(2, 10)):
+            with self.subTest(seed=seed):
+                self.complete(group("pbft", 13, {"rate": "2/s", "requests": 20}, seed=seed,
+                                    faults=[*faults, {**LOSS, "probability": "10%"}]))
+
+
+class BusyRaft(ConsensusTest):
+    @staticmethod
+    def busy(rate=750, clients=10, **sections):
+        workload = {"rate": f"{rate}/s", "duration": "4s", "arrivals": "poisson"}
+        return group("raft", 5, workload, clients=clients, replica={"handling": "1ms"}, **sections)
+
+    @in_both_sizes
+    def test_a_new_leader_works_off_the_backlog_of_its_election(self):
+        crash = {"behaviour": "crash", "agents": "replica[leader]", "at": "2s"}
+        for clients, faults in sample(itertools.product((10, 50), ([], [crash])), 3):
+            with self.subTest(clients=clients, faults=faults):
+                result = self.simulate(self.busy(clients=clients, faults=faults))
+                self.assertLessEqual(result["consensus"]["highest_view"], 4)
+                self.assertGreater(result["performance"]["completed_per_s"], 650)
+
+    def test_followers_pass_on_all_requests_of_clients_that_choose_them(self):
+        content = self.busy(400, 1, client={"ask": "spread"})
+        content["agents"][1]["workload"] |= {"start": "1s", "duration": "2s"}
+        content["agents"][1]["consensus_client"]["retry"] = "1s"
+        self.assertLess(slowest(self.simulate(content)), 1)
+
+
+class LossyTcp(ConsensusTest):
+    @staticmethod
+    def wan(protocol, duration="30s", payload="512B", **sections):
+        workload = {"rate": "100/s", "duration": duration, "payload": payload, "arrivals": "poisson"}
+        return group(protocol, 7, workload, clients=10, platform={"file": "platforms/wan_5_regions.xml"},
+                     network={"transport": "tcp"}) | sections
+
+    def batch_bytes(self, payload="512B", **sections):
+        self.simulate(self.wan("tendermint", "300ms", payload, **sections))
+        return parse_bytes(re.search(r"batch_bytes: (\S+)", (self.out / "scenario.yaml").read_text())[1])
+
+    @in_both_sizes
+    def test_rotating_leaders_keep_deciding(self):
+        for protocol in sample(("tendermint", "simplex", "hotstuff"), 3):
+            with self.subTest(protocol):
+                result = self.simulate(self.wan(protocol, seed=11, faults=[LOSS]))
+                self.assertGreater(result["performance"]["completed_per_s"], 70)
+
+    def test_only_loss_between_replicas_limits_the_batch(self):
+        plain, limited = self.batch_bytes(), self.batch_bytes(faults=[LOSS])
+        self.assertLess(limited, plain / 10)
+        for edit, expected in (({"senders": "replica"}, limited), ({"until": "5s"}, limited), ({"senders": "client"}, plain),
+                               ({"until": "100ms"}, plain)):
+            with self.subTest(edit):
+                self.assertEqual(expected, self.batch_bytes(faults=[LOSS | edit]))
+        self.assertEqual(self.batch_bytes(network={}), self.batch_bytes(network={}, faults=[LOSS]))
+
+    def test_loss_in_a_part_of_the_run_leaves_the_batch_that_the_rest_needs(self):
+        lasting, late, plain = (self.batch_bytes("100kB", faults=each) for each in ([LOSS], [LOSS | {"from": "200ms"}], []))
+        self.assertLess(lasting, late)
+        self.assertLess(late, plain)
+
+
+if __name__ == "__main__":
+    unittest.main()
