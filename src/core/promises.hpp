@@ -14,6 +14,8 @@
 
 namespace conclave {
 
+struct Deployment;
+
 /// Its texts must live as long as the process.
 struct Promises {
   /// Computes a time from the component's resolved options and the size of its group.
@@ -30,6 +32,8 @@ struct Promises {
   TimeOf longest_bound = nullptr;
   /// Replaces `longest_bound` with `derived_waits: actual`. At most `faulty` of the group's agents fail.
   Duration (*bound_for_faults)(const Value& options, std::uint32_t agents, std::uint32_t faulty) = nullptr;
+  /// The longest time that the messages of one change of leader take, if the protocol's timers do not cover it.
+  Duration (*leader_change)(const Value& options, const Deployment& deployment) = nullptr;
 };
 
 struct PromisedCheck {

@@ -16,6 +16,7 @@
 #include "observe/served_work.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/faults/leader_rows.hpp"
+#include "scenario/faults/link_loss.hpp"
 #include "scenario/groups/stack_components.hpp"
 #include "scenario/planned_times.hpp"
 
@@ -30,6 +31,8 @@ constexpr Duration kRecoveryStepLeast = std::chrono::seconds(1);
 constexpr std::uint64_t kRecoveryStepsPerBound = 10;
 /// Work waits for the fault itself, for a timer that has backed off meanwhile, and for the backlog.
 constexpr std::uint64_t kWaitsPerFault = 3;
+/// The option of a checker that bounds the time without any activity.
+constexpr const char* kSilenceOption = "quiet";
 
 /// Zero unless the option at this path is a duration.
 Duration timer_option(const Value* options, std::string_view path) {
@@ -135,6 +138,7 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
   if (!has_derived_rules(scenario_, position)) return chosen;
+  if (computes_own_bound(chosen) && chosen.options.find(kRecoveryOption)) return chosen;  // it counts from `heal_at`
   if (computes_own_bound(chosen)) {
     const Time healed = start_of_own_bound(find_component(CheckerKind::kName, chosen.name)->family);
     chosen.make = [make = chosen.make, healed](RunFacts facts) {
@@ -175,6 +179,8 @@ Value LivenessBounds::bounded_options(const CheckerCatalog::Chosen& promised) co
         usual && !options.find(bound) && option_applies_to(promised, bound))
       options.set(std::string(bound), ParamType<Duration>::write(
                                           std::max(*usual, of_family(family_of_timers(promised, scenario_.roster)))));
+  if (!options.find(kSilenceOption) && option_applies_to(promised, kSilenceOption))
+    options.set(kSilenceOption, ParamType<Duration>::write(longest_silence(checker.family)));
   return options;
 }
 
@@ -213,14 +219,18 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
   return bound;
 }
 
-/// Such a bound knows the size of the work, but not the timers. A run without `stop_at` has time for both.
+/// Such a bound knows the size of the work, but not the timers. A workload that lasts as long as the run counts with
+/// its start, because none of its work could be due otherwise.
 Time LivenessBounds::start_of_own_bound(std::string_view family) const {
   Time start = temporary_faults(scenario_).end;
-  if (!has_derived_end(scenario_) || declared_bound(family) > Duration::zero()) return start;
+  if (declared_bound(family) > Duration::zero()) return start;
   const Duration bound = of_family(family);
   for (const Group& group : scenario_.roster.groups())
-    if (const OfferedLoad* load = offered_load(estimate_, group.agents))
-      start = std::max(start, load->last_offer() + bound);
+    if (const OfferedLoad* load = offered_load(estimate_, group.agents)) {
+      const OfferSchedule offers = estimate_.offers(group.agents.first);
+      const bool is_endless = std::max(offers.until, load->last_offer()) >= Time(scenario_.stop_at);
+      start = std::max(start, (is_endless ? offers.start : load->last_offer()) + bound);
+    }
   return start;
 }
 
@@ -241,15 +251,50 @@ Duration LivenessBounds::catch_up() const {
   return std::max(kRecoveryStepLeast, repeated(step, 2));
 }
 
+Duration LivenessBounds::recovery_step(std::string_view family) const {
+  return std::max({kRecoveryStepLeast, longest_timer(family), network_round()}) + lasting_fault_delay(scenario_);
+}
+
+/// It is shorter than the bound of the work, so that a run lasts long enough to show it. A silence counts from
+/// `heal_at`.
+Duration LivenessBounds::longest_silence(std::string_view family) const {
+  const TemporaryFaults faults = temporary_faults(scenario_);
+  const Duration outages = faults.end > Time(scenario_.heal_at) ? repeated(faults.length, kWaitsPerFault) : Duration();
+  return rounded_up(std::max({repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(recovery_step(family), 2),
+                              tcp_backoff()}) +
+                    outages + slow_leader_changes());
+}
+
+/// TCP's timeout grows to the length of an outage, and doubles with each retransmission that is lost afterwards.
+Duration LivenessBounds::tcp_backoff() const {
+  constexpr double kNegligibleProbability = 1e-6;
+  constexpr int kLossesInRowMost = 10;
+  if (!scenario_.network.tcp()) return {};
+  const AgentRange all{AgentId{0}, scenario_.roster.size()};
+  const PathEstimate path = estimate_.between(all, all);
+  double loss = path.segment_loss.lasting;
+  for (const LinkFault& fault : scenario_.link_faults)
+    if (fault.until >= Time(scenario_.stop_at)) loss = std::max(loss, random_loss_rate(fault, scenario_.roster));
+  const double failure = loss * (2 - loss);  // of the segment or of its acknowledgement
+  Duration timeout = std::max(path.repair(), temporary_faults(scenario_).length), total{};
+  double probability = failure;
+  for (int losses = 0; losses < kLossesInRowMost && probability > kNegligibleProbability; losses++) {
+    timeout = std::min(repeated(timeout, 2), scenario_.network.max_rto);
+    total = std::min(total + timeout, kLongestDuration);
+    probability *= failure;
+  }
+  return total;
+}
+
 Duration LivenessBounds::of_family(std::string_view family) const {
-  const Duration step = std::max({kRecoveryStepLeast, longest_timer(family), network_round()});
-  const Duration recovery = repeated(step + lasting_fault_delay(scenario_), kRecoveryStepsPerBound);
+  const Duration recovery = std::max(repeated(recovery_step(family), kRecoveryStepsPerBound), tcp_backoff());
   Duration overload{};
   if (waits_for_actual_faults(scenario_))
     for (const Group& group : scenario_.roster.groups())
       overload = std::max(overload, wait_behind_requests(group, scenario_.roster, estimate_));
   return rounded_up(std::max(recovery, declared_bound(family)) + overload +
-                    repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes());
+                    repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes() +
+                    slow_leader_changes());
 }
 
 Duration LivenessBounds::longest_timer(std::string_view family) const {
@@ -285,6 +330,24 @@ Duration LivenessBounds::leader_changes() const {
     if (option.empty()) continue;
     const Duration timeout = timer_option(estimate_.options(group.name, group.protocol), option);
     worst = std::max(worst, repeated(timeout, faulty_leader_timeouts(scenario_, i)));
+  }
+  return worst;
+}
+
+/// Any fault can cause one change, and replicas wait twice its time for a new leader that is faulty too.
+Duration LivenessBounds::slow_leader_changes() const {
+  Duration worst{};
+  if (fault_windows(scenario_).empty()) return worst;
+  for (const GroupSection& section : scenario_.groups) {
+    const Group& group = *scenario_.roster.find(section.name);
+    const auto leader_change = promises_of(group.protocol).leader_change;
+    if (!leader_change) continue;
+    const Value* options = estimate_.options(group.name, group.protocol);
+    if (!options) continue;
+    const Duration each = leader_change(
+        *options, {.roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate_});
+    if (each > timer_option(options, traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout))
+      worst = std::max(worst, repeated(each, std::uint64_t{2} * std::max(faulty_members(scenario_, section), 1U)));
   }
   return worst;
 }

@@ -35,11 +35,18 @@ class LivenessBounds {
   Time start_of_own_bound(std::string_view family) const;
   /// The family `any` stands for all.
   Duration of_family(std::string_view family) const;
+  /// The time for which all agents of a sound system can be inactive while work is open.
+  Duration longest_silence(std::string_view family) const;
+  Duration recovery_step(std::string_view family) const;
+  /// The time for which lasting loss can stall a TCP connection.
+  Duration tcp_backoff() const;
   Duration longest_timer(std::string_view family) const;
   /// A broadcast of the largest payload and its replies.
   Duration network_round() const;
   /// The timeouts that faulty replicas cost if they lead in a row.
   Duration leader_changes() const;
+  /// The time for the messages of those changes, if one takes longer than a timeout.
+  Duration slow_leader_changes() const;
   /// The options of a promised check as written, and its derived bounds.
   Value bounded_options(const CheckerCatalog::Chosen& promised) const;
   /// Those of the check at this position. A derived bound does not run while older work is being completed.

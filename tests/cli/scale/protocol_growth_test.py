@@ -47,13 +47,6 @@ class Growth(CliTest):
             with self.subTest(fault):
                 self.assertEqual("very slow" in self.said(consensus("pbft", 120, [fault]), "validate"), is_likely)
 
-    def test_a_view_change_that_can_outlast_the_derived_bound_is_named(self):
-        for bandwidth, faults, options, is_named in (("10Mbps", CRASH, {}, True), ("10Mbps", CRASH, SHORT, False),
-                                                     ("10Mbps", [], {}, False), ("1Gbps", CRASH, {}, False)):
-            content = consensus("pbft", 31, faults, **options) | {"platform": {"star": {"bandwidth": bandwidth}}}
-            ran = self.conclave("run", self.write("a.yaml", json.dumps(content)), "--set=stop_at=10s", "--cause-runs=0")
-            self.assertEqual(is_named, "derived bound of `progress`" in ran.stdout)
-
     def test_many_programs_get_the_note(self):
         self.expect(OK, self.conclave("new", "scenario", "maelstrom"))
         for nodes in 50, 1000:

@@ -92,7 +92,6 @@ PbftViewChangeCost view_change_with_full_log(const Pbft::Options& options, const
 /// faults are no quorum, or the network disconnects agents.
 void note_large_view_change(const Pbft::Options& options, const Deployment& deployment, Derivation& derivation) {
   constexpr double kExpensiveViewChangeBytes = 1e10;
-  constexpr std::uint64_t kTimeoutsPerBound = 10;  // the least that a derived bound of `progress` waits
   constexpr std::string_view kRemedy =
       "Shorten its messages with `pbft: { certificates: combined, new_view: digests }`";
   const AgentRange replicas = deployment.group.agents;
@@ -106,16 +105,8 @@ void note_large_view_change(const Pbft::Options& options, const Deployment& depl
   const PbftViewChangeCost cost = view_change_with_full_log(options, deployment, quorum);
   const auto each = static_cast<double>(cost.change.bytes);
   if (const double bytes = each * n * (n + (is_full ? quorum : 0)); bytes >= kExpensiveViewChangeBytes)
-    return note_protocol_growth(derivation, "a view change with a full log", n, bytes, kRemedy,
-                                replicas_cause_it ? std::string_view() : kAfterDisconnection);
-  if (!replicas_cause_it) return;
-  const PathEstimate peers = deployment.estimate.between(replicas, replicas);
-  const Duration length =
-      peers.all_to_all(cost.change) + cost.new_view(peers, quorum, !is_full) + cost.repeated_votes(peers);
-  if (length > repeated(std::max(options.view_timeout, Pbft::Options().view_timeout), kTimeoutsPerBound))
-    derivation.note({}, fmt::format("can need {} for a view change with a full log, which a derived bound of "
-                                    "`progress` does not allow for. {}, or set the check's `within`",
-                                    text(rounded_up(length)), kRemedy));
+    note_protocol_growth(derivation, "a view change with a full log", n, bytes, kRemedy,
+                         replicas_cause_it ? std::string_view() : kAfterDisconnection);
 }
 
 /// Warns if a fixed view timeout, which doubles for the first view change, cannot cover one with a full log. Returns
@@ -150,6 +141,16 @@ void derive_pbft_limits(Pbft::Options& options, const Deployment& deployment, co
 }
 
 }  // namespace
+
+Duration Pbft::longest_view_change(const Value& resolved, const Deployment& deployment) {
+  const auto options = resolved_options<Options>(resolved);
+  const AgentRange replicas = deployment.group.agents;
+  const std::uint32_t quorum = byzantine_quorum(replicas.count, options.f.value_or(most_faulty(replicas.count)));
+  const PathEstimate peers = deployment.estimate.between(replicas, replicas);
+  const PbftViewChangeCost cost = view_change_with_full_log(options, deployment, quorum);
+  return cost.exchange(peers) + cost.new_view(peers, quorum, options.new_view == NewViewForm::digests) +
+         cost.repeated_votes(peers);
+}
 
 void Pbft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);

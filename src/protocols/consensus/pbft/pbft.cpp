@@ -221,7 +221,8 @@ const bool registered =
                     .known_peers = true}}) &&
     declare_promises(
         "pbft",
-        {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability"});
+        {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability",
+         .leader_change = Pbft::longest_view_change});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);
