@@ -38,6 +38,10 @@ conclave_generator_test("recovery" recovery.py FIRST 1 COUNT 5 FURTHER 15 --larg
 add_test(NAME "envelope: collapses" COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/recovery_test.py)
 conclave_generator_test("offered load" offered.py FIRST 1 COUNT 2 FURTHER 4 --jobs 1)
 conclave_generator_test("capacity" capacity.py FIRST 81 COUNT 4 FURTHER 12 --jobs 1)
+# In seed 6, Raft elects its first leader on a LAN while 30 clients retry.
+add_test(NAME "envelope: capacity during an election"
+         COMMAND ${CONCLAVE_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/capacity.py $<TARGET_FILE:conclave> --first 6 --count 1 --jobs 1)
+conclave_label_slow("envelope: capacity during an election")
 conclave_generator_test("beyond the fault model" beyond.py FIRST 1 COUNT 6 FURTHER 12 --jobs 1)
 add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)

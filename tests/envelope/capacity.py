@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Run systems of edition 4 at half and at twice their computed capacity.
+"""Run systems of edition 4 at 50%, 75% and 200% of their computed capacity.
 
 Seeds take the systems of capacity_systems.py in turn, and then a LAN or WAN with 1 or 1,000 clients. The exit code is 1 if a law
 is broken.
@@ -21,6 +21,7 @@ from sustained_systems import duration_of
 # The one-way delay between two hosts in seconds, and the number of clients.
 SETTINGS = [(0.0005, 1), (0.04, 1000), (0.04, 1), (0.0005, 1000)]
 START = 2  # seconds for elections
+COLD_START_CLIENTS = 30
 
 
 def unfinished(report: Json, kind: str) -> Optional[str]:
@@ -37,14 +38,16 @@ class Trial(sustained.Trial):
         self.title = (f"{subject.title}, {subject.users['count']} clients, delay {self.delay * 1000:g} ms, "
                       f"capacity {subject.capacity():.3g}/s")
 
-    def offer(self, program: pathlib.Path, name: str, load: float, duration: float, **sections: object) -> Json:
+    def offer(self, program: pathlib.Path, name: str, load: float, duration: float, is_cold: bool = False,
+              **sections: object) -> Json:
         subject = self.subject
-        workload = {"rate": f"{load * subject.capacity():.4f}/s", "arrivals": "poisson", "start": f"{START}s",
+        workload = {"rate": f"{load * subject.capacity():.4f}/s", "arrivals": "poisson", "start": f"{0 if is_cold else START}s",
                     "duration": duration_of(duration)} | ({"payload": f"{subject.payload}B"} if subject.payload else {})
+        users = subject.users | ({"count": COLD_START_CLIENTS} if is_cold else {})
         self.scenarios[name] = {
             "edition": 4, "title": self.title, "seed": self.seed, "measure": subject.kind,
             "platform": {"star": {"latency": duration_of(self.delay / 2), "bandwidth": f"{BANDWIDTH:.0f}bps", "speed": "1Gf"}},
-            "agents": [{"group": "server", **subject.servers}, {"group": "user", **subject.users, "workload": workload}],
+            "agents": [{"group": "server", **subject.servers}, {"group": "user", **users, "workload": workload}],
             **sections}
         with tempfile.TemporaryDirectory() as folder:
             problem, report = judge.simulate(program, pathlib.Path(folder), self.scenarios[name])
@@ -62,6 +65,10 @@ class Trial(sustained.Trial):
         half = self.offer(program, "half", 0.5, duration / 3)
         yield "carries", unfinished(half, kind) or self.slow(half, 0.5)
         yield "carries", "the run is marked as saturated" if half["performance"]["saturated"] else None
+        if subject.servers.get("handling", "0ms") != "0ms":
+            second_half = {"every": duration_of(duration / 4), "after": duration_of(duration / 4)}
+            cold = self.offer(program, "cold", 0.75, duration / 2, is_cold=True, over_time=second_half)
+            yield "starts", unfinished(cold, kind) or self.slow(cold, 0.75)
         last_quarter = {"every": duration_of(duration / 4), "after": duration_of(START + 0.75 * duration)}
         crashed = self.offer(program, "crash", 0.5, duration, faults=[{**subject.crash, "at": f"{START + 2}s"}],
                              over_time=last_quarter)

@@ -13,7 +13,7 @@ from typing import NamedTuple, Optional, Sequence
 from sustained_systems import Conditions, System
 
 LAWS = ("done", "stable", "recovers", "rate", "honest", "inert", "timers", "degrades", "survives", "settles", "failover", "quiet",
-        "accounted", "open", "stream", "verdict", "returns", "carries", "saturates", "bottleneck")
+        "accounted", "open", "stream", "verdict", "returns", "carries", "starts", "saturates", "bottleneck")
 Periods = Sequence[tuple[float, float]]
 # `honest` runs with this share of the worst latency as the bound. At 0.5, a checker could miss one wait in four and still fail.
 TIGHT_BOUND = 0.9
