@@ -25,6 +25,7 @@
 #include "process/shell_word.hpp"
 #include "run/results/report.hpp"
 #include "run/results/shown_verdict.hpp"
+#include "run/trials/given_scenario.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {
@@ -49,6 +50,7 @@ constexpr const char* kLinkAssumptions[] = {"lossy", "reliable", "timely"};
 constexpr unsigned kToleratedByProtocol = ~0u;
 
 struct ExploreCommand : ExplorationOptions {
+  std::uint64_t default_schedules = 0;
   unsigned byzantine = kToleratedByProtocol;
   bool reliable = false;
   bool lossy = false;
@@ -181,17 +183,16 @@ std::string not_tried_text(const ExplorationResult& result) {
   return fmt::format("not tried: {}", join_text(parts, "; "));
 }
 
-/// "faults until 2 s; timers from 0.05 s to 0.3 s"
+/// "faults until 2 s; timers from 50 ms to 300 ms"
 std::string time_text(const Adversary& model, Duration longest_outage) {
   const std::vector<Duration>& timers = model.timeouts;
-  std::string text = fmt::format("faults until {:.4g} s", seconds(model.heal_at));
+  std::string text = "faults until " + rounded(model.heal_at - kStartOfRun);
   if (longest_outage > Duration::zero()) text += "; long outages of up to " + rounded(longest_outage);
   if (model.link_faults_most)
     text += fmt::format("; link faults of up to {} in all, so that no running agent is suspected",
                         rounded(*model.link_faults_most));
-  if (timers.size() == 1) text += fmt::format("; timers of {:.3g} s", seconds(timers.front()));
-  if (timers.size() > 1)
-    text += fmt::format("; timers from {:.3g} s to {:.3g} s", seconds(timers.front()), seconds(timers.back()));
+  if (timers.size() == 1) text += "; timers of " + rounded(timers.front());
+  if (timers.size() > 1) text += fmt::format("; timers from {} to {}", rounded(timers.front()), rounded(timers.back()));
   return text;
 }
 
@@ -282,11 +283,44 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
   fmt::print("{} {}\n", searched ? style.green("✔") : style.red("✘"), summary);
 }
 
-int execute(ExploreCommand& command) {
+/// Fills in the faults that no flag has chosen. A flag also overrides a key that it excludes.
+void add_stated_faults(AdversaryOptions stated, AdversaryOptions& flags) {
+  for (const auto& [fault, groups] : {std::pair(SearchedFault::permanent_crashes, &AdversaryOptions::crashes),
+                                      std::pair(SearchedFault::lost_state, &AdversaryOptions::lost_state)}) {
+    if (!(flags.*groups).empty()) {
+      std::erase(stated.without, kSearchedFaults[index(fault)]);
+    } else if (!flags.leaves_out(fault)) {
+      flags.*groups = stated.*groups;
+    }
+  }
+  if (flags.byzantine) std::erase(stated.without, kSearchedFaults[index(SearchedFault::byzantine)]);
+  if (!flags.byzantine) flags.byzantine = stated.byzantine;
+  if (!flags.links) flags.links = stated.links;
+  if (flags.group.empty()) flags.group = stated.group;
+  if (flags.without.empty()) flags.without = stated.without;
+  if (flags.without_generators.empty()) flags.without_generators = stated.without_generators;
+}
+
+/// Takes each option that no flag has set from the scenario's section `explore`.
+void add_stated_options(ExploreCommand& command, const Command& line) {
+  require_scenario(command.file);
+  const ExplorationOptions stated = stated_exploration(command.file, command.set)
+                                        .value_or(ExplorationOptions{.schedules = command.default_schedules});
+  if (!line.has("--schedules") && !line.has("--seconds")) command.schedules = stated.schedules;
+  if (!line.has("--step-seconds")) command.step_seconds = stated.step_seconds;
+  if (!line.has("--requests")) command.requests = stated.requests;
+  if (!line.has("--seed")) command.seed = stated.seed;
+  if (!line.has("--method")) command.method = stated.method;
+  if (!line.has("--strict")) command.strict = stated.strict;
+  add_stated_faults(stated.faults, command.faults);
+}
+
+int execute(ExploreCommand& command, const Command& line) {
   if (command.reliable && command.lossy) throw UserError("--reliable and --lossy exclude each other");
   if (command.reliable) command.faults.links = LinkAssumption::reliable;
   if (command.lossy) command.faults.links = LinkAssumption::lossy;
   if (command.byzantine != kToleratedByProtocol) command.faults.byzantine = command.byzantine;
+  add_stated_options(command, line);
   Progress progress(std::chrono::seconds(1));
   const auto show = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
@@ -318,8 +352,16 @@ void add_explore(const Command& app) {
   auto command = std::make_shared<ExploreCommand>();
   const Command explore =
       app.add("explore", "search fault schedules for a violation and write a minimal counterexample");
-  explore.option("FILE", command->file, "a scenario; its checks define what a violation is").shipped().required();
+  explore
+      .option("FILE", command->file,
+              "a scenario; its checks define a violation, and its section `explore` replaces the defaults below")
+      .shipped()
+      .required();
   explore.option("--schedules", command->schedules, "maximum number of schedules to execute (default: 1000000)")
+      .between(1, std::uint64_t{1} << 40);
+  explore
+      .option("--default-schedules", command->default_schedules,
+              "the same, unless the scenario or another flag sets a limit")
       .between(1, std::uint64_t{1} << 40);
   explore.option("--seconds", command->seconds, "stop after N seconds; use --schedules for a reproducible search")
       .between(1, std::uint64_t{1} << 30);
@@ -347,7 +389,8 @@ void add_explore(const Command& app) {
       .of("GROUP");
   explore.option("--seed", command->seed, "seed of the search (default: 1)").between(0, std::uint64_t{1} << 62);
   explore.jobs(command->jobs);
-  explore.option("--method", command->method, "use a single search method (default: all)").one_of(kSearchMethods);
+  explore.option("--method", command->method, "use a single search method (default: all)")
+      .one_of({kSearchMethods.begin(), kSearchMethods.end()});
   explore.flag("--reliable", command->reliable,
                "delay messages instead of dropping them, for protocols that need reliable links");
   explore.flag("--lossy", command->lossy, "drop messages even if the protocol assumes reliable or timely links");
@@ -368,7 +411,7 @@ void add_explore(const Command& app) {
   explore.flag("--json", command->json, "print one JSON object");
   explore.examples(R"(conclave explore scenarios/consensus/pbft_4.yaml --seconds 10      expect no violation
 conclave explore scenarios/consensus/pbft_4.yaml --byzantine 2     exceed f and get a counterexample)");
-  explore.runs([command] { return execute(*command); });
+  explore.runs([command, explore] { return execute(*command, explore); });
 }
 
 }  // namespace conclave

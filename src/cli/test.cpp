@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/commands.hpp"
+#include "cli/progress.hpp"
 #include "cli/style.hpp"
 #include "cli/verdict_counts.hpp"
 #include "core/json.hpp"
@@ -74,6 +75,14 @@ Json figure_changes_json(const std::vector<FigureChange>& figures) {
   return list;
 }
 
+Json test_search_json(const TestSearch& search) {
+  Json json{{"passed", search.failure.empty()}, {"schedules", search.schedules > 0 ? Json(search.schedules) : Json()}};
+  if (!search.check.empty()) json["check"] = search.check;
+  if (!search.counterexample.empty()) json["counterexample"] = search.counterexample;
+  for (const auto& [fault, reason] : search.not_tried) json["not_tried"][fault] = reason;
+  return json;
+}
+
 /// Throws UserError unless the text is a percentage, which may exceed 100%.
 double read_tolerance(const std::string& written) {
   Factor percent;
@@ -91,7 +100,7 @@ std::uint64_t runs_without_result(const std::vector<SuiteCase>& cases) {
 void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& selection, bool strict) {
   Json list = Json::array();
   std::size_t failed = 0;
-  for (const auto& [test, found, change, verdict, seeds, remarks] : cases) {
+  for (const auto& [test, found, change, verdict, seeds, remarks, search] : cases) {
     SeededScenario scenario{(fs::path(test.folder) / test.name).string()};
     if (strict) scenario.set.emplace_back("strict=true");
     Json entry{{"file", scenario.file}, {"passed", test.failure.empty()}};
@@ -107,6 +116,7 @@ void print_json(const std::vector<SuiteCase>& cases, const ScenarioSelection& se
     }
     if (!change.empty()) entry["change"] = change;
     entry["changed_figures"] = figure_changes_json(test.figures);
+    if (search) entry["search"] = test_search_json(*search);
     entry["test_warnings"] = remarks;
     entry["wall_time_s"] = test.wall_time_s;
     if (!test.failure.empty()) entry["failure"] = test.failure, failed++;
@@ -130,7 +140,7 @@ void tell_github(const std::vector<TestCase>& cases) {
 /// Runs everything. Throws UserError for the user's mistakes, and OutputError.
 int run_tests(const TestCommand& command) {
   const Style style(colour_allowed(stdout));
-  const ScenarioSelection selection = select_scenarios(command.paths);
+  const ScenarioSelection selection = select_scenarios(command.paths, command.found);
   check_output_of(selection.scenarios, {}, command.junit, "--junit");
   for (const fs::path& folder : selection.folders())
     check_output(command.junit, OutputKind::other, {folder / kExpectedFile, command.against}, "--junit");
@@ -147,6 +157,8 @@ int run_tests(const TestCommand& command) {
     done++;
     if (!command.by_lines()) return;
     print_case(each.test, each.found, width, style);
+    if (each.search && each.search->failure.empty())
+      fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);
   });
   if (!result) {
@@ -155,7 +167,7 @@ int run_tests(const TestCommand& command) {
     return kExitInterrupted;
   }
   // After all lines, so that no change is lost among many scenarios.
-  for (const auto& [test, found, change, verdict, seeds, remarks] : result->cases)
+  for (const auto& [test, found, change, verdict, seeds, remarks, search] : result->cases)
     if (!change.empty())
       fmt::print(command.by_lines() ? stdout : stderr, "! {}: {}\n", (fs::path(test.folder) / test.name).string(),
                  indented(change, 2));
@@ -211,6 +223,9 @@ void add_test(const Command& app) {
   test.flag("--tap", command->tap, "print the results as TAP 13");
   test.flag("--github", command->github, "write GitHub annotations and a summary (default if GITHUB_ACTIONS=true)");
   test.option("--junit", command->junit, "also write the results to this file as JUnit XML").of("FILE");
+  test.option("--found", command->found,
+              "where the searches of the section `explore` save counterexamples (default: results/found)")
+      .of("FOLDER");
   test.jobs(command->jobs);
   test.time_limit(command->time_limit);
   test.examples(R"(conclave test --update tests/               record the expected results
@@ -220,6 +235,8 @@ conclave test --strict --tolerance 10%      accept changes that make nothing muc
     const char* actions = std::getenv("GITHUB_ACTIONS");
     if (actions && std::string_view(actions) == "true") command->github = true;
     if (!command->written_tolerance.empty()) command->tolerance = read_tolerance(command->written_tolerance);
+    const Progress clock(std::chrono::seconds(1));
+    command->elapsed_s = [&clock] { return clock.seconds(); };
     return execute(*command);
   });
 }

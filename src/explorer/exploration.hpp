@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -13,11 +14,6 @@
 #include "explorer/shrinking/exact_counterexample.hpp"
 
 namespace conclave {
-
-/// In the order of SearchMethod.
-inline const std::vector<std::string> kSearchMethods{"all",    "single", "varied",   "by_view", "twins",
-                                                     "timed",  "random", "walk",     "crashes", "outages",
-                                                     "splits", "writes", "segments", "repeats"};
 
 struct ExplorationOptions {
   std::string file;
@@ -34,6 +30,17 @@ struct ExplorationOptions {
   std::string out = "found.yaml";
   bool regression = false;  ///< see expect_pass()
   bool strict = false;      ///< a warning that no fault excuses is a violation
+  /// For `conclave test`: it shrinks only the first finding, writes only `out`, and throws SavedCrash.
+  bool as_test = false;
+};
+
+/// The options that the section `explore` of a file states, after the overrides `set`. Nothing if it has no valid one.
+/// Throws UserError for an unknown generator.
+std::optional<ExplorationOptions> stated_exploration(const std::string& file, const std::vector<std::string>& set);
+
+/// An execution has crashed or does not end, and ExplorationOptions::out holds its scenario.
+struct SavedCrash : std::runtime_error {
+  using std::runtime_error::runtime_error;
 };
 
 struct Finding : FailingScenario {

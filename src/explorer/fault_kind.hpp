@@ -3,7 +3,8 @@
 
 #include <array>
 #include <cstdint>
-#include <string_view>
+
+#include "scenario/explore_section.hpp"
 
 namespace conclave {
 
@@ -28,10 +29,7 @@ enum class SearchedFault : std::uint8_t {
   kills_at_writes,  ///< between two changes that an application makes to its files
   short_reads,      ///< streams arrive in small segments
 };
-inline constexpr auto kSearchedFaults = std::to_array<std::string_view>(
-    {"losses", "delays", "duplicates", "partitions", "one_way_partitions", "restarts", "pauses", "disk_faults",
-     "byzantine", "late_requests", "clock_faults", "permanent_crashes", "long_outages", "process_kills",
-     "connection_resets", "lost_state", "kills_at_writes", "short_reads"});
+static_assert(kSearchedFaults.size() == static_cast<std::size_t>(SearchedFault::short_reads) + 1);
 
 /// Indexed by SearchedFault.
 template <class T>

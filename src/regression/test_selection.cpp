@@ -32,6 +32,15 @@ bool is_scenario(const fs::path& file) {
   return (file.extension() == ".yaml" || file.extension() == ".yml") && file_kind(file) != FileKind::sweep;
 }
 
+/// Whether a test has saved the file in a folder for counterexamples that lies below `root`.
+bool is_saved_finding(const fs::path& file, const fs::path& root, const fs::path& found_folder) {
+  std::error_code missing;
+  for (fs::path folder = file.parent_path(); folder != root && folder.has_relative_path();
+       folder = folder.parent_path())
+    if (is_found_folder(folder) || fs::equivalent(folder, found_folder, missing)) return was_found_by_test(file);
+  return false;
+}
+
 void select_folder(const fs::path& folder, std::set<fs::path>& scenarios, std::set<fs::path>& searched) {
   searched.insert(folder);
   for (const fs::directory_entry& entry : fs::directory_iterator(folder)) {
@@ -88,7 +97,7 @@ std::set<fs::path> ScenarioSelection::folders() const {
   return all;
 }
 
-ScenarioSelection select_scenarios(const std::vector<std::string>& paths) {
+ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const fs::path& found_folder) {
   std::set<fs::path> scenarios, searched, skipped;
   for (const std::string& written : paths) {
     fs::path path = fs::path(written).lexically_normal();
@@ -101,6 +110,7 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths) {
       } else {
         std::set<fs::path> found;
         select_folder(path, found, searched);
+        std::erase_if(found, [&](const fs::path& file) { return is_saved_finding(file, path, found_folder); });
         leave_out_parts(found);
         for (const fs::path& file : found)
           if (belongs_to_other_tool(file)) skipped.insert(file);

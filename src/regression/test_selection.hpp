@@ -22,7 +22,8 @@ struct ScenarioSelection {
 };
 
 /// Files, and all scenarios in folders, where sweep files and the results of runs are passed over. Throws UserError for
-/// a path that does not exist or leads to no scenario.
-ScenarioSelection select_scenarios(const std::vector<std::string>& paths);
+/// a path that does not exist or leads to no scenario. The counterexamples of earlier tests are passed over too, in
+/// `found_folder` and in the default folder.
+ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const std::filesystem::path& found_folder);
 
 }  // namespace conclave

@@ -2,11 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
+#include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "regression/test_trials.hpp"
 #include "regression/trial_judge.hpp"
@@ -46,6 +48,34 @@ void add_variations(const fs::path& scenario, const SuiteOptions& options, Suite
     add_advisory(each.verdict->advisories, AdvisoryLevel::note,
                  {"variations_without_result", fmt::format("{} of {} variations of the faults gave no result",
                                                            varied.without_result, varied.tried)});
+}
+
+/// A failure of the search replaces an earlier one, whose advice could be to accept the change that has caused it.
+void add_search(const fs::path& scenario, const SuiteOptions& options, SuiteCase& each) {
+  TestCase& test = each.test;
+  const TestSearch& search = each.search.emplace(search_as_test(scenario, options));
+  test.wall_time_s += search.wall_time_s;
+  for (const std::string& warning : search.warnings) {
+    if (std::ranges::any_of(test.warnings, [&](const std::string& known) { return known.starts_with(warning); }))
+      continue;
+    test.warnings.push_back(warning);
+    each.remarks.push_back(warning);
+  }
+  if (search.failure.empty()) return;
+  const std::string earlier = test.failure.substr(0, test.failure.find('\n'));
+  test.failure = search.failure + (earlier.empty() ? "" : "\nit also fails without the search: " + earlier);
+  each.change.clear();
+}
+
+/// Each batch ends with a scenario that is searched. No run is then under way during a search, which takes all jobs and
+/// would use up that run's time limit.
+std::vector<std::vector<fs::path>> batches_of(const std::vector<fs::path>& scenarios) {
+  std::vector<std::vector<fs::path>> batches(1);
+  for (const fs::path& scenario : scenarios) {
+    batches.back().push_back(scenario);
+    if (&scenario != &scenarios.back() && asks_for_search(scenario)) batches.emplace_back();
+  }
+  return batches;
 }
 
 /// Expectations of scenarios that are not there, which --update forgets.
@@ -112,10 +142,16 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
     each.remarks = judged.warnings;
     each.test.warnings = unstated_warnings(scenario, each.seeds);
     each.test.warnings.insert(each.test.warnings.end(), judged.warnings.begin(), judged.warnings.end());
-    if (judged.record) folder.found[scenario.filename()] = *judged.record;
+    const bool may_be_accepted =
+        each.test.failure.empty() || judged.record || trial.verdict.status == RunStatus::passed;
+    if (each.found && may_be_accepted && asks_for_search(scenario)) add_search(scenario, options, each);
+    if (each.search && interrupt_asked) return;
+    if (judged.record && (!each.search || each.search->failure.empty()))
+      folder.found[scenario.filename()] = *judged.record;
     add(std::move(each));
   };
-  if (!run_trials(selection.scenarios, options, compare)) return std::nullopt;
+  for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
+    if (!run_trials(batch, options, compare) || interrupt_asked) return std::nullopt;
   if (options.update) {
     result.updated = write_folders(folders, selection);
   } else {

@@ -9,17 +9,21 @@
 
 #include "regression/test_expectations.hpp"
 #include "regression/test_junit.hpp"
+#include "regression/test_search.hpp"
 #include "regression/test_selection.hpp"
 #include "regression/test_trials.hpp"
 #include "run/trials/verdict_tally.hpp"
+#include "scenario/files/folder_entries.hpp"
 
 namespace conclave {
 
 struct SuiteOptions : TrialPlan {
-  bool update = false;              ///< record the results in expected.txt instead of comparing
-  bool decisions = false;           ///< compare decisions instead of all events
-  std::optional<double> tolerance;  ///< accept other events if no figure is worse by more than this share
-  std::string against;              ///< another build of Conclave, used to find the first event that differs
+  bool update = false;                ///< record the results in expected.txt instead of comparing
+  bool decisions = false;             ///< compare decisions instead of all events
+  std::optional<double> tolerance;    ///< accept other events if no figure is worse by more than this share
+  std::string against;                ///< another build of Conclave, used to find the first event that differs
+  std::string found = kFoundFolder;   ///< the folder for the counterexamples of searches
+  std::function<double()> elapsed_s;  ///< the wall clock, by which a search notices a step that does not end
 };
 
 struct SuiteCase {
@@ -29,6 +33,7 @@ struct SuiteCase {
   std::optional<RunVerdict> verdict{};  ///< of its own seed; nothing if there is no such scenario
   VerdictTally seeds{};                 ///< of all its seeds
   std::vector<std::string> remarks{};   ///< those of the test's warnings that no run has given
+  std::optional<TestSearch> search{};   ///< if it was searched
 };
 
 struct SuiteResult {

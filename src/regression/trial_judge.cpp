@@ -133,7 +133,7 @@ class TrialJudge {
   }
 
   TrialJudgement compared() const {
-    if (is_new_folder_ && expect_) {  // `expect` is all that there is to meet
+    if (is_new_folder_ && (expect_ || explore_in(document_))) {  // these are all that there is to meet
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
       return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
@@ -193,7 +193,9 @@ class TrialJudge {
     std::vector<std::string> all;
     if (has_failure_for_warnings())
       all.push_back("an expected failure covers the warnings of this run; " + advice_line().substr(1));
-    if (std::string noisy = noisy_figures(); !noisy.empty()) all.push_back(std::move(noisy));
+    if (options_.tolerance && !lacks_baseline())
+      for (std::string& noisy : noise_warnings(figures_, *options_.tolerance, options_.seeds))
+        all.push_back(std::move(noisy));
     if (options_.update) {
       if (!wanted_ || is_same_run()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
@@ -234,19 +236,6 @@ class TrialJudge {
       if (figure.exceeds(tolerance)) labels.push_back(figure.label());
     if (labels.empty()) return {};
     return fmt::format("{} got more than {:g}% worse", join_text(labels, ", "), 100 * tolerance);
-  }
-
-  /// Names the figures in which the noise could hide more than the tolerance; empty if there are none.
-  std::string noisy_figures() const {
-    if (!options_.tolerance || lacks_baseline()) return {};
-    const double tolerance = *options_.tolerance;
-    std::vector<std::string> parts;
-    for (const FigureChange& figure : figures_)
-      if (const std::optional<std::uint64_t> seeds = figure.seeds_to_judge(tolerance))
-        parts.push_back(fmt::format("{} (about {} seeds would do)", figure.label(), *seeds));
-    if (parts.empty()) return {};
-    return fmt::format("too noisy to judge at {:g}% with {} seeds: {}", 100 * tolerance, options_.seeds,
-                       join_text(parts, ", "));
   }
 
   Expectation new_record() const {

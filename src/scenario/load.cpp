@@ -92,6 +92,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   add_exception_check(draft);
   check_measure(draft);
   check_expect(draft);
+  check_explore(draft);
   if (draft.roster_complete)
     for (const auto& check : draft.checks_of_components) check();
   fill_in(draft, file);

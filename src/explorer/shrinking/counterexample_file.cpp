@@ -10,6 +10,7 @@
 #include "scenario/document/include.hpp"
 #include "scenario/document/override.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/explore_section.hpp"
 #include "scenario/files/named_file.hpp"
 #include "scenario/python/python_application.hpp"
 #include "trace/output.hpp"
@@ -39,17 +40,23 @@ Value* program_path(Value& group) {
 
 }  // namespace
 
-Value own_document(const fs::path& file, const std::vector<std::string>& set) {
+Value overridden_document(const fs::path& file, const std::vector<std::string>& set) {
   std::string text = text_of_file(file);
   if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
-  Diagnostics none;  // it has been read before
-  Value document = *parse_scenario(text, none);
+  Diagnostics none;  // the loader reports them
+  Value document = parse_scenario(text, none).value_or(Value::map());
   for (const std::string& change : set)
     if (overrides_include(change)) apply_override(document, change, {}, none);
   OtherFiles files(file.parent_path());
   document = with_included(document, files, none);
   for (const std::string& change : set)
     if (!overrides_include(change)) apply_override(document, change, {}, none);
+  return document;
+}
+
+Value own_document(const fs::path& file, const std::vector<std::string>& set) {
+  Value document = overridden_document(file, set);
+  std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key == kExploreKey; });
   return document;
 }
 

@@ -11,7 +11,9 @@
 
 namespace conclave {
 
-/// The file as its writer has it, changed by each `path=value`. Requires that it can be loaded.
+/// The file as its writer has it, changed by each `path=value`. It reports no errors.
+Value overridden_document(const std::filesystem::path& file, const std::vector<std::string>& set);
+/// The same without `explore`, so that a counterexample is not searched again. Requires that the file can be loaded.
 Value own_document(const std::filesystem::path& file, const std::vector<std::string>& set);
 
 /// Rewrites the names of the document's files and programs for a file at `out`. `inputs` has recorded the loading of

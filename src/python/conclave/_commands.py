@@ -91,14 +91,15 @@ def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None =
 
 
 def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path | None = None, **options: Any) -> Exploration:
-    """Searches fault schedules for a violation of the scenario's checks. Without a limit it executes 10,000 schedules.
+    """Searches fault schedules for a violation of the scenario's checks.
+
+    The options override the scenario's section `explore`. Without that section or a limit, it executes 10,000 schedules.
 
     scenario: a file or a dict, as for run().
     out: the file for a counterexample; by default `results/NAME_found.yaml`, under pytest with the name of the test.
     options: any of `conclave explore --help`, as in `schedules=500, strict=True, without=["pauses"], crashes={"worker": 1}`.
     """
-    if options.get("schedules") is None and options.get("seconds") is None:
-        options["schedules"] = 10_000
+    options["default_schedules"] = 10_000
     out = out or options.pop("output", None)
     arguments = [*_options(**{**options, "json": True}), *_overrides(set)]
     source = _name_of(scenario) if isinstance(scenario, Mapping) else os.fspath(scenario)

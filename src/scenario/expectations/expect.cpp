@@ -104,6 +104,9 @@ void check_expect(Draft& draft) {
   if (fails && expect.variations > 0)
     draft.diagnostics.error(place_of(written, "variations"), "`variations` must pass, but the scenario expects to fail",
                             "remove it, or expect `verdict: pass`");
+  if (fails && draft.section.explore && draft.section.explore->enabled)
+    draft.diagnostics.error(written.at, "the search of `explore` must pass, but the scenario expects to fail",
+                            "write `explore: false`, or expect `verdict: pass`");
   if (fails && expect.because.empty())
     draft.diagnostics.error(written.at, "an expected failure needs a reason",
                             "add one, such as `because: no quorum is left`");

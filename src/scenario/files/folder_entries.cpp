@@ -22,6 +22,8 @@ struct OutputSignature {
   std::size_t bytes = 256;
 };
 
+constexpr std::string_view kFoundByTest = "# Found by `conclave test ";
+
 constexpr std::size_t kSignatureStartBytes = 64;
 constexpr std::array kOutputSignatures{
     OutputSignature{"SQLite format 3", "CNCL", 72},  // the application id of a sweep's database
@@ -30,6 +32,7 @@ constexpr std::array kOutputSignatures{
     OutputSignature{"<?xml ", R"(<testsuite name="conclave )"},
     OutputSignature{"<!doctype html>", "</footer>\n<script type=\"text/plain\" id=\"data\">", std::size_t{1} << 17},
     OutputSignature{"# Found by `conclave explore "},
+    OutputSignature{kFoundByTest},
     OutputSignature{"# Minimised by `", " shrink "},
     OutputSignature{"# What each scenario of this folder gives: "},
 };
@@ -86,11 +89,19 @@ bool is_output_file(const std::filesystem::path& file) {
 bool holds_only_outputs(const std::filesystem::path& folder) {
   std::error_code failed;
   for (std::filesystem::directory_iterator entry(folder, failed), end; !failed && entry != end; entry.increment(failed))
-    if (role_in_folder(entry->path()) != EntryRole::output) return false;
+    if (!is_found_folder(entry->path()) && role_in_folder(entry->path()) != EntryRole::output) return false;
   return !failed;
 }
 
 }  // namespace
+
+bool is_found_folder(const std::filesystem::path& folder) {
+  return folder.parent_path().filename() / folder.filename() == kFoundFolder;
+}
+
+bool was_found_by_test(const std::filesystem::path& file) {
+  return head_of_file(file, kFoundByTest.size()) == kFoundByTest;
+}
 
 EntryRole role_in_folder(const std::filesystem::path& entry) {
   const std::string name = entry.filename().string();

@@ -17,4 +17,11 @@ enum class EntryRole : std::uint8_t {
 /// Recognises outputs by their content, so all commands agree, whatever names their outputs have. Does not throw.
 EntryRole role_in_folder(const std::filesystem::path& entry);
 
+/// Where `conclave test` saves counterexamples by default.
+inline constexpr const char* kFoundFolder = "results/found";
+/// Whether the path ends with kFoundFolder.
+bool is_found_folder(const std::filesystem::path& folder);
+/// Whether the file is such a counterexample, by its first line.
+bool was_found_by_test(const std::filesystem::path& file);
+
 }  // namespace conclave

@@ -28,6 +28,7 @@ class HomeCollector {
     if (&table == &GroupSection::params()) add_stack(home, map);
     for (const ParamTable::Param& param : home.table->params()) {
       const bool is_written = home.missing.empty() && map.find(param.name);
+      if (param.name == kExploreKey && !is_written) continue;  // a misplaced `requests` or `seed` asks for no search
       if (param.section && (is_written || !param.type.starts_with("list"))) add_below(home, param.name, *param.section);
     }
     if (&table == &ScenarioSection::params() && map.find("checks")) add_checks(below(home, "checks"));

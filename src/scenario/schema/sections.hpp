@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "scenario/explore_section.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/groups/stake_share.hpp"
 #include "scenario/placement_order.hpp"
@@ -179,6 +180,7 @@ struct ScenarioSection {
   std::optional<InconclusiveChecks> inconclusive_checks;
   std::optional<bool> strict;
   std::optional<ExpectSection> expect;
+  std::optional<ExploreSection> explore;
   static const ParamTable& params();
 };
 

@@ -36,7 +36,7 @@ OTHER_MEANINGS = {
     "engine/run.cpp fifo": "a queueing discipline",
     "scenario/files/graph_files.cpp loss": "a key of `columns`",
     "report/space_time_svg.cpp loss": "the style of a lost message",
-    "explorer/exploration.hpp twins": "a search method",
+    "scenario/explore_section.hpp twins": "a search method",
     "explorer/execution/search_scenario.cpp replay": "a key of workloads",
     "host/disk_section.cpp jitter": "a key of disks",
     "observe/auction/reporting.cpp auctioneer": "a field of events",
