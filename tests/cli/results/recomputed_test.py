@@ -105,7 +105,9 @@ class Recomputed(CliTest):
         states = collections.Counter(unit.state for unit in units)
         counts = {"offered": len(units), **{state: states[state] for state in ("completed", "failed", "open")}}
         self.assertEqual(counts, self.results["verdict"]["work"][kind])
-        self.assertIn(kind.replace("_", " ") + ": " + ", ".join(f"{count} {name}" for name, count in counts.items()), self.console)
+        row = re.search(rf"\n    {kind.replace('_', ' ')} +(\d+) of (\d+).*((?:\n {{8}}.*)*)", self.console)
+        others = {name: int(count) for count, name in re.findall(r"(\d+) (failed|open|cancelled|expired|refused)", row[3])}
+        self.assertEqual(counts, {**dict.fromkeys(counts, 0), "completed": int(row[1]), "offered": int(row[2]), **others})
         timing = self.results["verdict"]["work_timing"][kind]
         start, stop = self.period(kind, units)
         self.assertEqual((start, stop), (timing["from_ns"], timing["until_ns"]))
@@ -142,9 +144,7 @@ class Recomputed(CliTest):
 
     def assert_latency_shown(self, units):
         latency = recount.times(units)
-        least, mean, median, p99, worst = (shown(latency[key]) for key in ("min", "mean", "p50", "p99", "max"))
-        self.assertIn("latency " + (worst if least == worst else f"{mean} mean, {median} median, {p99} p99, {worst} worst"),
-                      self.console)
+        self.assertRegex(self.console, "/s +" + " +".join(re.escape(shown(latency[key])) for key in ("mean", "p50", "p99", "max")))
 
     def assert_swept(self, expected):
         """The metrics of a sweep of the last scenario, by their paths."""
