@@ -14,6 +14,9 @@ inline constexpr std::string_view kAfterOlderWorkMeaning =
 /// With it, a checker also judges the units that any protocol marks with work events, whatever its family.
 inline constexpr const char* kMarkedWorkOption = "marked_work";
 
+/// Work that is requested this long after `heal_at` must be done. A search sets it, and adds such a request.
+inline constexpr const char* kRecoveryOption = "recovery";
+
 /// Excuses work between agents that stay cut off from each other. It comes with a derived bound.
 inline constexpr const char* kCutExcuseOption = "excuse_cut_off";
 

@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/fault_traits.hpp"
 #include "core/group_stake.hpp"
 #include "core/quorum.hpp"
 #include "core/setting_scope.hpp"
@@ -163,11 +164,31 @@ LinkAssumption assumed_links(const Scenario& scenario) {
   return links;
 }
 
-/// A scenario cannot restart an agent that has a behaviour in the same period.
-AgentSet without_behaviours(const Scenario& scenario) {
+/// No check applies to a Byzantine agent, so it is not worth stopping.
+AgentSet truthful_agents(const Roster& roster) {
+  AgentSet agents = 0;
+  for (const AgentId id : AgentRange{agent(0), roster.size()})
+    if (roster.truthful(id)) agents |= only(id);
+  return agents;
+}
+
+AgentSet sound_relays_of(const Scenario& scenario) {
   AgentSet agents = everybody(scenario.roster);
-  for (const BehaviourFault& fault : scenario.faults)
+  for (const BehaviourFault& fault : scenario.faults) {
+    const BenignFault kind = benign_fault(fault.behaviour.name);
+    if (kind == BenignFault::slowness || kind == BenignFault::clock || kind == BenignFault::segments) continue;
     for (const AgentId id : fault.agents) agents &= ~only(id);
+  }
+  return agents;
+}
+
+/// The agents that a crash can still take away.
+AgentSet crash_candidates(const Scenario& scenario) {
+  AgentSet agents = truthful_agents(scenario.roster);
+  for (const BehaviourFault& fault : scenario.faults)
+    for (const AgentId id : fault.agents)
+      if (benign_fault(fault.behaviour.name) == BenignFault::stop && !scenario.suspects.contains(id))
+        agents &= ~only(id);
   return agents;
 }
 
@@ -208,12 +229,12 @@ std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const Adversary
   std::vector<CrashBudget> budgets;
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
-    CrashBudget budget{group, set_of(group.agents) & without_behaviours(scenario) & ~hosts_down};
+    CrashBudget budget{group, set_of(group.agents) & crash_candidates(scenario) & ~hosts_down};
     if (const auto count = stated.find(group.name); count != stated.end()) {
       budget.members = count->second;
     } else if (declares_quorum(section) && group.plan) {
       budget.plan = plan_budget(scenario, group, hosts_down);
-      budget.candidates &= ~budget.plan->awaited();
+      budget.candidates &= ~budget.plan->awaited() & ~budget.plan->faulty;
       budget.members = budget.plan->most_of(budget.candidates);
     } else if (declares_quorum(section)) {
       Adversary own{.group = group, .heal_at = Time(scenario.heal_at)};
@@ -330,18 +351,22 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   if (adversary.allows(clock_faults)) adversary.with_clock = with_clock;
   exclude({pauses, long_outages}, timely, "timely links");
   exclude({permanent_crashes}, adversary.crashes.empty(),
-          !options.crashes.empty() ? "--crashes allows none of the agents without a behaviour"
+          !options.crashes.empty() ? "--crashes allows none of the agents that are left"
           : std::ranges::any_of(scenario.groups, declares_quorum)
-              ? "f leaves no room, or every member has a behaviour; see --crashes GROUP=N"
+              ? "f leaves no room; remove lasting faults, or see --crashes GROUP=N"
               : "no group declares a quorum; allow them with --crashes GROUP=N");
   if (!adversary.allows(permanent_crashes)) adversary.crashes.clear();
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
-  exclude({restarts, pauses, process_kills}, adversary.restartable == 0, "every agent has a behaviour");
+  exclude({restarts, pauses, process_kills}, adversary.restartable == 0, "every agent is Byzantine");
   const AgentSet without_memory = agents_without_memory(scenario, options);
   exclude({lost_state}, without_memory == 0, "ask for restarts that lose the memory with --lost-state GROUP");
-  exclude({lost_state}, (without_memory & adversary.restartable) == 0, "every such agent has a behaviour");
+  exclude({lost_state}, (without_memory & adversary.restartable) == 0, "every such agent is Byzantine");
   if (adversary.allows(lost_state)) adversary.loses_memory = without_memory;
   exclude({restarts}, (adversary.restartable & ~adversary.loses_memory) == 0, "every restart loses the memory");
+  exclude({byzantine},
+          adversary.byzantine == 0 && !options.byzantine && adversary.faulty > 0 && adversary.f > 0U &&
+              !tolerates_only_crashes(adversary.group),
+          "the scenario's faults use up f; remove one, or enlarge the group");
   exclude({byzantine}, adversary.byzantine == 0,
           adversary.stake && !options.byzantine ? "no member is within the tolerated stake" : "--byzantine is 0");
   const auto apply_exclusion = [&](Adversary& target) {
@@ -406,14 +431,14 @@ void Adversary::set_streams(AgentSet agents) {
     if (!act.fault || (act.flags & ActTraits::kNeedsStreams) == 0) continue;
     if (agents == 0) excluded[index(*act.fault)] = "no agent uses streams";
     if (act.scope == ActScope::stream && (agents & restartable) == 0 && allows(*act.fault))
-      excluded[index(*act.fault)] = "every such agent has a behaviour";
+      excluded[index(*act.fault)] = "every such agent is Byzantine";
   }
 }
 
 void Adversary::set_writers(AgentSet agents) {
   std::string& reason = excluded[index(SearchedFault::kills_at_writes)];
   if (agents == 0) reason = "no application changes a file before `heal_at`";
-  if ((agents & restartable) == 0 && reason.empty()) reason = "every such agent has a behaviour";
+  if ((agents & restartable) == 0 && reason.empty()) reason = "every such agent is Byzantine";
 }
 
 bool Adversary::is_candidate(AgentId id) const {
@@ -453,7 +478,7 @@ bool Adversary::disconnects(AgentSet down) const {
         if ((reached & relaying & only(agent(i))) != 0) reached |= relays[i];
     return reached;
   };
-  const AgentSet sound = restartable & ~down;  // an agent with a behaviour may not relay either
+  const AgentSet sound = sound_relays & ~down;
   for (std::uint32_t i = 0; i < relays.size(); i++) {
     const AgentSet self = only(agent(i));
     if (relays[i] != 0 && (self & down) == 0 &&
@@ -587,7 +612,11 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
   adversary.others.assign(targets.begin() + 1, targets.end());
   adversary.layered = std::ranges::any_of(targets, &Adversary::layered);
   adversary.links = options.links.value_or(assumed_links(scenario));
-  adversary.restartable = without_behaviours(scenario);
+  adversary.restartable = truthful_agents(scenario.roster);
+  adversary.sound_relays = sound_relays_of(scenario);
+  std::uint32_t clients = 0;
+  for (const GroupSection& group : scenario.groups) clients += group.workload ? group.count : 0;
+  adversary.has_one_client = clients == 1;
   adversary.without_generators = options.without_generators;
   // Overlays and sizes are sampled once for all executions. Over timely links, another seed would only test luck.
   const auto sampled_once = [](const GroupSection& each) {

@@ -79,6 +79,8 @@ struct Adversary {
   std::vector<CrashBudget> crashes;
   std::vector<LongDuration> long_durations;  ///< ascending
   RelayGraph relays{};
+  AgentSet sound_relays = 0;    ///< the agents that no fault of the scenario keeps from relaying
+  bool has_one_client = false;  ///< so no requests of different agents compete
   /// For all link faults of a schedule together, if a protocol must not suspect a running peer.
   std::optional<Duration> link_faults_most;
   AgentSet loses_memory = 0;  ///< the agents of which confine() makes each restart one without memory

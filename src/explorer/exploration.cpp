@@ -11,6 +11,7 @@
 #include "core/join_text.hpp"
 #include "explorer/execution/survey.hpp"
 #include "explorer/execution/timer_survey.hpp"
+#include "explorer/generation/generators.hpp"
 #include "explorer/generation/lasting_faults.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "explorer/shrinking/failure_shrinker.hpp"
@@ -49,12 +50,14 @@ SearchName name_of_search(const ExplorationOptions& request, const Scenario& sce
 
 /// A state of another version is copied first, because the search will replace it.
 std::optional<SearchState> saved_state(const ExplorationOptions& request, const SearchName& search,
-                                       std::uint32_t agents) {
+                                       const Scenario& scenario) {
   namespace fs = std::filesystem;
   if (request.state.empty() || !fs::exists(request.state)) return std::nullopt;
   try {
-    SavedSearch saved = read_state(*read_input(request.state).text, search, agents);
+    SavedSearch saved = read_state(*read_input(request.state).text, search, scenario.roster.size());
     if (!saved.verified) {
+      // Before 0.9.0, the list of single deviations had no stops of agents with a behaviour.
+      if (!scenario.faults.empty()) saved.state.next_single = 0;
       const std::string copy = request.state + ".before-" + search.version;
       fs::copy_file(request.state, copy, fs::copy_options::skip_existing);
       fmt::print(
@@ -166,6 +169,11 @@ class Exploration {
       searched = load_for_search(request_.file, loading);
       survey->warnings.push_back("only safety was checked, because " + *reason);
     }
+    if (searched.tests_recovery && observe(*searched.paced, *written).value_or(Survey()).fails) {
+      loading.recovery = false;
+      searched = load_for_search(request_.file, loading);
+      searched.relaxed.emplace_back("the recovery from faults, because a late request fails even without them");
+    }
 
     Adversary adversary = adversary_of(searched.concurrent.quick, request_.faults, survey->hosts_down);
     adversary.timeouts = timers->timeouts;
@@ -261,7 +269,7 @@ class Exploration {
           fmt::format("--method {} has nothing to try: {}", request_.method, adversary.excluded[index(*needed)]));
     if (request_.schedules > 0) options.schedules = request_.schedules;
     const SearchName name = name_of_search(request_, scenario, adversary);
-    const std::optional<SearchState> known = saved_state(request_, name, scenario.roster.size());
+    const std::optional<SearchState> known = saved_state(request_, name, scenario);
     if (known) options.known = &*known;
     std::string unsaved;  // an error here must not cost a counterexample
     if (!request_.state.empty())
@@ -304,7 +312,7 @@ class Exploration {
   void publish(const Finding& found, std::vector<std::string>& warnings) const {
     const std::string& out = request_.out;
     write(out, request_.regression ? expect_pass(found.document) : found.document);
-    if (found.good) write(good_file(out), *found.good);
+    if (found.good && !request_.as_test) write(good_file(out), *found.good);
     const std::string advice = fmt::format("; continue with `{} shrink {}`", program_name(), shell_word(out));
     if (!found.repeats)
       warnings.emplace_back(kNotDeterministic);
@@ -324,17 +332,19 @@ class Exploration {
   }
 
   void write(const std::string& file, const Value& document) const {
-    write_counterexample(file, fmt::format("Found by `conclave explore {}`.", shell_word(request_.file)), document);
+    const char* command = request_.as_test ? "test" : "explore";
+    write_counterexample(file, fmt::format("Found by `conclave {} {}`.", command, shell_word(request_.file)), document);
   }
 
   /// Writes the scenario of an execution that crashed or did not end, and throws std::runtime_error.
   [[noreturn]] void report_crash(const std::string& cause, bool endless, const Value& document,
                                  const std::string& when = "before the search") const {
     write(request_.out, document);
-    const std::string rest =
-        fmt::format("{}: {}\n      = reproduce: {} run {}", when, cause, program_name(), shell_word(request_.out));
-    if (endless) throw EndlessExecution("an execution does not end, " + rest);
-    throw std::runtime_error("an execution crashed " + rest);
+    std::string message = fmt::format("an execution {} {}: {}", endless ? "does not end," : "crashed", when, cause);
+    if (request_.as_test) throw SavedCrash(message);
+    message += fmt::format("\n      = reproduce: {} run {}", program_name(), shell_word(request_.out));
+    if (endless) throw EndlessExecution(message);
+    throw std::runtime_error(message);
   }
 
   InputRecord inputs_;  ///< first, because it must record the first loading of the scenario
@@ -343,6 +353,34 @@ class Exploration {
 };
 
 }  // namespace
+
+std::optional<ExplorationOptions> stated_exploration(const std::string& file, const std::vector<std::string>& set) {
+  const std::optional<ExploreSection> section = explore_in(overridden_document(file, set));
+  if (!section) return std::nullopt;
+  const std::vector<std::string> generators = generator_names();
+  for (const std::string& name : section->without_generator)
+    if (std::ranges::count(generators, name) == 0)
+      throw UserError(fmt::format("{}: `explore.without_generator` has the unknown generator `{}`\n      = {}", file,
+                                  name, suggestion(name, generators)));
+  AdversaryOptions faults{.group = section->group.value_or(""),
+                          .byzantine = section->byzantine,
+                          .without = section->without,
+                          .without_generators = section->without_generator,
+                          .lost_state = section->lost_state};
+  if (section->reliable) faults.links = LinkAssumption::reliable;
+  if (section->lossy) faults.links = LinkAssumption::lossy;
+  for (const auto& [group, count] : section->crashes.counts)
+    faults.crashes.push_back(fmt::format("{}={}", group, count));
+  return ExplorationOptions{.file = file,
+                            .schedules = section->schedules,
+                            .step_seconds = section->step_seconds,
+                            .requests = section->requests,
+                            .faults = std::move(faults),
+                            .seed = section->seed,
+                            .method = section->method,
+                            .set = set,
+                            .strict = section->strict};
+}
 
 std::string good_file(const std::string& out) {
   return std::filesystem::path(out).replace_extension().string() + "_good.yaml";

@@ -3,6 +3,8 @@
 // only the delay that it caused. A stalled bidder cannot release a task, so its holding does not count until it has
 // caught up. A holding that begins in a slowed step also ends late, so that much of its end does not count. A bidder
 // that has lost its state holds nothing.
+//
+// Nor does a `bidder`, or a variant of it, hold more tasks than its `capacity`.
 
 #include <fmt/format.h>
 
@@ -16,6 +18,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/group_stack.hpp"
 #include "core/packed_table.hpp"
 #include "observe/packed_place.hpp"
 #include "observe/stall_timeline.hpp"
@@ -25,7 +28,21 @@ namespace {
 
 class AuctionHolders final : public Checker {
  public:
-  AuctionHolders(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts), stalls_(facts) {}
+  AuctionHolders(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts), stalls_(facts) {
+    for (const Group& group : roster_.groups()) {
+      const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+      if (!protocol || !protocol->built_in) continue;  // a user's option of that name may mean something else
+      const Value* options = facts.estimate.options(group.name, group.protocol);
+      const auto capacity = option_in<std::uint32_t>(options, "capacity");
+      if (!capacity) continue;
+      const Value* members = options->find("members");
+      for (const AgentId id : group.agents) {
+        const std::size_t rank = group.agents.rank(id);
+        const Value* own = members && rank < members->items.size() ? &members->items[rank] : nullptr;
+        loads_[id].capacity = option_in<std::uint32_t>(own, "capacity").value_or(*capacity);
+      }
+    }
+  }
 
   EventKinds interests() const override { return stalls_.interests(); }
 
@@ -73,6 +90,10 @@ class AuctionHolders final : public Checker {
     Duration slowdown;  ///< of the step that began it
     Time left = kNever;
   };
+  struct Load {
+    std::uint32_t capacity = 0;
+    std::uint32_t tasks = 0;
+  };
   /// A holding that began while another one lasted. Both are indices into `holdings_`.
   struct Overlap {
     TaskName task;
@@ -83,6 +104,11 @@ class AuctionHolders final : public Checker {
   void on_held(const Event& event, const TaskName& task) {
     if (task.first != kNobody && !roster_.truthful(task.first)) return;
     held_++;
+    if (const auto load = loads_.find(event.agent);
+        load != loads_.end() && ++load->second.tasks > load->second.capacity && task.first != kNobody)
+      fail(fmt::format("at {:.6f} s {} holds {} tasks, but its `capacity` is {}", seconds(event.time),
+                       roster_.name(event.agent), load->second.tasks, load->second.capacity),
+           {{event.agent}, {{"task", task.second}}, {event}});
     std::vector<std::size_t>& open = open_[task];
     for (const std::size_t earlier : open) overlaps_.push_back({task, earlier, holdings_.size()});
     open.push_back(holdings_.size());
@@ -92,12 +118,14 @@ class AuctionHolders final : public Checker {
   void release(const TaskName& task, const Event& event) {
     const auto open = open_.find(task);
     if (open == open_.end()) return;
-    std::erase_if(open->second, [&](std::size_t number) {
+    const auto released = std::erase_if(open->second, [&](std::size_t number) {
       Holding& holding = *holdings_.find(number);
       const bool own = holding.held.place().agent == event.agent;
       if (own) holding.left = event.time;
       return own;
     });
+    if (const auto load = loads_.find(event.agent); load != loads_.end())
+      load->second.tasks -= static_cast<std::uint32_t>(released);
     if (open->second.empty()) open_.erase(open);
   }
 
@@ -146,6 +174,7 @@ class AuctionHolders final : public Checker {
   PackedTable<Holding> holdings_;
   std::map<TaskName, std::vector<std::size_t>> open_;  ///< the holdings that have not ended
   std::vector<Overlap> overlaps_;
+  std::map<AgentId, Load> loads_;                                 ///< of the bidders that have a capacity
   std::map<AgentId, PackedTable<std::uint64_t>> first_executor_;  ///< by auctioneer and task
   std::set<std::pair<TaskName, AgentId>> other_executors_;
   std::vector<Claim> claimed_;  ///< before any such execution
@@ -158,7 +187,7 @@ const bool registered = CheckerCatalog::add<AuctionHolders>(
     {.name = "auction_holders",
      .family = "auction",
      .summary = "no task is held by two bidders at once",
-     .about = "A case is a task that an honest bidder begins to hold.",
+     .about = "A case is a task that an honest bidder begins to hold. No `bidder` may exceed its `capacity`.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -3,11 +3,15 @@
 // of the run is not judged. With `within`, a task must also be done that soon after its request or heal_at.
 //
 // Both times start again when an auctioneer comes back after being down. A task that it lost with its state is excused.
+//
+// Faults may make tasks fail, but must not leave the market unable to work. With `recovery`, a task that is requested
+// that long after heal_at must therefore be done, unless its terms or other tasks explain why it is not.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction_book.hpp"
@@ -16,6 +20,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/derived_end.hpp"
+#include "core/liveness_options.hpp"
 #include "observe/auction/task_work.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/work_recorder.hpp"
@@ -30,18 +35,28 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
   struct Options {
     Probability done;
     std::optional<Duration> within;
+    std::optional<Duration> recovery;
     static const ParamTable& params() {
       static const auto table =
           Params<Options>()
               .add("done", &Options::done,
                    "share of the tasks that must be done; a task that still waits for a retry counts as not done")
               .add("within", &Options::within,
-                   "time within which every task must be done, from its request or from `heal_at`");
+                   "time within which every task must be done, from its request or from `heal_at`")
+              .add(kRecoveryOption, &Options::recovery,
+                   "a task that is requested this long after `heal_at` must not fail for lack of working bidders, or "
+                   "wait that long in an idle market",
+                   {.least = Duration(1)});
       return table;
     }
   };
   AuctionProgress(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), no_case_(facts), options_(options), work_(facts), tally_(facts, work_->timeline()) {}
+      : roster_(facts.roster),
+        no_case_(facts),
+        options_(options),
+        recovered_at_(options.recovery ? facts.heal_at + *options.recovery : kNever),
+        work_(facts),
+        tally_(facts, work_->timeline()) {}
 
   EventKinds interests() const override { return work_->interests(); }
 
@@ -55,15 +70,19 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
         Due& due = due_[{event.agent, task.number}];
         due.at = opened->deadline + opened->ends_within;
         due.called = event;
+        if (task.calls && event.time >= recovered_at_) may_fail_.emplace(event.agent, task.number);
       }
     } else if (const auto* queued = event.record->as<TaskQueued>()) {
       due_[{event.agent, queued->task}] = {.at = queued->called_by, .called = event, .put_off = event};
     } else if (const auto* later = event.record->as<TaskPutOff>()) {
+      note_setback(event, later->task, later->setback);
       if (const auto due = due_.find({event.agent, later->task}); due != due_.end()) {
         due->second.at = std::max(due->second.at, later->again);
         due->second.put_off = event;
       }
     } else if (const auto* closed = event.record->as<TaskClosed>()) {
+      note_setback(event, closed->task, closed->setback);
+      if (closed->done) last_done_ = event.time;
       on_closed(event, *closed);
     }
   }
@@ -102,6 +121,7 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
     if (!end.interrupted)
       tasks(end.at, [&](const WorkUnit& task) {
         if (task.state == WorkState::open) check_open_task(task, end.at);
+        if (task.offered >= recovered_at_ && !violation_) check_recovery(task, end.at);
       });
     if (!workers_.any(end.at)) tally_.look_for_stop(tasks, end.at);
     CaseCounts cases = tally_.cases();
@@ -197,6 +217,32 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
          std::move(about), called ? kUnfinishedWork : kUnstartedWork, due);
   }
 
+  void note_setback(const Event& event, std::uint64_t task, const TaskSetback& setback) {
+    using enum TaskSetback::Cause;
+    const bool declined = setback.asked > setback.busy + setback.silent;
+    if (event.time >= recovered_at_ &&
+        (declined || setback.cause == infeasible || setback.cause == not_worth || setback.cause == lot_too_large))
+      may_fail_.emplace(event.agent, task);
+  }
+
+  /// The task may have lost its bidders to other tasks, so it counts only if the market has completed none meanwhile.
+  void check_recovery(const WorkUnit& task, Time end) {
+    const bool failed = task.state == WorkState::failed && last_done_ < task.offered;
+    const bool stuck = task.state == WorkState::open && std::max(last_done_, task.offered) + *options_.recovery <= end;
+    if ((!failed && !stuck) || may_fail_.contains({task.owner, task.number}) || workers_.any(end) ||
+        work_->timeline().was_down(task.owner, {task.offered, end}))
+      return;
+    for (const Group& group : roster_.groups())
+      for (const AgentId id : group.agents)
+        if (!roster_.truthful(id)) return;  // it can win every award, or reserve every bidder
+    Subject about{{task.owner}, {{"task", task.number}}, {}};
+    if (task.started != kNever) about.events.push_back(task.event);
+    violation_.note(
+        fmt::format("the market has not recovered: task {} of {} was requested {} after `heal_at`, and was never done",
+                    task.number, roster_.name(task.owner), rounded(task.offered - recovered_at_ + *options_.recovery)),
+        std::move(about));
+  }
+
   void note_not_done(const TaskName& task, const EventPlace& said) {
     if (first_not_done_.events.empty()) first_not_done_ = {{task.first}, {{"task", task.second}}, {said}};
   }
@@ -215,10 +261,13 @@ class AuctionProgress final : public Checker, public OwnDeadlines {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   const Options options_;
+  const Time recovered_at_;
   WorkView<AuctionTaskWork> work_;
   DeadlineTally tally_;
   BusyWorkers workers_{work_->timeline()};
   std::map<TaskName, Due> due_;  ///< of tasks that have not ended
+  std::set<TaskName> may_fail_;  ///< even after the recovery, because of their terms or their model calls
+  Time last_done_ = kStartOfRun;
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;
   Subject first_not_done_;

@@ -57,7 +57,7 @@ class CoverageObserver final : public Observer {
     crash_points_.note_emitted(event);
     count_kind(emitted_, event.record->type);
     Log& log = log_of(event.agent);
-    if (roster_.truthful(event.agent)) {
+    if (roster_.truthful(event.agent) && !supports_checkpoint(*event.record)) {
       if (const auto* voted = event.record->as<Voted>()) compare(log, voted->sequence, voted->digest, false);
       if (const auto* certified = event.record->as<Certified>())
         compare(log, certified->sequence, certified->digest, true);

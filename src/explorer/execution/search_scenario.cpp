@@ -256,6 +256,41 @@ std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Dura
   return set;
 }
 
+bool has_recovery_option(const CheckerCatalog::Chosen& check) {
+  const ComponentInfo& checker = *find_component(CheckerKind::kName, check.name);
+  return checker.built_in && std::ranges::count(checker.params->names(), kRecoveryOption) > 0;
+}
+
+/// Whether a check that accepts failed work can still require that the group's late requests succeed.
+bool must_recover(const Scenario& scenario, const GroupSection& group) {
+  if (!group.workload || group.workload->requests == 0 || group.workload->replay) return false;
+  return std::ranges::any_of(scenario.checks, [&](const CheckerCatalog::Chosen& check) {
+    return has_recovery_option(check) && find_component(CheckerKind::kName, check.name)->family ==
+                                             find_component(ProtocolKind::kName, group.protocol.name)->family;
+  });
+}
+
+/// Returns the paced variant, whose overrides are `set`, with a further request long after `heal_at` that must succeed.
+/// Returns nothing if no group needs one.
+std::optional<SearchVariant> with_recovery(const std::string& file, Scenario given, std::vector<std::string> set,
+                                           Duration heal, Duration recovery) {
+  if (std::ranges::none_of(given.groups, [&](const GroupSection& group) { return must_recover(given, group); }))
+    return std::nullopt;
+  const Scenario paced = loaded_with(file, ending_at(given, heal, std::max(given.stop_at, heal + recovery), set));
+  for (const GroupSection& group : paced.groups) {
+    if (!must_recover(paced, group)) continue;
+    const std::uint64_t burst = group.workload->burst.value_or(1);
+    const std::uint64_t early = (group.workload->requests + burst - 1) / burst * burst;
+    const Duration every = group.workload->every, busy = every * static_cast<std::int64_t>(early) - every / 2;
+    set.push_back(fmt::format("agents.{}.workload.requests={}", group.name, early + 1));
+    set.push_back(fmt::format("agents.{}.workload.profile=[{{for: {}}}, {{for: {}, factor: 0}}]", group.name,
+                              text(busy), text(recovery + every / 2)));
+  }
+  for (CheckerCatalog::Chosen& check : given.checks)
+    if (has_recovery_option(check)) check.options.set(kRecoveryOption, Value::scalar(text(recovery)));
+  return SearchVariant(file, std::move(given), heal, std::move(set), 4 * recovery);
+}
+
 std::vector<std::string> relaxed_checks(const Scenario& given, bool safety_only) {
   std::vector<std::string> relaxed;
   const auto traits = [](const CheckerCatalog::Chosen& check) -> const CheckerTraits& {
@@ -359,8 +394,12 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   shorten_workloads(given, options.requests, concurrent);
   SearchScenario searched{std::move(written), SearchVariant(file, given, heal, concurrent), std::nullopt,
                           losses_removed, std::move(relaxed)};
-  if (options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, heal, paced))
-    searched.paced.emplace(file, given, heal, paced);
+  const bool spreads = options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, heal, paced);
+  if (options.paced && options.recovery)
+    searched.paced =
+        with_recovery(file, given, paced, heal, std::min(std::max(heal, options.least_heal_at), kLongestDuration / 5));
+  searched.tests_recovery = searched.paced.has_value();
+  if (spreads && !searched.paced) searched.paced.emplace(file, given, heal, paced);
   if (options.paced && spread_workloads(given, SearchWorkload::sustained, options.requests, heal, sustained)) {
     replace_delay_bounds(given);
     searched.sustained.emplace(file, given, heal, sustained);
@@ -388,10 +427,14 @@ std::vector<std::string> scenario_changes(const SearchScenario& searched, Search
     if (!group.workload || group.workload->requests == 0) continue;
     const GroupSection& concurrent = searched.concurrent.quick.groups[i];
     const std::uint64_t own = group.workload->requests, least = concurrent.workload->requests;
-    const std::uint64_t most = largest.quick.groups[i].workload->requests;
+    const std::uint64_t most = std::min(own, largest.quick.groups[i].workload->requests);
+    if (paced && searched.tests_recovery && must_recover(given, group))
+      changes.push_back(fmt::format("`{}` has a last request long after the faults, which must succeed", group.name));
     if (own == 1 && !has_listed_times(*group.workload)) continue;
-    std::string change = fmt::format("`{}` has {}{} of its {} requests, at other times", group.name, least,
-                                     most > least ? fmt::format(" to {}", most) : "", own);
+    const bool has_count = !is_unpaced(*group.workload) || group.workload->requests_max;
+    std::string change =
+        fmt::format("`{}` has {}{}{} requests, at other times", group.name, least,
+                    most > least ? fmt::format(" to {}", most) : "", has_count ? fmt::format(" of its {}", own) : "");
     const Value written = resolved_workload(*group.workload);
     for (const std::string_view key : kTimingKeys)
       if (const Value* value = written.find(key); value && value->kind != Value::Kind::null)

@@ -74,6 +74,7 @@ struct SearchScenario {
   Duration own_stop_at{};                    ///< the scenario's `stop_at`, or the nominal one if its end is derived
 
   std::optional<SearchVariant> long_concurrent{}, long_paced{};
+  bool tests_recovery = false;  ///< `paced` ends with requests long after `heal_at`
 
   const SearchVariant& of(SearchWorkload workload) const {
     if (workload == SearchWorkload::long_concurrent) return long_concurrent.value();
@@ -91,6 +92,7 @@ struct SearchScenarioOptions {
   Duration least_heal_at{};      ///< after the start of the workloads, unless the scenario sets `heal_at`
   Duration long_outage{};        ///< if positive, load the variants with time for such an outage too
   bool safety_only = false;      ///< leave out the checks of liveness
+  bool recovery = true;          ///< test it if a check has kRecoveryOption
 };
 
 /// Throws UserError if the scenario is invalid or cannot be searched.

@@ -133,6 +133,11 @@ void StateCoverage::note_output(const Event& event, const RecordType& kind, std:
   state.subjects = combine(state.subjects, subject);
 }
 
+bool supports_checkpoint(const Record& event) {
+  const auto has_phase = [](const auto* said) { return said && said->phase == "checkpoint"; };
+  return has_phase(event.as<Voted>()) || has_phase(event.as<Certified>());
+}
+
 void StateCoverage::note_emitted(const Event& event) {
   const Record& record = *event.record;
   Finality& finality = agents_[index(event.agent)].step.finality;
@@ -141,7 +146,8 @@ void StateCoverage::note_emitted(const Event& event) {
   const auto support = [&](const auto* said, Support level) {
     if (!said) return false;
     note_output(event, *record.type, combine(said->view, said->sequence));
-    if (roster_.truthful(event.agent)) note_support(event, said->sequence, said->view, said->digest, level);
+    if (roster_.truthful(event.agent) && !supports_checkpoint(record))
+      note_support(event, said->sequence, said->view, said->digest, level);
     return true;
   };
   if (support(record.as<Proposed>(), Support::held) || support(record.as<Voted>(), Support::held) ||

@@ -22,6 +22,10 @@
 
 namespace conclave {
 
+/// Whether the event is a vote or a certificate for a checkpoint. Its digest is that of a state, and so no rival of the
+/// slot's value.
+bool supports_checkpoint(const Record& event);
+
 struct Scenario;
 
 using StateFeature = std::uint32_t;

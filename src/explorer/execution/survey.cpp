@@ -176,6 +176,8 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
                           [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
   if (adversary.allows(SearchedFault::kills_at_writes))
     all.emplace_back("lost_writes", "the files of applications keep unsynced writes");
+  if (adversary.has_one_client)
+    all.emplace_back("competing_clients", "only one agent has a workload; give its group `count: 2`");
   all.emplace_back("corrupted_messages", "only from `faults` or `swarm`");
   return all;
 }

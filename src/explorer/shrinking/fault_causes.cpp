@@ -141,7 +141,7 @@ class FaultExplainer {
   /// "sends `vote term=2`", or the phrase of an emitted event.
   std::string action(const Event& event) const {
     if (event.kind == EventKind::sent) return "sends " + message_text(*event.record);
-    return event_words(event.record->type->name, event.record->json(), roster_);
+    return event_words(event.record->type->name, event.record->json(), roster_, roster_.group_of(event.agent).protocol);
   }
 
   /// Whether the event is a message or an event of the protocol itself.

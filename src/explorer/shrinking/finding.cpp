@@ -7,6 +7,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "core/fault_traits.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "explorer/shrinking/named_faults.hpp"
 #include "process/scratch.hpp"
@@ -41,8 +42,11 @@ TrialResult<std::vector<std::string>> confirm(const Finding& found, const std::o
   const Recording recording{no_return ? folder : std::filesystem::path()};
   TrialResult<std::vector<std::string>> trial{
       run_trial(load_scenario_text(write_yaml(found.document), file), {.recording = recording})};
-  if (no_return && trial.verdict.has_result())
-    trial.figures = what_happened(CausalTrace(folder / kTraceFile), nanoseconds(no_return->at));
+  if (no_return && trial.verdict.has_result()) {
+    CausalTrace trace(folder / kTraceFile);
+    trace.name_protocols(found.document);
+    trial.figures = what_happened(trace, nanoseconds(no_return->at));
+  }
   return trial;
 }
 
@@ -170,12 +174,41 @@ Weakness weakness_of(const Finding& found) {
           std::max(faults_in(found.document).size(), kShortFaults) - kShortFaults};
 }
 
+/// A scenario is invalid if an agent is down throughout one of its behaviours. So this returns the scenario's faults
+/// without such agents, or nothing if the schedule leaves them as they are.
+std::optional<FaultList> without_hidden_behaviours(const Scenario& scenario, const Schedule& schedule) {
+  std::optional<FaultList> faults;
+  // From the end, so that the positions of the others stay valid.
+  for (auto fault = scenario.faults.rbegin(); fault != scenario.faults.rend(); ++fault) {
+    const BenignFault kind = benign_fault(fault->behaviour.name);
+    if (fault->leader_only || fault->entry == kUnlistedFault ||
+        (kind != BenignFault::slowness && kind != BenignFault::undeclared))
+      continue;
+    AgentSet hidden = 0;
+    for (const Deviation& stop : schedule) {
+      using Act = Deviation::Act;
+      if (stop.act != Act::crash && stop.act != Act::restart && stop.act != Act::amnesia) continue;
+      const TimeWindow down{stop.at, stop.act == Act::crash ? kNever : stop.at + stop.by};
+      if (down.covers(fault->behaviour.window)) hidden |= only(stop.agent);
+    }
+    Value rest = Value::list();
+    for (const AgentId id : fault->agents)
+      if ((hidden & only(id)) == 0) rest.items.push_back(Value::scalar(scenario.roster.name(id), true));
+    if (rest.items.size() == fault->agents.size()) continue;
+    if (!faults) faults = faults_in(scenario.resolved);
+    faults->at(fault->entry).set("agents", rest);
+    if (rest.items.empty()) faults->erase(faults->begin() + fault->entry);
+  }
+  return faults;
+}
+
 }  // namespace
 
 FaultCase SearchedDocuments::case_of(const Schedule& schedule, bool layered) const {
   Value document = own_document(request.file, variant.overrides(variant.extended_stop));
   pin_stake(document, variant.quick);
-  FaultCase all{faults_in(document), seed_of(schedule).value_or(variant.quick.seed)};
+  FaultCase all{without_hidden_behaviours(variant.quick, schedule).value_or(faults_in(document)),
+                seed_of(schedule).value_or(variant.quick.seed)};
   const Value added = as_faults(schedule, variant.quick, layered);
   all.faults.insert(all.faults.end(), added.items.begin(), added.items.end());
   return all;
@@ -224,7 +257,7 @@ std::string SearchedDocuments::command(const Schedule& schedule, bool layered) c
 Finding best_finding(const ExplorationOptions& request, const InputRecord& inputs, const SearchContext& context,
                      SearchOptions options, const Counterexample& first, std::uint64_t schedules) {
   Finding best = finding_of(request, inputs, context, first);
-  if (!best.repeats) return best;
+  if (!best.repeats || request.as_test) return best;
   if (first.generator.empty()) {  // every seed would find the same single deviation
     if (options.method != SearchMethod::all || best.deviations == 0) return best;
     options.method = SearchMethod::random;

@@ -25,15 +25,19 @@ bool starts_second_face(const FaultInjected& fault) {
 }  // namespace
 
 void TwinProposals::observe(const Event& event) {
-  if (has_rivals_) return;
+  if (has_forked_) return;
   const Record& record = *event.record;
   if (const auto* fault = record.as<FaultInjected>()) on_fault(event.agent, *fault);
   if (const auto* proposed = record.as<Proposed>()) on_proposed(event.agent, *proposed);
   if (attackers_.empty() || !roster_.truthful(event.agent)) return;
-  if (const auto* voted = record.as<Voted>()) on_honest_vote(event.agent, *voted);
+  if (const auto* voted = record.as<Voted>(); voted && !has_rivals_) on_honest_vote(event.agent, *voted);
   if (const auto* certified = record.as<Certified>()) on_honest_certificate(event.agent, *certified);
   if (const auto* accused = record.as<Accused>())
-    has_rivals_ = proposals_differ_ && accused->offence == Offence::equivocation;
+    has_rivals_ = has_rivals_ || (proposals_differ_ && accused->offence == Offence::equivocation);
+  if (const auto* decided = record.as<Decided>()) {
+    has_forked_ = decided_.try_emplace(decided->sequence, decided->digest).first->second != decided->digest;
+    if (decided_.size() > kWatchedSlotsMax) decided_.erase(decided_.begin());
+  }
 }
 
 void TwinProposals::on_fault(AgentId replica, const FaultInjected& fault) {
@@ -60,18 +64,26 @@ void TwinProposals::on_honest_vote(AgentId replica, const Voted& voted) {
   if (slot == slots_.end() || voted.digest == Digest()) return;  // zeros are a vote for no value
   Values& values = slot->second;
   if (values.voted.try_emplace(voted.phase, voted.digest).first->second == voted.digest) return;
-  has_rivals_ = !values.certified;
+  has_rivals_ = values.certified.empty();
   late_votes_ += values.late_voters.insert(replica).second;
 }
 
 void TwinProposals::on_honest_certificate(AgentId replica, const Certified& certified) {
   const auto slot = slots_.find({certified.sequence, certified.view});
   if (slot == slots_.end()) return;
-  slot->second.certified = true;
+  const Digest& first = slot->second.certified.try_emplace(certified.phase, certified.digest).first->second;
+  if (first != certified.digest && first != Digest() && certified.digest != Digest()) has_rival_quorums_ = true;
   late_votes_ -= slot->second.late_voters.erase(replica);
 }
 
 std::optional<Advisory> TwinProposals::note() const {
+  if (has_forked_) return std::nullopt;
+  if (has_rival_quorums_)
+    return Advisory("no_equivocation",
+                    fmt::format("the `{}` replicas of `{}` got quorums for two values of one slot, but honest replicas "
+                                "did not decide both. Another seed or `conclave explore` may find a fork",
+                                behaviour_, roster_.group_of(*attackers_.begin()).name),
+                    {{"replicas", attackers_.size()}});
   const bool has_led = std::ranges::any_of(attackers_, [&](AgentId id) { return leaders_.contains(id); });
   if (has_rivals_ || late_votes_ > 0 || (proposals_differ_ && !has_votes_)) return std::nullopt;
   if (!has_led && !(has_twins_ && has_proposals_)) return std::nullopt;

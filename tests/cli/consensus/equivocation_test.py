@@ -69,6 +69,11 @@ class Equivocation(CliTest):
         content["agents"][1] |= {"count": 2, "workload": {"rate": "60/s", "duration": "4s"}}
         self.assert_passes(content, with_rivals=False)
 
+    def test_rival_quorums_without_a_fork_get_a_note(self):
+        content = scenario("simplex", 2, every="100ms") | {"seed": 3}
+        content["agents"][1]["count"] = 2
+        self.assert_passes(content, with_rivals=False)
+
     def test_the_option_works_in_any_edition_and_is_stored(self):
         self.assert_forks(scenario("tendermint", 2, rival_values=True) | {"edition": 3})
         first = self.simulate(scenario("tendermint", 1))
