@@ -47,7 +47,7 @@ class Examples(PythonTest):
     def test_the_shop(self):
         shop = "docs/examples/payments/shop.yaml"
         self.result(shop)
-        self.assertIn("no_exceptions", self.failed(shop, "faults[+]=" + re.search(r"^    (\{\w+: .*\})$", README, re.MULTILINE)[1]))
+        self.assertIn("no_exceptions", self.failed(shop, "faults[+]=" + re.search(r"^ +(\{\w+: .*\})$", README, re.MULTILINE)[1]))
         if FULL:
             self.assertIn("application_states", self.failed(shop, "faults[+]={behaviour: crash, agents: service, at: 1s}"))
 
