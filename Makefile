@@ -50,7 +50,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick pip fetched sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 # apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
@@ -76,7 +76,7 @@ help: ## this list
 	$(call describe,\nBuilding and packaging,build packages tools package page)
 	$(call describe,\nChecking a change,check lint format test-slow test-all golden test-times)
 	$(call describe,\nLooking for bugs,explore swarm chaos envelope fuzz sanitize sanitize-engine races)
-	$(call describe,\nTesting other systems and installations,matrix container outside pip fetched interpreters frameworks)
+	$(call describe,\nTesting other systems and installations,matrix container outside pip fetched variants interpreters frameworks)
 	$(call describe,\nMeasuring speed and accuracy,bench peer scaling big bugs closed-forms published)
 	$(call describe,\nUpdating the manual,docs tables pictures figures site)
 
@@ -143,6 +143,11 @@ fetched: TARGET := --target conclave
 fetched: build ## build a project that fetches Conclave with git, with ASan and UBSan, and run the shipped scenarios in it
 	$(call install,git)
 	@tests/installed/fetched_test.sh $(BUILD)/conclave .
+
+variants: TARGET := --target conclave_installable
+variants: build ## build every copy that `conclave new variant` accepts, and compare it with its original
+	@cmake --install $(BUILD) --prefix $(BUILD)/variants_prefix >/dev/null
+	@JOBS=$(JOBS) /usr/bin/python3 -B tests/installed/every_variant.py $(BUILD)/variants_prefix
 
 container: ## build on Debian 13 by the recipe for containers, and run the scenarios there (root only): 15 minutes
 	$(call install,debootstrap git)
@@ -228,12 +233,11 @@ swarm: TARGET := --target conclave
 swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
 	@$(BUILD)/conclave swarm --seeds $(SEEDS) --jobs $(JOBS) $(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml'))
 
-SCHEDULES ?= 10000000
+SEARCHES ?= *
 explore: TARGET := --target conclave
-explore: build ## search for schedules that break the protocols (SCHEDULES=10000000 of each): no violation
-	@for name in pbft_4 hotstuff_4 tendermint_4 simplex_4 mysticeti_4 raft_5 "bracha_7 --reliable --set faults=[]"; do set -- $$name; file=$$1; shift; \
-	echo "== $$file"; \
-	$(BUILD)/conclave explore scenarios/consensus/$$file.yaml --schedules $(SCHEDULES) --jobs $(JOBS) --out $(BUILD)/found_$$file.yaml "$$@" || exit 1; done
+explore: build ## search each shipped component for bugs, for about a CPU minute (SEARCHES='raft*' SCHEDULES=1000000): no violation
+	@for file in docs/templates/searches/$(SEARCHES).yaml; do echo "== $$file"; \
+	$(BUILD)/conclave explore $$file --strict $(if $(SCHEDULES),--schedules $(SCHEDULES)) --jobs $(JOBS) --out $(BUILD)/found_$${file##*/} || exit 1; done
 
 bugs: MUTANTS := ON
 bugs: build ## the benchmark of `explore`: known bugs beside `swarm`; rewrites docs/validation/bug-tables.md (hours; ARGS=--help)

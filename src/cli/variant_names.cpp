@@ -11,6 +11,8 @@ namespace conclave {
 
 namespace {
 
+constexpr std::string_view kRegistrationCall = "Catalog::add<";
+
 bool is_identifier_letter(char letter) {
   return letter == '_' || std::isalnum(static_cast<unsigned char>(letter)) != 0;
 }
@@ -68,7 +70,35 @@ std::vector<std::string> assigned_literals(std::string_view source, std::string_
   return texts;
 }
 
+/// Without forward declarations and specialisations, which name types of other folders.
+std::vector<std::string> linked_types(const std::string& source) {
+  std::vector<std::string> types;
+  for (const std::string& declaration : linked_declarations(source)) {
+    const std::vector<std::string> words = source_tokens(declaration);
+    if (words.size() < 3 || (words[0] != "struct" && words[0] != "class" && words[0] != "enum" && words[0] != "using"))
+      continue;
+    const std::size_t at = words[1] == "class" ? 2 : 1;
+    if (at + 1 == words.size() || (at + 2 < words.size() && words[at + 1] + words[at + 2] == "::")) continue;
+    if (const std::string& next = words[at + 1]; next == "{" || next == ":" || next == "=" || next == "final")
+      types.push_back(words[at]);
+  }
+  return types;
+}
+
+/// Whether a literal after this text names a family, a default group or a choice of an option. Such a name stays even
+/// if a component has it too.
+bool is_namesake_of_component(std::string_view before, std::string_view literal) {
+  const std::string enumerator = "::" + std::string(literal.substr(1, literal.size() - 2)) + ", ";
+  return before.ends_with(".family = ") || before.ends_with("{{") || before.ends_with(".text == ") ||
+         before.ends_with(enumerator);
+}
+
 }  // namespace
+
+bool defines_its_component(std::string_view source) {
+  const std::string type(first_source_token(source.substr(source.find(kRegistrationCall) + kRegistrationCall.size())));
+  return source.find("class " + type + ' ') != source.npos || source.find("struct " + type + ' ') != source.npos;
+}
 
 std::string as_type_name(std::string_view name) {
   std::string out;
@@ -83,26 +113,16 @@ std::string as_type_name(std::string_view name) {
 VariantNames::VariantNames(const std::vector<std::string>& sources, std::string original, std::string name)
     : original_(std::move(original)), name_(std::move(name)) {
   for (const std::string& source : sources) {
-    if (const std::size_t registration = source.find("Catalog::add<"); registration != std::string::npos)
+    if (const std::size_t registration = source.find(kRegistrationCall); registration != std::string::npos)
       for (const std::string& component : assigned_literals(source.substr(registration), "name"))
         components_[component] = renamed_word(component, name_, "_");
-    for (const std::string& declaration : linked_declarations(source)) collect_type(source_tokens(declaration));
+    for (const std::string& type : linked_types(source)) tokens_[type] = renamed_word(type, as_type_name(name_), "");
   }
   if (components_.size() == 1) components_.begin()->second = name_;
   for (const auto& [before, after] : components_) tokens_['"' + before + '"'] = '"' + after + '"';
   for (const std::string& source : sources)
     for (const std::string& declaration : linked_declarations(source))
       collect_function_or_constant(source_tokens(declaration));
-}
-
-/// A forward declaration or a specialisation names a type of another folder.
-void VariantNames::collect_type(const std::vector<std::string>& words) {
-  if (words.size() < 3 || (words[0] != "struct" && words[0] != "class" && words[0] != "enum" && words[0] != "using"))
-    return;
-  const std::size_t at = words[1] == "class" ? 2 : 1;
-  if (at + 1 == words.size() || (at + 2 < words.size() && words[at + 1] + words[at + 2] == "::")) return;
-  if (const std::string& next = words[at + 1]; next == "{" || next == ":" || next == "=" || next == "final")
-    tokens_[words[at]] = renamed_word(words[at], as_type_name(name_), "");
 }
 
 /// A function that takes a renamed type is a new overload. It keeps its name, by which generic code may call it.
@@ -127,9 +147,21 @@ std::string VariantNames::renamed_word(const std::string& word, const std::strin
                                        std::string_view separator) const {
   const std::string former = separator.empty() ? as_type_name(original_) : original_;
   const auto same_letter = [](unsigned char a, unsigned char b) { return std::tolower(a) == std::tolower(b); };
-  if (std::ranges::equal(word.substr(0, former.size()), former, same_letter))
+  const bool splits_word = word.size() > former.size() && std::islower(static_cast<unsigned char>(word[former.size()]));
+  if (!splits_word && std::ranges::equal(word.substr(0, former.size()), former, same_letter))
     return prefix + word.substr(former.size());
   return prefix + std::string(separator) + word;
+}
+
+/// The options of an embedded component are in a section with its name, as in "backoff, COMPONENT.timeout".
+std::string VariantNames::renamed_option_paths(std::string literal) const {
+  if (literal.ends_with(".hpp\"")) return literal;
+  for (const auto& [before, after] : components_)
+    for (std::size_t at = literal.rfind(before + '.'); at != literal.npos; at = literal.rfind(before + '.', at - 1))
+      if (!is_identifier_letter(literal[at - 1]) && literal[at - 1] != '/' &&
+          is_identifier_letter(literal[at + before.size() + 1]))
+        literal.replace(at, before.size(), after);
+  return literal;
 }
 
 std::string VariantNames::renamed(std::string_view source) const {
@@ -143,12 +175,31 @@ std::string VariantNames::renamed(std::string_view source) const {
     // A table can hold the names of kinds too, which then begin with the name of their protocol.
     if (token.starts_with('"') && (names_kind || (token.starts_with('"' + original_ + '_') && is_record_kind(token)))) {
       text += '"' + renamed_word(std::string(token.substr(1)), name_, "_");
+    } else if (token.starts_with('"') && (!tokens_.contains(token) || is_namesake_of_component(text, token))) {
+      text += renamed_option_paths(std::string(token));
     } else {
       const auto found = text.ends_with("std::") ? tokens_.end() : tokens_.find(token);
       text += found == tokens_.end() ? token : std::string_view(found->second);
     }
   }
   return text;
+}
+
+std::string VariantNames::renamed_scenario(std::string_view scenario) const {
+  std::string text;
+  while (!scenario.empty()) {
+    const std::string token(scenario.starts_with('#') ? scenario.substr(0, scenario.find('\n'))
+                                                      : first_source_token(scenario));
+    scenario.remove_prefix(token.size());
+    text += components_.contains(token) ? components_.at(token) : token;
+  }
+  return text;
+}
+
+std::string VariantNames::clash_with(const std::string& header) const {
+  for (const std::string& type : linked_types(header))
+    if (std::ranges::any_of(tokens_, [&type](const auto& renaming) { return renaming.second == type; })) return type;
+  return {};
 }
 
 }  // namespace conclave

@@ -15,6 +15,9 @@ namespace conclave {
 /// `my_protocol` as a type: `MyProtocol`.
 std::string as_type_name(std::string_view name);
 
+/// Whether the source defines the class of the first component that it registers. Requires that it registers one.
+bool defines_its_component(std::string_view source);
+
 class VariantNames {
  public:
   /// Collects what the sources declare. `original` is the name of their folder or file, and `name` that of the variant.
@@ -24,11 +27,15 @@ class VariantNames {
   const std::map<std::string, std::string>& components() const { return components_; }
   /// Renames types, constants, functions, components and kinds of records. Comments stay as they are.
   std::string renamed(std::string_view source) const;
+  /// Renames the components in a scenario. Quoted texts and comments stay as they are.
+  std::string renamed_scenario(std::string_view scenario) const;
+  /// A type that the header defines, and whose name one of the renamed types would get; empty if there is none.
+  std::string clash_with(const std::string& header) const;
 
  private:
-  void collect_type(const std::vector<std::string>& words);
   void collect_function_or_constant(const std::vector<std::string>& words);
   std::string renamed_word(const std::string& word, const std::string& prefix, std::string_view separator) const;
+  std::string renamed_option_paths(std::string literal) const;
 
   const std::string original_;
   const std::string name_;

@@ -8,6 +8,7 @@
 #include "core/catalog.hpp"
 #include "core/roster.hpp"
 #include "core/user_error.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -36,6 +37,7 @@ void note_component(const ComponentInfo& info) {
     std::abort();
   }
   ComponentInfo& added = *components().insert(component_position(info.kind, info.name), info);
+  if (original_of(info.name) != info.name) added.built_in = true;  // a copy is judged like its original
   // Facts that can be declared in two ways.
   added.crash_faults_only = info.crash_faults_only || info.traits.replica.quorum == QuorumRule::majority;
   if (info.kind == LayerKind::kName && info.family == "gossip" && info.traits.stack.role == StackRole::undeclared)

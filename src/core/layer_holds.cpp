@@ -11,6 +11,7 @@
 #include "core/group_stack.hpp"
 #include "core/relay_estimate.hpp"
 #include "core/roster.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -27,8 +28,9 @@ bool holds_messages(const ComponentInfo& layer) {
 }
 
 LayerHold declared_hold(const ComponentInfo& layer, const Deployment& deployment) {
-  if (const auto declared = hold_profilers().find(layer.name); declared != hold_profilers().end())
-    return declared->second(deployment);
+  for (const std::string_view name : {layer.name, original_of(layer.name)})
+    if (const auto declared = hold_profilers().find(name); declared != hold_profilers().end())
+      return declared->second(deployment);
   const StackTraits& traits = layer.traits.stack;
   const Value* options = deployment.estimate.options(deployment.group.name, layer.name);
   return {.hold = option_in<Duration>(options, traits.holds_for).value_or(Duration::zero()),

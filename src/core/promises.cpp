@@ -8,6 +8,7 @@
 
 #include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -37,7 +38,8 @@ bool declare_promises(std::string_view component, const Promises& promises) {
 
 const Promises& promises_of(std::string_view component) {
   static constexpr Promises kNoPromises;
-  const auto found = declared_promises().find(component);
+  auto found = declared_promises().find(component);
+  if (found == declared_promises().end()) found = declared_promises().find(original_of(component));
   return found == declared_promises().end() ? kNoPromises : found->second;
 }
 

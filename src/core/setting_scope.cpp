@@ -9,6 +9,7 @@
 #include "core/component.hpp"
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -80,7 +81,7 @@ bool is_any_of(const Value& value, std::string_view choices) {
   const std::string_view text = value.entries.size() == 1 ? value.entries.front().key : value.text;
   return std::ranges::any_of(pieces_of(choices, "|"), [text](std::string_view choice) {
     Duration a{}, b{};
-    return text == choice || (!parse(text, a) && !parse(choice, b) && a == b);
+    return text == choice || original_of(text) == choice || (!parse(text, a) && !parse(choice, b) && a == b);
   });
 }
 

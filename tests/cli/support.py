@@ -104,6 +104,12 @@ def clean_environment(changes=None):
     return environment
 
 
+def shorten_searches(project, schedules=10):
+    """For a generated project."""
+    for file in project.glob("scenarios/search*.yaml"):
+        file.write_text(re.sub(r"schedules: \d+", f"schedules: {schedules}", file.read_text()))
+
+
 def limit_files(limit_bytes):
     """What a child does before it starts: from then on its writes fail beyond this size, as on a full disk."""
 

@@ -17,7 +17,12 @@ foreach(family auction consensus delivery hierarchy)
   set(template ${PROJECT_SOURCE_DIR}/docs/templates/${family})
   conclave_program(conclave_unison_${family} ${template}/unison.cpp)
   target_compile_options(conclave_unison_${family} PRIVATE $<$<NOT:$<STREQUAL:${family},consensus>>:-O0>)  # `make bench` times one
-  add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${template}/scenarios --strict)
+  file(GLOB scenarios ${template}/scenarios/*.yaml)
+  file(GLOB searches ${template}/scenarios/search*.yaml)
+  list(REMOVE_ITEM scenarios ${searches})
+  add_test(NAME "template: ${family}" COMMAND conclave_unison_${family} test ${scenarios} --strict)
+  add_test(NAME "template: searches of ${family}" COMMAND conclave_unison_${family} test ${searches} --strict --jobs 1)
+  conclave_label_slow("template: searches of ${family}")
 endforeach()
 
 add_test(NAME "template: Python equals C++"

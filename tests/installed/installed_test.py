@@ -241,7 +241,6 @@ class Begun(Prefix):
         project = self.home / "study"
         (self.home / "conclave").symlink_to(SOURCE)
         variants.create(self.program, project)
-        # Without optimisation, and as one unit for each copy of Tendermint, this takes a fraction of the time.
         with open(project / "CMakeLists.txt", "a") as cmake:
             cmake.write(variants.QUICK_BUILD)
         call(CMAKE, "-B", "build", f"-DCMAKE_PREFIX_PATH={self.prefix}", cwd=project)

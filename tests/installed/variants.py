@@ -11,12 +11,15 @@ GUIDE = (pathlib.Path(__file__).resolve().parents[2] / "docs/cpp.md").read_text(
 COMMANDS, SWEEP = re.findall(r"(?s)```(?:sh|yaml)\n(.*?)```", GUIDE)[:2]
 # Announcements carry the name of their mechanism, so only a name of the same length gives the same times.
 UNCHANGED = {"mint": "consensus/tendermint", "queued": "delivery/ordered/fifo.cpp",
-             "second_offer": "auction/mechanisms/second_price.cpp"}
+             "second_offer": "auction/mechanisms/second_price.cpp", "dive": "membership"}
+# Without optimisation, and as one unit for each copy, a build takes a fraction of the time.
 QUICK_BUILD = """
 target_compile_options(study_conclave PRIVATE -O0)
-set_target_properties(study_conclave PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-foreach(name hasty mint)
-  file(GLOB files variants/${name}/*.cpp)
+target_precompile_headers(study_conclave PRIVATE <core/catalog.hpp> <fmt/format.h>)
+set_target_properties(study_conclave PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP UNITY_BUILD_UNIQUE_ID registered)
+file(GLOB names RELATIVE ${PROJECT_SOURCE_DIR}/variants variants/*)
+foreach(name ${names})
+  file(GLOB_RECURSE files variants/${name}/*.cpp)
   set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${name})
 endforeach()
 """
@@ -27,6 +30,8 @@ CONSENSUS = """agents:
 """
 TWO_FACED = CONSENSUS + 'faults: [{ behaviour: two_faced, agents: "replica[1]" }]'
 COMPARED = [
+    ("swim", "dive_swim", "agents: [{ group: member, count: 8, stack: [NAME], NAME: { probe_interval: 30s } }]\n"
+                          'faults: [{ behaviour: crash, agents: "member[2]", at: 5s }]'),
     ("tendermint", "mint", TWO_FACED),
     ("tendermint", "mint", CONSENSUS + 'platform: { star: { latency: 400ms } }\n'
                                        'faults: [{ behaviour: crash, agents: "replica[1]", at: 1s }]'),
@@ -40,7 +45,7 @@ COMPARED = [
 
 def create(program, project):
     """Requires Conclave's sources in `../conclave`. Leaves the build to the caller."""
-    commands = [line for line in COMMANDS.splitlines() if not line.startswith("cmake")]
+    commands = [line for line in COMMANDS.splitlines() if not line.startswith(("cmake", "ctest"))]
     commands += [f"conclave new variant {name} --of ../conclave/src/protocols/{path}" for name, path in UNCHANGED.items()]
     subprocess.run(["sh", "-ec", "\n".join(commands)], cwd=project, check=True, stdout=subprocess.DEVNULL,
                    env=os.environ | {"PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}"})
@@ -64,6 +69,7 @@ def compare(test, program, project):
         with test.subTest(scenario):
             test.assertEqual(results(scenario, original), results(scenario, copy))
     test.assertIn(("agreement", "fail"), [check[:2] for check in results(TWO_FACED, "hasty", code=1)["checks"]])
+    test.assertIn("certificates", output("test", "scenarios/hasty/tendermint.yaml", "--jobs=1", code=1))
     (project / "sweep.yaml").write_text(SWEEP)
     test.assertIn("certificates", output("sweep", "run", "sweep.yaml", "--jobs=1"))
     rows = csv.DictReader(output("sweep", "export", "sweep.yaml", "--wide").splitlines())

@@ -7,6 +7,7 @@
 #include "core/derivation.hpp"
 #include "core/group_stack.hpp"
 #include "core/offered_tokens.hpp"
+#include "core/variants.hpp"
 #include "protocols/auction/bidder_options.hpp"
 #include "protocols/models/caller/workload_calls.hpp"
 #include "words/models/provider_options.hpp"
@@ -25,7 +26,8 @@ bool has_calls(const TaskOptions& plan) {
 
 /// Empty unless the group's protocol is `bidder`.
 std::optional<BidderOptions> bidder_options_of(const Deployment& deployment, const std::string& group) {
-  return stack_options<BidderOptions>(deployment.estimate, group, "bidder");
+  return stack_options<BidderOptions>(deployment.estimate, group,
+                                      version_in_stack(deployment.estimate, group, "bidder"));
 }
 
 Duration capped_sum(Duration a, Duration b) {

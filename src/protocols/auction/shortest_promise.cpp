@@ -5,6 +5,7 @@
 
 #include "core/assert.hpp"
 #include "core/group_stack.hpp"
+#include "core/variants.hpp"
 #include "protocols/auction/bidder_options.hpp"
 
 namespace conclave {
@@ -19,7 +20,8 @@ ShortestPromise::ShortestPromise(const AuctioneerOptions& options, const Deploym
   if (std::ranges::none_of(options.tasks, [](const TaskOptions& task) { return task.due.has_value(); })) return;
   std::vector<Bidders> groups;
   for (const std::string& group : options.bidders.names) {
-    const auto bidder = stack_options<BidderOptions>(deployment.estimate, group, "bidder");
+    const auto bidder = stack_options<BidderOptions>(deployment.estimate, group,
+                                                     version_in_stack(deployment.estimate, group, "bidder"));
     if (!bidder) return;
     Bidders bidders{deployment.roster.find(group)->agents, bidder->slack, bidder->margin};
     for (const AgentId id : bidders.agents) {

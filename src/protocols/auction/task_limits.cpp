@@ -4,6 +4,7 @@
 
 #include "core/derivation.hpp"
 #include "core/group_stack.hpp"
+#include "core/variants.hpp"
 #include "protocols/auction/bidder_options.hpp"
 
 namespace conclave {
@@ -20,7 +21,7 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
   constexpr ComputeSpeed kUnknownHost{1'000'000'000};
   const BidderTraits plain;
   for (const std::string& group : options.bidders.names) {
-    const Value* bidder = deployment.estimate.options(group, "bidder");
+    const Value* bidder = version_options(deployment.estimate, group, "bidder");
     const AgentRange agents = deployment.roster.find(group)->agents;
     const ComputeSpeed host = deployment.estimate.of(agents).speed;
     std::uint32_t capacity = option_in<std::uint32_t>(bidder, "capacity").value_or(plain.capacity);

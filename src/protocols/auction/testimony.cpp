@@ -1,36 +1,13 @@
 #include "protocols/auction/testimony.hpp"
 
-#include <string>
+#include "words/auction/bid_pledges.hpp"
 
 namespace conclave {
-
-namespace {
-
-/// What a bid says of its bidder rather than of the task; nothing if it says nothing.
-std::optional<Millionths> speed_in(const BidPtr& bid) {
-  return bid && !bid->offers.empty() ? bid->offers.front().performance : std::nullopt;
-}
-
-const bool enacted = Law::add<Bid>() && Law::add<BidShown>();
-
-}  // namespace
 
 std::shared_ptr<const BidShown> testimony_of(const BidPtr& bid) {
   BidShown shown;
   shown.bid = bid;
   return share(std::move(shown));
-}
-
-Pledge Bid::pledge() const {
-  return {"bid", std::uint64_t{index(auctioneer)} << 32 | round, auction, Digest::of(encode().bytes)};
-}
-
-Pledge BidShown::pledge() const {
-  return {"what a bidder says of itself", 0, 0, Digest::of(std::to_string(speed_in(bid).value_or(0)))};
-}
-
-bool BidShown::signed_by(AgentId bidder, Court& court) const {
-  return speed_in(bid) && court.crypto().verify(*bid, bidder);
 }
 
 void Testimony::hear(AgentId bidder, const BidPtr& bid, Outbox& out) {

@@ -9,6 +9,7 @@
 #include "core/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
+#include "core/variants.hpp"
 #include "words/auction/messages.hpp"
 #include "words/consensus/commit_estimate.hpp"
 
@@ -168,7 +169,7 @@ void warn_of_overlap(const AuctioneerOptions& options, const Deployment& deploym
   const Duration reserved = options.bidding_most() + (options.acknowledge ? path.round_trip() : Duration());
   const std::uint64_t open = std::min(own.requests / own.count, static_cast<std::uint64_t>(reserved / own.every) + 1);
   for (const std::string& group : options.bidders.names) {
-    const Value* bidder = deployment.estimate.options(group, "bidder");
+    const Value* bidder = version_options(deployment.estimate, group, "bidder");
     if (!bidder || !bidder->find("members")->items.empty() || std::stoull(bidder->find("capacity")->text) >= open)
       return;
   }
@@ -228,7 +229,8 @@ SaleTimes sale_times(const AuctioneerOptions& options, const Deployment& deploym
 Duration longest_thinking(const AuctioneerOptions& options, const NetworkEstimate& estimate) {
   Duration longest{};
   for (const std::string& group : options.bidders.names)
-    longest = std::max(longest, option_in<Duration>(estimate.options(group, "bidder"), "thinking").value_or(longest));
+    longest = std::max(longest,
+                       option_in<Duration>(version_options(estimate, group, "bidder"), "thinking").value_or(longest));
   return longest;
 }
 
@@ -236,7 +238,7 @@ void derive_timers(BidderOptions& options, const Deployment& deployment, Derivat
   const PathEstimate path = deployment.estimate.between(everyone(deployment), deployment.group.agents);
   Duration queue{};  // not for `margin`, which counts against a task's `within`; the auctioneer's `grace` covers it
   for (const Group& group : deployment.roster.groups())
-    if (deployment.estimate.options(group.name, "auctioneer"))
+    if (version_options(deployment.estimate, group.name, "auctioneer"))
       queue = std::max(queue, offered_queue(deployment.estimate, group.agents, path.receivers.count));
   const Duration delays = queueing_time(path, kTypicalCall, bid_size(1)) + contract_commit_delay(deployment);
   const Duration start = path.message(kContractMessage);

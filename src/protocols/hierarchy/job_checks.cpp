@@ -8,6 +8,7 @@
 
 #include "core/group_stack.hpp"
 #include "core/roster.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -84,9 +85,12 @@ bool declares_memory(const Value& member) {
 
 /// Whether a group that the options of `auctioned` ask for bids has a `memory`.
 bool bidders_declare_memory(const Value* auctioned, const NetworkEstimate& estimate) {
-  const Value* bidders = auctioned ? auctioned->find("auctioneer")->find("bidders") : nullptr;
+  if (!auctioned) return false;
+  const Value* bidders = nullptr;
+  for (const Value::Entry& option : auctioned->entries)
+    if (is_version_of(option.key, "auctioneer")) bidders = option.value.find("bidders");
   const auto has_memory = [&](const Value& group) {
-    const Value* bidder = estimate.options(group.text, "bidder");
+    const Value* bidder = version_options(estimate, group.text, "bidder");
     return bidder && bidder->find("memory") != nullptr;
   };
   return bidders && (bidders->is_list() ? std::ranges::any_of(bidders->items, has_memory) : has_memory(*bidders));
@@ -170,7 +174,8 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
     derivation.no_effect("job.types", "has no effect without `creates`");
   if (!job.workers.empty() && !any_times(job)) derivation.no_effect("job.workers", "has no effect without `times`");
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))
-    report_beside_members(job, *member, bidders_declare_memory(estimate.options(members.name, "auctioned"), estimate),
+    report_beside_members(job, *member,
+                          bidders_declare_memory(version_options(estimate, members.name, "auctioned"), estimate),
                           derivation);
   if (sells_work(estimate, members)) return report_inside_auctioned(job, derivation);
   if (const Value* member = estimate.options(members.name, "hierarchy_member"))

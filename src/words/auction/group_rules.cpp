@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "core/variants.hpp"
 #include "words/auction/ability.hpp"
 #include "words/auction/rules.hpp"
 
@@ -21,6 +22,11 @@ std::string_view option(const Value& options, std::string_view key) {
   const Value* value = options.is_map() ? options.find(key) : nullptr;
   if (!value) return {};
   return value->entries.size() == 1 ? value->entries[0].key : value->text;  // a component with options
+}
+
+/// The shipped component that the option names, or of which it names a copy.
+std::string_view original_in(const Value& options, std::string_view key) {
+  return original_of(option(options, key));
 }
 
 /// Whether the auctioneer asks that group for bids.
@@ -40,7 +46,7 @@ bool differs(const Value& member) {
 /// Why nobody knows what pays best for these bidders under these rules; empty if that is known. Of score auctions it is
 /// only where bidders choose their quality and its worth grows with the root (Che 1993).
 std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
-  const std::string_view mechanism = option(auctioneer, "mechanism");
+  const std::string_view mechanism = original_in(auctioneer, "mechanism");
   if (is_one_of({"second_price", "second_score", "vcg"}, mechanism)) return {};  // it is to be honest
   if (const Value* asked = auctioneer.find("bidders"); asked && asked->is_list())
     return "bidders of several groups, which differ";
@@ -81,7 +87,8 @@ template <class Visit>
 void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
   for (const ConfiguredGroup& bidders : groups)
     for (const ConfiguredGroup& auctioneer : groups)
-      if (bidders.protocol == "bidder" && auctioneer.protocol == "auctioneer" && asks(auctioneer.options, bidders.name))
+      if (is_version_of(bidders.protocol, "bidder") && is_version_of(auctioneer.protocol, "auctioneer") &&
+          asks(auctioneer.options, bidders.name))
         visit(auctioneer, bidders);
 }
 
@@ -105,7 +112,7 @@ std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGr
 }
 
 bool in_equilibrium(const ConfiguredGroup& bidders) {
-  return option(bidders.options, "strategy") == "equilibrium";
+  return original_in(bidders.options, "strategy") == "equilibrium";
 }
 
 std::string option_path(const ConfiguredGroup& group, std::string_view name) {
@@ -118,7 +125,7 @@ void check_equilibrium(const ConfiguredGroup& auctioneer, const ConfiguredGroup&
     diagnostics.error(bidders.place_of("strategy"),
                       fmt::format("no equilibrium is known for the rules of `{}`: {}", auctioneer.name, why),
                       "expected `strategy: truthful`");
-  const std::string_view mechanism = option(auctioneer.options, "mechanism");
+  const std::string_view mechanism = original_in(auctioneer.options, "mechanism");
   if (is_one_of({"contract_net", "confirmed_contract_net", "bertsekas"}, mechanism))
     diagnostics.warn(
         "unsuitable_option",
@@ -131,7 +138,7 @@ void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bi
   const auto chosen = ParamType<NameIn<MechanismCatalog>>::read(*auctioneer.options.find("mechanism"), diagnostics);
   if (!chosen) return;
   const auto mechanism = make_by_name<MechanismCatalog>(chosen->published());
-  const std::string_view strategy = option(bidders.options, "strategy");
+  const std::string_view strategy = original_in(bidders.options, "strategy");
   if (strategy == "best_response") {
     const bool fits = !mechanism->by_score() && !mechanism->in_rounds() && option(auctioneer.options, "lot") == "1";
     if (!fits || mechanism->publishes() != Disclosure::bids)

@@ -5,13 +5,14 @@
 
 #include "core/estimate.hpp"
 #include "core/roster.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
 Duration commit_delay(const Deployment& deployment, std::string_view kind) {
   constexpr std::uint64_t kPhases = 8;  // message delays of HotStuff, the longest of the consensus protocols
   constexpr MessageEstimate kSigned{.bytes = 250, .signatures = 1};
-  const Value* layer = deployment.estimate.options(deployment.group.name, "committed");
+  const Value* layer = version_options(deployment.estimate, deployment.group.name, "committed");
   const Value* kinds = layer ? layer->find("messages") : nullptr;
   const Value* client = layer ? layer->find("consensus_client") : nullptr;
   const Value* name = client ? client->find("replicas") : nullptr;

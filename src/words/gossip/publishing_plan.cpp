@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/group_stack.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -25,7 +26,7 @@ const ParamTable& PublishingPlan::params() {
 }
 
 std::optional<PublishingPlan> PublishingPlan::of(const Group& group, const NetworkEstimate& estimate) {
-  return stack_options<PublishingPlan>(estimate, group.name, "gossip_peer");
+  return stack_options<PublishingPlan>(estimate, group.name, version_in_stack(estimate, group.name, "gossip_peer"));
 }
 
 std::uint32_t PublishingPlan::publisher_count(std::uint32_t group_size) const {

@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "core/group_stack.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 
@@ -90,8 +91,8 @@ std::uint32_t SwimOptions::updates_per_packet() const {
 }
 
 std::optional<SwimOptions> swim_options_of(const NetworkEstimate& estimate, const Group& group) {
-  const std::optional<SwimOptions> protocol = stack_options<SwimOptions>(estimate, group.name, "swim");
-  return protocol ? protocol : stack_options<SwimOptions>(estimate, group.name, "swim_layer");
+  const std::string_view component = version_options(estimate, group.name, "swim") ? "swim" : "swim_layer";
+  return stack_options<SwimOptions>(estimate, group.name, version_in_stack(estimate, group.name, component));
 }
 
 }  // namespace conclave

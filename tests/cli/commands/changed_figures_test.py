@@ -33,6 +33,8 @@ class GeneratedProject(CliTest):
         command = re.search(r"`conclave (test [^`]*--tolerance[^`]*)`", (PROJECT / "docs/regression.md").read_text())[1].split()
         self.expect(OK, self.conclave("new", "protocol", "mine", "--python"))
         project = self.folder / "mine"
+        for search in project.glob("scenarios/search*.yaml"):
+            search.unlink()
         self.expect(OK, self.conclave("test", ".", "--strict", "--update", cwd=project))
         source = (project / "mine.py").read_text()
         for name, (pattern, replacement) in sample((HARMLESS | HARMFUL).items(), 4):
@@ -140,6 +142,42 @@ class Noise(CliTest):
         case, = json.loads(self.expect(OK, self.conclave(*self.TEST, "s.yaml", "--json")).stdout)["scenarios"]
         self.assertAlmostEqual(2.539 * 40 / 20**0.5, case["changed_figures"][0]["noise"], delta=0.01)  # 99%, 19 degrees of freedom
         self.assertIn("about 180 seeds", case["test_warnings"][0])  # 2.347 × 40 / √180 is just below 7
+
+
+class RareRegression(CliTest):
+    """The crash hits the leader in 5 of the 20 seeds."""
+    SCENARIO = """\
+edition: 4
+agents:
+  - { group: replica, count: 4, stack: [pbft], pbft: { view_timeout: 200ms } }
+  - { group: client, stack: [consensus_client], consensus_client: { retry: 100ms }, workload: { rate: 5/s, duration: 2s } }
+faults: [{ behaviour: crash, agents: replica, count: 1, at: 1s }]
+"""
+
+    def check(self, code, timeout, seeds, *options):
+        self.write("s.yaml", self.SCENARIO.replace("200ms", timeout))
+        return self.expect(code, self.conclave("test", "s.yaml", "--seeds", seeds, "--tolerance", "10%", "--jobs", 1, *options))
+
+    def edit_record(self, pattern, replacement):
+        self.write("expected.txt", re.sub(pattern, replacement, (self.folder / "expected.txt").read_text()))
+
+    def test_it_is_not_its_own_noise_in_a_record_without_values(self):
+        self.check(OK, "200ms", 20, "--update")
+        self.edit_record("# s.yaml values of.*\n", "")
+        self.assertRegex(self.check(CHECK_FAILED, "2s", 20).stdout, "mean latency.* got more than 10% worse")
+
+    def test_few_seeds_fail_as_pairs_and_otherwise_warn(self):
+        self.check(OK, "200ms", 6, "--update")
+        self.assertRegex(self.check(CHECK_FAILED, "5s", 6).stdout, "mean latency.* got more than 10% worse")
+        self.edit_record("# s.yaml values of.*\n", "")
+        said = self.check(OK, "5s", 6).stdout
+        self.assertIn("possible regression: mean latency of requests went from", said)
+        self.assertNotRegex(said, r"\d{5} seeds")
+
+    def test_damaged_values_are_an_error(self):
+        self.check(OK, "200ms", 2, "--update")
+        self.edit_record('"first_seed": 1', '"first_seed": 1, "requests.completed": [1]')
+        self.assertIn("expected.txt:5: error", self.check(USAGE, "200ms", 2).stderr)
 
 
 class Formats(CliTest):

@@ -40,7 +40,7 @@ class Ci(CliTest):
 
     @in_both_sizes
     def test_the_complete_mode_adds_steps_and_tests(self):
-        for step in sample(("tables", "fetched", "pip", "swarm", "scaling", "frameworks"), 6):
+        for step in sample(("tables", "fetched", "pip", "swarm", "scaling", "frameworks", "variants"), 7):
             self.assertRegex(self.expect(0, self.ci(BROKEN=step)).stdout, f"--complete +would add .*{step}")
             self.assertRegex(self.expect(1, self.ci("--complete", BROKEN=step)).stdout, f"{step} +FAILED")
         self.assertRegex(self.ci().stdout, "make test-slow .* EXCEPT=.*, in full\n")

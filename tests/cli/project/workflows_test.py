@@ -10,7 +10,7 @@ import unittest
 
 import yaml
 from sizes import FULL, in_both_sizes, sample
-from support import CHECK_FAILED, OK, PROGRAM, PROJECT, SMALL, CliTest, clean_environment
+from support import CHECK_FAILED, OK, PROGRAM, PROJECT, SMALL, CliTest, clean_environment, shorten_searches
 
 WORKFLOWS = [yaml.safe_load(file.read_text())
              for file in (PROJECT / "docs/ci/github.yml", *(PROJECT / "docs/templates").rglob("test.yml"))]
@@ -50,6 +50,7 @@ class Workflows(CliTest):
             with self.subTest(family):
                 name = f"my_{family}"
                 self.expect(OK, self.conclave("new", "protocol", name, "--python", "--family", family))
+                shorten_searches(self.folder / name)
                 workflow = yaml.safe_load((self.folder / name / ".github/workflows/test.yml").read_text())
                 self.expect(OK, self.step("Scenarios", workflow, name))
                 self.expect(OK, self.step("Tests", workflow, name))

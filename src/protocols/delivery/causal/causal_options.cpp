@@ -8,6 +8,7 @@
 #include "core/layer_holds.hpp"
 #include "core/roster.hpp"
 #include "core/setting_scope.hpp"
+#include "core/variants.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 
 namespace conclave {
@@ -50,7 +51,7 @@ LayerHold hold_of_causal(const Deployment& deployment) {
 }
 
 LayerHold hold_of_conversations(const Deployment& deployment) {
-  const Value* written = deployment.estimate.options(deployment.group.name, "conversations");
+  const Value* written = version_options(deployment.estimate, deployment.group.name, "conversations");
   const Value* orders = written ? written->find("orders") : nullptr;
   const auto is_causal = [](const Value& order) { return order.text == "causal"; };
   if (!orders || (!is_causal(*orders) && std::ranges::none_of(orders->items, is_causal)))
@@ -123,7 +124,7 @@ std::vector<AgentRange> causal_groups(const Deployment& deployment) {
   std::vector<AgentRange> groups;
   for (const Group& group : deployment.roster.groups())
     if (group.name == deployment.group.name ||
-        deployment.estimate.options(group.name, direct ? "causal" : "conversations"))
+        version_options(deployment.estimate, group.name, direct ? "causal" : "conversations"))
       groups.push_back(group.agents);
   return groups;
 }

@@ -1,12 +1,13 @@
 // Which groups an auctioneer can address.
 
 #include "core/addressed_groups.hpp"
+#include "core/variants.hpp"
 
 namespace conclave {
 namespace {
 
 bool is_bidder_protocol(const ComponentInfo& protocol) {
-  return protocol.name == "bidder";
+  return is_version_of(protocol.name, "bidder");
 }
 
 const bool registered = declare_address_option({"bidders", "bidder", is_bidder_protocol});
