@@ -4,6 +4,8 @@
 #include <boost/math/distributions/chi_squared.hpp>
 #include <boost/math/distributions/students_t.hpp>
 #include <cmath>
+#include <numeric>
+#include <vector>
 
 #include "core/assert.hpp"
 
@@ -29,8 +31,44 @@ FigureNoise::FigureNoise(Spread before, Spread after, std::size_t figures, bool 
   CONCLAVE_ASSERT(figures > 0);
 }
 
+void FigureNoise::count_outliers(std::span<const double> worsenings) {
+  // Whatever the probability of an event, less than 2% of all tests record none and then see it in this many runs.
+  constexpr std::ptrdiff_t kOutliersLeast = 4;
+  const auto runs = static_cast<double>(before_.runs);
+  const double recorded_most = before_.deviation * (runs - 1) / std::sqrt(runs);  // Samuelson's inequality
+  if (std::ranges::count_if(worsenings, [&](double each) { return each > recorded_most; }) >= kOutliersLeast)
+    after_.deviation = std::min(after_.deviation, before_.deviation);
+}
+
+void FigureNoise::compare_pairs(std::span<const double> before, std::span<const double> after) {
+  CONCLAVE_ASSERT(before.size() == after.size());
+  after_.deviation = std::min(after_.deviation, before_.deviation);
+  std::vector<double> shares;  // each difference as a share of its pair, so that one extreme run hides no other
+  double change = 0;
+  for (std::size_t i = 0; i < before.size(); i++) {
+    if (before[i] == after[i]) continue;
+    shares.push_back((after[i] - before[i]) / (std::abs(after[i]) + std::abs(before[i])));
+    change += (after[i] - before[i]) / static_cast<double>(before.size());
+  }
+  if (shares.size() < 2) return;
+  const auto pairs = static_cast<double>(shares.size());
+  const double mean = std::accumulate(shares.begin(), shares.end(), 0.0) / pairs;
+  double squares = 0;
+  for (const double share : shares) squares += (share - mean) * (share - mean);
+  if (mean * change > 0)
+    paired_bound_ = critical_value(pairs - 1) * std::sqrt(squares / (pairs - 1) / pairs) * change / mean;
+}
+
 double FigureNoise::bound() const {
+  return paired_bound_ ? std::min(*paired_bound_, welch_bound()) : welch_bound();
+}
+
+double FigureNoise::critical_value(double freedom) const {
   constexpr double kFalseAlarms = 0.01;
+  return boost::math::quantile(boost::math::students_t(freedom), 1 - kFalseAlarms / static_cast<double>(figures_));
+}
+
+double FigureNoise::welch_bound() const {
   const auto runs_before = static_cast<double>(before_.runs), runs_after = static_cast<double>(after_.runs);
   const double error_before = before_.deviation / std::sqrt(runs_before);
   const double error_after = after_.deviation / std::sqrt(runs_after);
@@ -40,20 +78,14 @@ double FigureNoise::bound() const {
   const double share = (error_before / error) * (error_before / error);
   const double freedom = 1 / (share * share / (runs_before - 1) + (1 - share) * (1 - share) / (runs_after - 1));
   const double widening = is_extreme_ ? deviation_limit_factor(std::min(runs_before, runs_after)) : 1;
-  return widening * error *
-         boost::math::quantile(boost::math::students_t(freedom), 1 - kFalseAlarms / static_cast<double>(figures_));
+  return widening * error * critical_value(freedom);
 }
 
-std::uint64_t FigureNoise::seeds_for(double wanted) const {
-  CONCLAVE_ASSERT(wanted > 0);
-  constexpr std::uint64_t kSeedsMax = 1'000'000'000'000;
-  std::uint64_t seeds = 2;
-  for (std::uint64_t step = 1; seeds < kSeedsMax; seeds += step) {
+std::optional<std::uint64_t> FigureNoise::seeds_for(double wanted) const {
+  for (std::uint64_t seeds = 2; seeds <= kSeedsMax; seeds += seeds < 100 ? 1 : 10)
     if (FigureNoise({before_.deviation, seeds}, {after_.deviation, seeds}, figures_, is_extreme_).bound() <= wanted)
-      break;
-    if (seeds == 100 * step) step *= 10;
-  }
-  return seeds;
+      return seeds;
+  return std::nullopt;
 }
 
 }  // namespace conclave

@@ -1,21 +1,28 @@
 // How far the means of two sets of seeds can differ by chance.
 //
-// An edit can change every random draw, so runs with the same seed are not paired, and the bound is that of Welch's
-// t-test. It is one-sided, because only a worsening fails. Bonferroni's correction shares a risk of 1% among a
-// scenario's figures.
+// An edit can change every random draw, so the bound is that of Welch's t-test. It is one-sided, because only a
+// worsening fails. Bonferroni's correction shares a risk of 1% among a scenario's figures.
 //
-// That test assumes a normal distribution. A figure that the worst few events of a run decide often has several modes,
+// A regression in a minority of the seeds widens the new spread as much as it moves the mean, and would be its own
+// noise. But so does a rare event that the recorded seeds happened to miss. The new spread is therefore limited to the
+// recorded one if chance cannot explain it: if the runs are paired, or if several lie beyond all recorded ones.
+//
+// The t-test assumes a normal distribution. A figure that the worst few events of a run decide often has several modes,
 // such as one for each number of retries. A few seeds can all fall into one mode and so understate the spread. Such a
 // figure therefore gets the upper 95% confidence limit of its deviation: 2.4 times as much with 5 seeds, 1.4 with 20.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <span>
 
 namespace conclave {
 
 class FigureNoise {
  public:
+  static constexpr std::uint64_t kSeedsMax = 1000;
+
   struct Spread {
     double deviation = 0;
     std::uint64_t runs = 1;  ///< With one run, the spread of the other set stands in for this one.
@@ -26,15 +33,26 @@ class FigureNoise {
   /// `figures` is the number of figures that vary. Requires at least 1.
   FigureNoise(Spread before, Spread after, std::size_t figures, bool is_extreme);
 
+  /// Takes by how much each new run is worse than the recorded mean.
+  void count_outliers(std::span<const double> worsenings);
+  /// Takes the values by seed, if the edit has kept the random draws. An equal pair then only shows that its run was
+  /// not affected, so the other pairs get a t-test of their own. Requires lists of one length.
+  void compare_pairs(std::span<const double> before, std::span<const double> after);
+
   /// The largest difference of the means that chance explains.
   double bound() const;
-  /// The seeds in each set that lower the bound to `wanted`, rounded up to two digits. Requires a positive `wanted`.
-  std::uint64_t seeds_for(double wanted) const;
+  /// The seeds in each set that lower the bound to `wanted`, rounded up to two digits. Nothing if kSeedsMax are too
+  /// few.
+  std::optional<std::uint64_t> seeds_for(double wanted) const;
 
  private:
+  double critical_value(double freedom) const;
+  double welch_bound() const;
+
   Spread before_{0, 1}, after_{0, 1};
   std::size_t figures_ = 1;
   bool is_extreme_ = false;
+  std::optional<double> paired_bound_;
 };
 
 }  // namespace conclave

@@ -41,17 +41,22 @@ constexpr std::string_view figures_mark(bool partial) {
   return partial ? " figures of " : " main figures of ";
 }
 
-/// False if the comment begins like the figures of a listed scenario, but is damaged or repeats them.
-bool read_figures(std::string_view comment, bool partial, Expectations& expectations) {
-  const std::string_view mark = figures_mark(partial);
+/// As in `# NAME.yaml values of 2 seeds: {"first_seed": 1, "messages_sent": [29, 31]}`, which follows their figures.
+constexpr std::string_view kSeedValuesMark = " values of ";
+
+/// False if the comment begins like the figures or values of a listed scenario, but is damaged or repeats them.
+bool read_figures(std::string_view comment, std::string_view mark, Expectations& expectations) {
   for (std::size_t at = comment.find(mark); at != comment.npos; at = comment.find(mark, at + 1)) {
     const auto entry = expectations.find(std::string(comment.substr(0, at)));
     if (entry == expectations.end()) continue;
     const std::string_view rest = comment.substr(at + mark.size());
     std::uint64_t seeds = 0;
     std::from_chars(rest.data(), rest.data() + rest.size(), seeds);
-    const std::optional<TestFigures> figures = parse_test_figures(rest.substr(rest.find(':') + 1), partial);
-    return seeds > 0 && figures && entry->second.figures.emplace(seeds, *figures).second;
+    const std::string_view object = rest.substr(rest.find(':') + 1);
+    FiguresBySeeds& known = entry->second.figures;
+    if (mark == kSeedValuesMark) return !known.contains(seeds) || parse_seed_values(object, seeds, known.at(seeds));
+    const std::optional<TestFigures> figures = parse_test_figures(object, mark == figures_mark(true));
+    return seeds > 0 && figures && known.emplace(seeds, *figures).second;
   }
   return true;
 }
@@ -119,12 +124,19 @@ Expectations read_expectations(const std::filesystem::path& folder, std::vector<
   }
   for (const auto& [line, comment] : comments) {
     read_failed_checks(comment, expectations);
-    if (!read_figures(comment, false, expectations) || !read_figures(comment, true, expectations))
+    if (!read_figures(comment, figures_mark(false), expectations) ||
+        !read_figures(comment, figures_mark(true), expectations))
       problems.push_back(
           fmt::format("{}:{}: error: `# {}` is damaged or here twice; expected `# NAME.yaml main figures of N seeds: "
                       "{{\"FIGURE\": NUMBER, ...}}`, which --update writes",
                       file.string(), line, comment));
   }
+  for (const auto& [line, comment] : comments)
+    if (!read_figures(comment, kSeedValuesMark, expectations))
+      problems.push_back(
+          fmt::format("{}:{}: error: `# {}` is damaged or here twice; expected `# NAME.yaml values of N seeds: "
+                      "{{\"first_seed\": SEED, \"FIGURE\": [NUMBER, ...], ...}}`, which --update writes",
+                      file.string(), line, comment));
   return expectations;
 }
 
@@ -136,9 +148,12 @@ bool write_expectations(const std::filesystem::path& folder, const Expectations&
     for (const auto& [check, state] : expectation.failed)
       names.push_back(check + (state == CheckState::vacuous ? "?" : ""));
     if (!names.empty()) text += fmt::format("# {}{}{}\n", name, kFailsMark, join_text(names, " "));
-    for (const auto& [seeds, figures] : expectation.figures)
+    for (const auto& [seeds, figures] : expectation.figures) {
       text += fmt::format("# {}{}{}: {}\n", name, figures_mark(figures.partial), counted(seeds, "seed"),
                           stored_test_figures(figures));
+      if (figures.seeds > 0)
+        text += fmt::format("# {}{}{} seeds: {}\n", name, kSeedValuesMark, seeds, stored_seed_values(figures));
+    }
   }
   for (const auto& [name, expectation] : expectations) text += fmt::format("{} {}\n", name, expectation.text());
   std::string present = read_all(file);

@@ -1,6 +1,7 @@
 #include "regression/test_figures.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -51,10 +52,14 @@ void summarise_figure(const std::vector<double>& values, FigureSample& sample) {
   const double mean = sum / runs;
   for (const double value : values) squares += (value - mean) * (value - mean);
   const bool is_time = unit_of_path(sample.figure.path) == "ns";
-  sample.mean = is_time ? std::round(mean) : sample.figure.count ? mean : with_significant_digits(mean, 9);
+  const auto shortened = [&](double value) {
+    return is_time ? std::round(value) : sample.figure.count ? value : with_significant_digits(value, 9);
+  };
+  sample.mean = shortened(mean);
   sample.runs = values.size();
-  if (std::ranges::min(values) < std::ranges::max(values))
-    sample.deviation = with_significant_digits(std::sqrt(squares / (runs - 1)), 4);
+  if (std::ranges::min(values) == std::ranges::max(values)) return;
+  for (const double value : values) sample.values.push_back(shortened(value));
+  sample.deviation = with_significant_digits(std::sqrt(squares / (runs - 1)), 4);
 }
 
 /// Nothing if the set lacks a figure that is no count.
@@ -63,15 +68,51 @@ std::optional<FigureSample> sample_in(const TestFigures& figures, const std::str
   return figure.count ? std::optional(FigureSample{figure}) : std::nullopt;
 }
 
+/// Empty unless the value of each of these seeds is known.
+std::vector<double> values_by_seed(const FigureSample& sample, std::uint64_t seeds) {
+  if (sample.runs != seeds) return {};
+  return sample.deviation == 0 ? std::vector(seeds, sample.mean) : sample.values;
+}
+
+/// True if at least half of the seeds have exactly their recorded value.
+bool is_mostly_unaffected(const std::string& name, const TestFigures& before, const TestFigures& after) {
+  if (!before.samples.contains(name) || !after.samples.contains(name)) return false;
+  const std::vector<double> old = values_by_seed(before.samples.at(name), after.seeds);
+  const std::vector<double> now = values_by_seed(after.samples.at(name), after.seeds);
+  if (old.empty() || now.empty()) return false;
+  std::size_t equal = 0;
+  for (std::size_t i = 0; i < old.size(); i++) equal += old[i] == now[i] ? 1 : 0;
+  return 2 * equal >= old.size();
+}
+
+/// A count is often equal by chance. A mean latency depends on most random draws, so it shows whether they were kept.
+bool has_kept_draws(const TestFigures& before, const TestFigures& after) {
+  if (before.seeds == 0 || before.first_seed != after.first_seed) return false;
+  return std::ranges::all_of(before.samples, [&](const auto& each) {
+    const bool is_evidence = each.first.ends_with(".mean_ns") && each.second.runs == before.seeds;
+    return !is_evidence || is_mostly_unaffected(each.first, before, after);
+  });
+}
+
+FigureNoise noise_between(const FigureSample& old, const FigureSample& now, std::size_t figures, bool is_paired) {
+  FigureNoise noise({old.deviation, old.runs}, {now.deviation, now.runs}, figures, is_extreme_figure(now.figure));
+  std::vector<double> worsenings = now.values;
+  for (double& each : worsenings) each = now.figure.worsening(old.mean, each);
+  noise.count_outliers(worsenings);
+  if (is_paired) noise.compare_pairs(values_by_seed(old, now.runs), values_by_seed(now, now.runs));
+  return noise;
+}
+
 }  // namespace
 
-TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs) {
-  TestFigures figures;
+TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs, std::uint64_t first_seed) {
+  TestFigures figures = runs.size() > 1 ? TestFigures{.seeds = runs.size(), .first_seed = first_seed} : TestFigures();
   std::map<std::string, std::vector<double>> values;
-  for (const std::vector<FigureValue>& run : runs)
-    for (const FigureValue& each : run) {
+  for (std::size_t run = 0; run < runs.size(); run++)
+    for (const FigureValue& each : runs[run]) {
       const std::string& name = each.is_of_outcome() ? each.path : each.name;
       figures.samples[name].figure = static_cast<const MainFigure&>(each);
+      if (each.count) values[name].resize(run);
       values[name].push_back(each.value);
     }
   for (auto& [name, sample] : figures.samples) {
@@ -107,6 +148,33 @@ std::optional<TestFigures> parse_test_figures(std::string_view text, bool partia
   return figures;
 }
 
+std::string stored_seed_values(const TestFigures& figures) {
+  std::string members = fmt::format("\"first_seed\": {}", figures.first_seed);
+  for (const auto& [name, sample] : figures.samples)
+    if (!sample.values.empty())
+      members += fmt::format(", {}: [{}]", json_line(nlohmann::json(name)), fmt::join(sample.values, ", "));
+  return "{" + members + "}";
+}
+
+bool parse_seed_values(std::string_view text, std::uint64_t seeds, TestFigures& figures) {
+  auto object = parse_json<nlohmann::json>(text, BadJson::discarded);
+  if (figures.seeds > 0 || !object.is_object() || !object["first_seed"].is_number_unsigned()) return false;
+  TestFigures read = figures;
+  read.seeds = seeds;
+  read.first_seed = object["first_seed"];
+  object.erase("first_seed");
+  for (const auto& [name, list] : object.items()) {
+    const auto sample = read.samples.find(name);
+    if (sample == read.samples.end() || !list.is_array() || list.size() != sample->second.runs) return false;
+    for (const nlohmann::json& value : list) {
+      if (!value.is_number()) return false;
+      sample->second.values.push_back(value.get<double>());
+    }
+  }
+  figures = std::move(read);
+  return true;
+}
+
 double FigureChange::relative() const {
   if (!before || !after) return 0;
   if (*before == 0) return std::copysign(std::numeric_limits<double>::infinity(), *after);
@@ -121,13 +189,10 @@ bool FigureChange::is_within_noise() const {
   return before && after && std::abs(*after - *before) <= noise.bound();
 }
 
-std::optional<std::uint64_t> FigureChange::seeds_to_judge(double tolerance) const {
-  if (!before || !after || !is_within_noise()) return std::nullopt;
+bool FigureChange::is_too_noisy(double tolerance) const {
+  if (!before || !after || !is_within_noise()) return false;
   const double allowed = tolerance * std::abs(*before), worsening = figure.worsening(*before, *after);
-  if (noise.bound() + std::min(worsening, 0.0) <= allowed) return std::nullopt;
-  // No number of seeds lowers the noise to 0, so the change itself is then what they must resolve.
-  if (allowed == 0) return worsening > 0 ? std::optional(noise.seeds_for(worsening)) : std::nullopt;
-  return noise.seeds_for(allowed);
+  return allowed == 0 ? worsening > 0 : noise.bound() + std::min(worsening, 0.0) > allowed;
 }
 
 std::pair<std::string, std::string> FigureChange::shown_values() const {
@@ -162,6 +227,7 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
       compared.try_emplace(name, sample.figure);
       if (sample.deviation > 0) varying.insert(name);
     }
+  const bool may_pair = has_kept_draws(before, after);
   std::vector<FigureChange> changes;
   for (const auto& [name, figure] : compared) {
     const std::optional<FigureSample> old = sample_in(before, name, figure), now = sample_in(after, name, figure);
@@ -169,12 +235,37 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
     if (old) change.before = old->mean;
     if (now) change.after = now->mean;
     if (old && now && varying.contains(name))
-      change.noise = FigureNoise({old->deviation, old->runs}, {now->deviation, now->runs}, varying.size(),
-                                 is_extreme_figure(figure));
+      change.noise = noise_between(*old, *now, varying.size(), may_pair && is_mostly_unaffected(name, before, after));
     if (change.before != change.after) changes.push_back(std::move(change));
   }
   std::ranges::stable_sort(changes, {}, [](const FigureChange& each) { return -std::abs(each.relative()); });
   return changes;
+}
+
+std::vector<std::string> noise_warnings(const std::vector<FigureChange>& changes, double tolerance,
+                                        std::uint64_t seeds) {
+  std::vector<std::string> warnings, noisy;
+  for (const FigureChange& change : changes) {
+    if (!change.before || !change.after || !change.is_too_noisy(tolerance)) continue;
+    const double before = std::abs(*change.before), worsening = change.figure.worsening(*change.before, *change.after);
+    // No number of seeds lowers the noise to 0, so the change itself is then what they must resolve.
+    const double wanted = tolerance * before > 0 ? tolerance * before : worsening;
+    if (change.is_worse_by_more_than(tolerance) && worsening >= std::min(before, std::abs(*change.after))) {
+      const auto [from, to] = change.shown_values();
+      warnings.push_back(
+          fmt::format("possible regression: {} went from {} to {}, but {} seeds cannot rule out chance; "
+                      "record and compare more seeds",
+                      change.label(), from, to, seeds));
+    } else if (const std::optional<std::uint64_t> needed = change.noise.seeds_for(wanted)) {
+      noisy.push_back(fmt::format("{} (about {} seeds would do)", change.label(), *needed));
+    } else {
+      noisy.push_back(fmt::format("{} (even with {} seeds)", change.label(), FigureNoise::kSeedsMax));
+    }
+  }
+  if (!noisy.empty())
+    warnings.push_back(
+        fmt::format("too noisy to judge at {:g}% with {} seeds: {}", 100 * tolerance, seeds, join_text(noisy, ", ")));
+  return warnings;
 }
 
 }  // namespace conclave

@@ -19,8 +19,9 @@ namespace conclave {
 struct FigureSample {
   MainFigure figure;
   double mean = 0;
-  double deviation = 0;    ///< the standard deviation of the runs
-  std::uint64_t runs = 1;  ///< It is 1 if the deviation is not known.
+  double deviation = 0;          ///< the standard deviation of the runs
+  std::uint64_t runs = 1;        ///< It is 1 if the deviation is not known.
+  std::vector<double> values{};  ///< in the order of the seeds; empty if they are all equal, or not known
   bool operator==(const FigureSample&) const = default;
 };
 
@@ -29,16 +30,23 @@ struct TestFigures {
   std::map<std::string, FigureSample> samples{};
   /// Release 0.7 recorded only the completed work, two latencies and the messages. Only those can be compared then.
   bool partial = false;
+  /// The seeds whose values the samples have; 0 for a single run, and in records before release 0.9.
+  std::uint64_t seeds = 0;
+  std::uint64_t first_seed = 0;
   bool operator==(const TestFigures&) const = default;
 };
 
 /// A count is 0 in a run that lacks it. Any other figure is summarised over the runs that have it.
-TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs);
+TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs, std::uint64_t first_seed = 0);
 
 /// A JSON object in one line. Each member is a number, or a list of the mean, the deviation and the number of runs.
 std::string stored_test_figures(const TestFigures& figures);
 /// Nothing unless the text is such an object. Only an outcome's figure can be negative.
 std::optional<TestFigures> parse_test_figures(std::string_view text, bool partial);
+/// A JSON object in one line, with `first_seed` and the list of values of each figure that varies.
+std::string stored_seed_values(const TestFigures& figures);
+/// Adds such an object to the figures of that many seeds. False if it is damaged, repeated, or does not fit them.
+bool parse_seed_values(std::string_view text, std::uint64_t seeds, TestFigures& figures);
 
 struct FigureChange {
   std::string name;
@@ -53,8 +61,8 @@ struct FigureChange {
   bool is_within_noise() const;
   /// Whether it got worse by more than both the tolerance and the noise.
   bool exceeds(double tolerance) const { return is_worse_by_more_than(tolerance) && !is_within_noise(); }
-  /// If the noise could hide a worsening beyond the tolerance, the number of seeds with which it could not.
-  std::optional<std::uint64_t> seeds_to_judge(double tolerance) const;
+  /// Whether the noise could hide a worsening beyond the tolerance.
+  bool is_too_noisy(double tolerance) const;
 
   /// Such as "median latency of requests".
   const std::string& label() const { return figure.label; }
@@ -68,5 +76,9 @@ struct FigureChange {
 
 /// The figures that differ, the largest relative change first.
 std::vector<FigureChange> changed_figures(const TestFigures& before, const TestFigures& after);
+
+/// Warnings about the changes that are too noisy to judge. One that is at least twice as bad has its own.
+std::vector<std::string> noise_warnings(const std::vector<FigureChange>& changes, double tolerance,
+                                        std::uint64_t seeds);
 
 }  // namespace conclave

@@ -61,7 +61,7 @@ Trial trial_of(const std::map<std::size_t, JobResult>& runs, Duration limit) {
   }
   trial.figures[1] = summarise_test_figures({figures.front()});
   if (std::ranges::all_of(trial.further_seeds, &RunVerdict::has_result))
-    trial.figures[figures.size()] = summarise_test_figures(figures);
+    trial.figures[figures.size()] = summarise_test_figures(figures, trial.verdict.seed);
   if (!trial.verdict.has_result()) {
     trial.failure = missing_result_text(trial.verdict, "with a trace", limit);
   } else if (!untraced.has_result()) {
