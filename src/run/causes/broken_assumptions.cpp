@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include "core/stake.hpp"
 #include "core/wording.hpp"
 #include "observe/fault_recorder.hpp"
+#include "scenario/groups/instances.hpp"
 #include "scenario/groups/stack_components.hpp"
 
 namespace conclave {
@@ -176,12 +178,60 @@ std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& 
   return {};
 }
 
+/// The groups that can have caused a failure: those of the instances whose check failed, and those that they use.
+class SuspectGroups {
+ public:
+  explicit SuspectGroups(const Report& report) : scenario_(report.scenario) {
+    for (const CheckResult& check : report.checks)
+      if (!check.verdict.holds) add_failed(check);
+  }
+
+  bool contains(std::size_t group) const { return groups_.contains(group); }
+
+ private:
+  void add_failed(const CheckResult& check) {
+    const ComponentInfo* checker = find_component(CheckerKind::kName, check.name);
+    const std::string_view family = checker ? checker->family : "any";
+    const FamilyInstances instances = InstanceFinder(scenario_).of(family);
+    std::set<std::size_t> members;
+    for (const FamilyInstance& instance : instances.all) {
+      const auto own = std::ranges::find(check.instances, instance.name, &InstanceVerdict::instance);
+      const bool has_failed = own == check.instances.end() ? check.instances.empty() : own->state != CheckState::holds;
+      members.insert(instance.groups.begin(), instance.groups.end());
+      if (has_failed)
+        for (const std::size_t group : instance.groups) add(group);
+    }
+    // A user's component can take part in any instance.
+    const auto may_take_part = [&](const StackComponent& component) {
+      return instances.all.empty() || component.info->family == family || !component.info->traits.known_peers;
+    };
+    for (std::size_t group = 0; group < scenario_.groups.size(); group++)
+      if (!members.contains(group) && std::ranges::any_of(stack_components(scenario_.groups[group]), may_take_part))
+        add(group);
+  }
+
+  void add(std::size_t group) {
+    if (!groups_.insert(group).second) return;
+    for (const StackComponent& component : stack_components(scenario_.groups[group])) add_named(*component.options);
+  }
+
+  void add_named(const Value& value) {
+    if (const Group* named = value.is_scalar() ? scenario_.roster.find(value.text) : nullptr)
+      add(static_cast<std::size_t>(named - scenario_.roster.groups().data()));
+    for (const Value& item : value.items) add_named(item);
+    for (const Value::Entry& entry : value.entries) add_named(entry.value);
+  }
+
+  const Scenario& scenario_;
+  std::set<std::size_t> groups_;
+};
+
 }  // namespace
 
 void name_broken_assumptions(const RunFacts& facts, Report& report) {
   if (report.result.end.interrupted) return;
   const auto fails = [](const CheckResult& check) { return !check.verdict.holds; };
-  const bool has_failed = std::ranges::any_of(report.checks, fails);
+  const SuspectGroups suspects(report);
   const bool is_untested = std::ranges::any_of(
       report.checks, [&](const CheckResult& check) { return fails(check) && check.state() == CheckState::vacuous; });
   const bool lacks_progress = std::ranges::any_of(report.checks, [&](const CheckResult& check) {
@@ -191,9 +241,10 @@ void name_broken_assumptions(const RunFacts& facts, Report& report) {
   for (std::size_t i = 0; i < report.scenario.groups.size(); i++) {
     const Group& group = facts.roster.groups()[i];
     if (group.agents.count == 0) continue;
-    const std::optional<Advisory> note = byzantine_group_note(facts.roster, group, is_untested);
-    if (note) is_untested ? causes.push_back(note->text) : report.notes.push_back(*note);
-    if (!has_failed || note) continue;
+    const bool may_lack_cases = is_untested && suspects.contains(i);
+    const std::optional<Advisory> note = byzantine_group_note(facts.roster, group, may_lack_cases);
+    if (note) may_lack_cases ? causes.push_back(note->text) : report.notes.push_back(*note);
+    if (!suspects.contains(i) || note) continue;
     const StackAssumptions assumptions(facts, report, i);
     assumptions.add_broken(causes);
     if (lacks_progress && facts.estimate.load(group.agents.first)) assumptions.add_unreachable_servers(causes);

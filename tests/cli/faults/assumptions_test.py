@@ -88,6 +88,13 @@ class BrokenAssumptions(ShortScenario):
         self.simulate(peers("exactly_once bracha"), LOSS)
         self.assertNotIn("exactly_once", self.causes(peers("bracha"), SPLIT))
 
+    def test_only_the_instance_that_failed_is_named(self):
+        def other(stack):
+            return peers(stack, group="other")
+        self.assertNotIn("`causal`", self.causes(served("pbft") + other("causal traffic"), SPLIT))
+        self.assertEqual(1, self.causes(peers("bracha") + other("bracha"), SPLIT).count("`bracha` assumes"))
+        self.assertIn("`bracha` assumes", self.causes(served("pbft") + other("bracha"), {**LOSS, "agents": "other"}))
+
     def test_an_assumption_that_held_is_not_named(self):
         self.assertNotIn("assumes", self.causes(peers("exactly_once bracha"), LOSS, {**CRASH, "agents": "peer[0..1]"}))
 
