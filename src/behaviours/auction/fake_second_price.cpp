@@ -2,6 +2,8 @@
 // bid had been just above. Bids are sealed, so no bidder can see it: the auctioneer must be trusted, or bids published.
 
 #include <map>
+#include <span>
+#include <vector>
 
 #include "behaviours/auction/bidding.hpp"
 #include "words/auction/events.hpp"
@@ -26,8 +28,22 @@ class FakeSecondPrice final : public Behaviour {
       for (const TaskOffer& offer : bid->offers)
         asked_.try_emplace({std::get<Message>(input).from, offer.task}, offer.price);
     forward(view, input, out);
+    for (std::size_t i = 0; i < step_.size(); i++) alter(view, step_[i], std::span(step_).subspan(i + 1), out);
+    step_.clear();
   }
-  void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
+  void on_effect(const View&, const Effect& wanted, Outbox&) override { step_.push_back(wanted); }
+
+ private:
+  /// The message about the same task among the `later` effects of the step. If a later step sends it, only the fields
+  /// that its event has `announced` are known.
+  template <class Body>
+  static Body message_after(Body announced, std::span<const Effect> later) {
+    for (const Effect& effect : later)
+      if (const auto sent = sent_in<Body>(effect); sent && sent->task == announced.task) return *sent;
+    return announced;
+  }
+
+  void alter(const View& view, const Effect& wanted, std::span<const Effect> later, Outbox& out) {
     const auto award = sent_in<Award>(wanted);
     const auto payment = sent_in<ContractPayment>(wanted);
     const auto* send = std::get_if<Send>(&wanted);
@@ -48,20 +64,22 @@ class FakeSecondPrice final : public Behaviour {
     // Its books agree with its lies. Each entry precedes its message, so it decides for both.
     if (const auto* awarded = said->event->as<TaskAwarded>()) {
       TaskAwarded changed = *awarded;
-      lies_about_award_[changed.task] = strikes(view, Award());
+      const Award announced{
+          .auction = changed.auction, .task = changed.task, .attempt = changed.attempt, .payment = changed.payment};
+      lies_about_award_[changed.task] = strikes(view, message_after(announced, later));
       if (lies_about_award_[changed.task]) lower(changed.bidder, changed.task, changed.payment);
       return out.emit(std::move(changed));
     }
     if (const auto* paid = said->event->as<BidderPaid>()) {
       BidderPaid changed = *paid;
-      lies_about_payment_ = strikes(view, ContractPayment());
+      const ContractPayment announced{.auction = changed.auction, .task = changed.task, .amount = changed.amount};
+      lies_about_payment_ = strikes(view, message_after(announced, later));
       if (lies_about_payment_) lower(changed.bidder, changed.task, changed.amount);
       return out.emit(std::move(changed));
     }
     out.put(wanted);
   }
 
- private:
   bool lower(AgentId bidder, std::uint64_t task, Millionths& amount) const {
     const auto asked = asked_.find({bidder, task});
     if (asked == asked_.end() || asked->second >= amount) return false;
@@ -72,6 +90,7 @@ class FakeSecondPrice final : public Behaviour {
   std::map<std::pair<AgentId, std::uint64_t>, Millionths> asked_;
   std::map<std::uint64_t, bool> lies_about_award_;  ///< by task
   bool lies_about_payment_ = false;
+  std::vector<Effect> step_;  ///< the protocol's effects in the current step
 };
 
 const bool registered = BehaviourCatalog::add<FakeSecondPrice>(

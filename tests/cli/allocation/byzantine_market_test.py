@@ -61,6 +61,10 @@ class LyingAuctioneer(AllocationTest):
         self.assertIn("made 3 awards", self.failures({"behaviour": "fake_second_price", "from": "7s"}))
         self.assertIn("auctioneer[0] made", self.failures({"behaviour": "fake_second_price"}, sellers=3))
 
+    def test_when_selects_the_real_award(self):
+        for fields, count in (({"task": 3}, "1 award"), ({"acknowledged": True}, "10 awards")):
+            self.assertIn(f"made {count} ", self.failures({"behaviour": "fake_second_price", "when": {"fields": fields}}))
+
     def test_ignored_bids_are_reported(self):
         for mechanism in "contract_net", "vcg", "bertsekas":
             with self.subTest(mechanism):
