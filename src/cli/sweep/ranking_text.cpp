@@ -7,6 +7,7 @@
 
 #include "cli/sweep/sweep.hpp"
 #include "core/join_text.hpp"
+#include "core/wording.hpp"
 #include "report/wrapped_line.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/sensitivity/ranking.hpp"
@@ -28,21 +29,23 @@ class RankingText {
   std::string text() const {
     std::string out = fmt::format("\n{}: {}{}\n", ranking_.value("label", ""), figure_of(ranking_),
                                   ranking_.at("marks").empty() ? "" : "; the unchanged scenario " + marks_of(ranking_));
-    std::map<std::string, std::vector<std::string>> by_effect, skipped;
+    std::map<std::string, std::vector<std::string>> by_effect;
     for (const Entry& setting : ranking_.at("settings")) {
-      const std::string effect = setting.at("effect");
+      std::string effect = setting.at("effect");
+      if (effect == "unconfirmed" && setting.value("rare", false)) effect = "rare";
       by_effect[effect].push_back(effect == "none" || effect == "unconfirmed" ? name_of(setting) : row_of(setting));
     }
     if (!by_effect.contains("better")) out += "no change was confirmed to improve it\n";
     for (const auto& [effect, heading] : {std::pair("better", "settings that can improve it"),
                                           {"worse", "settings that only make it worse"},
-                                          {"marked", "settings whose change fails or drops work"}})
+                                          {"marked", "settings whose change fails or drops work"},
+                                          {"rare", "settings that affect too few seeds to be judged; raise --seeds"}})
       if (by_effect.contains(effect)) out += fmt::format("{}\n{}", heading, join_text(by_effect[effect], ""));
     out += '\n' + list_line("within the noise, or not among the leading", by_effect["unconfirmed"]) +
-           list_line("no effect above 1%", by_effect["none"]);
-    for (const Entry& setting : ranking_.at("not_varied"))
-      skipped[setting.value("skipped", "in no point")].push_back(name_of(setting));
-    for (const auto& [reason, names] : skipped) out += list_line(fmt::format("not varied ({})", reason), names);
+           list_line("no effect above 1% on " + counted(ranking_.at("seeds").get<std::uint64_t>(), "seed"),
+                     by_effect["none"]);
+    if (const std::size_t skipped = ranking_.at("not_varied").size(); skipped > 0)
+      out += fmt::format("not varied: {} (--json gives the reasons)\n", counted(skipped, "setting"));
     if (!ranking_.at("complete")) out += "Some runs are not done, so the ranking can change.\n";
     return out +
            fmt::format(
@@ -66,22 +69,28 @@ class RankingText {
     return join_text(entry.at("marks").get<std::vector<std::string>>(), ", ");
   }
 
-  static std::string percent_of(const Entry& entry) {
-    return entry.at("change").is_null() ? "from 0" : fmt::format("{:+.0f}%", 100 * entry.value("change", 0.0));
+  static std::string percent_of(const Entry& entry, const char* key = "change") {
+    return entry.at(key).is_null() ? "from 0" : fmt::format("{:+.0f}%", 100 * entry.value(key, 0.0));
   }
 
-  /// A long list is shown by its first entry, because all entries change by one factor.
-  static std::string value_of(const Entry& entry) {
-    const std::string value = entry.at("value");
-    return value.empty() ? "not set" : value.size() > 24 ? value.substr(0, value.find(',')) + ", …" : value;
+  static std::string effect_text_of(const Entry& change) {
+    std::string text = change.contains("failed_work_change") ? "failed work " + percent_of(change, "failed_work_change")
+                                                             : percent_of(change);
+    if (const int affected = change.at("affected_seeds"), seeds = change.at("seeds"); 2 * affected <= seeds)
+      text += fmt::format("; affects {} of {} seeds", affected, seeds);
+    return text;
   }
+
+  static std::string value_of(const Entry& entry) { return entry.at("shown"); }
 
   std::string name_of(const Entry& setting) const { return short_parameter_name(setting.at("path"), paths_); }
 
   std::string figure_of(const Entry& entry) const {
     const std::string unit = ranking_.value("shown_unit", "");
     return estimate_text({1, entry.at("figure")}, ranking_.value("shown_factor", 1.0), false) +
-           (unit.empty() ? "" : " " + unit);
+           (unit.starts_with("1/")        ? unit.substr(1)
+            : unit.empty() || unit == "%" ? unit
+                                          : " " + unit);
   }
 
   std::string row_of(const Entry& setting) const {
@@ -89,7 +98,7 @@ class RankingText {
     for (const Entry& change : setting.at("changes")) {
       std::string part = value_of(change) + ":";
       if (change.at("confirmed"))
-        part += fmt::format(" {} ({})", figure_of(change), percent_of(change));
+        part += fmt::format(" {} ({})", figure_of(change), effect_text_of(change));
       else if (change.at("effect") != "marked" && !change.at("figure").is_null())
         part += fmt::format(" {}", change.at("effect") == "none" ? "the same" : figure_of(change) + " (unconfirmed)");
       parts.push_back(change.at("marks").empty() ? part : part + " ✘ " + marks_of(change));

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "cli/commands.hpp"
 #include "cli/progress.hpp"
@@ -28,6 +29,8 @@ namespace conclave {
 namespace {
 
 constexpr std::uint64_t kFreshSeedsPerSeed = 5;
+/// The same for a rare effect. By default that makes 75 seeds, which confirm an effect on a quarter of the seeds.
+constexpr std::uint64_t kFreshSeedsPerSeedMax = 25;
 constexpr std::string_view kSensitivityHead = "# `conclave sweep sensitivity` wrote this file, and may replace it.\n";
 
 struct SensitivityCommand {
@@ -51,17 +54,15 @@ class SensitivityStudy {
 
   int execute() {
     if (!prepare()) return kExitUsage;
-    add_points(0, [](const std::string&) { return true; });
+    add_points(0, all_paths());
     const std::size_t changes = points_.items.size() - 1;
-    fmt::print(command_.json ? stderr : stdout, "{}: {} runs, and at most {} more to confirm the leading effects\n",
+    fmt::print(command_.json ? stderr : stdout,
+               "{}: {} runs, and at most {} more to confirm the leading effects, unless one is rare\n",
                counted(changes, "change"), (changes + 1) * command_.seeds,
                (std::min(changes, 2 * kLeadingSettingsMax) + 1) * command_.seeds * kFreshSeedsPerSeed);
     std::fflush(stdout);
     if (const int code = write_and_run(); code != kExitOk || command_.plan) return code;
-    const std::vector<std::string> leading = leading_settings(Store(options_.database, Store::Access::read), plan_);
-    for (std::uint64_t block = 1; block <= kFreshSeedsPerSeed && !leading.empty(); block++)
-      add_points(block, [&](const std::string& path) { return std::ranges::count(leading, path) > 0; });
-    if (const int code = write_and_run(); code != kExitOk) return code;
+    if (const int code = confirm_effects(); code != kExitOk) return code;
     const Store store(options_.database, Store::Access::read);
     if (command_.json)
       fmt::print("{}\n", json_line(ranking_json(store, plan_)));
@@ -72,6 +73,43 @@ class SensitivityStudy {
   }
 
  private:
+  SettingSelection selection() const { return select_settings(Store(options_.database, Store::Access::read), plan_); }
+
+  /// All leading settings get the same seeds, so that their figures can be compared.
+  int confirm_effects() {
+    std::vector<std::string> leading = selection().leading;
+    for (std::uint64_t block = 1; block <= kFreshSeedsPerSeed; block++) add_points(block, leading);
+    if (const int code = write_and_run(); code != kExitOk) return code;
+    if (const SettingSelection before = selection(); before.unusual_seed) {
+      add_points((*before.unusual_seed - first_seed_) / command_.seeds, before.without_effect);
+      if (const int code = run_added(fmt::format("seed {} is far worse than the first ones", *before.unusual_seed));
+          code != kExitOk)
+        return code;
+      const std::vector<std::string> remaining = selection().without_effect;
+      for (const std::string& path : before.without_effect)
+        if (std::ranges::count(remaining, path) == 0) leading.push_back(path);
+    }
+    for (std::uint64_t blocks = kFreshSeedsPerSeed; blocks <= kFreshSeedsPerSeedMax; blocks += kFreshSeedsPerSeed) {
+      for (std::uint64_t block = 1; block <= blocks; block++) add_points(block, leading);
+      if (const int code = run_added("a change affects only some seeds"); code != kExitOk) return code;
+      if (!selection().has_rare_effect) break;
+    }
+    return kExitOk;
+  }
+
+  int run_added(const std::string& reason) {
+    const std::uint64_t runs = (points_.items.size() - plan_.points.size()) * command_.seeds;
+    if (runs == 0) return kExitOk;
+    fmt::print(stderr, "{}, because {}\n", counted(runs, "further run"), reason);
+    return write_and_run();
+  }
+
+  std::vector<std::string> all_paths() const {
+    std::vector<std::string> paths(section_.settings.size());
+    std::ranges::transform(section_.settings, paths.begin(), &VariedSetting::path);
+    return paths;
+  }
+
   /// Returns false after printing the scenario's errors.
   bool prepare() {
     Factor factor;
@@ -125,14 +163,15 @@ class SensitivityStudy {
       if (section_.metric.empty() && command_.figure == "latency" && figure.path.ends_with(".latency_ns.mean"))
         section_.metric = figure.name;
     }
+    const auto labelled = std::ranges::find(figures, command_.figure, &MainFigure::label);
+    if (section_.metric.empty() && labelled != figures.end()) section_.metric = labelled->name;
     if (section_.metric.empty())
       throw UserError(fmt::format("--figure: the scenario's run has no main figure `{}`\n      = {}", command_.figure,
                                   suggestion(command_.figure, names)));
   }
 
   void select_paths() {
-    std::vector<std::string> known(section_.settings.size());
-    std::ranges::transform(section_.settings, known.begin(), &VariedSetting::path);
+    const std::vector<std::string> known = all_paths();
     const auto contains_part = [](const std::string& path, const std::string& part) {
       const std::string whole = "." + path + ".";
       return whole.find("." + part + ".") != std::string::npos || whole.find("." + part + "[") != std::string::npos;
@@ -152,14 +191,16 @@ class SensitivityStudy {
     return parse_yaml(written, ignored).value_or(Value());
   }
 
-  /// Adds the unchanged scenario and the changes of some settings, with a further block of seeds.
-  void add_points(std::uint64_t block, const std::function<bool(const std::string&)>& is_wanted) {
+  /// Adds the unchanged scenario and the changes of some settings with a block of seeds, unless they have it already.
+  void add_points(std::uint64_t block, const std::vector<std::string>& paths) {
     Value unchanged = Value::map();
     unchanged.set("seed", ParamType<std::uint64_t>::write(first_seed_ + block * command_.seeds));
-    points_.items.push_back(unchanged);
-    for (const VariedSetting& setting : section_.settings)
+    if (added_.emplace(block, "").second) points_.items.push_back(unchanged);
+    for (const VariedSetting& setting : section_.settings) {
+      if (std::ranges::count(paths, setting.path) == 0 || !added_.emplace(block, setting.path).second) continue;
       for (const std::string& value : setting.other_values)
-        if (is_wanted(setting.path)) points_.items.emplace_back(unchanged).set(setting.path, yaml_value(value));
+        points_.items.emplace_back(unchanged).set(setting.path, yaml_value(value));
+    }
   }
 
   std::string sweep_text() const {
@@ -216,7 +257,8 @@ class SensitivityStudy {
   Duration time_limit_{};
   SensitivitySection section_;
   Value metrics_ = Value::map(), labels_ = Value::map(), points_ = Value::list();
-  SweepPlan plan_;  ///< of the sweep that ran last
+  std::set<std::pair<std::uint64_t, std::string>> added_;  ///< the blocks and paths in `points_`
+  SweepPlan plan_;                                         ///< of the sweep that ran last
 };
 
 }  // namespace
@@ -232,7 +274,7 @@ void add_sweep_sensitivity(const Command& sweep) {
       .of("PART");
   rank.option("--factor", command->factor, "divide and multiply each setting by this number (default: 4)");
   rank.option("--seeds", command->seeds,
-              "seeds for each change; the leading ones get 5 times as many fresh seeds (default: 3)")
+              "seeds for each change; the leading ones get 5 to 25 times as many fresh seeds (default: 3)")
       .between(1, 1000);
   rank.seed(command->overrides.seed, "the first seed (default: the scenario's)");
   rank.changes("--set", command->overrides.set, "override a value of the scenario in all runs");

@@ -10,6 +10,8 @@
 #include <set>
 
 #include "core/json.hpp"
+#include "core/quantity.hpp"
+#include "core/units.hpp"
 #include "sweep/statistics/point_statistics.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 
@@ -22,8 +24,9 @@ using RunsBySeed = std::map<std::uint64_t, RunRecord>;
 
 /// Smaller relative changes count as no effect, of the ranked metric and of the others.
 constexpr double kEffectLeast = 0.01, kSideEffectLeast = 0.05;
-/// Each leading setting has two changes, and all of them together may show a false effect in 5% of the sweeps.
-constexpr double kEffectConfidence = 1 - 0.05 / (2 * kLeadingSettingsMax);
+/// Other random draws can move a few runs from one mode to another, all by the same amount, which a t-test would take
+/// for certain. This many move in one direction with a probability of 0.2%.
+constexpr std::size_t kUnequalPairsLeast = 10;
 /// The places among the leading settings that go to improvements, even if other effects are larger.
 constexpr std::size_t kLeadingGains = 7;
 
@@ -36,31 +39,65 @@ struct PairedMetric {
   double before = 0, after = 0;  ///< means
   /// Each difference as a share of the sum of its pair, so that one extreme run cannot hide a consistent effect.
   std::vector<double> differences;
+  double origin;  ///< from which sizes are measured: 1 to judge a completed share by the failed work
 
-  PairedMetric(const std::string& name, const RunsBySeed& unchanged, const RunsBySeed& changed) {
+  PairedMetric(const std::string& name, const RunsBySeed& unchanged, const RunsBySeed& changed, double from = 0)
+      : origin(from) {
     for (const auto& [seed, run] : changed) {
       if (!unchanged.contains(seed)) continue;
       const std::vector<Metric>& others = unchanged.at(seed).metrics;
       const auto old = std::ranges::find(others, name, &Metric::name),
                  now = std::ranges::find(run.metrics, name, &Metric::name);
       if (old == others.end() || now == run.metrics.end()) continue;
-      const double sum = std::abs(now->value) + std::abs(old->value);
+      const double sum = std::abs(now->value - origin) + std::abs(old->value - origin);
       differences.push_back(sum > 0 ? (now->value - old->value) / sum : 0);
       before += (old->value - before) / static_cast<double>(differences.size());
       after += (now->value - after) / static_cast<double>(differences.size());
     }
   }
 
-  bool exceeds(double share) const { return std::abs(after - before) > share * std::abs(before); }
+  bool exceeds(double share) const { return std::abs(after - before) > share * std::abs(before - origin); }
+  /// Runs are deterministic, so an equal pair only shows that the setting was not used.
+  std::vector<double> unequal() const {
+    std::vector<double> found = differences;
+    std::erase(found, 0.0);
+    return found;
+  }
+  bool is_rare() const { return unequal().size() < std::min(kUnequalPairsLeast, differences.size()); }
   bool is_significant(double confidence) const {
     if (differences.size() < 2) return false;
-    const auto [mean, half_width] = estimate_mean(differences, confidence);
+    const auto [mean, half_width] = estimate_mean(is_rare() ? differences : unequal(), confidence);
     return (after > before ? mean : -mean) > half_width;
   }
   RankingJson relative() const {
     return before == 0 ? RankingJson() : RankingJson((after - before) / std::abs(before));
   }
 };
+
+/// The first quantity of a list that is not 0, or else 0.
+double first_listed_quantity(std::string_view list) {
+  for (std::size_t from = 0; from < list.size();) {
+    const std::size_t until = std::min(list.find_first_of("[], ", from), list.size());
+    const std::optional<Quantity> quantity = parse_quantity(list.substr(from, until - from));
+    if (quantity && quantity->steps > 0) return quantity->number();
+    from = until + 1;
+  }
+  return 0;
+}
+
+/// A time gets its usual unit. All entries of a long list change by one factor, which stands for them.
+std::string shown_setting(const std::string& value, const std::string& unchanged) {
+  constexpr std::size_t kLengthMax = 24;
+  if (const auto quantity = parse_quantity(value); quantity && quantity->kind == Quantity::Kind::duration) {
+    std::string time = rounded(Duration(quantity->steps));
+    std::erase(time, ' ');
+    return quantity->steps % 1'000'000'000 == 0 ? value : time;
+  }
+  const double now = first_listed_quantity(value), old = first_listed_quantity(unchanged);
+  if (unchanged.size() <= kLengthMax || now == 0 || old == 0) return value.empty() ? "not set" : value;
+  if (now == old) return "a list";
+  return now > old ? fmt::format("× {:.3g}", now / old) : fmt::format("÷ {:.3g}", old / now);
+}
 
 struct ChangeRuns {
   std::string value;
@@ -72,6 +109,7 @@ struct RankedSetting {
   SettingEffect effect = SettingEffect::none;
   double size = 0;                        ///< of that effect
   double first_gain = 0, first_size = 0;  ///< the largest on the first seeds
+  bool has_rare_effect = false;
 };
 
 class SettingRanker {
@@ -90,6 +128,21 @@ class SettingRanker {
       ChangeRuns& runs = runs_at(plan.points[run.point]);
       (plan.repetition_of(0, run.seed) ? runs.first : runs.fresh).emplace(run.seed, run);
     });
+    for (const RankingJson& metric : presentation_.at("metrics"))
+      if (metric.at("name") == metric_ && metric.value("path", "").ends_with(".completed_share")) origin_ = 1;
+    // Each measured setting has two changes, and all of them together may show a false effect in 5% of the sweeps.
+    const auto measured = std::ranges::count_if(changes_, [](const auto& setting) {
+      return setting.second.front().fresh.size() > setting.second.front().first.size();
+    });
+    confidence_ = 1 - 0.05 / static_cast<double>(2 * std::max(kLeadingSettingsMax, static_cast<std::size_t>(measured)));
+  }
+
+  std::optional<std::uint64_t> unusual_seed() const {
+    const auto first = worst_of(unchanged_.first), fresh = worst_of(unchanged_.fresh);
+    if (!first || !fresh) return std::nullopt;
+    const bool is_unusual =
+        fresh->badness - first->badness > std::min(std::abs(first->badness), std::abs(fresh->badness));
+    return is_unusual ? std::optional(fresh->seed) : std::nullopt;
   }
 
   std::vector<RankedSetting> ranked() const {
@@ -99,8 +152,10 @@ class SettingRanker {
       if (changes == changes_.end()) continue;
       RankedSetting& setting = all.emplace_back();
       setting.entry = entry;
+      setting.entry["shown"] = shown_setting(entry.at("value"), entry.at("value"));
       for (const ChangeRuns& runs : changes->second) add_change(runs, setting);
       setting.entry["effect"] = kSettingEffectNames.at(static_cast<std::size_t>(setting.effect));
+      setting.entry["rare"] = setting.has_rare_effect;
     }
     std::ranges::stable_sort(all, {}, [](const RankedSetting& each) { return std::pair(each.effect, -each.size); });
     return all;
@@ -127,6 +182,22 @@ class SettingRanker {
   }
 
  private:
+  struct WorstRun {
+    std::uint64_t seed;
+    double badness;
+  };
+
+  std::optional<WorstRun> worst_of(const RunsBySeed& runs) const {
+    std::optional<WorstRun> worst;
+    for (const auto& [seed, run] : runs) {
+      const auto metric = std::ranges::find(run.metrics, metric_, &Metric::name);
+      if (metric == run.metrics.end()) continue;
+      const double badness = sign_of(metric_) * (origin_ - metric->value);
+      if (!worst || badness > worst->badness) worst = {seed, badness};
+    }
+    return worst;
+  }
+
   ChangeRuns& runs_at(const Point& point) {
     for (const auto& [path, value] : point.parameters) {
       if (path == kSeedPath) continue;
@@ -172,14 +243,15 @@ class SettingRanker {
     for (const MetricSamples* metric : statistics_.metrics(false)) {
       const PairedMetric other(metric->name, unchanged_.fresh, runs.fresh);
       if (metric->name != metric_ && sign_of(metric->name) * (other.after - other.before) < 0 &&
-          other.exceeds(kSideEffectLeast) && other.is_significant(kEffectConfidence))
+          other.exceeds(kSideEffectLeast) && other.is_significant(confidence_))
         worse.push_back({{"metric", metric->name}, {"label", metric->label}, {"change", other.relative()}});
     }
     return worse;
   }
 
   void add_change(const ChangeRuns& runs, RankedSetting& setting) const {
-    const PairedMetric first(metric_, unchanged_.first, runs.first), fresh(metric_, unchanged_.fresh, runs.fresh);
+    const PairedMetric first(metric_, unchanged_.first, runs.first, origin_);
+    const PairedMetric fresh(metric_, unchanged_.fresh, runs.fresh, origin_);
     if (first.exceeds(kEffectLeast)) {
       setting.first_size = std::max(setting.first_size, std::abs(first.after - first.before));
       if (marks_of({.first = runs.first}).empty())
@@ -187,28 +259,37 @@ class SettingRanker {
     }
     const PairedMetric& shown = runs.fresh.empty() ? first : fresh;
     const double gain = sign_of(metric_) * (shown.after - shown.before);
-    const bool confirmed = fresh.exceeds(kEffectLeast) && fresh.is_significant(kEffectConfidence);
+    const bool confirmed = fresh.exceeds(kEffectLeast) && fresh.is_significant(confidence_);
+    const bool has_effect = shown.exceeds(kEffectLeast) || (first.exceeds(kEffectLeast) && fresh.unequal().empty());
+    if (has_effect && !confirmed && fresh.is_rare()) setting.has_rare_effect = true;
     const std::set<std::string> marks = marks_of(runs);
     const bool has_own_marks = !std::ranges::includes(marks_of(unchanged_), marks);
-    SettingEffect effect =
-        shown.exceeds(kEffectLeast) || shown.differences.empty() ? SettingEffect::unconfirmed : SettingEffect::none;
+    SettingEffect effect = has_effect || shown.differences.empty() ? SettingEffect::unconfirmed : SettingEffect::none;
     if (has_own_marks || confirmed) effect = SettingEffect::marked;
     if (confirmed && (gain < 0 || marks.empty())) effect = gain < 0 ? SettingEffect::worse : SettingEffect::better;
     if (std::pair(effect, -std::abs(gain)) < std::pair(setting.effect, -setting.size))
       std::tie(setting.effect, setting.size) = std::pair(effect, std::abs(gain));
     setting.entry["changes"].push_back(
         {{"value", runs.value},
+         {"shown", shown_setting(runs.value, setting.entry.at("value"))},
+         {"seeds", shown.differences.size()},
+         {"affected_seeds", shown.unequal().size()},
          {"figure", shown.differences.empty() ? RankingJson() : RankingJson(shown.after)},
          {"change", shown.relative()},
          {"effect", kSettingEffectNames.at(static_cast<std::size_t>(effect))},
          {"confirmed", confirmed},
          {"marks", marks},
          {"worse", worse_metrics(runs)}});
+    if (origin_ != 0)
+      setting.entry["changes"].back()["failed_work_change"] =
+          shown.before == origin_ ? RankingJson() : RankingJson(-gain / (origin_ - shown.before));
   }
 
   const RankingJson presentation_, section_;
   const std::string metric_;
   std::size_t planned_, done_ = 0;
+  double origin_ = 0;  ///< of the ranked metric; see PairedMetric
+  double confidence_ = 0;
   PointStatistics statistics_;
   ChangeRuns unchanged_;
   std::map<std::string, std::vector<ChangeRuns>> changes_;  ///< by path
@@ -238,9 +319,14 @@ void present_sensitivity(const SensitivitySection& section, Location at, Sweep& 
   sweep.presentation = json_line(presentation);
 }
 
-std::vector<std::string> leading_settings(const Store& store, const SweepPlan& plan) {
-  std::vector<RankedSetting> all = SettingRanker(store, plan).ranked();
-  std::vector<std::string> paths;
+SettingSelection select_settings(const Store& store, const SweepPlan& plan) {
+  const SettingRanker ranker(store, plan);
+  std::vector<RankedSetting> all = ranker.ranked();
+  SettingSelection selection{.unusual_seed = ranker.unusual_seed(),
+                             .has_rare_effect = std::ranges::any_of(all, &RankedSetting::has_rare_effect)};
+  for (const RankedSetting& setting : all)
+    if (setting.effect == SettingEffect::none) selection.without_effect.push_back(setting.entry.at("path"));
+  std::vector<std::string>& paths = selection.leading;
   for (const auto& [size, places] :
        {std::pair(&RankedSetting::first_gain, kLeadingGains), {&RankedSetting::first_size, kLeadingSettingsMax}}) {
     std::ranges::stable_sort(all, std::greater(), size);
@@ -249,7 +335,7 @@ std::vector<std::string> leading_settings(const Store& store, const SweepPlan& p
           setting.*size > 0 && paths.size() < places && std::ranges::count(paths, path) == 0)
         paths.push_back(path);
   }
-  return paths;
+  return selection;
 }
 
 RankingJson ranking_json(const Store& store, const SweepPlan& plan) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -17,8 +18,18 @@ inline constexpr std::size_t kLeadingSettingsMax = 10;
 /// Validates the section, and adds it to the sweep's presentation.
 void present_sensitivity(const SensitivitySection& section, Location at, Sweep& sweep, Diagnostics& diagnostics);
 
-/// The paths of the settings that deserve fresh seeds. Requires a sweep with `sensitivity`.
-std::vector<std::string> leading_settings(const Store& store, const SweepPlan& plan);
+/// What the runs so far say about further ones. Settings are given by their paths.
+struct SettingSelection {
+  std::vector<std::string> leading;         ///< on the first seeds, so they deserve fresh ones
+  std::vector<std::string> without_effect;  ///< on the seeds that they have had
+  /// A fresh seed on which the unchanged scenario is at least twice as bad as on all first ones. It shows a rare event,
+  /// in which other settings may matter.
+  std::optional<std::uint64_t> unusual_seed;
+  bool has_rare_effect = false;  ///< a change has affected too few of the fresh seeds to be tested
+};
+
+/// Requires a sweep with `sensitivity`.
+SettingSelection select_settings(const Store& store, const SweepPlan& plan);
 
 /// The object that docs/reference/sweep-rules.md describes; null if the sweep has no `sensitivity`.
 nlohmann::ordered_json ranking_json(const Store& store, const SweepPlan& plan);

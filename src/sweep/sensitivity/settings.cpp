@@ -83,6 +83,10 @@ class SettingLister {
     visit_keys("", {"crypto"}, ScenarioSection::params(), scenario, root);
     const SettingForms groups = forms_below(scenario, "agents");
     for (std::size_t i = 0; i < groups.derived->items.size(); i++) visit_group(forms_of_item(groups, i), root);
+    for (const char* key : {"faults", "outages"})
+      if (const Value* entries = forms_below(scenario, key).written)
+        for (std::size_t i = 0; i < entries->items.size(); i++)
+          visit_fault(fmt::format("{}[{}].", key, i), entries->items[i], root);
     return std::move(settings_);
   }
 
@@ -90,7 +94,7 @@ class SettingLister {
   void visit_group(const SettingForms& group, const SettingScope& root) {
     const SettingScope scope(*group.derived, &GroupSection::params(), &root);
     const std::string prefix = fmt::format("agents.{}.", group.derived->find("group")->text);
-    visit_keys(prefix, {"handling", "disk", "access_link"}, GroupSection::params(), group, scope);
+    visit_keys(prefix, {"count", "handling", "disk", "access_link"}, GroupSection::params(), group, scope);
     if (const SettingForms workload = forms_below(group, "workload"); workload.derived) {
       const char* load = "requests";
       for (const char* key : {"replay", "every", "rate"})
@@ -106,17 +110,48 @@ class SettingLister {
     }
   }
 
+  /// Takes the entry as it is written, because the loader can make several of it. A fault that is moved beyond the work
+  /// would look like a gain, so its times and steps stay.
+  void visit_fault(const std::string& prefix, const Value& entry, const SettingScope& root) {
+    if (!entry.is_map()) return;
+    const SettingForms forms{&entry, &entry, &entry};
+    const Value *behaviour = entry.find("behaviour"), *link = entry.find("link");
+    const ComponentInfo* fault = behaviour ? find_component(BehaviourKind::kName, behaviour->text)
+                                 : link    ? find_component(LinkKind::kName, link->text)
+                                           : nullptr;
+    const ParamTable* table = fault ? static_cast<const ParamTable*>(fault->params) : nullptr;
+    std::vector<std::string> own = table ? table->names() : std::vector<std::string>();
+    for (const std::string key : {"probability", "count", "lasts"}) {
+      std::erase(own, key);
+      if (entry.find(key)) add_setting(prefix + key, forms_below(forms, key), key == "count" ? "integer" : "", "");
+    }
+    for (const std::string key : {"at", "from", "until", "when", "after", "kinds"}) {
+      std::erase(own, key);
+      if (const Value* value = entry.find(key))
+        settings_.push_back({prefix + key, flow_text(*value), "stated", "says when the fault acts"});
+    }
+    if (table) visit_keys(prefix, own, *table, forms, SettingScope(entry, table, &root, &entry));
+  }
+
   void visit_section(const std::string& path, const ParamTable& table, const SettingForms& forms,
                      const SettingScope& outer) {
     if (!forms.derived) return;
     if (forms.derived->is_map())
       return visit_keys(path + ".", table.names(), table, forms,
                         SettingScope(*forms.derived, &table, &outer, forms.written));
+    if (forms.written && forms.written->is_map() && !forms.written->find("file"))
+      return visit_short_form(path, *forms.written);
     const std::size_t items = forms.derived->items.size();
     if (items > kVariedItemsMax || (items > 0 && !(forms.written && forms.written->is_list())))
       return settings_.push_back({path, "", forms.written ? "stated" : "default", "a long or default list"});
     for (std::size_t i = 0; i < items; i++)
       visit_section(fmt::format("{}[{}]", path, i), table, forms_of_item(forms, i), outer);
+  }
+
+  /// A map that stands for a list has other paths than the resolved list, so only its stated values are varied.
+  void visit_short_form(const std::string& path, const Value& written) {
+    if (!written.is_map()) return add_setting(path, {&written, &written, &written}, "", "");
+    for (const Value::Entry& entry : written.entries) visit_short_form(path + "." + entry.key, entry.value);
   }
 
   void visit_keys(const std::string& prefix, const std::vector<std::string>& keys, const ParamTable& table,

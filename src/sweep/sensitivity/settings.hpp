@@ -33,8 +33,8 @@ struct SettingForms {
   const Value* derived;  ///< with the options that the engine derives
 };
 
-/// The settings of the platform, the processing costs, the load, and the options of all stacks, without those whose
-/// condition does not hold. Takes whole scenarios.
+/// The settings of the platform, the processing costs, the groups' sizes, the load, and the options of all stacks and
+/// faults, without those whose condition does not hold. Takes whole scenarios.
 std::vector<VariedSetting> list_settings(const SettingForms& scenario, double factor);
 
 /// Moves each other value towards the setting's own until the scenario accepts it. The loader decides that, because it

@@ -20,6 +20,7 @@ class Server(conclave.Agent):
     room: int = conclave.option(1000, "calls that can wait", most=1500)
     noise: float = conclave.option(0.0, "random part of the service time")
     salt: int = conclave.option(8, "random numbers that are discarded")
+    stall: conclave.Duration = conclave.option("0s", "further time for each call, in a quarter of the runs")
     careless: bool = conclave.option(False, "halves the time, and breaks an assertion")
     endless: bool = conclave.option(False, "never returns", only_if="salt is 1")
 
@@ -27,6 +28,8 @@ class Server(conclave.Agent):
         self.waiting = []
         for _ in range(self.salt):
             self.random.random()
+        if self.stall and self.random.random() < 0.25:
+            self.service += self.stall
         while self.endless:
             pass
 
@@ -110,6 +113,41 @@ class Sensitivity(CliTest):
         self.assertIn("unconfirmed", effects)
         self.assertLessEqual(effects.count("better") + effects.count("worse"), count(0, 1))
 
+    @only_in_full
+    def test_other_random_numbers_are_no_rare_effect(self):
+        effects = [self.setting(served(stall="30ms"), "salt", "--seed", 100 * seed)["effect"] for seed in range(20)]
+        self.assertLessEqual(effects.count("better") + effects.count("worse"), 1)
+
+    @in_both_sizes
+    def test_a_timer_that_few_seeds_use_is_ranked(self):
+        failover = {"platform": {"star": {"latency": "1ms"}}, "faults": [
+            {"behaviour": "crash", "agents": "replica", "count": 1, "at": "100ms"}], "agents": [
+            group("replica", "pbft", count=4, pbft={"view_timeout": "2s"}),
+            group("client", "consensus_client", workload={"requests": 2, "every": "200ms"})]}
+        for seed in count([101], [1, 101, 201, 301]):  # the seeds 101 to 103 spare the leader
+            printed = self.command(failover, "--path", "view_timeout", "--seed", seed).stdout
+            self.assertRegex(printed, r"can improve it\n.*view_timeout.*\n +500ms: .*%; affects \d+ of \d+ seeds")
+
+    def test_completion_is_ranked_by_the_failed_work_and_faults_are_varied(self):
+        lossy = {"faults": [{"link": "loss", "probability": "0.5%", "from": "1ms"}], "agents": [
+            group("peer", "traffic", count=2, workload={"requests": 1000, "every": "1ms"})]}
+        ranking = self.ranking(lossy, "--figure", "completed", "--path", "faults", "--seeds", 2)
+        loss, = ranking["settings"]
+        self.assertEqual(("faults[0].probability", "better"), (loss["path"], loss["effect"]))
+        self.assertAlmostEqual(-0.75, loss["changes"][0]["failed_work_change"], delta=0.15)  # of about 100 losses
+        self.assertIn("faults[0].from", [each["path"] for each in ranking["not_varied"]])
+
+    def test_more_bidders_lower_the_figure_that_is_printed_as_payments(self):
+        market = {"agents": [group("buyer", "auctioneer", workload={"requests": 3}), group("seller", "bidder", count=4)]}
+        printed = self.command(market, "--figure", "payments", "--path", "seller.count").stdout
+        self.assertRegex(printed, r"payments: .*\n.*can improve it\n  agents.seller.count = 4")
+
+    def test_a_list_is_shown_by_its_factor(self):
+        regions = {**planted(3, random.Random(1))[1], "platform": {"regions": {
+            "names": ["a", "b"], "round_trips": [["1ms", "150ms"], ["150ms", "1ms"]]}}}
+        printed = self.command(regions, "--figure", "throughput", "--path", "round_trips", "--seeds", 1).stdout
+        self.assertRegex(printed, r"÷ 4: [\d.]+/s .* × 4: ")
+
     def test_the_changes_of_a_queue_follow_the_formula_for_m_d_1(self):
         def latency_ms(rate, service_ms):
             load = rate * service_ms / 1000
@@ -160,7 +198,7 @@ class Sensitivity(CliTest):
         export = ("sweep", "export", sweep, "--times", "--format", "jsonl")
         before = self.expect(OK, self.conclave(*export)).stdout
         printed = self.command(scenario, *flags).stdout
-        self.assertIn("2500us: 2.500 ms (-75%) · 40ms: 40 ms (+300%)", printed)
+        self.assertIn("2.5ms: 2.500 ms (-75%) · 40ms: 40 ms (+300%)", printed)
         self.assertIn("No combinations", printed)
         after = self.expect(OK, self.conclave(*export)).stdout
         self.assertEqual((18, before), (after.count("\n"), after[:len(before)]))
@@ -170,7 +208,7 @@ class Sensitivity(CliTest):
         self.expect(OK, self.conclave("report", sweep, "-o", "a.html"))
         with Browser() as browser:
             browser.open(self.folder / "a.html")
-            self.assertIn("2500us: 2.5 ms", browser.run("document.querySelector('figure svg').textContent"))
+            self.assertIn("2.5ms: 2.5 ms", browser.run("document.querySelector('figure svg').textContent"))
 
     def test_a_scenario_without_a_workload_is_ranked_by_its_own_latency(self):
         self.expect(OK, self.conclave("new", "scenario", "membership"))
