@@ -88,6 +88,14 @@ class BusyRoot(AllocationTest):
             self.assert_no_alarm(report)
             self.assertLess(report["outcome"]["hierarchy"]["waste"]["repeated_executions"], job["tasks"] / 10)
 
+    def test_the_results_that_are_sent_again_do_not_depose_one_root_after_another(self):
+        for structure in "flat", "teams":
+            report = self.run_busy(40, 2, {"structure": structure}, {"tasks": 600, "work": "500Mf"},
+                                   faults=[{"behaviour": "crash", "agents": "member[0]", "at": "5s"}])
+            outcome = report["outcome"]["hierarchy"]
+            self.assertLessEqual(outcome["elections"], 6)  # two electors call for each of at most three roots
+            self.assertLess(latency_s(report), 5 + 600 * 0.5 / 40)  # sooner than if the job began anew
+
     def test_the_lease_stays_short_if_the_workers_are_slower_than_the_root(self):
         self.run_busy(20, 1, {"structure": "teams"}, {"tasks": 400, "work": "100Mf"})
         members = yaml.safe_load((self.folder / "out/scenario.yaml").read_text())["agents"][0]

@@ -81,6 +81,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
     : options_(options),
       profile_(own_profile(options, deployment)),
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
+      replay_(deployment.estimate.of(deployment.group.agents)),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
       team_(new_team()),

@@ -202,6 +202,7 @@ class HierarchyMember final : public Protocol {
   const MemberOptions options_;
   const Profile profile_;
   const Duration transit_;  ///< the largest one-way latency between members
+  ResultReplay replay_;
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 

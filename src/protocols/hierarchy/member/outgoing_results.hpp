@@ -1,12 +1,16 @@
-// The results that a member is transferring in bulk, so that it does not start the same transfer twice.
+// The results that a member is sending: in bulk, where it must not start the same transfer twice, and to a new root.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
+#include <list>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
+#include "core/estimate.hpp"
+#include "protocols/hierarchy/member/labour.hpp"
 #include "protocols/hierarchy/messages.hpp"
 
 namespace conclave {
@@ -42,6 +46,49 @@ class OutgoingResults {
   std::map<std::uint64_t, TaskName> reports_;
   std::map<std::uint64_t, std::pair<AgentId, TaskName>> inputs_;
   std::uint64_t last_id_ = 0;
+};
+
+/// The results that a member sends again to a new root. No window limits them, so those of a large job can occupy that
+/// root for longer than its lease. They are paced for the next root, which would otherwise fail in the same way.
+class ResultReplay {
+ public:
+  explicit ResultReplay(const AgentsEstimate& members)
+      : round_(repeated(members.handling + members.verify, members.count)) {}
+
+  /// Returns all results, or if they are paced, this member's share of what the root can handle within `burst`.
+  std::vector<ResultPtr> begin(const Labour& labour, Time now, Duration burst) {
+    const bool is_paced = round_ > Duration() && newest_ && labour.done(*newest_);
+    waiting_.clear();
+    for (const auto& [name, result] : labour.all_done()) waiting_.push_back(name);
+    if (!waiting_.empty()) newest_ = waiting_.back();
+    paced_until_ = now;
+    return take(labour, is_paced ? std::max<std::int64_t>(1, burst / round_) : INT64_MAX);
+  }
+
+  /// The further results whose turn has come. A member that was paused catches up for at most `burst`.
+  std::vector<ResultPtr> take_due(const Labour& labour, Time now, Duration burst) {
+    if (waiting_.empty()) return {};
+    const Duration gap = repeated(round_, kHeadroom);
+    const std::int64_t turns = (now - paced_until_) / gap;
+    paced_until_ += gap * turns;
+    return take(labour, std::min(turns, burst / gap + 1));
+  }
+
+ private:
+  /// The paced results use the inverse of this share of the root's processor.
+  static constexpr std::uint64_t kHeadroom = 4;
+
+  std::vector<ResultPtr> take(const Labour& labour, std::int64_t most) {
+    std::vector<ResultPtr> results;
+    for (; !waiting_.empty() && std::ssize(results) < most; waiting_.pop_front())
+      if (const ResultPtr result = labour.done(waiting_.front())) results.push_back(result);
+    return results;
+  }
+
+  Duration round_;  ///< the root's time for one result of each member
+  Time paced_until_{};
+  std::optional<TaskName> newest_;  ///< of the results for the previous root
+  std::list<TaskName> waiting_;
 };
 
 }  // namespace conclave

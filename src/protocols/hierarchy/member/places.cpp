@@ -155,7 +155,8 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   neighbours_changed(view, out);
   // A new root has no record of finished tasks, so send their results again.
   if (place_.new_term() && manager != kNobody)
-    for (const auto& [name, done] : labour_.all_done()) send_result(manager, done, out);
+    for (const ResultPtr& done : replay_.begin(labour_, view.now, options_.lease - 2 * options_.heartbeat))
+      send_result(manager, done, out);
   if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
   if (awaits_nobody()) return in_place(view, out);
   if (!is_waiting) out.set_timer({.name = kJoin}, options_.join_within);

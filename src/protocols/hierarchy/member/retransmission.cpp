@@ -30,6 +30,9 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   if (send_queue_.congested(view)) return;
   if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
   move_waiting_tasks(view, out);
+  if (place_.manager() != kNobody)
+    for (const ResultPtr& done : replay_.take_due(labour_, view.now, options_.heartbeat))
+      send_result(place_.manager(), done, out);
   exchange_.repeat(view, loan_retry(), place_.epoch(), out);
   retransmit_charters(view, out);
   if (leads_) office_.ask_owners(view, known_, out);
