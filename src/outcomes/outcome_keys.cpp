@@ -123,6 +123,7 @@ std::vector<ResultKeys> hierarchy_result_keys() {
       {"role_changes", "times that a worker took another role under `switch_roles`"},
       {"suspicions elections leaders_elected accusations[]{agent offence times}", "failure detection and elections"},
       {"fallbacks_executed results_lost escalations tasks_exchanged", "recovery and exchange of tasks"},
+      {"tasks_moved", "tasks that left the worker or branch for which they were scheduled, under `rebalance`"},
       {"waste{accusations false_accusations repeated_executions repeated_ns unplaced_members fallbacks job makespan_ns "
        "makespan_lower_bound_ns dropped_ns recalled_ns crashed_ns}",
        "wasted work and time"},
