@@ -253,7 +253,7 @@ QuorumProof Crypto::join(AgentRange group, const std::vector<const Record*>& vot
   }
   proof.voters = voters.words();
   if (form == ProofForm::combined) {
-    proof.signatures.assign(1, ring_->combined(bytes, group, proof.voters));
+    proof.signatures = std::vector{ring_->combined(bytes, group, proof.voters)};  // assign() would keep the capacity
   } else {
     std::sort(proof.signatures.begin(), proof.signatures.end());
   }

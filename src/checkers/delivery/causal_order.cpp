@@ -37,7 +37,7 @@ class CausalOrder final : public DeliveryChecker {
         scope_(facts, {"causal"}),
         incarnations_(facts.roster, options.faulty),
         knows_(facts.roster.size()),
-        raised_by_(facts.roster.size()),
+        awaited_(facts.roster.size()),
         independent_(facts.roster.size()) {}
 
   static void check(const Options& options, const RunFacts& facts, const Value& written, Diagnostics& diagnostics) {
@@ -68,21 +68,42 @@ class CausalOrder final : public DeliveryChecker {
  private:
   /// Missing entries are 0.
   using Clock = std::vector<std::uint32_t>;
+  struct ClockEntry {
+    std::uint32_t entry, number;
+  };
   struct Stamp {
     Clock clock;                ///< released when no receiver is left
     std::uint32_t entry = 0;    ///< of its author in all clocks
     std::uint32_t awaited = 0;  ///< copies that have not been received
+    std::vector<ClockEntry> nonzero{};  ///< replaces `clock` between compress() and expand()
+
+    /// A message to a crashed agent keeps its stamp for ever, and most entries of a long clock are often zero.
+    void compress() {
+      constexpr std::ptrdiff_t kLongClock = 256;
+      if (std::ssize(clock) < kLongClock || 4 * std::ranges::count(clock, 0U) < 3 * std::ssize(clock)) return;
+      for (std::uint32_t at = 0; at < clock.size(); at++)
+        if (clock[at] != 0) nonzero.push_back({at, clock[at]});
+      clock = Clock();
+    }
+    void expand() {
+      if (nonzero.empty()) return;
+      clock.resize(nonzero.back().entry + 1);
+      for (const ClockEntry& known : std::exchange(nonzero, {})) clock[known.entry] = known.number;
+    }
   };
   struct Delivery {
     Time at;
     std::uint64_t event = 0;
   };
+  /// An author whose messages are on their way to a receiver. Only those can be overtaken.
+  struct AwaitedAuthor {
+    std::uint32_t entry = 0;
+    std::uint32_t copies = 0;
+    Delivery raised_by{};  ///< the last delivery that raised this entry of the receiver's clock
+  };
   struct Copy {
     std::uint32_t stamp = 0;  ///< position in stamps_
     std::uint32_t received = 0;  ///< or exempt from causal order
-  };
-  struct ClockEntry {
-    std::uint32_t entry, number;
   };
 
   void on_submitted(const Event& event, const MessageSubmitted& submitted) {
@@ -102,8 +123,29 @@ class CausalOrder final : public DeliveryChecker {
       stamps_.emplace_back();
     }
     if (!book_.submit(event.agent, submitted, {vacant_.back(), false})) return;
+    stamp.compress();
     stamps_[vacant_.back()] = std::move(stamp);
     vacant_.pop_back();
+    submitted.to.each(event.agent, [&](AgentId to) {
+      if (judges(to)) awaited_author(to, entry)->copies++;
+    });
+  }
+
+  /// Adds the author if it is not listed.
+  std::vector<AwaitedAuthor>::iterator awaited_author(AgentId receiver, std::uint32_t entry) {
+    std::vector<AwaitedAuthor>& authors = awaited_[index(receiver)];
+    const auto found = std::ranges::lower_bound(authors, entry, {}, &AwaitedAuthor::entry);
+    return found != authors.end() && found->entry == entry ? found : authors.insert(found, {entry});
+  }
+
+  /// Requires that the receiver's clock is at least as long as that of the message.
+  void join_clocks(const Event& receipt, const Clock& theirs) {
+    Clock& own = knows_[index(receipt.agent)];
+    for (AwaitedAuthor& author : awaited_[index(receipt.agent)])
+      if (author.entry < theirs.size() && theirs[author.entry] > own[author.entry])
+        author.raised_by = {receipt.time, receipt.number};
+    std::transform(theirs.begin(), theirs.end(), own.begin(), own.begin(),
+                   [](std::uint32_t a, std::uint32_t b) { return std::max(a, b); });
   }
 
   /// A receipt is a case if its message depends on one that the receiver has had.
@@ -122,13 +164,13 @@ class CausalOrder final : public DeliveryChecker {
     const std::uint32_t position = std::exchange(*copy, {0, true}).stamp;
     received_++;
     Stamp& stamp = stamps_[position];
+    stamp.expand();
     Clock& own = knows_[index(event.agent)];
     if (own.size() < stamp.clock.size()) own.resize(stamp.clock.size());
-    std::vector<Delivery>& raised_by = raised_by_[index(event.agent)];
-    raised_by.resize(own.size());
+    const auto author = awaited_author(event.agent, stamp.entry);
     if (own[stamp.entry] >= message.number) {
       Subject both = about(event, message);
-      const Delivery& dependent = raised_by[stamp.entry];
+      const Delivery& dependent = author->raised_by;
       both.events.insert(both.events.begin(), place_of(dependent.at, event.agent, dependent.event));
       fail(fmt::format("{} was handed {} at {:.6f} s, after a message that depends on it", roster().name(event.agent),
                        text(message), seconds(event.time)),
@@ -137,13 +179,8 @@ class CausalOrder final : public DeliveryChecker {
     } else {
       count_case(event.agent, stamp);
     }
-    const std::uint32_t* theirs = stamp.clock.data();
-    std::uint32_t* ours = own.data();
-    for (std::size_t i = 0, size = stamp.clock.size(); i < size; i++) {
-      if (theirs[i] <= ours[i]) continue;
-      ours[i] = theirs[i];
-      raised_by[i] = {event.time, event.number};
-    }
+    if (author->copies-- <= 1) awaited_[index(event.agent)].erase(author);
+    join_clocks(event, stamp.clock);
     if (--stamp.awaited > 0) return;
     stamp.clock = Clock();
     vacant_.push_back(position);
@@ -152,8 +189,8 @@ class CausalOrder final : public DeliveryChecker {
   const ConversationScope scope_;
   Incarnations incarnations_;
   std::map<std::pair<AgentId, std::uint64_t>, std::uint32_t> entries_;  ///< by author and life
-  std::vector<Clock> knows_;                      ///< by agent: the messages that happened before its next one
-  std::vector<std::vector<Delivery>> raised_by_;  ///< the last delivery that raised each entry of knows_
+  std::vector<Clock> knows_;                         ///< by agent: the messages that happened before its next one
+  std::vector<std::vector<AwaitedAuthor>> awaited_;  ///< by receiver, in ascending order of the entries
   /// By receiver: the messages that depended on none of its earlier ones.
   std::vector<std::vector<ClockEntry>> independent_;
   std::vector<Stamp> stamps_;

@@ -21,6 +21,7 @@ class FlatTable {
 
   /// The value of a key, or nullptr.
   Value* find(std::uint64_t key) { return slots_.empty() ? nullptr : slots_[position(key)].value; }
+  const Value* find(std::uint64_t key) const { return slots_.empty() ? nullptr : slots_[position(key)].value; }
   /// The value of a key, made by initial() if there is none.
   template <class Initial>
   Value& get(std::uint64_t key, Initial&& initial) {

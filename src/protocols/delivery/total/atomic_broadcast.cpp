@@ -67,7 +67,6 @@ AtomicBroadcast::AtomicBroadcast(const Options& options, const Deployment& deplo
       reliable_(layer_with(deployment.estimate, deployment.group, StackRole::reliability) != nullptr),
       witnesses_(witnesses_of(deployment)),
       replica_(make_replica(options, without_holds(deployment))),
-      members_(deployment.group.agents.count),
       log_(options.history),
       receipts_(deployment.group.agents) {}
 

@@ -13,6 +13,7 @@
 #include "core/derivation.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/delivery/departures.hpp"
+#include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/total/atomic_log.hpp"
 #include "protocols/delivery/total/atomic_receipts.hpp"
 
@@ -52,7 +53,6 @@ class AtomicBroadcast final : public Layer {
     std::uint64_t reported = 0;    ///< the index that it was last told is delivered here
     std::uint64_t served_after = 0;
     std::optional<Time> served_at;  ///< when it was last sent the history after `served_after`
-    std::uint64_t proposed = 0;     ///< its last bundle that this member has proposed in this term
     std::uint64_t executed = 0;     ///< its last bundle that the replica has executed
     std::uint64_t streamed = 0;     ///< its last bundle that has come from itself
     bool streams_large = false;     ///< one of those was worth not sending twice
@@ -101,7 +101,9 @@ class AtomicBroadcast final : public Layer {
   static std::vector<AgentId> witnesses_of(const Deployment& deployment);
   void report(const View& view, Outbox& out);
   bool admits_periodic(const View& view, AgentId to);
-  Member& member(const View& view, AgentId id) { return members_[view.peers.rank(id)]; }
+  Member& member(const View& view, AgentId id) {
+    return members_.get(view.peers.rank(id), [] { return Member(); });
+  }
 
   // atomic_authoring.cpp
   static std::uint64_t full_bundle_bytes(const Options& options, const Deployment& deployment);
@@ -149,7 +151,7 @@ class AtomicBroadcast final : public Layer {
   void apply(const View& view, const BundleHistory& history, Outbox& out);
   void ask_to_rejoin(const View& view, Outbox& out);
   void on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out) const;
-  bool has_heard_witnesses() const;
+  bool has_heard_witnesses(const View& view) const;
   void owe_report_to_all(const View& view);
   void on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer);
   bool admits_while_rejoining(AgentId from, const Record& message, Outbox& out) const;
@@ -165,7 +167,7 @@ class AtomicBroadcast final : public Layer {
   const std::vector<AgentId> witnesses_;  ///< they get every report, and keep this member's position for it
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;
-  std::vector<Member> members_;  ///< by rank
+  FlatTable<Member> members_;  ///< by rank; most members of a large group never exchange a message
   BundleLog log_;
   Receipts receipts_;
 
@@ -184,6 +186,7 @@ class AtomicBroadcast final : public Layer {
   // As a replica.
   AgentId leader_ = kNobody;
   std::uint64_t term_ = 0;
+  std::map<AgentId, std::uint64_t> proposed_;  ///< each author's last bundle that this member has proposed in this term
   bool campaigns_at_once_ = false;
   std::map<AgentId, Blocked> blocked_;
   AgentId last_asked_ = kNobody;  ///< for bundles that their sender did not supply

@@ -73,8 +73,7 @@ void AtomicBroadcast::on_replica_event(const View& view, const Record& event) {
       rejoining_->barrier = executed->sequence;
   } else if (const auto* entered = event.as<ViewEntered>()) {
     term_ = entered->view;
-    if (entered->leader != kNobody)
-      for (Member& author : members_) author.proposed = 0;
+    if (entered->leader != kNobody) proposed_.clear();
     follow(entered->leader);
   }
 }
@@ -140,7 +139,7 @@ void AtomicBroadcast::to_replica(const View& view, AgentId from, const RecordPtr
 void AtomicBroadcast::propose(const View& view, AgentId from, const OrderRequests& list, Outbox& out) {
   for (const ClientRequestPtr& request : list.requests) {
     if (!request || !view.peers.contains(request->client)) return;
-    std::uint64_t& proposed = member(view, request->client).proposed;
+    std::uint64_t& proposed = proposed_[request->client];
     if (request->number <= proposed && request != list.requests.back()) continue;
     proposed = std::max(proposed, request->number);
     const RecordPtr body = request;

@@ -12,6 +12,12 @@ constexpr std::size_t kEarlyConfirmationsMax = 1024;
 
 }  // namespace
 
+const Position& Receipts::position(AgentId member) const {
+  static constexpr Position kUnreported;
+  const auto found = positions_.find(member);
+  return found == positions_.end() ? kUnreported : found->second;
+}
+
 void Receipts::sent(const BundlePtr& bundle) {
   for (const AgentId member : members_) {
     const auto reaches = [member](const BundledMessage& message) { return message.to.contains(member); };
@@ -31,7 +37,7 @@ void Receipts::ordered(std::uint64_t number, std::uint64_t index) {
 
 void Receipts::reported(AgentId member, const Position& position) {
   settle(member, position);
-  Position& known = positions_[members_.rank(member)];
+  Position& known = positions_[member];
   if (position.delivered > known.delivered) known = position;
 }
 

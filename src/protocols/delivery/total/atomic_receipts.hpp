@@ -15,10 +15,10 @@ namespace conclave::atomic {
 
 class Receipts {
  public:
-  explicit Receipts(AgentRange members) : members_(members), positions_(members.count) {}
+  explicit Receipts(AgentRange members) : members_(members) {}
 
   /// The furthest position that a member has reported.
-  const Position& position(AgentId member) const { return positions_[members_.rank(member)]; }
+  const Position& position(AgentId member) const;
 
   void sent(const BundlePtr& bundle);
   void ordered(std::uint64_t number, std::uint64_t index);
@@ -46,7 +46,7 @@ class Receipts {
   Copies::iterator end(Copies::iterator copy, std::string_view state);
 
   AgentRange members_;
-  std::vector<Position> positions_;  ///< by rank
+  std::map<AgentId, Position> positions_;  ///< of the members that have reported
   Copies open_;
   std::vector<RecordPtr> notices_;
   bool confirms_ = false;         ///< the reliable layer has `confirm`, which its first confirmation reveals

@@ -71,14 +71,14 @@ void AtomicBroadcast::on_bundle(const View& view, AgentId from, const BundlePtr&
 
 bool AtomicBroadcast::is_streaming(const View& view, AgentId author, Time awaited_since) const {
   if (!view.peers.contains(author)) return false;
-  const Member& sender = members_[view.peers.rank(author)];
-  return sender.streams_large &&
-         view.now - std::max(sender.streamed_at, awaited_since) < repeated(fetch_after_, kWaitsPerSilence);
+  const Member* sender = members_.find(view.peers.rank(author));
+  return sender && sender->streams_large &&
+         view.now - std::max(sender->streamed_at, awaited_since) < repeated(fetch_after_, kWaitsPerSilence);
 }
 
 bool AtomicBroadcast::is_expected(const View& view, const BundleName& name, Time awaited_since) const {
   return is_streaming(view, name.author, awaited_since) &&
-         name.number > members_[view.peers.rank(name.author)].streamed;
+         name.number > members_.find(view.peers.rank(name.author))->streamed;
 }
 
 /// True if the next bundle to deliver is on its way.
@@ -262,12 +262,12 @@ void AtomicBroadcast::on_rejoin(AgentId from, const Rejoin& rejoin, Outbox& out)
 }
 
 /// True if half of the witnesses have answered. A majority of a large group need not include any of them.
-bool AtomicBroadcast::has_heard_witnesses() const {
+bool AtomicBroadcast::has_heard_witnesses(const View& view) const {
   const auto answered = [this](AgentId id) {
     const auto answer = rejoining_->positions.voters.find(id);
     return answer != rejoining_->positions.voters.end() && answer->second;
   };
-  return witnesses_.size() + 1 == members_.size() ||
+  return witnesses_.size() + 1 == view.peers.count ||
          2 * static_cast<std::size_t>(std::ranges::count_if(witnesses_, answered)) >= witnesses_.size();
 }
 
@@ -290,7 +290,7 @@ void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const Rej
     if (answer.position.delivered > rejoining_->position.delivered) rejoining_->position = answer.position;
     // Witnesses that are down are awaited only until the question is repeated.
     const bool asked_again = Time(answer.sent) > rejoining_->since;
-    rejoining_->positions.complete = count(rejoining_->positions) && (asked_again || has_heard_witnesses());
+    rejoining_->positions.complete = count(rejoining_->positions) && (asked_again || has_heard_witnesses(view));
     if (rejoining_->positions.complete) {
       owe_report_to_all(view);
       log_.skip_to(rejoining_->position.delivered);
