@@ -10,7 +10,6 @@
 
 #include "engine/run.hpp"
 #include "process/jobs.hpp"
-#include "run/trials/memory_estimate.hpp"
 #include "scenario/planned_times.hpp"
 
 namespace conclave {
@@ -83,7 +82,7 @@ std::string rough_duration(double seconds) {
 
 std::optional<std::string> flow_warning(const GivenScenario& given, Overrides overrides, const Scenario& scenario) {
   if (scenario.network.model != NetworkModel::flow || scenario.roster.size() < kFlowTrialAgentsLeast ||
-      runs_programs(scenario))
+      has_external_programs(scenario))
     return std::nullopt;
   // Without processing costs no message waits for its receiver, where it would no longer be a flow.
   overrides.set.insert(overrides.set.end(), {"network.model=message", "executor=automatic",
