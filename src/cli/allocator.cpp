@@ -1,6 +1,8 @@
 // Replaces the global operator new and delete with per-thread free lists. It is linked together with `main`, so that
 // programs that use Conclave as a library keep their own allocator.
 
+#include "cli/allocator.hpp"
+
 #include <array>
 #include <atomic>
 #include <cstdlib>
@@ -54,11 +56,15 @@ struct GiveBack {
   operator delete(piece);
 }
 
+void return_to_malloc(void* piece) {
+  if (!conclave::is_about_to_exit) std::free(piece);
+}
+
 /// Caches or frees a block. Requires that it is large enough for every size of the class `rank`.
 [[gnu::always_inline]] inline void keep(void* piece, std::size_t rank) {
-  if (rank >= freed.by_rank.size()) return std::free(piece);
+  if (rank >= freed.by_rank.size()) return return_to_malloc(piece);
   Freed::Pieces& pieces = freed.by_rank[rank];
-  if (pieces.count == Freed::kKeptMost) return std::free(piece);
+  if (pieces.count == Freed::kKeptMost) return return_to_malloc(piece);
   if (!freed.some) [[unlikely]]
     return keep_first(piece);
   pieces.first = new (piece) Freed::Piece{pieces.first};

@@ -38,19 +38,25 @@ namespace codec {
 
 // Inlined for a record without fields, it makes GCC 12 warn falsely that the empty buffer is read.
 [[gnu::noinline]] void Encoder::settle() {
-  out_.bytes.append(gathered_, std::exchange(size_, 0));
+  if (size_ > 0) out_.bytes.append(gathered_, std::exchange(size_, 0));
 }
 
-void Encoder::append_record(const Record* record, Encoding& out) {
+void Encoder::gather(const std::string& value) {
+  gather(static_cast<std::uint32_t>(value.size()));
+  if (value.empty()) return;
+  settle();
+  out_.bytes += value;
+}
+
+void Encoder::gather_record(const Record* record) {
   std::uint32_t length = 0;
-  const std::size_t at = out.bytes.size();
-  out.bytes.append(sizeof length, '\0');
+  const std::size_t at = out_.bytes.size() + size_;
+  gather(length);
   if (!record) return;
-  const std::uint32_t tag = record->type->tag;
-  out.bytes.append(reinterpret_cast<const char*>(&tag), sizeof tag);
-  record->type->encode(*record, out);
-  length = static_cast<std::uint32_t>(out.bytes.size() - at - sizeof length);
-  std::memcpy(out.bytes.data() + at, &length, sizeof length);
+  put(record->type->tag);
+  record->type->encode(*record, out_);
+  length = static_cast<std::uint32_t>(out_.bytes.size() - at - sizeof length);
+  std::memcpy(out_.bytes.data() + at, &length, sizeof length);
 }
 
 void Decoder::get(Duration& value) {

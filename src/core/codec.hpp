@@ -93,11 +93,7 @@ class Encoder {
   void gather(double value) { add(&value, sizeof value); }
   void gather(Duration value) { gather(value.count()); }
   void gather(Time value) { gather(nanoseconds(value)); }
-  void gather(const std::string& value) {
-    gather(static_cast<std::uint32_t>(value.size()));
-    settle();
-    out_.bytes += value;
-  }
+  void gather(const std::string& value);
   void gather(const Bytes& value) { gather(value.content); }
   void gather(const Digest& value) { add(value.bytes.data(), sizeof value.bytes); }
   void gather(const Signature& value) {
@@ -129,8 +125,7 @@ class Encoder {
   /// A record inside a record, signature and all; absent when null.
   template <class Kind>
   void gather(const std::shared_ptr<const Kind>& value) {
-    settle();
-    append_record(value.get(), out_);
+    gather_record(value.get());
   }
   template <Struct T>
   void gather(const T& value) {
@@ -138,7 +133,7 @@ class Encoder {
     T::fields(value, *this);
     skip_signature_ = skipped;
   }
-  static void append_record(const Record* record, Encoding& out);
+  void gather_record(const Record* record);
 
   [[gnu::always_inline]] void add(const void* bytes, std::size_t size) {
     if (size > sizeof gathered_ - size_) [[unlikely]]

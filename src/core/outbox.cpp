@@ -50,7 +50,10 @@ void Outbox::emit_record(RecordPtr event) {
   add([&] { return Emit{std::move(event)}; });
 }
 
-void Outbox::put(Effect effect) {
+void Outbox::put(const Effect& effect) {
+  std::visit([this](const auto& wanted) { add([&] { return wanted; }); }, effect);
+}
+void Outbox::put(Effect&& effect) {
   std::visit([this](auto& wanted) { add([&] { return std::move(wanted); }); }, effect);
 }
 

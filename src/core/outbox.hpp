@@ -143,7 +143,8 @@ class Outbox {
   void spend(Duration extra) { spent_ += extra; }
   Duration spent() const { return spent_; }
 
-  void put(Effect effect);
+  void put(const Effect& effect);
+  void put(Effect&& effect);
   void clear();
   bool empty() const { return effects_.empty(); }
   const std::vector<Effect>& effects() const { return effects_; }

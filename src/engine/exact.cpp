@@ -27,6 +27,27 @@ void apply_distance(Mobility& mobility, Time now, Errand& flow) {
     flow.fate.lost = fate.lost;
 }
 
+/// Loads these bytes into the cache together, instead of one miss after the other. They need not be valid memory.
+template <std::size_t kBytes>
+[[gnu::always_inline]] inline void prefetch_bytes(const void* start) {  // GCC 12 drops a call that only prefetches
+  constexpr std::size_t kLineBytes = 64;
+#pragma GCC unroll 16
+  for (std::size_t line = 0; line < kBytes; line += kLineBytes)
+    __builtin_prefetch(static_cast<const char*>(start) + line);
+}
+
+/// Loads the protocol of the agent that runs now, and the agent of the next entry. With hundreds of agents, the state
+/// of each has left the cache since its last step.
+[[gnu::always_inline]] inline void prefetch_agents(const Simulation& simulation, AgentId now, const EventQueue& queue) {
+  constexpr std::size_t kCachedAgentsMost = 256, kUsualProtocolBytes = 1024;
+  const auto& agents = simulation.agents;
+  if (agents.size() <= kCachedAgentsMost || queue.empty()) return;
+  const AgentId next = queue.top().agent;
+  if (next == now || next == kNobody || now == kNobody) return;
+  prefetch_bytes<kUsualProtocolBytes>(agents[index(now)].protocol.get());
+  prefetch_bytes<sizeof(Agent)>(&agents[index(next)]);
+}
+
 }  // namespace
 
 ExactExecutor::ExactExecutor(Simulation& simulation, Poll poll)
@@ -44,6 +65,7 @@ void ExactExecutor::run_until(Time horizon) {
       on_arrival(entry);
     } else {
       queue_.pop();
+      prefetch_agents(simulation_, entry.agent, queue_);
       const bool simgrid = entry.what == Occurrence::activity || entry.what == Occurrence::power;
       simgrid ? on_activity(entry) : handle(entry);
     }
@@ -95,6 +117,10 @@ void ExactExecutor::on_arrival(const QueueEntry& entry) {
   const Flight::Arrival& arrival = flight.arrivals[flight.next++];
   const bool last = flight.next == flight.arrivals.size();
   last ? queue_.pop() : queue_.replace_top(flight.entry(entry.slot));
+  __builtin_prefetch(flight.body.get());
+  if (!queue_.empty() && queue_.top().what == Occurrence::arrival && !queue_.top().is_of_tcp())
+    prefetch_bytes<sizeof(Flight)>(&flights_[queue_.top().slot]);
+  prefetch_agents(simulation_, arrival.to, queue_);
   Agent& to = agent(arrival.to);
   const bool local = to.host == agent(flight.id.from).host;
   std::optional<DropReason> by_distance = arrival.by_distance;

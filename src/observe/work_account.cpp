@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <map>
+#include <tuple>
 #include <vector>
 
 #include "core/packed_table.hpp"
@@ -121,20 +123,55 @@ void WorkAccount::each(Time end, const Visit& visit) const {
   });
 }
 
-WorkCount WorkAccount::count(Time end) const {
-  WorkCount all{.kind = kind_.name};
-  each(end, [&](const WorkUnit& unit) {
-    all.offered += unit.count;
-    if (unit.state == WorkState::completed) all.completed += unit.count;
-    if (unit.state == WorkState::failed) all.failed += unit.count;
-    if (unit.state == WorkState::cancelled) all.cancelled += unit.count;
-    if (unit.state == WorkState::expired) all.expired += unit.count;
-    if (unit.state == WorkState::refused) all.refused += unit.count;
-  });
+/// What one pass over the units yields.
+struct WorkAccount::Totals {
+  WorkCount count;
+  Time first_offer = kNever;
+  std::optional<Time> last_offer{}, last_offer_but_one{};  ///< distinct times
+  Time last_completion = kStartOfRun, active_until = kStartOfRun;
+
+  void add(const WorkUnit& unit, Time end) {
+    count.offered += unit.count;
+    if (unit.state == WorkState::completed) count.completed += unit.count;
+    if (unit.state == WorkState::failed) count.failed += unit.count;
+    if (unit.state == WorkState::cancelled) count.cancelled += unit.count;
+    if (unit.state == WorkState::expired) count.expired += unit.count;
+    if (unit.state == WorkState::refused) count.refused += unit.count;
+    first_offer = std::min(first_offer, unit.offered);
+    if (!last_offer || unit.offered > *last_offer)
+      last_offer_but_one = std::exchange(last_offer, unit.offered);
+    else if (unit.offered < *last_offer)
+      last_offer_but_one = std::max(last_offer_but_one.value_or(kStartOfRun), unit.offered);
+    if (unit.state == WorkState::completed) last_completion = std::max(last_completion, unit.ended);
+    active_until = std::max(active_until, unit.state == WorkState::open ? std::max(end, unit.offered) : unit.ended);
+  }
+};
+
+/// By the arguments of the functions that return them.
+struct WorkAccount::KnownFigures {
+  std::map<Time, Totals> totals;
+  std::map<std::tuple<WorkSpan, Time, Time>, DurationSummary> summaries;
+};
+
+void WorkAccount::close() const {
+  known_ = std::make_shared<KnownFigures>();
+}
+
+WorkAccount::Totals WorkAccount::totals(Time end) const {
+  if (known_ && known_->totals.contains(end)) return known_->totals.at(end);
+  Totals all{.count = {.kind = kind_.name}};
+  each(end, [&](const WorkUnit& unit) { all.add(unit, end); });
+  if (known_) known_->totals.emplace(end, all);
   return all;
 }
 
+WorkCount WorkAccount::count(Time end) const {
+  return totals(end).count;
+}
+
 DurationSummary WorkAccount::summary(WorkSpan span, Time end, Time after) const {
+  const std::tuple key(span, end, after);
+  if (known_ && known_->summaries.contains(key)) return known_->summaries.at(key);
   PackedTable<Duration> found;
   source_(end, [&](const WorkUnit& unit) {
     if (unit.state != WorkState::completed || unit.offered < after) return;
@@ -142,24 +179,19 @@ DurationSummary WorkAccount::summary(WorkSpan span, Time end, Time after) const 
     found.push_back((span == WorkSpan::wait ? started : unit.ended) -
                     (span == WorkSpan::service ? started : unit.offered));
   });
-  return summary_of_packed(found);
+  const DurationSummary figures = summary_of_packed(found);
+  if (known_) known_->summaries.emplace(key, figures);
+  return figures;
 }
 
 TimeWindow WorkAccount::offer_period(Time end) const {
-  Time first = kNever;
-  std::optional<Time> last, last_but_one;  // the two latest distinct times of offers
-  source_(end, [&](const WorkUnit& unit) {
-    first = std::min(first, unit.offered);
-    if (!last || unit.offered > *last)
-      last_but_one = std::exchange(last, unit.offered);
-    else if (unit.offered < *last)
-      last_but_one = std::max(last_but_one.value_or(kStartOfRun), unit.offered);
-  });
+  const Totals all = totals(end);
+  const Time first = all.first_offer;
   TimeWindow period{kStartOfRun, kStartOfRun};
   if (kind_.declared)
     period = {std::min(kind_.declared->from, first), kind_.declared->until};
-  else if (last)
-    period = {first, *last + (*last - last_but_one.value_or(*last))};
+  else if (const std::optional<Time> last = all.last_offer)
+    period = {first, *last + (*last - all.last_offer_but_one.value_or(*last))};
   return {period.from, std::max(period.from, std::min(period.until, end))};
 }
 
@@ -167,14 +199,9 @@ TimeWindow WorkAccount::period(Time end, Time after) const {
   __extension__ using Product = __int128;
   const TimeWindow offers = offer_period(end);
   const Time from = std::max(offers.from, after), until = std::max(offers.until, from);
-  Product all = 0, inside = 0;
-  Time last = kStartOfRun;
-  source_(end, [&](const WorkUnit& unit) {
-    if (unit.state != WorkState::completed) return;
-    all += unit.count;
-    if (unit.ended <= offers.until) inside += unit.count;
-    last = std::max(last, unit.ended);
-  });
+  const Totals total = totals(end);
+  const Product all = total.count.completed, inside = completed_in({kStartOfRun, offers.until}, end);
+  Time last = total.last_completion;
   if (all == 0) return {from, std::max(until, active_until(end))};
   if (until == from && last < from) return {from, std::max(from, active_until(end))};
   last = std::max(last, until);
@@ -195,11 +222,7 @@ std::uint64_t WorkAccount::completed_in(TimeWindow period, Time end) const {
 }
 
 Time WorkAccount::active_until(Time end) const {
-  Time last = kStartOfRun;
-  each(end, [&](const WorkUnit& unit) {
-    last = std::max(last, unit.state == WorkState::open ? std::max(end, unit.offered) : unit.ended);
-  });
-  return last;
+  return totals(end).active_until;
 }
 
 }  // namespace conclave

@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -35,6 +36,7 @@ struct WorkUnit {
   bool taken_up = true;     ///< false if the offer has not reached its owner while that was up
   std::uint64_t count = 1;  ///< more only for units that were offered together and never started
   bool deferred = false;    ///< the rest of a burst, whose latency and deadline count only once it is taken up
+  bool unfunded = false;    ///< a spent budget has prevented one of its steps
   EventPlace event{};       ///< the event that started it, if the source keeps that for verdicts
 
   /// Sets `event` to the owner's event with this number, at `started`.
@@ -83,6 +85,8 @@ class WorkAccount {
   const FaultTimeline& faults() const { return *faults_; }
   /// Adds the period of another workload that offers this kind.
   void declare(std::optional<TimeWindow> period);
+  /// Declares that the source has seen its last event. From then on, each figure is computed only once.
+  void close() const;
   /// The source's units as it lists them, for work_deadline().
   void each_listed(Time end, const Visit& visit) const { source_(end, visit); }
   /// The source's units. An open one is reported as failed if its owner has lost it.
@@ -104,9 +108,14 @@ class WorkAccount {
   Time active_until(Time end) const;
 
  private:
+  struct Totals;
+  struct KnownFigures;
+  Totals totals(Time end) const;
+
   WorkKind kind_;
   const FaultTimeline* faults_;
   Source source_;
+  mutable std::shared_ptr<KnownFigures> known_;  ///< null until close()
 };
 
 /// When the owner of an unfinished unit lost it; nothing if it has not. An owner loses all its units when it goes down

@@ -110,7 +110,8 @@ class AuctionAwards final : public Checker {
     const auto scored = auction.scored.find(task);
     std::vector<Bid> left = scored == auction.scored.end() ? std::vector<Bid>() : scored->second;
     std::erase_if(left, [](const Bid& bid) { return !bid->infeasible.empty(); });
-    std::sort(left.begin(), left.end(), [&](const Bid& a, const Bid& b) {
+    const auto ranked = std::min(std::ssize(left), std::ssize(awards) + 1);  // the winners and the next best
+    std::partial_sort(left.begin(), left.begin() + ranked, left.end(), [&](const Bid& a, const Bid& b) {
       const auto rank = [&](const BidScored& bid) {
         return std::tuple(by_price ? bid.price : -bid.score, bid.tie, index(bid.bidder));
       };

@@ -4,19 +4,47 @@
 
 #include <fmt/format.h>
 
+#include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "observe/agent_pages.hpp"
+#include "observe/agent_table.hpp"
 #include "words/auction/amounts.hpp"
 
 namespace conclave {
 namespace {
+
+/// The prices that were placed in one auction. Only lots and rounds give a bidder more than one.
+class PlacedPrices {
+ public:
+  void add(AgentId bidder, std::uint64_t task, Millionths price) {
+    if (auto& first = first_[bidder]; !first)
+      first.emplace(task, price);
+    else
+      further_.emplace(bidder, task, price);
+  }
+  bool has_price(AgentId bidder, std::uint64_t task, Millionths price) const {
+    return first_.get(bidder) == std::pair(task, price) || further_.contains({bidder, task, price});
+  }
+  bool has_task(AgentId bidder, std::uint64_t task) const {
+    if (const auto first = first_.get(bidder); first && first->first == task) return true;
+    const auto next = further_.lower_bound({bidder, task, std::numeric_limits<Millionths>::min()});
+    return next != further_.end() && std::get<0>(*next) == bidder && std::get<1>(*next) == task;
+  }
+
+ private:
+  AgentPages<std::optional<std::pair<std::uint64_t, Millionths>>> first_;
+  std::set<std::tuple<AgentId, std::uint64_t, Millionths>> further_;
+};
 
 class AuctionBids final : public Checker {
  public:
@@ -27,7 +55,7 @@ class AuctionBids final : public Checker {
   void observe(const Event& event) override {
     if (event.kind == EventKind::delivered) return on_delivered(event);
     if (const auto* placed = event.record->as<BidPlaced>())
-      return void(placed_[{placed->auctioneer, placed->auction, placed->task, event.agent}].insert(placed->price));
+      return placed_[{placed->auctioneer, placed->auction}].add(event.agent, placed->task, placed->price);
     if (!roster_.truthful(event.agent)) return;
     dispatch<AuctionOpened, BidTaken, BidRefused, BidScored>(
         *event.record, Overload{
@@ -35,7 +63,7 @@ class AuctionBids final : public Checker {
                            [&](const BidTaken& taken) { on_taken(event, taken); },
                            [&](const BidRefused& refused) {
                              if (refused.reason == BidRefused::kWithdrawn)
-                               taken_.erase({event.agent, refused.auction, refused.bidder});
+                               taken_[{event.agent, refused.auction}][refused.bidder].reset();
                            },
                            [&](const BidScored& scored) { on_scored(event, scored); },
                        });
@@ -68,14 +96,13 @@ class AuctionBids final : public Checker {
     const auto earlier = deadlines_.find(name);
     if (earlier != deadlines_.end() && ended_[event.agent].erase({earlier->second.first, opened.auction})) forget(name);
     deadlines_[name] = {opened.deadline, event};
-    step_began_.try_emplace(event.agent, event.time);
+    if (std::optional<Time>& began = step_began_[event.agent]; !began) began = event.time;
   }
 
   /// An auction can end before its deadline, and bids can be taken until then.
   void on_delivered(const Event& event) {
-    const auto step = step_began_.find(event.agent);
-    if (step == step_began_.end()) return;
-    step->second = event.time;
+    if (!std::as_const(step_began_)[event.agent]) return;
+    step_began_[event.agent] = event.time;
     auto& ended = ended_[event.agent];
     for (; !ended.empty() && ended.begin()->first < event.time; ended.erase(ended.begin()))
       forget({event.agent, ended.begin()->second});
@@ -85,45 +112,46 @@ class AuctionBids final : public Checker {
     const auto deadline = deadlines_.find({event.agent, taken.auction});
     const bool opened = deadline != deadlines_.end();
     // The event comes at the end of its step, after handling and signatures. The beginning counts.
-    if (!opened || step_began_.at(event.agent) > deadline->second.first)
+    if (!opened || step_began_[event.agent] > deadline->second.first)
       fail(fmt::format("at {:.6f} s {} took a bid of {} in auction {}, after its deadline", seconds(event.time),
                        roster_.name(event.agent), name_of(taken.bidder), taken.auction),
            {{event.agent, taken.bidder},
             {{"auction", taken.auction}},
             {opened ? deadline->second.second : event, event}});
-    if (const auto [earlier, first] = taken_.try_emplace({event.agent, taken.auction, taken.bidder}, event); !first)
+    if (std::optional<EventPlace>& earlier = taken_[{event.agent, taken.auction}][taken.bidder]; !earlier)
+      earlier.emplace(event);
+    else
       fail(fmt::format("at {:.6f} s {} took a second bid of {} in auction {}", seconds(event.time),
                        roster_.name(event.agent), name_of(taken.bidder), taken.auction),
-           {{event.agent, taken.bidder}, {{"auction", taken.auction}}, {earlier->second, event}});
+           {{event.agent, taken.bidder}, {{"auction", taken.auction}}, {*earlier, event}});
   }
 
   void on_scored(const Event& event, const BidScored& scored) {
-    if (!taken_.contains({event.agent, scored.auction, scored.bidder}))
+    const AuctionName name{event.agent, scored.auction};
+    if (!taken_[name].get(scored.bidder))
       fail(fmt::format("at {:.6f} s {} scored a bid of {} in auction {} that it has not taken", seconds(event.time),
                        roster_.name(event.agent), name_of(scored.bidder), scored.auction),
            {{event.agent, scored.bidder}, {{"auction", scored.auction}, {"task", scored.task}}, {event}});
     scored_++;
-    const BidName name{event.agent, scored.auction, scored.task, scored.bidder};
-    const auto placed = placed_.find(name);
-    if (!roster_.truthful(scored.bidder) || (placed != placed_.end() && placed->second.contains(scored.price))) return;
-    doubtful_.push_back({name, scored.price, event});
-    kept_.insert({event.agent, scored.auction});
+    if (!roster_.truthful(scored.bidder) || placed_[name].has_price(scored.bidder, scored.task, scored.price)) return;
+    doubtful_.push_back({{event.agent, scored.auction, scored.task, scored.bidder}, scored.price, event});
+    kept_.insert(name);
   }
 
   void forget(const AuctionName& name) {
     deadlines_.erase(name);
-    erase_auction(taken_, {name.first, name.second, agent(0)});
-    if (!kept_.contains(name)) erase_auction(placed_, {name.first, name.second, 0, agent(0)});
+    taken_.erase(name);
+    if (!kept_.contains(name)) placed_.erase(name);
   }
 
   void judge(const Scored& each) {
     const auto& [auctioneer, auction, task, bidder] = each.name;
     if (!roster_.truthful(bidder)) return;
-    const auto placed = placed_.find(each.name);
-    if (placed == placed_.end() || !placed->second.contains(each.price))
+    const PlacedPrices& placed = placed_[{auctioneer, auction}];
+    if (!placed.has_price(bidder, task, each.price))
       fail(fmt::format("at {:.6f} s {} scored a bid of {} for task {} at {}, which it has {}", seconds(each.at.time),
                        roster_.name(auctioneer), name_of(bidder), task, units(each.price),
-                       placed == placed_.end() ? "never placed" : "placed at another price"),
+                       placed.has_task(bidder, task) ? "placed at another price" : "never placed"),
            {{auctioneer, bidder}, {{"auction", auction}, {"task", task}}, {each.at}});
   }
 
@@ -133,9 +161,9 @@ class AuctionBids final : public Checker {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   std::map<AuctionName, std::pair<Time, EventPlace>> deadlines_;  ///< and the call that set each
-  std::map<BidName, std::set<Millionths>> placed_;  ///< several prices where bidding goes on in rounds
-  std::map<std::tuple<AgentId, std::uint64_t, AgentId>, EventPlace> taken_;
-  std::map<AgentId, Time> step_began_;  ///< of the latest message, by auctioneer
+  std::map<AuctionName, PlacedPrices> placed_;
+  std::map<AuctionName, AgentPages<std::optional<EventPlace>>> taken_;
+  AgentTable<std::optional<Time>> step_began_{roster_};  ///< of the latest message, by auctioneer
   OpenAuctions open_;
   /// By auctioneer, the deadlines and numbers of the auctions that have ended and are not yet forgotten.
   std::map<AgentId, std::set<std::pair<Time, std::uint64_t>>> ended_;

@@ -7,6 +7,7 @@
 #include "core/fault_events.hpp"
 #include "core/packed_table.hpp"
 #include "observe/agent_table.hpp"
+#include "observe/delivery/copy_book.hpp"
 
 namespace conclave {
 namespace {
@@ -19,7 +20,7 @@ class DeliveryIntegrity final : public DeliveryChecker {
     if (const auto* fault = event.record->as<FaultInjected>()) {
       if (fault_class_of(fault->behaviour) == FaultClass::byzantine) authors_[event.agent].lies = true;
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      PackedTable<Written>& all = authors_[event.agent].written[submitted->life];
+      PackedList<Written>& all = authors_[event.agent].written[submitted->life];
       if (submitted->number == all.size() + 1) all.push_back(written_of(*submitted));
     } else if (const auto* received = event.record->as<MessageReceived>()) {
       if (author(event.agent).lies || author(received->message.author).lies) return;
@@ -41,8 +42,8 @@ class DeliveryIntegrity final : public DeliveryChecker {
   };
 
   struct Author {
-    bool lies = false;                                      ///< it may write anything
-    std::map<std::uint64_t, PackedTable<Written>> written;  ///< by life
+    bool lies = false;                                     ///< it may write anything
+    std::map<std::uint64_t, PackedList<Written>> written;  ///< by life
   };
 
   const Author& author(AgentId id) const { return authors_[id]; }

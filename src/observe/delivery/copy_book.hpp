@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -13,6 +14,40 @@
 #include "words/delivery/events.hpp"
 
 namespace conclave {
+
+/// A PackedTable with the keys 0 to size() - 1, whose newest rows are in a plain array. With a list for each of many
+/// authors, a search for the last page would miss the cache several times for each message.
+template <class Row>
+class PackedList {
+ public:
+  std::uint64_t size() const { return older_count_ + newest_.size(); }
+  bool empty() const { return newest_.empty(); }
+  void push_back(const Row& row) {
+    if (newest_.size() == kNewestMost) {
+      for (const Row& aged : newest_) older_.push_back(aged);
+      older_count_ = older_.size();
+      newest_.clear();
+    }
+    newest_.push_back(row);
+  }
+  Row* find(std::uint64_t key) { return is_new(key) ? &newest_[key - older_count_] : older_.find(key); }
+  std::optional<Row> get(std::uint64_t key) const {
+    return is_new(key) ? newest_[key - older_count_] : older_.get(key);
+  }
+  template <class Visit>
+  void each(Visit&& visit) const {
+    older_.each(visit);
+    for (std::uint64_t key = older_count_; const Row& row : newest_) visit(key++, row);
+  }
+
+ private:
+  static constexpr std::size_t kNewestMost = 16;
+  bool is_new(std::uint64_t key) const { return key - older_count_ < newest_.size(); }
+
+  std::vector<Row> newest_;
+  std::uint64_t older_count_ = 0;  ///< older_.size(), in the cache line of `newest_`
+  PackedTable<Row> older_;
+};
 
 /// `Mark` is what a checker remembers of one copy: small, and default-made when it is submitted. Marks are packed if
 /// they are trivially copyable, have no padding, and fill a multiple of 8 bytes.
@@ -79,7 +114,7 @@ class CopyBook {
     std::uint64_t to;
     Mark mark;
   };
-  /// The part of PackedTable that a book uses, for any type of mark.
+  /// The part of PackedList that a book uses, for any type of mark.
   class PlainCopies {
    public:
     std::uint64_t size() const { return copies_.size(); }
@@ -101,11 +136,11 @@ class CopyBook {
   /// Of one life of an author.
   struct Book {
     /// In the order of the messages, and of their receivers.
-    std::conditional_t<std::has_unique_object_representations_v<Copy> && alignof(Copy) <= 8, PackedTable<Copy>,
+    std::conditional_t<std::has_unique_object_representations_v<Copy> && alignof(Copy) <= 8, PackedList<Copy>,
                        PlainCopies>
         copies;
     std::uint64_t singles = 0;  ///< so many messages from the first on have one receiver
-    PackedTable<Span> spans;    ///< of all later messages
+    PackedList<Span> spans;     ///< of all later messages
   };
   std::vector<std::map<std::uint64_t, Book>> books_;  ///< by author and life
 };

@@ -18,12 +18,8 @@ MarketWelfare::MarketWelfare(const RunFacts& facts, const AuctionTaskWork& work)
   for (const Group& group : facts.roster.groups()) {
     if (std::optional<TaskPlan> plan = task_plan(facts, group))
       plans_[group.agents.first] = std::make_shared<const TaskPlan>(std::move(*plan));
-    for (std::uint32_t rank = 0; BidderAbility & planned : planned_abilities(facts, group)) {
-      Event declaration{};
-      declaration.agent = group.agents[rank++];
-      declaration.record = share(std::move(planned));
-      on_declared(declaration);
-    }
+    for (std::uint32_t rank = 0; const BidderAbility& planned : planned_abilities(facts, group))
+      declare(group.agents[rank++], planned);
   }
 }
 
@@ -37,8 +33,8 @@ void MarketWelfare::observe(const Event& event) {
   };
   if (event.record->as<AuctionOpened>()) {
     on_opened(event);
-  } else if (event.record->as<BidderAbility>()) {
-    on_declared(event);
+  } else if (const auto* declared = event.record->as<BidderAbility>()) {
+    declare(event.agent, *declared);
   } else if (const auto* bid = event.record->as<BidPlaced>()) {
     update({bid->auctioneer, bid->task}, event.agent, [&](Task& task, const std::optional<Ability>& own) {
       if (const Ability said{bid->cost, bid->quality, bid->performance}; own != said) task.bids[event.agent] = said;
@@ -81,13 +77,23 @@ void MarketWelfare::on_opened(const Event& event) {
   for (const AuctionTask& task : call.tasks) tasks_[{event.agent, task.number}].plan = plan;
 }
 
-void MarketWelfare::on_declared(const Event& event) {
-  const Group& group = facts_.roster.group_of(event.agent);
+void MarketWelfare::declare(AgentId bidder, const BidderAbility& declared) {
+  const Group& group = facts_.roster.group_of(bidder);
   const Value* options = facts_.estimate.options(group.name, group.protocol);
-  bidders_[event.agent] = {.declared = std::static_pointer_cast<const BidderAbility>(event.record),
-                           .draws = bidder_draws(facts_.seed, facts_.roster.random_key(event.agent)),
-                           .slack = option_in<Factor>(options, "slack").value_or(Factor::of(1)).value(),
-                           .margin = option_in<Duration>(options, "margin").value_or(Duration())};
+  std::uint32_t& position = positions_[bidder];
+  if (position == 0) {
+    bidders_.resize(bidders_.size() + 1);
+    position = static_cast<std::uint32_t>(bidders_.size());
+  }
+  bidders_[position - 1] = {.declared = declared,
+                            .draws = bidder_draws(facts_.seed, facts_.roster.random_key(bidder)),
+                            .slack = option_in<Factor>(options, "slack").value_or(Factor::of(1)).value(),
+                            .margin = option_in<Duration>(options, "margin").value_or(Duration())};
+}
+
+const MarketWelfare::Bidder* MarketWelfare::find_bidder(AgentId bidder) const {
+  const std::uint32_t position = positions_[bidder];
+  return position == 0 ? nullptr : &bidders_[position - 1];
 }
 
 std::shared_ptr<const TaskPlan> MarketWelfare::plan_of(const Key& key) const {
@@ -100,10 +106,10 @@ std::optional<MarketWelfare::Ability> MarketWelfare::ability(AgentId auctioneer,
                                                              const AuctionTask& task, const Task& account,
                                                              AgentId bidder) const {
   if (const auto bid = account.bids.find(bidder); bid != account.bids.end()) return bid->second;
-  const auto known = bidders_.find(bidder);
-  if (known == bidders_.end()) return std::nullopt;
-  const BidderAbility& declared = *known->second.declared;
-  const std::optional<Millionths> cost = declared.cost(known->second.draws, facts_.roster.random_key(auctioneer), task);
+  const Bidder* known = find_bidder(bidder);
+  if (!known) return std::nullopt;
+  const BidderAbility& declared = known->declared;
+  const std::optional<Millionths> cost = declared.cost(known->draws, facts_.roster.random_key(auctioneer), task);
   if (!cost) return std::nullopt;
   const DoneSo done = best_done(terms, *cost, declared.quality);
   return Ability{done.cost, done.quality, declared.performance};
@@ -122,9 +128,9 @@ bool MarketWelfare::is_eligible(const TaskPlan& plan, const AuctionTask& task, A
       static_cast<double>(task.operations) / std::max(1U, task.needed().cores) / static_cast<double>(own.performance);
   const std::vector<Duration>& until_due = plan.times_until_due;
   if (!until_due.empty() && computing_s > seconds(until_due[(task.number - 1) % until_due.size()])) return false;
-  const auto known = bidders_.find(bidder);
-  return known == bidders_.end() ? computing_s <= seconds(task.within)
-                                 : computing_s * known->second.slack <= seconds(task.within - known->second.margin);
+  const Bidder* known = find_bidder(bidder);
+  return known ? computing_s * known->slack <= seconds(task.within - known->margin)
+               : computing_s <= seconds(task.within);
 }
 
 Millionths MarketWelfare::worth(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,

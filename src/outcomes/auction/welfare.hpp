@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "observe/agent_table.hpp"
 #include "observe/auction/task_work.hpp"
 #include "words/auction/ability.hpp"
 #include "words/auction/events.hpp"
@@ -60,7 +61,7 @@ class MarketWelfare {
     bool operator==(const Ability&) const = default;
   };
   struct Bidder {
-    std::shared_ptr<const BidderAbility> declared{};
+    BidderAbility declared{};
     Stream draws{};
     double slack = 1;  ///< it promises its computing time multiplied by this, plus `margin`
     Duration margin{};
@@ -72,7 +73,9 @@ class MarketWelfare {
   };
 
   void on_opened(const Event& event);
-  void on_declared(const Event& event);
+  void declare(AgentId bidder, const BidderAbility& declared);
+  /// Null if it has declared no ability.
+  const Bidder* find_bidder(AgentId bidder) const;
   std::shared_ptr<const TaskPlan> plan_of(const Key& key) const;
   /// Nothing if the bidder cannot do the task.
   std::optional<Ability> ability(AgentId auctioneer, const AuctionTerms& terms, const AuctionTask& task,
@@ -85,8 +88,9 @@ class MarketWelfare {
   const RunFacts facts_;
   const AuctionTaskWork& work_;
   std::map<AgentId, std::shared_ptr<const TaskPlan>> plans_;  ///< by the first agent of a group
-  std::map<AgentId, Bidder> bidders_;
-  std::map<Key, Task> tasks_;  ///< that had a call
+  std::vector<Bidder> bidders_;
+  AgentTable<std::uint32_t> positions_{facts_.roster};  ///< in `bidders_`, from 1
+  std::map<Key, Task> tasks_;                           ///< that had a call
   std::map<AgentId, Millionths> earned_;
   mutable std::optional<std::pair<Time, Balance>> total_;  ///< cached until the next event
 };

@@ -31,7 +31,7 @@ constexpr std::uint32_t kBlockedCallsMax = 12;
 /// Bidders that have answered and have room, as far as the auctioneer knows.
 std::set<AgentId> idle_bidders(const Session& session) {
   std::set<AgentId> idle;
-  for (const auto& [bidder, bid] : session.bids) idle.insert(bidder);
+  for (const auto& [bidder, bid] : session.bids) idle.insert(idle.end(), bidder);
   for (const auto& [bidder, reason] : session.declined)
     if (reason != kBusyReason) idle.insert(bidder);
   for (const TaskState& state : session.states)

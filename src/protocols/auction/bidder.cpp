@@ -142,7 +142,7 @@ class Bidder final : public Protocol {
             [&](const ContractStart& start) { on_start(view, from, start, out); },
             [&](const BidRejected& rejected) {
               // The offer stands: whoever won may yet fail.
-              if (const OpenBid* part = parts_.find(from, rejected.auction)) release(part->number);
+              if (const auto number = parts_.number_of(from, rejected.auction)) release(*number);
               strategy_.on_rejected(from, rejected.auction);
             },
             [&](const AuctionResults& results) { strategy_.on_results(view.self, from, results); },

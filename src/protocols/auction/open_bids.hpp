@@ -36,6 +36,8 @@ class OpenBids {
   /// Requires a new name, and a number above all earlier ones. The reference lasts until the entry is erased.
   OpenBid& add(OpenBid bid) {
     if (by_number_.empty()) first_number_ = bid.number;
+    newest_auctioneer_ = bid.auctioneer;
+    newest_ = {bid.auction, bid.number};
     Index& index = by_auctioneer_[bid.auctioneer];
     index.insert(position(index, bid.auction), {bid.auction, bid.number});
     by_number_.resize(bid.number - first_number_);
@@ -47,13 +49,19 @@ class OpenBids {
     return number - first_number_ < by_number_.size() ? by_number_[number - first_number_].get() : nullptr;
   }
   OpenBid* find(AgentId auctioneer, std::uint64_t auction) {
+    const std::optional<std::uint64_t> number = number_of(auctioneer, auction);
+    return number ? find(*number) : nullptr;
+  }
+  std::optional<std::uint64_t> number_of(AgentId auctioneer, std::uint64_t auction) {
+    if (auctioneer == newest_auctioneer_ && auction == newest_.auction) return newest_.number;
     const auto index = by_auctioneer_.find(auctioneer);
-    if (index == by_auctioneer_.end()) return nullptr;
+    if (index == by_auctioneer_.end()) return std::nullopt;
     const auto entry = position(index->second, auction);
-    return entry != index->second.end() && entry->auction == auction ? find(entry->number) : nullptr;
+    return entry != index->second.end() && entry->auction == auction ? std::optional(entry->number) : std::nullopt;
   }
 
   void erase(const OpenBid& bid) {
+    if (bid.number == newest_.number) newest_auctioneer_.reset();
     const auto index = by_auctioneer_.find(bid.auctioneer);
     index->second.erase(position(index->second, bid.auction));
     if (index->second.empty()) by_auctioneer_.erase(index);
@@ -78,6 +86,8 @@ class OpenBids {
                                     &Entry::auction);
   }
 
+  std::optional<AgentId> newest_auctioneer_;  ///< of the entry that was added last, until that is erased
+  Entry newest_{};
   std::map<AgentId, Index> by_auctioneer_;
   std::deque<std::unique_ptr<OpenBid>> by_number_;  ///< null for the numbers of jobs and of erased entries
   std::uint64_t first_number_ = 0;

@@ -13,6 +13,14 @@
 namespace conclave {
 namespace {
 
+/// The hash of Record::encode(), without its allocations.
+std::uint64_t witnessed_content(const Record& body) {
+  thread_local Encoding scratch;
+  scratch.bytes.assign(reinterpret_cast<const char*>(&body.type->tag), sizeof body.type->tag);
+  body.type->encode(body, scratch);
+  return hash64(scratch.bytes);
+}
+
 class Witness final : public Layer {
  public:
   Witness(const NoOptions&, const Deployment&) {}
@@ -40,7 +48,7 @@ class Witness final : public Layer {
     WitnessSeal seal;
     seal.life = life_;
     seal.number = ++number_;
-    seal.content = hash64(send->body->encode().bytes);
+    seal.content = witnessed_content(*send->body);
     seal.body = send->body;
     MessageSubmitted submitted;
     submitted.life = life_;
@@ -55,7 +63,7 @@ class Witness final : public Layer {
   void on_seal(const View& view, AgentId from, const WitnessSeal& seal, Outbox& out) {
     MessageReceived received;
     received.message = {from, seal.life, seal.number};
-    received.content = hash64(seal.body->encode().bytes);
+    received.content = witnessed_content(*seal.body);
     out.emit(std::move(received));
     forward(view, Message{from, seal.body}, out);
   }

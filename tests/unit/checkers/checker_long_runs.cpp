@@ -119,6 +119,25 @@ TEST_CASE("long runs: an auction that ends early can take bids until its deadlin
   }
 }
 
+TEST_CASE("long runs: each price that a bidder has placed counts, and only for its task") {
+  const auto verdict = [](std::uint64_t task, Millionths price, int times_taken = 1) {
+    LongRun run("auction_bids");
+    run.tell(0, AuctionOpened{.auction = 1, .deadline = kNever});
+    run.tell(2, BidPlaced{.auctioneer = agent(0), .auction = 1, .task = 1, .price = 5});
+    run.tell(2, BidPlaced{.auctioneer = agent(0), .auction = 1, .task = 3, .price = 6});
+    for (int i = 0; i < times_taken; i++) run.tell(0, BidTaken{.auction = 1, .bidder = agent(2)});
+    run.tell(0, BidScored{.auction = 1, .task = task, .bidder = agent(2), .price = price});
+    return run.verdict();
+  };
+  CHECK(verdict(1, 5).holds);
+  CHECK(verdict(3, 6).holds);
+  CHECK(verdict(1, 6).detail.ends_with("placed at another price"));
+  CHECK(verdict(3, 5).detail.ends_with("placed at another price"));
+  CHECK(verdict(2, 6).detail.ends_with("never placed"));
+  CHECK(verdict(1, 5, 0).detail.ends_with("that it has not taken"));
+  CHECK(verdict(1, 5, 2).detail.ends_with("a second bid of a[2] in auction 1"));
+}
+
 TEST_CASE_TEMPLATE("long runs: a book finds and lists the copies of all kinds of messages", Mark, std::uint64_t,
                    double) {
   const std::vector<Addressees> kinds{{agent(4), 1, {}},

@@ -10,6 +10,7 @@
 
 #include "core/packed_table.hpp"
 #include "core/random.hpp"
+#include "observe/delivery/copy_book.hpp"
 #include "observe/number_set.hpp"
 #include "observe/work_account.hpp"
 
@@ -49,6 +50,26 @@ TEST_CASE("a packed table returns what was stored, for dense and sparse keys and
     table.each([&](std::uint64_t key, const PackedTestRow& row) { listed.emplace_back(key, row); });
     CHECK(listed == decltype(listed)(expected.begin(), expected.end()));
   }
+}
+
+TEST_CASE("a packed list keeps changes to its newest and its older rows") {
+  PackedList<std::uint64_t> list;
+  std::vector<std::uint64_t> expected, listed;
+  for (std::uint64_t key = 0; key < 300; key++) {
+    CHECK(list.find(key) == nullptr);
+    list.push_back(key);
+    expected.push_back(key);
+    for (const std::uint64_t changed : {key, key / 2}) {
+      *list.find(changed) += key;
+      expected[changed] += key;
+      CHECK(list.get(changed) == expected[changed]);
+    }
+  }
+  list.each([&](std::uint64_t key, std::uint64_t row) {
+    CHECK(key == listed.size());
+    listed.push_back(row);
+  });
+  CHECK(listed == expected);
 }
 
 TEST_CASE("a packed table takes few bits for regular rows, also while they are changed soon after their insertion") {
