@@ -94,9 +94,6 @@ class Stopwatch {
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
-/// Agents that ask each other and answer, so many questions each: 2 000 messages for each question.
-Measurement requests_and_replies(std::uint32_t questions);
-
 // One function for each file of rows.
 std::vector<Row> voting_rows();
 std::vector<Row> queue_rows();

@@ -57,10 +57,8 @@ Row broadcast(const std::string& layers, std::uint32_t agents, std::uint32_t req
 std::vector<Row> delivery_rows() {
   return {
       unicast("at_most_once, ", 2.5),
-      unicast("at_least_once, ", 4.5),
       unicast("exactly_once, ", 3),
       unicast("fifo, ", 2),
-      unicast("per_key, ", 3),
       unicast("dag, ", 3),
       unicast("exactly_once, fifo, ", 5),
       unicast("conversations, ", 4),

@@ -1,4 +1,4 @@
-// The rows that compare Conclave with other simulators, on the models of three_phases.hpp and python/quorum_writes.py.
+// The rows that compare Conclave with other simulators, on the models of three_phases.hpp and in python/.
 // Conclave runs as a new user would run it, without flags. Each figure is the CPU time of a whole process.
 
 #include <fmt/format.h>
@@ -40,10 +40,12 @@ Measurement three_phases_in_simpy() {
   return measured;
 }
 
-Measurement quorum_writes_in_simpy() {
+/// The first argument is a file in python/.
+Measurement peer_model_in_simpy(std::vector<std::string> arguments) {
+  arguments.front().insert(0, CONCLAVE_SOURCE_DIR "/tests/bench/python/");
+  arguments.insert(arguments.begin(), kPeersPython);
   std::string printed;
-  Measurement measured =
-      cpu_time_of({kPeersPython, CONCLAVE_SOURCE_DIR "/tests/bench/python/simpy_quorum_writes.py"}, &printed);
+  Measurement measured = cpu_time_of(arguments, &printed);
   measured.work = nlohmann::json::parse(printed).at("messages").get<double>();
   return measured;
 }
@@ -52,9 +54,19 @@ Row quorum_writes_row() {
   return {.title = "peers/quorum writes: coroutines in Python",
           .counts = "messages",
           .cases = {{"coroutines", [] { return peer_model_in_conclave("quorum_writes", "messages_sent"); }},
-                    {"SimPy's processes", &quorum_writes_in_simpy}},
+                    {"SimPy's processes", [] { return peer_model_in_simpy({"simpy_quorum_writes.py"}); }}},
           .targets = {case_times_faster(0, 1, 1.5)},
           .alike = 0.01};  // arrivals and losses are random
+}
+
+Row family_row(const std::string& model, double aim) {
+  const auto in_simpy = [model] { return peer_model_in_simpy({"simpy_families.py", model}); };
+  return {.title = fmt::format("peers/{}: 1000 agents", model),
+          .counts = "messages",
+          .cases = {{"conclave", [model] { return peer_model_in_conclave(model, "messages_sent"); }},
+                    {"SimPy", in_simpy}},
+          .targets = {times_faster(1, aim)},
+          .alike = 0.02};  // losses are random, and only Conclave repeats a failed contract
 }
 
 }  // namespace
@@ -74,7 +86,7 @@ std::vector<Row> peer_rows() {
   for (const auto& [ours, aim] : {std::pair{built_in, 5.0}, std::pair{in_python, 3.0}})
     for (std::size_t peer = first_peer; peer < row.cases.size(); peer++)
       row.targets.push_back(case_times_faster(ours, peer, aim));
-  return {row, quorum_writes_row()};
+  return {row, quorum_writes_row(), family_row("contract_net", 2), family_row("reliable_fifo", 2.5)};
 }
 
 }  // namespace conclave::bench

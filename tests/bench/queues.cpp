@@ -26,6 +26,10 @@ Played play_agents(const std::string& protocol, const std::string& options, cons
                   kAgents, protocol, options, bandwidth));
 }
 
+Measurement requests_and_replies(std::uint32_t questions) {
+  return play_agents("bench_ask", fmt::format("questions: {}", questions)).messages();
+}
+
 Row unicast() {
   const std::vector<Case> cases{{"conclave", [] { return requests_and_replies(kQuestions); }},
                                 {"bare heap", [] {
@@ -78,10 +82,6 @@ Row rounds(const std::string& title, const std::string& bandwidth, std::int64_t 
 }
 
 }  // namespace
-
-Measurement requests_and_replies(std::uint32_t questions) {
-  return play_agents("bench_ask", fmt::format("questions: {}", questions)).messages();
-}
 
 std::vector<Row> queue_rows() {
   return {unicast(), timers(),

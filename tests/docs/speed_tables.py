@@ -66,7 +66,10 @@ def readme(rows: Rows) -> str:
     table = Table(rows, "case | result | conditions", "---|---|---")
     table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT"),
               f"all nine promised checks; {table.ratio(PHASES, 'SimPy', 'PBFT')} as fast as SimPy, which only counts votes")
-    for position, case in enumerate(("hotstuff", "contract_net", "hierarchy")):
+    for label, row in (("100 auctions among 1,000 bidders", "peers/contract_net"),
+                       ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo")):
+        table.add(label, table.time(row), f"five checks; {table.ratio(row, 'SimPy')} as fast as SimPy, which checks nothing")
+    for position, case in enumerate(("hotstuff", "hierarchy")):
         agents, load = LOADED[case]
         setting = "likewise" if position else "four regions, 1% loss, reordering, 10% faulty agents, no timer set"
         table.add(agents, f"{table.time(FAMILIES_ROW, case)}, {table.memory(FAMILIES_ROW, case)}", f"{load} for 20 s; {setting}")
