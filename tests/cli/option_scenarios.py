@@ -453,7 +453,8 @@ OF_COMPONENT = {
                                   "ignore_context", "replica[0]")],
     "epoch_rollback": [delivery("exactly_once", [AMNESIA])],
     "replay_late": [with_fault(delivery("exactly_once"), "replay_late", "peer[0]", after=2)],
-    "auction_progress": [auction(), auction([{**NO_SHOW, "probability": "100%"}], {"reawards": 0})],
+    "auction_progress": [auction(), auction([{**NO_SHOW, "probability": "100%"}], {"reawards": 0}),
+                         auction([crash("bidder", "400ms")])],
     "coverage": [gossip("flood"), gossip("flood", heal_at="1s"),
                  with_check(gossip("flood", [], payload="200B", star=NARROW), "coverage", within="200ms")],
 }
