@@ -284,7 +284,7 @@ RunResult Run::start(const RunOptions& options) {
   result.decisions_fingerprint = EventStream::decisions_fingerprint(logs);
   result.metrics = simulation.metrics;
   for (const std::string& warning : parts_->warnings) result.warnings.emplace_back("platform_file", warning);
-  result.links_struck = simulation.link_faults.struck();
+  result.first_link_effects = simulation.link_faults.first_effects();
   for (const auto& choice : simulation.leader_choices) result.leaders_found.push_back(choice->has_leader());
   const TrunkLoads& trunks = simulation.tcp ? simulation.tcp->core().loads() : executor.trunk_loads();
   if (!simulation.tcp) trunks.report(result.warnings);

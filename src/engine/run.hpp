@@ -41,7 +41,6 @@ struct RunResult {
   Metrics metrics;
   std::uint64_t events = 0;
   std::vector<Advisory> warnings;     ///< what of the platform does not count, a line each
-  std::vector<bool> links_struck;     ///< by entry of the scenario's link faults: it was about some message
   std::vector<Advisory> notes{};      ///< advice about the network model, a line each
   SettledPoint settled{};             ///< by RunOptions::end_rule, whether or not it has ended the run
   Time settled_at = kNever;           ///< the same time, if it has
@@ -49,6 +48,8 @@ struct RunResult {
   std::vector<bool> leaders_found{};  ///< by behaviour with `leader_only`: its group had a leader at that time
   std::shared_ptr<const MovementLog> movement{};  ///< null if no agent has a position
   bool end_moved = false;                         ///< by RunOptions::end_rule, so `end` is before `stop_at`
+  /// By entry of the scenario's link faults; see LinkFaults::first_effects().
+  std::vector<std::vector<Time>> first_link_effects{};
 };
 
 /// A platform that is ready to run: what is known before the first event, for the head of the trace.

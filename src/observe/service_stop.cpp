@@ -75,11 +75,14 @@ struct UnservedWork {
 /// The first fault after which no offer was completed.
 struct StoppingFault {
   Time start = kNever;
+  /// Offers count as later ones from this time on. A fault often first acts on a message of the last offer before it.
+  Time first_affected_offer = kNever;
   std::uint64_t later_completions = 0;  ///< of earlier offers
 
+  bool precedes(const WorkUnit& unit) const { return unit.offered >= first_affected_offer && unit.ended >= start; }
   /// A batch has no later offers, so its failures count if hardly any of it was completed after the fault.
   bool can_explain(const WorkUnit& unit) const {
-    return unit.offered > start ||
+    return precedes(unit) ||
            (unit.state != WorkState::open && unit.ended > start && later_completions < kSeveralUnserved);
   }
 };
@@ -119,17 +122,18 @@ class ServiceHistory {
     return facts_.fails_by_timeout && !account_.faults().was_down(unit.owner, {unit.offered, unit.ended + Duration(1)});
   }
 
-  /// Its start is kNever if there is none, or if the failures began before it, as they do when a budget is spent.
+  /// Its start is kNever if there is none.
   StoppingFault stopping_fault(const std::vector<Time>& starts) const {
     const auto first = std::ranges::lower_bound(starts, std::max(last_served_offer_, first_offer_ + Duration(1)));
     if (first == starts.end()) return {};
     StoppingFault fault{*first};
-    bool failed_before = false;
+    Time last_offer = last_served_offer_;
     account_.each(end_, [&](const WorkUnit& unit) {
       if (unit.state == WorkState::completed && unit.ended > fault.start) fault.later_completions += unit.count;
-      if (unit.ended > last_completion_ && unit.ended < fault.start && is_unserved(unit)) failed_before = true;
+      if (unit.offered <= fault.start) last_offer = std::max(last_offer, unit.offered);
     });
-    return failed_before ? StoppingFault() : fault;
+    fault.first_affected_offer = last_offer > last_served_offer_ ? last_offer : fault.start + Duration(1);
+    return fault;
   }
 
   std::optional<ServiceStop> stop_after_service() const {
@@ -143,7 +147,7 @@ class ServiceHistory {
       if (unit.offered < last_served_offer_ || unit.ended <= last_completion_ || !is_unserved(unit)) return;
       if (facts_.fault_starts && !fault.can_explain(unit)) return;
       silence.add(unit, {last_completion_, end_});
-      if (unit.offered > fault.start && unit.state != WorkState::open) given_up.add(unit, {fault.start, end_});
+      if (fault.precedes(unit) && unit.state != WorkState::open) given_up.add(unit, {fault.start, end_});
     });
     const std::uint64_t shed_before = unserved_.stop.shed - silence.stop.shed;
     if (silence.units() <= facts_.partly_served + kShedMargin * shed_before / completed_) return std::nullopt;

@@ -2,9 +2,22 @@
 //
 //   1. Only a completed unit is service. One that starts and then expires, or is refused, is not.
 //   2. The instance has stopped if it has completed nothing, or if work was left when all its servers went down.
-//   3. It has stopped if several requests were offered and given up after a fault, and no later offer was completed.
+//   3. It has stopped if several requests were given up after a fault first acted, and no later offer was completed.
 //   4. It has stopped if, since its last completion, work has waited several times as long as it recently took.
 //   5. An instance that was already shedding work must leave correspondingly more undone for 3 and 4.
+//
+// These are all the exceptions. Each prevents a false alarm, and can hide a stop of the same shape:
+//
+//   - Cancelled units never count. While a server is up, neither do deferred units and those that the caller excuses.
+//   - A partial result is service, and so is the completion of an offer that was made after all servers went down.
+//   - Rule 2 spares one or two requests that started and expired, because a scenario can be about that expiry.
+//   - Rules 3 and 4 ignore a unit that a later offer has overtaken, because it is lost or large.
+//   - Rule 3 needs a silence that is longer than the time for which older offers were still completed after the fault.
+//   - Rule 4 needs a silence of more than a second. For one or two requests, and for timeouts, it also needs a
+//     `last_fault` or a silence of a quarter of the run. A single request that has ended never suffices.
+//   - Failed units count only with `fails_by_timeout` or `fault_starts`. With the latter, rules 3 and 4 need a fault
+//     that first acted after the first offer, and not before the last served one. Units that were already waiting then
+//     count only if they have ended, and if at most two units were completed after the fault.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +44,7 @@ struct ServiceFacts {
   bool fails_by_timeout = false;
   /// Since when all servers of the instance are down; kNever if one is up. No unit is excused then.
   Time servers_down_since = kNever;
-  /// When the planned faults begin, in ascending order. A caller gives them if it judges work that a sound system may
+  /// When the faults first acted, in ascending order. A caller gives them if it judges work that a sound system may
   /// fail or lose, such as a task that nobody bids for. Failed units then count too, but no unit does without a fault.
   std::optional<std::vector<Time>> fault_starts{};
   /// How many of the failed units have a partial result, which is service.

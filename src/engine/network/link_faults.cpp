@@ -95,7 +95,7 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
     : watcher_(scenario.link_watcher),
       by_packet_(scenario.network.tcp()),
       entries_(scenario.link_faults.size()),
-      struck_(std::make_unique<std::atomic<bool>[]>(entries_ + 1)) {
+      first_effects_(std::make_unique<FirstEffects[]>(entries_ + 1)) {
   const Stream draws(scenario.seed, "link");
   const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed);
   std::vector<std::pair<LinkScope, BandwidthCut>> cuts;
@@ -107,7 +107,7 @@ LinkFaults::LinkFaults(const Scenario& scenario, const std::vector<std::string>&
       const SerialisationRate rate(static_cast<double>(limit->bits_per_second));
       cuts.emplace_back(std::move(scope), BandwidthCut{fault.from, fault.until, rate});
       limit_changes_.insert({fault.from, fault.until});
-      struck_[i] = true;  // it is about links, whatever they carry
+      first_effects_[i].lower_to(fault.from);  // it is about links, whatever they carry
       continue;
     }
     if (dynamic_cast<const StreamResetRule*>(rule.get())) {
@@ -256,10 +256,20 @@ std::vector<LinkScope> LinkFaults::complete_partitions() const {
   return scopes;
 }
 
-std::vector<bool> LinkFaults::struck() const {
-  std::vector<bool> all(entries_);
-  for (std::size_t i = 0; i < entries_; i++) all[i] = struck_[i];
+std::vector<std::vector<Time>> LinkFaults::first_effects() const {
+  std::vector<std::vector<Time>> all(entries_);
+  for (std::size_t i = 0; i < entries_; i++) {
+    if (const Time earliest = first_effects_[i].earliest; earliest != kNever) all[i].push_back(earliest);
+    for (const auto& [counter, time] : first_effects_[i].by_counter) all[i].push_back(time);
+  }
   return all;
+}
+
+void LinkFaults::note_struck(const Rule& rule, const Envelope& envelope) const {
+  if (!rule.scope.counts()) return note_struck(rule, envelope.departs);
+  first_effects_[rule.entry].by_counter.try_emplace(
+      {envelope.from, rule.scope.counts_by_link() ? envelope.to : kNobody},
+      std::max(envelope.departs, rule.scope.from()));
 }
 
 void LinkFaults::befall(const Rule& rule, std::span<const Envelope> envelopes, std::span<Fate> fates) const {
@@ -283,7 +293,10 @@ void LinkFaults::befall(const Rule& rule, std::span<const Envelope> envelopes, s
   const bool all = rule.scope.share() == Probability::of(1);
   const std::size_t count = all ? choose(std::true_type{}) : choose(std::false_type{});
   if (count == 0) return;
-  note_struck(rule);
+  Time first = kNever;
+  for (const auto& [position, draws] : std::span(befallen).first(count))
+    first = std::min(first, envelopes[position].departs);
+  note_struck(rule, first);
   rule.rule->judge({befallen.data(), count}, envelopes, fates);
 }
 
@@ -292,7 +305,7 @@ void LinkFaults::befall(const Rule& rule, const Envelope& envelope, Fate& fate) 
   if (!rule.scope.covers(envelope)) return;
   const Befallen befallen{0, rule.draws.child(index(envelope.to)).child(envelope.identity)};
   if (!rule.scope.share().hits(befallen.draws.at(0))) return;
-  note_struck(rule);
+  note_struck(rule, envelope);
   if (watcher_) watch(rule, envelope, befallen.draws);
   const std::optional<DropReason> lost_before = std::exchange(fate.lost, std::nullopt);
   const std::pair before(fate.delay, fate.copies);
@@ -354,7 +367,9 @@ void LinkFaults::befall_plainly(const Rule& rule, CopyBatch& copies) const {
     };
     all ? delay(std::true_type{}) : delay(std::false_type{});
   }
-  if (struck && copies.count > 0) note_struck(rule);
+  if (!struck || first_effects_[rule.entry].earliest.load(std::memory_order_relaxed) <= copies.first_departs) return;
+  for (std::size_t i = 0; i < copies.count; i++)
+    if (all || share.hits(to.child(copies.identity[i]).at(0))) note_struck(rule, copies.departs[i]);
 }
 
 }  // namespace conclave

@@ -69,6 +69,7 @@ class LinkScope {
   bool takes_any_kind() const { return kinds_.empty() && !when_; }
   /// True if it selects messages by their count.
   bool counts() const { return when_ && (when_->nth || when_->nth_on_link); }
+  bool counts_by_link() const { return when_ && when_->nth_on_link; }
   const Probability& share() const { return share_; }
   Time from() const { return from_; }
   Time until() const { return until_; }
@@ -163,15 +164,16 @@ class LinkFaults {
   FaultSources loss_sources(const Fate& again) const {
     return losing_count_ == 1 ? losing_ : again.lost ? again.sources : FaultSources();
   }
-  /// By entry of the scenario's link faults: whether any message so far was one that it is about.
-  std::vector<bool> struck() const;
+  /// By entry of the scenario's link faults: when it first selected a message; empty if it never did. A fault that
+  /// counts messages begins separately for each sender or link, and has a time for each.
+  std::vector<std::vector<Time>> first_effects() const;
   /// A fault that resets the streams on its links when it begins.
   struct Reset {
     LinkScope scope;
     std::size_t entry;  ///< in the scenario's link faults
   };
   const std::vector<Reset>& resets() const { return resets_; }
-  void note_struck(const Reset& reset) const { struck_[reset.entry].store(true, std::memory_order_relaxed); }
+  void note_struck(const Reset& reset) const { first_effects_[reset.entry].lower_to(reset.scope.from()); }
   /// The partitions that block every message on their links.
   std::vector<LinkScope> complete_partitions() const;
 
@@ -202,6 +204,17 @@ class LinkFaults {
     const LinkFault* fault;
   };
 
+  struct FirstEffects {
+    std::atomic<Time> earliest = kNever;  ///< rules are asked on several threads, and not in the order of time
+    /// Replaces `earliest` for a rule that counts messages, which only one thread asks.
+    std::map<std::pair<AgentId, AgentId>, Time> by_counter;
+
+    void lower_to(Time time) {
+      Time known = earliest.load(std::memory_order_relaxed);
+      while (time < known && !earliest.compare_exchange_weak(known, time, std::memory_order_relaxed)) continue;
+    }
+  };
+
   using Cuts = std::vector<BandwidthCut>;                        ///< one after the other
   using CutsByAgent = std::vector<std::shared_ptr<const Cuts>>;  ///< empty if there are none
 
@@ -228,10 +241,10 @@ class LinkFaults {
   void watch(const Rule& rule, const Envelope& envelope, const Stream& draws) const;
   void befall(const Rule& rule, CopyBatch& copies) const;
   void befall_plainly(const Rule& rule, CopyBatch& copies) const;
-  void note_struck(const Rule& rule) const {
-    std::atomic<bool>& struck = struck_[rule.entry];
-    if (!struck.load(std::memory_order_relaxed)) struck.store(true, std::memory_order_relaxed);
+  void note_struck(const Rule& rule, Time departs) const {
+    first_effects_[rule.entry].lower_to(std::max(departs, rule.scope.from()));
   }
+  void note_struck(const Rule& rule, const Envelope& envelope) const;
 
   std::vector<Rule> rules_;
   std::vector<Reset> resets_;
@@ -247,7 +260,7 @@ class LinkFaults {
   bool doubles_ = false;
   bool by_packet_ = false;
   std::size_t entries_ = 0;
-  std::unique_ptr<std::atomic<bool>[]> struck_;  ///< by entry; rules are asked on several threads
+  std::unique_ptr<FirstEffects[]> first_effects_;  ///< by entry
 };
 
 }  // namespace conclave

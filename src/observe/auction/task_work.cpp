@@ -30,13 +30,19 @@ void AuctionTaskWork::observe(const Event& event) {
     offers_.observe(event);
   }
   if (event.kind != EventKind::emitted) return;
+  unfunded_.observe(event);
   if (const auto* opened = event.record->as<AuctionOpened>()) {
-    for (const AuctionTask& task : opened->tasks) on_called(event, task.number);
+    for (const AuctionTask& task : opened->tasks) {
+      on_called(event, task.number);
+      if (task.calls) call_keys_[{event.agent, task.number}] = task.calls->key;
+    }
   } else if (const auto* later = event.record->as<TaskPutOff>()) {
     on_called(event, later->task);
   } else if (const auto* closed = event.record->as<TaskClosed>()) {
     WorkUnit& unit = on_called(event, closed->task);
     unit.end(event.time, closed->done);
+    if (const auto calls = call_keys_.extract({event.agent, closed->task}))
+      unit.unfunded = unfunded_.has_task(event.agent, calls.mapped());
     if (closed->withdrawn) unit.state = WorkState::cancelled;
     if (closed->done) unit.peer = closed->bidder;
   }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "observe/auction/offered_tasks.hpp"
+#include "observe/models/unfunded_tasks.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
@@ -40,6 +41,8 @@ class AuctionTaskWork final : public Observer {
   OfferedTasks offered_;  ///< asked only for the size of lots
   OfferLog offers_;
   ServedRequests served_;
+  UnfundedTasks unfunded_{roster_};
+  std::map<Key, TaskKey> call_keys_;  ///< of the open tasks that call models
   std::map<Key, WorkUnit> tasks_;
   WorkAccount account_;
 };

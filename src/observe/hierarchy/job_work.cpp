@@ -25,6 +25,7 @@ void JobWork::observe(const Event& event) {
   faults_.observe(event);
   if (owners_.contains(event.agent)) offers_.observe(event);
   if (event.kind != EventKind::emitted) return;
+  unfunded_.observe(event);
   if (const auto* submitted = event.record->as<JobSubmitted>()) {
     const std::uint64_t request = submitted->job & UINT32_MAX;
     const bool requested = offers_.has(event.agent, request);
@@ -40,8 +41,10 @@ void JobWork::observe(const Event& event) {
       known->second.started = std::min(known->second.started, event.time);
   } else if (const auto* accepted = event.record->as<JobAccepted>()) {
     const auto known = jobs_.find(accepted->job);
-    if (known != jobs_.end() && known->second.state == WorkState::open)
-      known->second.end(event.time, accepted->sound && accepted->failed == 0);
+    if (known == jobs_.end() || known->second.state != WorkState::open) return;
+    WorkUnit& job = known->second;
+    job.end(event.time, accepted->sound && accepted->failed == 0);
+    job.unfunded = unfunded_.has_request(job.owner, job.number);
   } else if (const auto* stopped = event.record->as<JobStopped>()) {
     const auto known = jobs_.find(stopped->job);
     if (known == jobs_.end() || known->second.state != WorkState::open) return;

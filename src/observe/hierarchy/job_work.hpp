@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 
+#include "observe/models/unfunded_tasks.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
@@ -30,6 +31,7 @@ class JobWork final : public Observer {
   FaultTimeline faults_;
   OfferLog offers_;
   ServedRequests served_;
+  UnfundedTasks unfunded_{roster_};
   std::map<std::uint64_t, WorkUnit> jobs_;
   WorkAccount account_;
 };

@@ -27,6 +27,7 @@ void ConversationWork::observe(const Event& event) {
   offers_.observe(event);
   if (event.kind == EventKind::requested) tasks_.on_requested(event);
   if (event.kind != EventKind::emitted) return;
+  unfunded_.observe(event);
   tracker_.observe(event);
   const CallChange& change = tracker_->change();
   tasks_.observe(event, change);
@@ -79,6 +80,8 @@ void ConversationWork::list_requests(Time end, const WorkAccount::Visit& visit) 
     unit.event.agent = agent(row.caller);
     unit.event.number = row.event;
     if (row.ended != kNever) unit.end(row.ended, row.completed != 0);
+    unit.unfunded =
+        row.request != 0 ? unfunded_.has_request(unit.owner, row.request) : unfunded_.has_task(unit.owner, row.part);
     visit(unit);
   });
   for (const Group* group : tasks_.serving_groups())

@@ -7,6 +7,7 @@
 #include "core/packed_table.hpp"
 #include "observe/models/call_tracker.hpp"
 #include "observe/models/task_log.hpp"
+#include "observe/models/unfunded_tasks.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
@@ -54,6 +55,7 @@ class ConversationWork final : public Observer {
   WorkView<CallTracker> tracker_;
   OfferLog offers_;
   TaskLog tasks_;
+  UnfundedTasks unfunded_{facts_.roster};
   std::size_t declared_ = 0;  ///< how many of its serving groups the account knows
   PackedTable<Row> ended_;
   WorkAccount request_account_, conversation_account_;

@@ -67,12 +67,16 @@ void collect_phases(const Value& value, std::set<std::string>& phases) {
   }
 }
 
-/// A slowed step is reported when it ends, so nothing shows one that is longer than the rest of the run.
-bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
+/// A slowed step is reported when it ends. Other behaviours report an effect at once.
+Duration report_delay(const BehaviourCatalog::Chosen& behaviour) {
   const Value* by = benign_fault(behaviour.name) == BenignFault::slowness ? behaviour.options.find("by") : nullptr;
   Diagnostics none;
-  return by && behaviour.window.from <= end &&
-         behaviour.window.from + ParamType<Duration>::read(*by, none).value_or(Duration()) > end;
+  return by ? ParamType<Duration>::read(*by, none).value_or(Duration()) : Duration();
+}
+
+/// Nothing shows a slowed step that is longer than the rest of the run.
+bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
+  return behaviour.window.from <= end && behaviour.window.from + report_delay(behaviour) > end;
 }
 
 std::string due_after_end(Time due, Time end) {
@@ -89,7 +93,7 @@ Advisory never_began_warning(std::string_view option, std::string_view what, Tim
 }
 
 FaultCoverage::FaultCoverage(const Scenario& scenario, Roster& roster)
-    : scenario_(scenario), roster_(roster), has_acted_(scenario.fault_wholes.size()) {
+    : scenario_(scenario), roster_(roster), first_reports_(scenario.fault_wholes.size()) {
   if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
 }
 
@@ -126,15 +130,37 @@ void FaultCoverage::observe(const Event& event) {
   const auto* injected = event.record->as<FaultInjected>();
   if (!injected) return;
   if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
-  for (const std::size_t entry : event.faults) has_acted_.at(entry) = true;
+  for (const std::size_t entry : event.faults) first_reports_.at(entry).try_emplace(event.agent, event.time);
+}
+
+std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
+  std::vector<FaultOnset> all;
+  const auto add = [&](Time time, AgentId agent, Time until) {
+    if (time <= result.end.at) all.push_back({time, agent, until > Time(scenario_.stop_at)});
+  };
+  for (const BehaviourFault& fault : scenario_.faults) {
+    const TimeWindow window = fault.behaviour.window;
+    const Duration delay = report_delay(fault.behaviour);
+    for (const auto& [agent, time] : first_reports_.at(fault.entry))
+      add(std::max(time - delay, window.from), agent, window.until);
+    if (slows_beyond(fault.behaviour, result.end.at))
+      for (const AgentId agent : fault.agents) add(window.from, agent, window.until);
+  }
+  for (std::size_t i = 0; i < scenario_.link_faults.size(); i++)
+    for (const Time time : result.first_link_effects.at(i)) add(time, kNobody, scenario_.link_faults[i].until);
+  for (const OutageSection& outage : scenario_.outages)
+    add(Time(outage.at), kNobody, outage.until ? Time(*outage.until) : kNever);
+  std::ranges::stable_sort(all, {}, &FaultOnset::time);
+  return all;
 }
 
 std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResult& result) const {
   const auto has_triggered = [&](const ListedFault& fault, std::size_t i) -> bool {
     if (fault.type == ListedFault::Type::outage) return fault.window.from <= result.end.at;
-    if (fault.type == ListedFault::Type::link) return result.links_struck.at(i);
+    if (fault.type == ListedFault::Type::link) return !result.first_link_effects.at(i).empty();
     // A behaviour that runs a second instance reports that only once, when the agent starts.
-    return has_acted_.at(scenario_.faults[i].entry) && result.last_event >= scenario_.faults[i].behaviour.window.from;
+    return !first_reports_.at(scenario_.faults[i].entry).empty() &&
+           result.last_event >= scenario_.faults[i].behaviour.window.from;
   };
   std::vector<WholeFault> wholes;
   std::map<ListedFault::Type, std::size_t> counts;

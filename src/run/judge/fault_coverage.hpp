@@ -1,7 +1,8 @@
-// Finds the faults that never triggered, and therefore tested nothing. An agent that a fault selects at run time is
-// faulty from then on, so this observer must come before the checkers.
+// Finds when each fault first acted, and the faults that never did and therefore tested nothing. An agent that a fault
+// selects at run time is faulty from then on, so this observer must come before the checkers.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -20,6 +21,13 @@ inline constexpr std::string_view kIdleLinkFault = "idle_link_fault";
 /// For a part of the scenario that was due after the run's `end`. `option` is its path.
 Advisory never_began_warning(std::string_view option, std::string_view what, Time due, Time end);
 
+/// The first effect of a fault on one agent, or on the network.
+struct FaultOnset {
+  Time time;
+  AgentId agent;  ///< kNobody for a link fault or an outage
+  bool lasts;     ///< the fault does not end before `stop_at`
+};
+
 class FaultCoverage final : public Observer {
  public:
   /// `roster` is the one that the checkers read.
@@ -36,6 +44,8 @@ class FaultCoverage final : public Observer {
   std::vector<std::string> injected(const RunResult& result) const;
   /// The same as values, except for the faults that consist of several entries.
   std::vector<ListedFault> triggered_entries(const RunResult& result) const;
+  /// In the order of time.
+  std::vector<FaultOnset> onsets(const RunResult& result) const;
   /// Reports each `phase` of a fault that no message had. Only a name close to that of another phase is a warning.
   Advisories unknown_phases() const;
 
@@ -54,7 +64,7 @@ class FaultCoverage final : public Observer {
 
   const Scenario& scenario_;
   Roster& roster_;
-  std::vector<bool> has_acted_;  ///< by entry of `faults`
+  std::vector<std::map<AgentId, Time>> first_reports_;  ///< of FaultInjected, by entry of `faults`
   std::set<std::string> named_phases_;
   std::set<std::string, std::less<>> sent_phases_;
 };

@@ -26,23 +26,39 @@ Time all_down_since(std::span<const AgentRange> groups, const FaultTimeline& fau
   return since;
 }
 
-void count_service_stop(const OwedService& owed, const WorkAccount& all, const Roster& roster, Time end,
-                        Verdict& verdict) {
+std::size_t position_of_agents_group(const Roster& roster, AgentId id) {
+  return static_cast<std::size_t>(&roster.group_of(id) - roster.groups().data());
+}
+
+/// Without a promise of liveness, work may be lost during a fault, so only those count that last.
+std::vector<Time> fault_starts_of_service(const OwedService& owed, std::span<const FaultOnset> onsets,
+                                          const Roster& roster) {
+  std::vector<Time> starts;
+  for (const FaultOnset& onset : onsets) {
+    const bool is_apart = onset.agent != kNobody && owed.is_apart[position_of_agents_group(roster, onset.agent)];
+    if (!is_apart && (owed.has_liveness || onset.lasts)) starts.push_back(onset.time);
+  }
+  return starts;
+}
+
+void count_service_stop(const OwedService& owed, std::span<const FaultOnset> onsets, const WorkAccount& all,
+                        const Roster& roster, Time end, Verdict& verdict) {
   const FaultTimeline& faults = all.faults();
   const WorkAccount account({}, faults, [&](Time at, const WorkAccount::Visit& visit) {
     all.each_listed(at, [&](const WorkUnit& unit) {
       if (unit.owner == kNobody || owed.groups.size() == roster.groups().size()) return visit(unit);
-      const auto group = static_cast<std::size_t>(&roster.group_of(unit.owner) - roster.groups().data());
-      if (std::ranges::binary_search(owed.groups, group)) visit(unit);
+      if (std::ranges::binary_search(owed.groups, position_of_agents_group(roster, unit.owner))) visit(unit);
     });
   });
   const WorkCount count = account.count(end);
   CaseCounts cases = cases_of(verdict).value_or(CaseCounts());
   ServiceFacts facts{.servers_down_since = all_down_since(owed.servers, faults, end),
-                     .fault_starts = owed.fault_starts};
-  // Nothing is owed to a client that was down, but an owner that leads its instance is part of the service.
+                     .fault_starts = fault_starts_of_service(owed, onsets, roster)};
   facts.is_excused = [&](const WorkUnit& unit) {
-    return count.completed > 0 && faults.down(unit.owner, std::min(unit.ended, end)) &&
+    if (count.completed == 0) return false;
+    if (unit.unfunded && unit.state == WorkState::failed) return true;
+    // Nothing is owed to a client that was down, but an owner that leads its instance is part of the service.
+    return faults.down(unit.owner, std::min(unit.ended, end)) &&
            !traits_of(ProtocolKind::kName, roster.group_of(unit.owner).protocol).instance.leads;
   };
   if (owed.has_liveness && cases.held > count.completed) facts.partly_served = cases.held - count.completed;
@@ -79,13 +95,13 @@ Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Ros
     if (owed.kind.empty()) {
       for (const WorkAccount* account : totals_)
         if (is_undeclared_service(*account, part.whole(), end))
-          count_service_stop(owed, *account, part.whole(), end, verdict);
+          count_service_stop(owed, onsets_, *account, part.whole(), end, verdict);
       continue;
     }
     std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
     accounts.insert(accounts.end(), totals_.begin(), totals_.end());
     const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });
-    if (own != accounts.end()) count_service_stop(owed, **own, part.whole(), end, verdict);
+    if (own != accounts.end()) count_service_stop(owed, onsets_, **own, part.whole(), end, verdict);
   }
   return verdict;
 }

@@ -6,6 +6,7 @@
 
 #include "core/checker.hpp"
 #include "observe/work_account.hpp"
+#include "run/judge/fault_coverage.hpp"
 #include "scenario/expectations/owed_service.hpp"
 
 namespace conclave {
@@ -18,8 +19,9 @@ class InstanceOutcomes;
 class InstanceService {
  public:
   /// Borrows the instances, and the accounts of the whole run.
-  InstanceService(const Scenario& scenario, const InstanceOutcomes& instances, std::vector<const WorkAccount*> totals)
-      : owed_(owed_services(scenario)), instances_(instances), totals_(std::move(totals)) {}
+  InstanceService(const Scenario& scenario, const InstanceOutcomes& instances, std::vector<const WorkAccount*> totals,
+                  std::vector<FaultOnset> onsets)
+      : owed_(owed_services(scenario)), instances_(instances), totals_(std::move(totals)), onsets_(std::move(onsets)) {}
 
   /// Takes what the check at this position has counted in a part of the run, before its state is derived from that.
   Verdict with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const;
@@ -28,6 +30,7 @@ class InstanceService {
   std::vector<OwedService> owed_;
   const InstanceOutcomes& instances_;
   std::vector<const WorkAccount*> totals_;
+  std::vector<FaultOnset> onsets_;
 };
 
 }  // namespace conclave

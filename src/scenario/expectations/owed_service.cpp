@@ -69,7 +69,7 @@ std::vector<AgentRange> servers_of_service(const OwedService& service, const Sce
 class InstancesByGroup {
  public:
   InstancesByGroup(const Scenario& scenario, std::string_view family)
-      : roster_(scenario.roster), instances_(InstanceFinder(scenario).of(family)), positions_(scenario.groups.size()) {
+      : instances_(InstanceFinder(scenario).of(family)), positions_(scenario.groups.size()) {
     for (std::size_t i = 0; i < instances_.all.size(); i++)
       for (const std::size_t group : instances_.all[i].groups) positions_[group] = i;
   }
@@ -82,33 +82,14 @@ class InstancesByGroup {
     return all;
   }
   std::optional<std::size_t> instance_of(std::size_t group) const { return positions_[group]; }
-  bool are_apart(std::size_t group, AgentId id) const {
-    const auto other = positions_[static_cast<std::size_t>(&roster_.group_of(id) - roster_.groups().data())];
-    return other && positions_[group] && other != positions_[group];
+  bool are_apart(std::size_t group, std::size_t other) const {
+    return positions_[group] && positions_[other] && positions_[group] != positions_[other];
   }
 
  private:
-  const Roster& roster_;
   FamilyInstances instances_;
   std::vector<std::optional<std::size_t>> positions_;
 };
-
-/// Without a promise of liveness, work may be lost during a fault, so only those count that last.
-std::vector<Time> fault_starts_of_service(const OwedService& service, const InstancesByGroup& instances,
-                                          const Scenario& scenario) {
-  std::vector<Time> starts;
-  const auto add = [&](TimeWindow window) {
-    if (service.has_liveness || window.until > Time(scenario.stop_at)) starts.push_back(window.from);
-  };
-  for (const BehaviourFault& fault : scenario.faults)
-    if (!std::ranges::all_of(fault.agents, [&](AgentId id) { return instances.are_apart(service.owner, id); }))
-      add(fault.behaviour.window);
-  for (const LinkFault& fault : scenario.link_faults) add({fault.from, fault.until});
-  for (const OutageSection& outage : scenario.outages)
-    add({Time(outage.at), outage.until ? Time(*outage.until) : kNever});
-  std::ranges::sort(starts);
-  return starts;
-}
 
 }  // namespace
 
@@ -134,7 +115,8 @@ std::vector<OwedService> owed_services(const Scenario& scenario) {
     const InstancesByGroup& instances = families.at(service.family);
     service.groups = instances.groups_with(service.owner);
     service.servers = servers_of_service(service, scenario);
-    service.fault_starts = fault_starts_of_service(service, instances, scenario);
+    for (std::size_t group = 0; group < scenario.groups.size(); group++)
+      service.is_apart.push_back(instances.are_apart(service.owner, group));
     all.push_back(std::move(service));
   }
   return all;

@@ -19,7 +19,7 @@ struct OwedService {
   std::vector<std::size_t> groups{};  ///< of the instance, in ascending order
   /// The instance's groups that only work for others. If it has none, its agents are peers, and all are servers.
   std::vector<AgentRange> servers{};
-  std::vector<Time> fault_starts{};  ///< of the faults that can affect the instance, in ascending order
+  std::vector<bool> is_apart{};  ///< by group: it belongs to another instance, so its faults cannot affect this one
 };
 
 /// One entry for each instance and kind of work, if a check with derived rules answers for it (has_derived_rules()).

@@ -49,11 +49,18 @@ MODELS = System("model_provider", "model_client", "caller", "model_progress", {"
                 {"model_provider": {"models": [MODEL]}})
 STREAMS = {"consensus": CONSENSUS, "a market": MARKET, "a team": TEAM, "a team with deadlines": HURRIED_TEAM,
            "reliable delivery": RELIABLE, "unreliable delivery": UNRELIABLE, "model calls": MODELS}
+TASK = {"operations": "100Mf"}
+PICKY_MARKET = MARKET._replace(options={"tasks": [TASK] * 4 + [{**TASK, "reserve": 0.5}]})  # nobody meets that reserve
 
 # ALL and LAST stand for the servers, whose names depend on their groups.
 HALT = {"behaviour": "crash", "agents": "ALL", "at": "4200ms"}
 CUT = {"link": "partition", "agents": "user", "at": "4200ms"}
+STEP_CUT = {"link": "partition", "agents": "user", "when": {"nth_on_link": "3..999999"}}
+IDLE = {"link": "slow", "agents": "user", "by": "1ms", "at": "9700ms", "when": {"nth": 999999}}
 SOUND = {
+    "a market that fails a fifth of its tasks": (PICKY_MARKET, [{**HALT, "agents": "LAST"}]),
+    "a fault that never acts, before tasks that nobody wants":
+        (MARKET._replace(options={"tasks": [TASK] * 20 + [{**TASK, "reserve": 0.5}] * 4}), [IDLE]),
     **{f"{name} without a fault": (system, []) for name, system in STREAMS.items()},
     **{f"{name} after a healed partition": (system, [{**CUT, "lasts": "2s"}]) for name, system in STREAMS.items()},
     **{f"{name} with one crashed server": (system, [{**HALT, "agents": "LAST"}])
@@ -65,7 +72,13 @@ BROKEN = {
     **{f"{name} without servers": (system, [HALT]) for name, system in {**STREAMS, "a batch": SALE}.items()},
     **{f"{name} that never had servers": (system, [{**HALT, "at": "0s"}]) for name, system in STREAMS.items()},
     **{f"{name} in a lasting partition": (system, [CUT]) for name, system in STREAMS.items()},
+    **{f"{name} cut off at a step": (system, [STEP_CUT]) for name, system in STREAMS.items() if system not in (MARKET, MODELS)},
+    "a market cut off at a step": (MARKET, [{**STEP_CUT, "when": {"nth_on_link": "12..999999"}}]),
+    "model calls cut off at a step": (MODELS, [{**STEP_CUT, "when": {"nth": "9..999999"}}]),
+    "an auctioneer that crashes at a step": (MARKET, [{"behaviour": "crash", "agents": "user", "when": {"nth": 30}}]),
+    "a partition before the last three tasks": (MARKET, [{**CUT, "at": "10400ms"}]),
     "a batch in a lasting partition": (SALE, [{**CUT, "at": "1500ms"}]),
+    "a partition just after a usual failure": (PICKY_MARKET, [{**CUT, "at": "4800ms"}]),
     "jobs that start and expire": (HURRIED_TEAM, [{"behaviour": "claim_and_idle", "agents": "server[1..3]", "at": "4200ms"}]),
     "a fork": (CONSENSUS, [{"behaviour": "two_faced", "agents": "server[0..1]"}]),
 }
@@ -106,6 +119,37 @@ class OneStandard(CliTest):
     @sizes.in_both_sizes
     def test_a_broken_system_fails_in_every_way(self):
         self.require(BROKEN, CHECK_FAILED)
+
+
+class SpentBudget(CliTest):
+    """Each budget lasts for less than half of the workload."""
+    CALLS = {"input_tokens": 1000, "output_tokens": 100}
+    CALLER = {"caller": {"budget": 0.01}}
+    USERS = {
+        "model_client": ({"calls": CALLS, **CALLER}, None),
+        "vote_requester": ({"samples": 1, "calls": CALLS, **CALLER}, None),
+        "auctioneer": ({"tasks": [{"calls": CALLS}]}, "bidder"),
+        "job_owner": ({"job": {"tasks": 1, "layers": 1, "calls": CALLS}}, "hierarchy_member")}
+
+    def require(self, code, user, fault):
+        options, worker = self.USERS[user]
+        priced = {"models": [{**MODEL, "prices": {"input": 1, "output": 1}}]}
+        groups = [{"group": "provider", "stack": ["model_provider"], "model_provider": priced},
+                  {"group": "user", "stack": [user], user: options, "workload": STREAM},
+                  *([{"group": "worker", "stack": [worker], worker: self.CALLER}] if worker else [])]
+        with self.subTest(user, fault=fault):
+            file = self.write("s.yaml", json.dumps({"edition": 4, "agents": groups, "faults": [fault]}))
+            result = json.loads(self.expect(code, self.conclave("run", file, "--json", "--no-trace", "--cause-runs=0")).stdout)
+            self.assertTrue(0 < result["performance"]["completed_share"] < 0.5)
+
+    def test_a_harmless_fault_does_not_make_it_a_stop(self):
+        for user in self.USERS:
+            self.require(OK, user, {"behaviour": "slow", "agents": "user", "by": "1ms", "from": "4200ms"})
+
+    @sizes.in_both_sizes
+    def test_a_budget_that_lost_calls_have_spent_excuses_nothing(self):
+        for user in sizes.sample(list(self.USERS), 4):
+            self.require(CHECK_FAILED, user, {"link": "partition", "agents": "provider", "at": "900ms"})
 
 
 if __name__ == "__main__":
