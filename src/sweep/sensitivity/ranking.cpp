@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/math/special_functions/erf.hpp>
 #include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -64,9 +65,21 @@ struct PairedMetric {
     return found;
   }
   bool is_rare() const { return unequal().size() < std::min(kUnequalPairsLeast, differences.size()); }
+  /// Fisher's randomisation test in its normal approximation, to which equal pairs add nothing.
+  bool has_consistent_signs(double confidence) const {
+    double sum = 0, squares = 0;
+    bool is_unanimous = !is_rare();
+    for (const double difference : unequal()) {
+      sum += after > before ? difference : -difference;
+      squares += difference * difference;
+      is_unanimous = is_unanimous && (difference > 0) == (after > before);
+    }
+    return is_unanimous || (sum > 0 && boost::math::erf(sum / std::sqrt(2 * squares)) > confidence);
+  }
   bool is_significant(double confidence) const {
     if (differences.size() < 2) return false;
-    const auto [mean, half_width] = estimate_mean(is_rare() ? differences : unequal(), confidence);
+    if (unequal().size() < differences.size()) return has_consistent_signs(confidence);
+    const auto [mean, half_width] = estimate_mean(differences, confidence);
     return (after > before ? mean : -mean) > half_width;
   }
   RankingJson relative() const {
