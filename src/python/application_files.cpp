@@ -9,20 +9,17 @@
 #include "core/reporting.hpp"
 #include "core/wording.hpp"
 #include "python/failures.hpp"
+#include "python/final_advisories.hpp"
 #include "python/library.hpp"
 #include "scenario/python/application_outputs.hpp"
 
 namespace conclave::python {
 namespace {
 
-class ApplicationFiles final : public WarningSource {
- public:
-  EventKinds interests() const override { return {}; }
-  void observe(const Event&) override {}
-
-  Advisories advisories(const RunFacts& facts) const override {
+class ApplicationFiles final : public FinalAdvisories {
+ protected:
+  Advisories collect(const RunFacts& facts) const override {
     Advisories found;
-    if (!is_python_execution()) return found;
     if (ApplicationOutputs* outputs = ApplicationOutputs::current()) outputs->collect(written_files(facts.roster));
     for (const Object& each : elements_of(runtime("changed_real_files")().get()))
       add_real_changes(each, facts.roster.name(each["agent"].as<AgentId>()), found);

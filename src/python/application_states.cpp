@@ -18,6 +18,7 @@
 #include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "python/failures.hpp"
+#include "python/final_advisories.hpp"
 #include "python/library.hpp"
 #include "scenario/python/python_checks.hpp"
 
@@ -150,14 +151,10 @@ class ApplicationsOutcome final : public Outcome {
 };
 
 /// The notes that run/judge/application_warnings.hpp can turn into warnings.
-class ApplicationNotes final : public WarningSource {
- public:
-  EventKinds interests() const override { return {}; }
-  void observe(const Event&) override {}
-
-  Advisories advisories(const RunFacts& facts) const override {
+class ApplicationNotes final : public FinalAdvisories {
+ protected:
+  Advisories collect(const RunFacts& facts) const override {
     Advisories found;
-    if (!is_python_execution()) return found;
     for (const Object& each : elements_of(runtime("logged_connection_errors")().get()))
       found.note(kLoggedConnectionError, each["text"].as<std::string>(),
                  {{"agents", each["agents"].as<std::vector<std::string>>()},

@@ -10,34 +10,29 @@
 #include "core/setting_scope.hpp"
 #include "core/wording.hpp"
 #include "observe/delivery/copy_book.hpp"
-#include "words/delivery/policies.hpp"
 
 namespace conclave {
 namespace {
 
-/// Layers that only retransmit or deduplicate deliver a message as soon as they confirm it.
-bool can_hold_back(const Traits& layer) {
-  return layer.stack.role != StackRole::reliability && layer.stack.role != StackRole::deduplication;
-}
-
-/// A durable layer can confirm a message before it delivers it. So can a user's layer, or a protocol without layers.
-bool can_hold_back(const NetworkEstimate& estimate, const Group& group) {
-  const std::vector<const ComponentInfo*> layers = stack_layers(estimate, group);
-  return layers.empty() || DeliveryPolicy::of(estimate, group).durable ||
-         std::ranges::any_of(
-             layers, [](const ComponentInfo* layer) { return !layer->built_in || can_hold_back(layer->traits); });
+/// A shipped layer that only retransmits or deduplicates delivers a message as soon as it confirms it, unless it is
+/// durable. Any other layer may deliver it later, and so may a protocol without layers.
+bool can_hold_back(const std::vector<const ComponentInfo*>& layers, const auto& options_of) {
+  return layers.empty() || std::ranges::any_of(layers, [&](const ComponentInfo* layer) {
+           const StackRole role = layer->traits.stack.role;
+           return !layer->built_in || (role != StackRole::reliability && role != StackRole::deduplication) ||
+                  option_in<bool>(options_of(layer->name), "durable") == true;
+         });
 }
 
 bool may_delay_delivery(const SettingScope& scope) {
   if (scope.holds("faulty is true")) return true;
-  for (const Value* group : scope.groups()) {
+  return std::ranges::any_of(scope.groups(), [](const Value* group) {
+    std::vector<const ComponentInfo*> layers;
     const Value* stack = group->find("stack");
     for (std::size_t i = 0; stack && i + 1 < stack->items.size(); i++)
-      if (const std::string& layer = stack->items[i].text;
-          can_hold_back(traits_of(LayerKind::kName, layer)) || option_in<bool>(group->find(layer), "durable") == true)
-        return true;
-  }
-  return false;
+      if (const ComponentInfo* layer = find_component(LayerKind::kName, stack->items[i].text)) layers.push_back(layer);
+    return can_hold_back(layers, [group](std::string_view layer) { return group->find(layer); });
+  });
 }
 
 class SenderBelief final : public DeliveryChecker, public TimeDemand, public OwnDeadlines {
@@ -56,8 +51,11 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand, public Own
   };
   SenderBelief(const Options& options, const RunFacts& facts)
       : DeliveryChecker(options, facts), within_(options.within) {
-    for (const Group& group : facts.roster.groups())
-      if (within_ > Duration::zero() && can_hold_back(facts.estimate, group)) holding_.push_back(group.agents);
+    for (const Group& group : facts.roster.groups()) {
+      const auto options_of = [&](std::string_view layer) { return facts.estimate.options(group.name, layer); };
+      if (within_ > Duration::zero() && can_hold_back(stack_layers(facts.estimate, group), options_of))
+        holding_.push_back(group.agents);
+    }
   }
 
   void observe(const Event& event) override {

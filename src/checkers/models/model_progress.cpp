@@ -6,6 +6,7 @@
 
 #include <string>
 
+#include "checkers/met_bound.hpp"
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
 #include "core/liveness_options.hpp"
@@ -66,6 +67,8 @@ class ModelProgress final : public Checker {
     const CaseCounts& cases = tally_.cases();
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
+      verdict.reworded = fmt::format("{} of {} requests {}missed their deadline. The first: {}", cases.violated,
+                                     judged_, options_.complete ? "failed or " : "", verdict.detail);
       verdict.detail = fmt::format("{} of {} requests: {}", cases.violated, judged_, verdict.detail);
       verdict.values.emplace_back("count", cases.violated);
       return verdict;
@@ -75,9 +78,7 @@ class ModelProgress final : public Checker {
     if (failed_ > 0) detail += fmt::format(", {} of them with a failure", failed_);
     if (cases.undecided > 0) detail += fmt::format("; {} others are not due before the end", cases.undecided);
     if (lost_ > 0) detail += fmt::format("; {} others were lost with their client", lost_);
-    if (older_ && older_->has_excused()) detail += kQueuedWorkText;
-    std::string reworded = heal_at_ > kStartOfRun ? detail + "; the time before `heal_at` does not count" : "";
-    return {.detail = std::move(detail), .judged = judged_, .reworded = std::move(reworded)};
+    return met_bound(std::move(detail), judged_, older_ && older_->has_excused(), heal_at_);
   }
 
   void judge(const WorkUnit& request, Time end) {
