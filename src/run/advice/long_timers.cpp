@@ -58,6 +58,20 @@ std::optional<Advisory> outlasting_timers_warning(const std::vector<DerivedTimer
                   {{"options", paths}, {"stop_at_ns", stop_at}});
 }
 
+/// True if even the fastest unit that missed the first half of the stall took nearly as long as the stall.
+bool is_one_ordinary_latency(const TimeWindow& stall, const WorkLedger& ledger) {
+  const Duration length = stall.until - stall.from;
+  Duration fastest = Duration::max();
+  for (const WorkLedger::Entry& entry : ledger.entries()) {
+    if (entry.account->kind().role == WorkRole::auxiliary) continue;
+    entry.account->each(ledger.end(), [&](const WorkUnit& unit) {
+      if (unit.state == WorkState::completed && (unit.ended <= stall.from || unit.offered >= stall.from + length / 2))
+        fastest = std::min(fastest, unit.ended - unit.offered);
+    });
+  }
+  return fastest != Duration::max() && fastest >= length / 4 * 3;
+}
+
 /// Events do not say which option a timer belongs to. So this names each long timer whose length fits the time from an
 /// agent's lasting fault to the end of the longest stall.
 std::optional<Advisory> stalling_timer_note(std::vector<DerivedTimer> timers, const WorkLedger& ledger,
@@ -75,6 +89,7 @@ std::optional<Advisory> stalling_timer_note(std::vector<DerivedTimer> timers, co
     });
   });
   if (timers.empty() || length < kNotedWaitMin || stall.until >= ledger.end()) return std::nullopt;
+  if (is_one_ordinary_latency(stall, ledger)) return std::nullopt;
   std::vector<std::string> named;
   named.reserve(timers.size());
   for (const DerivedTimer& timer : timers) named.push_back(fmt::format("`{}` ({})", timer.path, rounded(timer.value)));
