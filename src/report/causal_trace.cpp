@@ -121,6 +121,20 @@ std::string_view CausalTrace::glance(const CausalTraceRow& row) const {
   return row.arrival() ? text(row) : events_.texts.glance(row.text_begin, row.text_size);
 }
 
+void CausalTrace::name_protocols(const Value& scenario) {
+  const Value* groups = scenario.find("agents");
+  if (!groups) return;
+  for (const Value& group : groups->items) {
+    const Value *name = group.find("group"), *stack = group.find("stack");
+    if (name && stack && !stack->items.empty()) protocols_[name->text] = stack->items.back().text;
+  }
+}
+
+std::string_view CausalTrace::protocol_of(AgentId id) const {
+  const auto found = protocols_.find(roster_.group_of(id).name);
+  return found == protocols_.end() ? std::string_view() : found->second;
+}
+
 std::string_view CausalTrace::phrase(const CausalTraceRow& row) const {
   const auto found = phrases_.find(subject(row));
   return found == phrases_.end() ? std::string_view() : found->second;

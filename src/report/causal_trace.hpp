@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/fault_events.hpp"
+#include "core/value.hpp"
 #include "report/causal_events.hpp"
 #include "trace/trace_reader.hpp"
 
@@ -21,6 +22,11 @@ class CausalTrace {
   /// Reads a trace, in canonical order. Throws TraceError with the line that is damaged.
   explicit CausalTrace(const std::filesystem::path& trace);
   CausalTrace(const TraceReader& header, CausalEvents events);
+
+  /// A trace does not name its protocols, so they are taken from the scenario of its run.
+  void name_protocols(const Value& scenario);
+  /// The innermost protocol of an agent; empty if it has not been named.
+  std::string_view protocol_of(AgentId id) const;
 
   const Roster& roster() const { return roster_; }
   /// See TraceReader::has_fault_classes().
@@ -54,6 +60,7 @@ class CausalTrace {
   bool has_fault_classes_ = false, names_sources_ = false;
   CausalEvents events_;
   std::map<std::string, std::string> phrases_;
+  std::map<std::string, std::string> protocols_;  ///< by group
 };
 
 }  // namespace conclave

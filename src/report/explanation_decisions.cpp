@@ -183,9 +183,9 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
   const CausalRows& rows = trace.rows();
   const std::array<Side, 2> sides{side_of(trace, std::min(first, second)), side_of(trace, std::max(first, second))};
   ShortNames names;
-  Explanation story{.sides = {"a", "b"}};
+  Explanation story{.sides = {"value A", "value B"}};
   for (std::size_t i = 0; i < 2; i++) {
-    const std::string name(1, static_cast<char>('a' + i));
+    const std::string& name = story.sides[i];
     names.emplace(sides[i].digest, name);
     story.values.emplace_back(name, meaning_of(trace, sides[i].digest));
   }
@@ -213,9 +213,10 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
   if (!both.empty()) story.steps.push_back(step_of_both(trace, both, sides));
   const std::string one = trace.roster().name(agent(rows[sides[0].decided].agent));
   const std::string other = trace.roster().name(agent(rows[sides[1].decided].agent));
-  story.sentence =
-      fmt::format("{} decided {} for slot {}: a (view {}) and b (view {}).", one == other ? one : one + " and " + other,
-                  one == other ? "two values" : "different values", sides[0].slot, sides[0].view, sides[1].view);
+  const std::string_view view = view_word(trace.protocol_of(agent(rows[sides[0].decided].agent)));
+  story.sentence = fmt::format(
+      "{} decided {} for slot {}: A ({} {}) and B ({} {}).", one == other ? one : one + " and " + other,
+      one == other ? "two values" : "different values", sides[0].slot, view, sides[0].view, view, sides[1].view);
   return story;
 }
 

@@ -164,8 +164,8 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
     const std::string_view subject = trace.subject(rows[i]);
     if (subject == "proposed" && names.empty()) {
       const std::string_view digest = LineFields::find_text(trace.text(rows[i]), "digest");
-      names.emplace(digest, "a");
-      story.values.emplace_back("a", digest);
+      names.emplace(digest, "value A");
+      story.values.emplace_back("value A", digest);
     }
     const bool end = subject == course.end;
     if (end || (story.steps.size() + 1 < steps_max && told.insert(subject).second))

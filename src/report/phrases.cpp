@@ -6,6 +6,7 @@
 #include <charconv>
 #include <iterator>
 
+#include "core/component.hpp"
 #include "core/disk_events.hpp"
 #include "core/units.hpp"
 #include "core/utf8.hpp"
@@ -77,13 +78,22 @@ std::string fill_phrase(std::string_view words, std::string_view json, const Ros
 
 }  // namespace
 
-std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
+std::string_view view_word(std::string_view protocol) {
+  return traits_of(ProtocolKind::kName, protocol).replica.quorum == QuorumRule::majority ? "term" : "view";
+}
+
+std::string event_words(std::string_view name, std::string_view json, const Roster& roster, std::string_view protocol,
                         const ShortNames& short_names) {
   // Without writes or records there is nothing to count. An application, for one, keeps its state in files instead.
   if (name == DiskInterrupted::kName && value_at(json, "unsynced") == "0") return "stops, and loses its memory";
   if (name == DiskRecovered::kName && value_at(json, "records") == "0") return "restarts as a new process";
   const auto phrase = std::ranges::find(phrases(), name, &Phrase::record);
-  return phrase == phrases().end() ? "emits " + spoken(name) : fill_phrase(phrase->words, json, roster, short_names);
+  if (phrase == phrases().end()) return "emits " + spoken(name);
+  std::string words(phrase->words);
+  constexpr std::string_view kNumberedView = "view {view}";
+  if (const std::size_t at = words.find(kNumberedView); at != words.npos)
+    words.replace(at, kNumberedView.size(), std::string(view_word(protocol)) + " {view}");
+  return fill_phrase(words, json, roster, short_names);
 }
 
 std::string_view value_at(std::string_view object, std::string_view path) {
@@ -118,7 +128,9 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
       if (trace.subject(row) == "job_accepted") return who + " " + job_result_words(trace, row);
       if (const std::string_view phrase = trace.phrase(row); !phrase.empty())
         return who + " " + fill_phrase(phrase, trace.text(row), trace.roster(), short_names);
-      return who + " " + shown_finding(event_words(trace.subject(row), trace.text(row), trace.roster(), short_names));
+      return who + " " +
+             shown_finding(event_words(trace.subject(row), trace.text(row), trace.roster(),
+                                       trace.protocol_of(agent(row.agent)), short_names));
   }
   return who;
 }

@@ -13,15 +13,19 @@
 
 namespace conclave {
 
-/// Maps digests to the short names that the reader sees, such as `5e1aab3d28a6f7d7` to `a`.
+/// Maps digests to the short names that the reader sees, such as `5e1aab3d28a6f7d7` to `value A`.
 using ShortNames = std::map<std::string, std::string, std::less<>>;
 
-/// Describes one event: `replica[3] decides a for slot 1 in view 0`, or `client[0] sends request to replica[0]`.
+/// Describes one event: `replica[3] decides value A for slot 1 in view 0`, or `client[0] sends request to replica[0]`.
 std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const ShortNames& short_names = {});
 
-/// An emitted record without its agent: `decides a for slot 1 in view 0`. `json` has its fields.
-std::string event_words(std::string_view name, std::string_view json, const Roster& roster,
+/// An emitted record without its agent: `decides value A for slot 1 in view 0`. `json` has its fields, and `protocol`
+/// is that of the agent.
+std::string event_words(std::string_view name, std::string_view json, const Roster& roster, std::string_view protocol,
                         const ShortNames& short_names = {});
+
+/// "term" for a protocol with majority quorums, as in Raft, and otherwise "view".
+std::string_view view_word(std::string_view protocol);
 
 /// Describes an instant in a few sentences: the records emitted then, and the losses of messages sent then. If there
 /// are none, it describes the agents' inputs.

@@ -11,6 +11,7 @@
 #include <sstream>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/json.hpp"
 #include "core/params.hpp"
 #include "core/result_units.hpp"
@@ -163,8 +164,12 @@ Columns::Stream line_of_file(const fs::path& file) {
 Json roster_json(const CausalTrace& trace) {
   const Roster& roster = trace.roster();
   Json groups = Json::array(), faulty = Json::array(), byzantine = Json::array();
-  for (const Group& group : roster.groups())
+  for (const Group& group : roster.groups()) {
     groups.push_back({{"name", group.name}, {"first", index(group.agents.first)}, {"count", group.agents.count}});
+    const std::string_view protocol = group.agents.count > 0 ? trace.protocol_of(group.agents.first) : "";
+    if (traits_of(ProtocolKind::kName, protocol).replica.quorum != QuorumRule::undeclared)
+      groups.back()["view_word"] = view_word(protocol);
+  }
   for (const AgentId id : AgentRange{agent(0), roster.size()}) {
     if (!roster.honest(id)) faulty.push_back(index(id));
     if (!roster.truthful(id)) byzantine.push_back(index(id));
@@ -173,11 +178,19 @@ Json roster_json(const CausalTrace& trace) {
   return {{"groups", std::move(groups)}, {"faulty", std::move(faulty)}, {"byzantine", std::move(byzantine)}};
 }
 
+/// The run must have a trace.
+CausalTrace required_trace(const RunResults& run) {
+  CausalTrace trace = run.packed ? packed_trace(run.folder) : CausalTrace(find_trace(run.folder));
+  Diagnostics none;  // it has been read before
+  trace.name_protocols(parse_yaml(read_text(run.folder / "scenario.yaml"), none).value_or(Value()));
+  return trace;
+}
+
 /// The trace, or nothing when the run was made without one.
-std::optional<CausalTrace> trace_of(const fs::path& folder) {
+std::optional<CausalTrace> trace_of(const RunResults& run) {
   std::error_code ignored;
   for (const std::string_view name : {kTraceFile, kCompressedTraceFile})
-    if (fs::is_regular_file(folder / name, ignored)) return CausalTrace(folder / name);
+    if (run.packed || fs::is_regular_file(run.folder / name, ignored)) return required_trace(run);
   return std::nullopt;
 }
 
@@ -198,17 +211,12 @@ Json applicable_checks(const Json& verdict, const std::string& scenario) {
 /// What held, when nothing was broken.
 std::string sentence_of_pass(const Json& checks) {
   if (checks.empty()) return "The scenario has no checks.";
-  std::uint64_t judged = 0;
   std::size_t untested = 0;
-  for (const Json& check : checks) {
-    judged += check.value("cases", Json::object()).value("held", check.value("judged", std::uint64_t{0}));
-    if (check.value("kind", "") == "vacuous") untested++;
-  }
+  for (const Json& check : checks) untested += check.value("kind", "") == "vacuous";
   const std::size_t held = checks.size() - untested;
   if (held == 0) return "No check was tested.";
-  std::string text = held == 1 ? "The one check holds" : fmt::format("All {} checks hold", held);
-  if (untested > 0) text = fmt::format("{} of {} checks {}", held, checks.size(), held == 1 ? "holds" : "hold");
-  if (judged > 0) text += fmt::format(", over {} examined cases", rounded_count(judged));
+  std::string text = held == 1 ? "The one check passes" : fmt::format("All {} checks pass", held);
+  if (untested > 0) text = fmt::format("{} of {} checks {}", held, checks.size(), held == 1 ? "passes" : "pass");
   if (untested > 0) text += fmt::format("; {} {} untested", untested, untested == 1 ? "was" : "were");
   return text + ".";
 }
@@ -438,7 +446,7 @@ ReportPage report_of_run(const RunResults& run) {
   about["of"] = "run";
   Diagnostics none;  // it has been read before
   const Value resolved = parse_yaml(about["scenario"].get_ref<const std::string&>(), none).value_or(Value());
-  const std::optional<CausalTrace> trace = run.packed ? packed_trace(run.folder) : trace_of(run.folder);
+  const std::optional<CausalTrace> trace = trace_of(run);
   const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);
   const Explanation& story = explained.story;
   Columns columns;
@@ -472,7 +480,7 @@ ReportPage report_of_run(const RunResults& run) {
 }
 
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame) {
-  const CausalTrace trace = run.packed ? packed_trace(run.folder) : CausalTrace(find_trace(run.folder));
+  const CausalTrace trace = required_trace(run);
   const std::string scenario = read_text(run.folder / "scenario.yaml");
   auto [story, down, faults, check] =
       explain_run(frame ? Json{{"checks", Json::array()}} : read_json(run.folder / kVerdictFile), scenario, &trace);
@@ -497,7 +505,7 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
   const std::optional<Parting> parting = find_parting(find_trace(a.folder), find_trace(b.folder), 0, compared);
   Json about{{"of", "two"}, {"runs", Json::array()}};
   for (const RunResults* run : {&a, &b}) {
-    const std::optional<CausalTrace> trace = trace_of(run->folder);
+    const std::optional<CausalTrace> trace = trace_of(*run);
     Json side = results_json(*run);
     const ExplainedRun story = explain_run(side["verdict"], side["scenario"], &*trace);
     side["story"] = story_json(story, trace, std::vector<std::uint32_t>(trace->rows().size()));

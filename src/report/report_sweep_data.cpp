@@ -289,6 +289,7 @@ class SweepPages {
                       {"shape", name_of(metric->shape)},
                       {"entry_of", metric->entry_of},
                       {"is_time", step_times_.contains(metric->entry_of)},
+                      {"is_duration", metric->is_duration()},
                       {"estimates", std::move(estimates)}});
     }
     return list;

@@ -52,13 +52,13 @@ std::string aligned_rows(const TextRows& rows) {
 /// The letters that qualify a mean.
 class CaveatMarks {
  public:
-  /// `complete` is false if some runs of the point are not done.
-  std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete) {
+  /// `complete` is false if some runs of the point are not done. Only a duration omits incomplete work.
+  std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete, bool is_duration) {
     std::string found;
     if (estimate.half_width && estimate.values > 1) widest_ = std::max(widest_.value_or(0), *estimate.half_width);
     if (caveats.session_limited > 0)
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
-    if (caveats.incomplete > 0)
+    if (caveats.incomplete > 0 && is_duration)
       found += use('I', "incomplete: a run has failed, dropped or overdue work, which its latency omits");
     if (estimate.values < caveats.with_results || !complete)
       found += use('M', "missing: some runs are not done, or lack the metric");
@@ -184,7 +184,8 @@ class SweepComparison {
       const std::size_t point = *limit.found;
       rows.back().push_back(fmt::format("{} of {}{}", summary_.progress.met_runs(plan_, point).value_or(0),
                                         plan_.repetitions,
-                                        marks_.of(statistics_.caveats(point), {.values = plan_.repetitions}, true)));
+                                        marks_.of(statistics_.caveats(point), {.values = plan_.repetitions}, true,
+                                                  std::ranges::any_of(metrics, &MetricSamples::is_duration))));
       for (const MetricSamples* metric : metrics)
         rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
     }
@@ -258,9 +259,9 @@ class SweepComparison {
       std::string &mean = means.emplace_back(), &difference = differences.emplace_back();
       if (own == cells_.end()) continue;
       const PointEstimate estimate = metric.at(own->second);
-      mean =
-          estimate_text(estimate, factor, false) + marks_.of(statistics_.caveats(own->second), estimate,
-                                                             summary_.progress.of_point(plan_, own->second).complete());
+      mean = estimate_text(estimate, factor, false) +
+             marks_.of(statistics_.caveats(own->second), estimate,
+                       summary_.progress.of_point(plan_, own->second).complete(), metric.is_duration());
       present = true;
       has_intervals_ = has_intervals_ || estimate.interval;
       if (first == cells_.end() || first == own) continue;
@@ -376,7 +377,8 @@ std::string point_table(const std::vector<MetricSamples>& metrics, const PointCa
     const auto [unit, factor] = metric.display_unit();
     const PointEstimate estimate = metric.at(0);
     rows.emplace_back().push_back(metric_heading(metric, unit));
-    rows.back().push_back(estimate_text(estimate, factor, false) + marks.of(caveats, estimate, complete));
+    rows.back().push_back(estimate_text(estimate, factor, false) +
+                          marks.of(caveats, estimate, complete, metric.is_duration()));
   }
   return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" + marks.legend();
 }

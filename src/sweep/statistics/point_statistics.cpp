@@ -1,6 +1,7 @@
 #include "sweep/statistics/point_statistics.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
@@ -57,6 +58,7 @@ PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline)
 
 std::pair<std::string, double> MetricSamples::display_unit() const {
   using Scale = std::vector<std::pair<std::string, double>>;
+  constexpr double kHoursFromNs = 1e13;  // as in rounded()
   if (share) return {"%", 0.01};
   std::vector<double> means;
   for (const auto& [point, samples] : samples_) {
@@ -66,15 +68,20 @@ std::pair<std::string, double> MetricSamples::display_unit() const {
   }
   std::ranges::sort(means);
   const double typical = means.empty() ? 0 : means[means.size() / 2];
-  for (const Scale& scale : {Scale{{"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}},
+  for (const Scale& scale : {Scale{{"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"h", 3600e9}},
                              Scale{{"B", 1}, {"kB", 1e3}, {"MB", 1e6}, {"GB", 1e9}}}) {
     const auto own = std::ranges::find(scale, unit, &Scale::value_type::first);
     if (own == scale.end() || typical == 0) continue;
     std::size_t chosen = 0;
     while (chosen + 1 < scale.size() && scale[chosen + 1].second <= typical * own->second) chosen++;
+    if (scale[chosen].first == "h" && typical * own->second < kHoursFromNs) chosen--;
     return {scale[chosen].first, scale[chosen].second / own->second};
   }
   return {unit == "1" ? "" : unit, 1};
+}
+
+bool MetricSamples::is_duration() const {
+  return std::ranges::count(std::array{"ns", "us", "µs", "ms", "s", "min", "h"}, unit) > 0;
 }
 
 void PointCaveats::add(const RunVerdict& verdict) {

@@ -32,6 +32,8 @@ class MetricSamples {
   PointEstimate difference(std::size_t point, std::size_t baseline) const;
   /// The unit that suits the median of the means, and its size in `unit`. That of a count is empty.
   std::pair<std::string, double> display_unit() const;
+  /// A duration, such as a latency, covers only the work that was completed.
+  bool is_duration() const;
 
  private:
   /// The value that stands for 100%, if it is a share.

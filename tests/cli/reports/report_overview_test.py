@@ -80,7 +80,7 @@ class Overview(Pages):
         verdict["advisories"] = [{"values": {"group": "client", "never_offered": 9}}]
         self.write("out/verdict.json", json.dumps(verdict))
         self.open(self.report("out"))
-        self.assertIn("3 of 4 checks hold, over 6 examined cases; 1 was untested.", self.text("h1"))
+        self.assertIn("3 of 4 checks pass; 1 was untested.", self.text("h1"))
         self.assertEqual([["? untested", "0", "5", "7"], ["✔ pass", "2", "5", "7"]],
                          [[row[key] for key in ("verdict", "cases checked", "skipped", "undecided")]
                           for row in self.rows("checks")[:2]])

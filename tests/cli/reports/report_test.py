@@ -47,14 +47,18 @@ class Pages(CliTest):
             .map(row => [...row.cells].map(cell => cell.innerText))""")
         return [dict(zip(titles, row)) for row in rows]
 
-    def plotted(self, title):
-        """The rows of the CSV file that the figure offers."""
-        text = self.browser.run(f"""new Promise(done => {{
+    def exported(self, title, kind):
+        """The text of the CSV or SVG file that the figure offers."""
+        return self.browser.run(f"""new Promise(done => {{
             URL.createObjectURL = blob => {{ blob.text().then(done); return "#"; }};
             HTMLAnchorElement.prototype.click = () => {{}};
             const figure = [...document.querySelectorAll("figure")].find(one => one.innerText.includes({title!r}));
-            [...figure.querySelectorAll("button")].find(button => button.innerText === "CSV").click();
+            [...figure.querySelectorAll("button")].find(button => button.innerText === {kind!r}).click();
         }})""")
+
+    def plotted(self, title):
+        """The rows of the figure's CSV file."""
+        text = self.exported(title, "CSV")
         return [[float(cell) if cell else None for cell in row] for row in list(csv.reader(io.StringIO(text)))[1:]]
 
 
@@ -62,7 +66,7 @@ class Run(Pages):
     def test_that_fails_is_explained_on_the_first_screen(self):
         self.open(self.report(TWO_FACED))
         self.assertEqual("FAIL replica[3] and replica[5] decided different values for slot 1: "
-                         "a (view 0) and b (view 0).", self.text("h1").replace("\n", ""))
+                         "A (view 0) and B (view 0).", self.text("h1").replace("\n", ""))
         causes = self.text(".causes")
         self.assertIn("replica[0..2] have voted for both", causes)
         self.assertIn("two faced", causes)
@@ -73,7 +77,7 @@ class Run(Pages):
     def test_of_a_folder_names_a_command_that_repeats_it(self):
         first = self.run_json(self.write("a.yaml"), "--set", "agents.client.workload.requests=2", "--out", "out")
         self.open(self.report("out"))
-        self.assertIn("All 4 checks hold", self.text("h1"))
+        self.assertIn("All 4 checks pass", self.text("h1"))
         command = self.text(".command code").split()
         self.assertEqual("conclave", command[0])
         self.assertEqual(first["fingerprint"], self.run_json(*command[2:], "--out", "again")["fingerprint"])
@@ -81,7 +85,7 @@ class Run(Pages):
     def test_without_a_trace_says_so(self):
         self.run_json(self.write("a.yaml"), "--out", "out", "--no-trace")
         self.open(self.report("out"))
-        self.assertIn("All 4 checks hold", self.text("h1"))
+        self.assertIn("All 4 checks pass", self.text("h1"))
         self.assertIn("without a trace", self.text("main"))
         self.assertIn("quorums by phase", self.text("main"))
 

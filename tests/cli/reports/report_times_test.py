@@ -58,7 +58,7 @@ class DrawnTimes(Pages):
         for expected, shown in ((timing["wait_ns"]["mean"], wait), (timing["latency_ns"]["mean"], wait + service),
                                 (timing["latency_ns"]["mean"], whole), (whole, mean), (timing["longest_gap_ns"], gap)):
             self.assertAlmostEqual(1, shown / expected, delta=5e-4)  # four digits
-        self.assertRegex(self.text("h1"), r"All \d+ checks hold")
+        self.assertRegex(self.text("h1"), r"All \d+ checks pass")
 
     def test_an_auction_shows_its_welfare_and_every_award(self):
         outcome = self.opened_starter("auction")["outcome"]["auction"]

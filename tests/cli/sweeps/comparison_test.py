@@ -66,7 +66,7 @@ class Designs(Comparison):
         said = self.conclave("sweep", "status", "merged.sqlite").stdout
         self.assertIn("conclave run sweep.yaml --seed 0 --set stop_at=2ms", said)
         self.assertIn("--set 'faults[0].mean=1ms'\n", said)
-        self.assertRegex(said, r"near +0 ± 0 F4 I")
+        self.assertRegex(said, r"near +0 ± 0 F4(?! I)")
         self.assertLessEqual({"noise [ms]", "failed runs"}, set(self.figure(source="merged.sqlite").itertext()))
 
     def test_arithmetic_keeps_units(self) -> None:

@@ -293,9 +293,12 @@ class Figures(Study):
                    figures=[{"y": {"of": "delay", "unit": "ms", "target": 0}}])
         self.assertNotIn("NaN", ElementTree.tostring(self.figure(), encoding="unicode"))
 
-    def test_marks_can_be_hidden(self) -> None:
-        for marks, shown in (({}, True), ({"marks": ["failed"]}, False)):
-            self.study(parameters=grid({LOSS: ["0%", "100%"]}), metrics=["performance.offered"], figures=[marks])
+    def test_undone_work_marks_only_latencies_and_can_be_hidden(self) -> None:
+        for metric, marks, shown in (("latency_ns.mean", {}, True), ("latency_ns.mean", {"marks": ["failed"]}, False),
+                                     ("offered", {}, False)):
+            self.study(parameters=grid({LOSS: ["0%", "80%"]}), metrics=[f"performance.{metric}"], figures=[marks])
+            said = self.conclave("sweep", "status", "sweep.yaml").stdout
+            self.assertEqual(metric != "offered", "incomplete: a run has" in said)
             self.assertEqual(shown, "hollow: work left undone" in self.figure().itertext())
 
     def test_plan_rejects_what_report_would(self) -> None:

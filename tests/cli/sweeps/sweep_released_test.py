@@ -112,7 +112,7 @@ class ReleasedWithStopRule(Sweeps):
 
 class ReleasedHalfDone(Sweeps):
     """`released_sweeps_COMMIT/`: the database has the second point, and the journal the first. `exported.csv` is its export."""
-    commit, marks = "0fb810b1", "F2 I"
+    commit = "0fb810b1"
 
     def setUp(self):
         super().setUp()
@@ -124,7 +124,7 @@ class ReleasedHalfDone(Sweeps):
             self.assertEqual((self.folder / "exported.csv").read_text(), self.export(source))
             self.expect(OK, self.conclave("report", source, "-o", "loss.svg"))
             self.assertIn("sent: 110.5 ± 57.2, from 2 values", (self.folder / "loss.svg").read_text())
-        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, rf"– M +110 ± 57 {self.marks}\n")
+        self.assertRegex(self.conclave("sweep", "status", "loss.yaml").stdout, r"– M +110 ± 57 F2\n")
         self.assertEqual(before, (self.folder / "results/loss.sqlite").read_bytes())
 
     def test_resumes_from_its_journal_and_with_this_program(self):
@@ -137,7 +137,7 @@ class ReleasedHalfDone(Sweeps):
 
 
 class HalfDoneByC6498d4c(ReleasedHalfDone):
-    commit, marks = "c6498d4c", "F2"  # it stored no kinds of warnings, which the mark I needs
+    commit = "c6498d4c"
 
 
 class HalfDoneBy3be71d5d(ReleasedHalfDone):

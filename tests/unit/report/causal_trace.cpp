@@ -173,18 +173,18 @@ TEST_CASE("story: two decisions hang on who has voted for both") {
   const TraceFile file(two_faced());
   const CausalTrace trace(file.path());
   const Explanation story = tell(trace, {{trace.find(6, 2, 2), trace.find(5, 1, 2)}, "detail"});
-  CHECK(story.sentence == "replica[1] and replica[2] decided different values for slot 1: a (view 0) and b (view 0).");
+  CHECK(story.sentence == "replica[1] and replica[2] decided different values for slot 1: A (view 0) and B (view 0).");
   std::string steps;
   for (const ExplanationStep& step : story.steps)
     steps += step.text + (step.fault.empty() ? "" : " !" + step.fault) + "\n";
   CHECK(steps ==
-        "replica[0] proposes a for slot 1 in view 0 !two_faced\n"
-        "replica[0] proposes b for slot 1 in view 0 !two_faced\n"
-        "replica[0..1], replica[3] vote for a: a quorum\n"
-        "replica[1] decides a for slot 1 in view 0\n"
-        "replica[0], replica[2..3] vote for b: a quorum\n"
+        "replica[0] proposes value A for slot 1 in view 0 !two_faced\n"
+        "replica[0] proposes value B for slot 1 in view 0 !two_faced\n"
+        "replica[0..1], replica[3] vote for value A: a quorum\n"
+        "replica[1] decides value A for slot 1 in view 0\n"
+        "replica[0], replica[2..3] vote for value B: a quorum\n"
         "replica[0], replica[3] have voted for both !two_faced\n"
-        "replica[2] decides b for slot 1 in view 0\n");
+        "replica[2] decides value B for slot 1 in view 0\n");
   const std::string picture = draw(trace, story);
   CHECK(picture.starts_with("<svg "));
   CHECK(picture.find("side1") != std::string::npos);

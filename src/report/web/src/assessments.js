@@ -1,7 +1,7 @@
 // How an auctioneer's estimates of its bidders' reliability change during a run.
 import { curve } from "./curve.js";
 import { h } from "./dom.js";
-import { seconds, spans } from "./plots.js";
+import { seconds, spans, timeAxis } from "./plots.js";
 import { count } from "./units.js";
 
 const LINES_MAX = 7;
@@ -19,8 +19,9 @@ export function assessments(title, trace, faults) {
   const shown = [...bidders.values()].sort((a, b) => a.last - b.last).slice(0, LINES_MAX).sort((a, b) => a.bidder - b.bidder);
   const times = [...new Set(shown.flatMap(({ estimates }) => [...estimates.keys()]))].sort((a, b) => a - b);
   if (times.length < 2) return null;
-  const lines = shown.map(({ bidder, estimates }) => ({ name: trace.nameOf(bidder), values: times.map((time) => estimates.get(time) ?? null) }));
+  // An estimate holds until the next one, so the times of other bidders are no gaps.
+  const lines = shown.map(({ bidder, estimates }) => ({ name: trace.nameOf(bidder), values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
   return h("div", {},
-    curve({ title, x: { name: "time [s]", values: times.map(seconds) }, y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: spans(faults) }),
+    curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: spans(faults) }),
     bidders.size > LINES_MAX && h("p", { class: "note" }, `The plot shows the ${LINES_MAX} of ${count(bidders.size)} bidders with the lowest last estimates.`));
 }

@@ -3,7 +3,7 @@ import uPlot from "uplot";
 import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
-import { tickLabel, ticks } from "./units.js";
+import { quantity, rounded, tickLabel, ticks, timeUnit } from "./units.js";
 
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
 const CHARACTER_WIDTH = 7.5; // of a 12 px font, at most
@@ -17,11 +17,43 @@ function yRange(lines) {
   return margin > 0 ? [low < 0 ? low - margin : 0, high > 0 ? high + margin : 0] : [0, 1];
 }
 
-function xRange({ values }) {
-  const [from, until] = [values[0], values[values.length - 1]];
+function xRange({ values, range }) {
+  const [from, until] = range ?? [values[0], values[values.length - 1]];
   const margin = from === until ? Math.abs(from) / 2 || 1 : 0;
   return [from - margin, until + margin];
 }
+
+/** The `title` of an axis, and the function that converts its values. An axis of times takes the unit that suits its largest value. */
+function suitableAxis(name, givenUnit, largest) {
+  if (!givenUnit) return { title: name, convert: (value) => value };
+  const given = quantity(`1${givenUnit}`);
+  const { unit, factor } = timeUnit((largest || 1) * given);
+  return { title: `${name} [${unit}]`, convert: (value) => (value == null ? null : (value * given) / factor) };
+}
+
+function inSuitableUnits({ x, y, yUnit, lines, faults = [], ...rest }) {
+  const [across, up] = [suitableAxis(x.name, x.unit, xRange(x)[1]), suitableAxis(y, yUnit, yRange(lines)[1])];
+  return {
+    ...rest,
+    x: { name: across.title, values: x.values.map(across.convert), range: x.range?.map(across.convert) },
+    y: up.title,
+    lines: lines.map((line) => ({ ...line, name: line.name === y ? up.title : line.name, values: line.values.map(up.convert) })),
+    faults: faults.map((span) => span.map(across.convert)),
+  };
+}
+
+/** The indices of a line's values, in groups that are joined by a stroke. A missing value ends a group. */
+function segmentsOf({ values, spansGaps }) {
+  const segments = [[]];
+  values.forEach((value, i) => {
+    if (value != null) segments[segments.length - 1].push(i);
+    else if (!spansGaps) segments.push([]);
+  });
+  return segments.filter((segment) => segment.length > 0);
+}
+
+/** The indices of the values that get a dot. A value between two gaps needs one, because it has no stroke. */
+const dotsOf = (line) => segmentsOf(line).filter((segment) => line.dots || line.values.length < 40 || segment.length === 1).flat();
 
 const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 1) * CHARACTER_WIDTH;
 
@@ -44,10 +76,10 @@ function drawing(shown) {
   const keys = lines.map((line, i) => ({ fill: style.getPropertyValue(COLOURS[i % COLOURS.length]).trim(), text: line.name }));
   const curves = lines.map((line, i) => {
     const stroke = keys[i].fill;
-    const points = x.values.flatMap((value, j) => (line.values[j] == null ? [] : [[across(value), up(line.values[j])]]));
+    const place = (j) => [across(x.values[j]), up(line.values[j])];
     return [
-      !line.dots && svg("polyline", { points: points.join(" "), fill: "none", stroke, "stroke-width": 1.6 }),
-      (line.dots || points.length < 40) && points.map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
+      !line.dots && segmentsOf(line).map((segment) => svg("polyline", { points: segment.map(place).join(" "), fill: "none", stroke, "stroke-width": 1.6 })),
+      dotsOf(line).map(place).map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
     ];
   });
   const plot = svg("svg", { viewBox: `0 0 ${width} ${height}` }, shades,
@@ -72,6 +104,8 @@ function paintFaults(plot, faults) {
   }
 }
 
+const legendValue = (_, value) => (value == null ? "" : rounded(value, 6));
+
 function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
   const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { stroke: colour("--line") }, labelSize: 20 };
   const whole = (from, until) => from <= x.values[0] && until >= x.values[x.values.length - 1];
@@ -83,15 +117,16 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
       y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show)) },
     },
     axes: [
-      { ...axis, label: x.name, size: 34 },
+      { ...axis, label: x.name, values: (_, marks) => marks.map(tickLabel), size: 34 },
       { ...axis, label: y, values: (_, marks) => marks.map(tickLabel), size: (_, labels) => labelWidth(labels ?? []) + 20 },
     ],
-    series: [{ label: x.name }, ...lines.map((line, i) => ({
+    series: [{ label: x.name, value: legendValue }, ...lines.map((line, i) => ({
       label: line.name,
       stroke: colour(COLOURS[i % COLOURS.length]),
       width: line.dots ? 0 : 1.6,
-      spanGaps: true,
-      points: line.dots ? { show: true, size: 5, fill: colour(COLOURS[i % COLOURS.length]) } : { show: x.values.length < 40 },
+      value: legendValue,
+      spanGaps: Boolean(line.spansGaps),
+      points: line.dots ? { show: true, size: 5, fill: colour(COLOURS[i % COLOURS.length]) } : { show: true, filter: dotsOf(line) },
     }))],
     hooks: { drawClear: [(plot) => paintFaults(plot, faults)] },
   };
@@ -99,18 +134,22 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
 
 /**
  * A figure.
- * - `x` is { name, values }: the values ascend.
- * - `y` is the title of the y axis, with its unit.
- * - `lines` are { name, values, dots? }: a value or null for each x.
+ * - `x` is { name, values, unit?, range? }: the values ascend. The range is read when the plot is drawn, after the page is complete.
+ * - `y` is the title of the y axis.
+ * - `x.unit` and `yUnit` are given for times. The CSV file has these units, whereas the plot chooses suitable ones.
+ * - `lines` are { name, values, dots?, spansGaps? }: a value or null for each x.
  * - `faults` are intervals [from, until] on the x axis.
  */
 export function curve(shown) {
-  const { title, x, y, lines } = shown;
+  const { title, x, y, yUnit, lines } = shown;
   const holder = h("div", { role: "img", "aria-label": `${title}: ${y} against ${x.name}. The CSV file has the values.` });
+  const key = h("div", {});
   let plot;
   const draw = () => {
     plot?.destroy();
-    plot = new uPlot(plotOptions(shown, Math.max(holder.clientWidth, 280)), [x.values, ...lines.map((line) => line.values)], holder);
+    const drawn = inSuitableUnits(shown);
+    plot = new uPlot(plotOptions(drawn, Math.max(holder.clientWidth, 280)), [drawn.x.values, ...drawn.lines.map((line) => line.values)], holder);
+    key.replaceChildren(legend(faultKeys(drawn)) || "");
   };
   let width = 0;
   new ResizeObserver(() => {
@@ -119,7 +158,8 @@ export function curve(shown) {
     draw();
   }).observe(holder);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
-  const rows = () => [[x.name, ...lines.map((line) => line.name)],
+  const column = (name, unit) => (unit ? `${name} [${unit}]` : name);
+  const rows = () => [[column(x.name, x.unit), ...lines.map((line) => column(line.name, line.name === y && yUnit))],
     ...x.values.map((value, i) => [value, ...lines.map((line) => line.values[i])])];
-  return figure(title, { drawing: () => drawing(shown), rows }, holder, legend(faultKeys(shown)));
+  return figure(title, { drawing: () => drawing(inSuitableUnits(shown)), rows }, holder, key);
 }

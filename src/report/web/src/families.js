@@ -11,7 +11,7 @@ import { membership } from "./membership.js";
 import { models } from "./models.js";
 import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
-import { points, rates, recordPlot, seconds, shortenedNote, spans, whole } from "./plots.js";
+import { points, rates, recordPlot, seconds, shortenedNote, spans, timeAxis, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
 import { duration, moment, rounded } from "./units.js";
@@ -21,22 +21,24 @@ const BELOW_SPECIFICATION = 5; // of ContractEnd in words/auction/events.hpp
 /** A column of durations. Its cells show their units; the CSV file has nanoseconds. */
 const ms = (name, ns) => ({ name, unit: "ns", value: (row) => ns(row) ?? null, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
 
-function highestView(trace, faults) {
+function highestView(trace, word, faults) {
   const views = [];
   let highest = -1;
   trace.eachSaid(["view_entered"], (row, said) => {
     if (said.view > highest) views.push([trace.time[row], (highest = said.view)]);
   });
-  return points("Highest view", "view", views, faults);
+  return points(`Highest ${word}`, word, views, faults);
 }
 
 function consensus(outcome, trace, faults, work) {
   const rounds = outcome.rounds;
+  const words = new Set(trace?.groups.map((group) => group.view_word).filter(Boolean));
+  const word = words.size === 1 ? [...words][0] : "view";
   const phases = (round) => Object.entries(round.phases || {}).map(([name, count]) => `${name} ${count}`).join(", ");
   return section("Consensus",
     h("div", { class: "figures" },
       recordPlot("Decisions", work?.requests, { decided: "decisions of all replicas" }, faults),
-      whole(trace, ["view_entered"], "Highest view", () => highestView(trace, faults))),
+      whole(trace, ["view_entered"], `Highest ${word}`, () => highestView(trace, word, faults))),
     dagFigures(trace),
     shortenedNote(outcome, "rounds", "slots"),
     table([
@@ -169,7 +171,7 @@ function load(bars, faults) {
   }
   return h("div", { class: "figures" }, curve({
     title: "Busy agents",
-    x: { name: "time [s]", values: busy.map((_, i) => seconds((i + 0.5) * part)) },
+    x: timeAxis(busy.map((_, i) => seconds((i + 0.5) * part))),
     y: "agents",
     lines: [{ name: "agents", values: busy }],
     faults: spans(faults),
@@ -215,7 +217,7 @@ function maelstrom(outcome, trace, faults, work) {
   const bar = (one) => ({ ...one, until: one.until ?? trace.runEnd, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
   return section("Operations",
     h("div", { class: "figures" },
-      !work && points("Operation latency", "latency [ms]", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults),
+      !work && points("Operation latency", "latency", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults, "ms"),
       rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults, work?.operations)),
     whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults)),
     operations.length > 0 && table([

@@ -3,7 +3,7 @@ import { h, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { downtimeBands, lanesOf } from "./lanes.js";
 import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
-import { duration, moment, ticks } from "./units.js";
+import { duration, moment, timeTicks } from "./units.js";
 
 const BARS_MAX = 4000;
 const LANE_ROWS_MAX = 8;
@@ -83,7 +83,7 @@ export function gantt(title, trace, bars, faults = []) {
     downtimes,
     lanes.map((lane) => svg("text", { x: left - 8, y: lane.top + (lane.agents.length > 1 ? 19 : 15), "text-anchor": "end" }, lane.label)),
     shown.map(bar),
-    ticks(0, end, 8).map((time) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, duration(time))));
+    timeTicks(0, end, 8).map(([time, label]) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, label)));
   const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [trace.nameOf(one.agent), one.from, one.until, one.label])];
   const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#c9c9c9", text: "agent down" }] : []),
     ...(faults.some(([from]) => from < end) ? [FAULT_KEY] : [])];

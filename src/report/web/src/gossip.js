@@ -13,7 +13,7 @@ const time = (name, ns) => ({ name, unit: "ns", value: ns, show: (row) => (ns(ro
 function coverageCurve(steps) {
   return steps.length > 1 && curve({
     title: "Coverage over time",
-    x: { name: "time since the offer [ms]", values: steps.map((step) => step.after_ns / 1e6) },
+    x: { name: "time since the offer", unit: "ms", values: steps.map((step) => step.after_ns / 1e6) },
     y: "live peers reached [%]",
     lines: [{ name: "coverage", values: steps.map((step) => step.coverage * 100) }],
   });

@@ -1,6 +1,7 @@
 // The section for failure detectors. It needs only the outcome, so it also works for runs without a trace.
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
+import { seconds, spans, timeAxis } from "./plots.js";
 import { table } from "./table.js";
 import { count, duration, rounded } from "./units.js";
 
@@ -28,10 +29,10 @@ export function membership(outcome, trace, faults) {
   const steps = outcome.series;
   const plot = (title, y, lines) => steps.length > 1 && curve({
     title,
-    x: { name: "time [s]", values: steps.map((step) => step.until_ns / 1e9) },
+    x: timeAxis(steps.map((step) => seconds(step.until_ns))),
     y,
     lines: Object.entries(lines).map(([key, name]) => ({ name, values: steps.map((step) => step[key]) })),
-    faults: faults.map((span) => span.map((ns) => ns / 1e9)),
+    faults: spans(faults),
   });
   return section("Membership",
     summary(outcome),

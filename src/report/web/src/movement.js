@@ -2,7 +2,7 @@
 import { curve } from "./curve.js";
 import { h, section, svg } from "./dom.js";
 import { figure } from "./figure.js";
-import { seconds, spans } from "./plots.js";
+import { seconds, spans, timeAxis } from "./plots.js";
 import { COLOURS } from "./route_map.js";
 import { savedDrawing, sentences } from "./saved_drawing.js";
 import { count, counted, duration, rounded, tickLabel, ticks } from "./units.js";
@@ -91,7 +91,7 @@ export function movement({ period_ns, distance, transmissions, copies, samples }
     typeof map === "string" ? h("p", { class: "note" }, `The map is left out, because movement.json ${map}.`) : trackMap(map),
     samples?.length > 1 && h("div", { class: "figures" }, curve({
       title: "Connected pairs",
-      x: { name: "time [s]", values: samples.map((sample) => seconds(sample.time_ns)) },
+      x: timeAxis(samples.map((sample) => seconds(sample.time_ns))),
       y: "pairs [%]",
       lines: [{ name: "connected by a path (sampled)", values: samples.map((sample) => 100 * sample.connected_pairs) }],
       faults: spans(faults),

@@ -11,7 +11,7 @@ function latencyFromSending(title, trace, [start, end], keyOf, faults) {
       if (trace.subjectOf(row) === start) started.set(key, trace.time[row]);
       else if (started.has(key)) latencies.push([trace.time[row], (trace.time[row] - started.get(key)) / 1e6]);
     });
-    return points(title, "latency from sending [ms]", latencies, faults);
+    return points(title, "latency from sending", latencies, faults, "ms");
   });
 }
 

@@ -17,7 +17,16 @@ export function shortenedNote(object, key, entries) {
   return cut && h("p", { class: "note" }, `The results list the first ${count(cut.listed)} of ${count(cut.total)} ${entries}. A run with --tables lists all.`);
 }
 
-const stepAxis = (steps) => ({ name: "time [s]", values: steps.map((step) => step.at_s + step.length_s / 2) });
+const plottedPeriod = [0, 0];
+
+/** The x axis for ascending times in seconds. All such axes of the page share one range, which covers the times of each. */
+export function timeAxis(values, until = values[values.length - 1] ?? 0) {
+  plottedPeriod[1] = Math.max(plottedPeriod[1], until);
+  return { name: "time", unit: "s", values, range: plottedPeriod };
+}
+
+const stepAxis = (steps) =>
+  timeAxis(steps.map((step) => step.at_s + step.length_s / 2), Math.max(...steps.map((step) => step.at_s + step.length_s)));
 
 /** The rate of the ascending `times` in each step, per second. */
 function rate(times, steps) {
@@ -38,13 +47,14 @@ function roundSteps(series) {
 }
 
 /** Points in the order of their times, or nothing: a curve through one point says nothing. */
-export function points(title, name, found, faults) {
+export function points(title, name, found, faults, yUnit) {
   if (found.length < 2) return null;
   found.sort((a, b) => a[0] - b[0]);
   return curve({
     title,
-    x: { name: "time [s]", values: found.map(([time]) => seconds(time)) },
+    x: timeAxis(found.map(([time]) => seconds(time))),
     y: name,
+    yUnit,
     lines: [{ name, values: found.map(([, value]) => value), dots: true }],
     faults: spans(faults),
   });
@@ -67,10 +77,10 @@ export const timesOf = (trace, name) => {
 
 /** From the offer to the completion. `work` is one kind of the work ledger (src/report/work_plots.hpp). */
 export function latencyPlot(title, work, faults) {
-  if (work.latencies) return points(title, "latency [ms]", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults);
+  if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms");
   const line = (name, key) => ({ name, values: work.steps.map((step) => (step[key] == null ? null : step[key] / 1e6)) });
   const lines = [line("mean of each interval", "latency_ns"), line("maximum of each interval", "latency_max_ns")];
-  return curve({ title, x: stepAxis(work.steps), y: "latency [ms]", lines, faults: spans(faults) });
+  return curve({ title, x: stepAxis(work.steps), y: "latency", yUnit: "ms", lines, faults: spans(faults) });
 }
 
 function ratePlot(title, { steps }, all, faults) {

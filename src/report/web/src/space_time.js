@@ -3,7 +3,7 @@
 import { h, save, section, svg } from "./dom.js";
 import { agentStyle, downtimeBands, lanesOf } from "./lanes.js";
 import { KINDS } from "./trace.js";
-import { count, duration, moment, ticks } from "./units.js";
+import { count, moment, timeTicks } from "./units.js";
 
 const ARROWS_MAX = 3000; // drawn one by one
 const TOP = 26;
@@ -195,9 +195,8 @@ export class SpaceTime {
     }
     pen.textAlign = "center";
     pen.fillStyle = colour("--quiet");
-    for (const time of ticks(this.from, this.until, this.width / 130)) {
+    for (const [time, label] of timeTicks(this.from, this.until, this.width / 130)) {
       const x = this.x(time);
-      const label = duration(time, 6);
       pen.fillText(label, Math.min(x, this.width - pen.measureText(label).width / 2), this.height - 10);
       pen.fillRect(x, TOP - 8, 0.5, this.height - TOP - 12);
     }
@@ -417,8 +416,8 @@ export class SpaceTime {
       return [svg("line", { x1, y1, x2, y2, stroke, "stroke-dasharray": lost ? "4 3" : null },
         svg("title", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`)), lost && svg("path", { d: cross(x2, y2), stroke })];
     });
-    const axis = ticks(this.from, this.until, this.width / 130).map((time) =>
-      text(this.x(time), this.height - 8, duration(time, 6), { "text-anchor": "middle", fill: "#555" }));
+    const axis = timeTicks(this.from, this.until, this.width / 130).map(([time, label]) =>
+      text(this.x(time), this.height - 8, label, { "text-anchor": "middle", fill: "#555" }));
     return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${this.width} ${this.height}`, "font-family": "sans-serif", "font-size": 12 },
       svg("rect", { width: "100%", height: "100%", fill: "white" }), shades, lines, arrows, axis).outerHTML;
   }

@@ -79,7 +79,7 @@ export function sweepReport(about) {
     problems.failures,
     problems.warnings,
     problems.notes,
-    pointsSection(sweep),
+    !about.sensitivity && pointsSection(sweep),
     problems.runs,
     h('p', {class: 'quiet'}, `${about.scenario}: ${about.runs_done}.`),
   ];

@@ -2,13 +2,19 @@
 
 const trimmed = (value, digits) => String(Number(value.toPrecision(digits)));
 
-/** `4.029 ms` */
-export function duration(ns, digits = 4) {
-  const size = Math.abs(ns);
-  if (size >= 1e9) return `${trimmed(ns / 1e9, digits)} s`;
-  if (size >= 1e6) return `${trimmed(ns / 1e6, digits)} ms`;
-  if (size >= 1e3) return `${trimmed(ns / 1e3, digits)} µs`;
-  return `${ns} ns`;
+const HOURS_FROM_NS = 1e13; // seconds would need more than four digits
+
+/** The `unit` in which the console shows a time, and its `factor` in nanoseconds. */
+export function timeUnit(ns) {
+  if (Math.abs(ns) >= HOURS_FROM_NS) return { unit: "h", factor: UNITS.h };
+  const { unit, factor } = inSuitableUnit({ value: Math.abs(ns), unit: "ns", factor: 1 });
+  return { unit: unit.replace("us", "µs"), factor };
+}
+
+/** `4.029 ms` or `3.5 h` */
+export function duration(ns) {
+  const { unit, factor } = timeUnit(ns);
+  return `${unit === "h" ? rounded(ns / factor, 3) : trimmed(ns / factor, 4)} ${unit}`;
 }
 
 /** A moment, exact enough to tell it from its neighbours. */
@@ -25,6 +31,12 @@ export function ticks(from, until, wanted) {
   const marks = [];
   for (let i = Math.ceil(from / step); i * step <= until && marks.length < 100; i++) marks.push(i * step);
   return marks;
+}
+
+/** The ticks of a period in nanoseconds, as [time, label]. They are round in one unit, and have the digits that tell them apart. */
+export function timeTicks(from, until, wanted) {
+  const { unit, factor } = timeUnit(until);
+  return ticks(from / factor, until / factor, wanted).map((value) => [value * factor, `${trimmed(value, 14)} ${unit}`]);
 }
 
 /** `12 345` or `0.1235`: `digits` significant digits, but never fewer than the integer part has. */

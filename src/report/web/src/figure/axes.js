@@ -63,8 +63,8 @@ function metricAxis(metric) {
 function seriesOf(metrics) {
   const indexOf = ({ name }) => Number(name.slice(name.lastIndexOf("[") + 1, -1));
   const entries = metrics.map((metric) => ({ ...metric, index: indexOf(metric) })).sort((a, b) => a.index - b.index);
-  const { entry_of: name, label, unit, factor, shape, median, is_time: isTime } = entries[entries.length >> 1];
-  return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, entries };
+  const { entry_of: name, label, unit, factor, shape, median, is_time: isTime, is_duration } = entries[entries.length >> 1];
+  return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, is_duration, entries };
 }
 
 /** Of the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */

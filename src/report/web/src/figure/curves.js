@@ -73,7 +73,7 @@ export function curveOmissions(sweep, points, x, ys) {
   return [
     [having((point) => point.failed), "failed runs"],
     [having((point) => point.saturated), "a growing backlog"],
-    [having((point) => point.incomplete), "work left undone, which latencies omit"],
+    [[x, ...ys].some((axis) => axis.is_duration && !axis.isTime) && having((point) => point.incomplete), "work left undone, which latencies omit"],
     [having((_, point) => ys.some((y) => losesSteps(y, point))), "steps at or below zero, which a logarithmic axis omits"],
     [x.isTime && having(({ faults }) => !faults || faults.some((fault) => !("from_s" in fault))),
       "faults that are not marked, because their times are not known"],

@@ -4,15 +4,14 @@ import { node } from "./markup.js";
 const [FONT, CHARACTER, BAR, ROW, TOP, PLOT] = [11, 6.2, 13, 36, 46, 240];
 
 const rounded = (value) => Math.round(value * 10) / 10;
-const shortValue = ({ value }) => (value.length > 24 ? `${value.split(",")[0]}, …` : value || "not set");
 
 /** Returns the drawing's tree and width. */
 export function tornado(ranking, colours) {
   const rows = ranking.settings.map((setting) => ({ setting, changes: setting.changes.filter((change) => change.confirmed) }))
     .filter((row) => row.changes.length > 0);
   const changes = rows.flatMap((row) => row.changes);
-  const shown = (figure) => `${Number((figure / ranking.shown_factor).toPrecision(3))} ${ranking.shown_unit}`;
-  const labelOf = (change) => [`${shortValue(change)}: ${shown(change.figure)}`, ...change.marks].join(", ");
+  const shown = (figure) => `${Number((figure / ranking.shown_factor).toPrecision(3))} ${ranking.shown_unit}`.replace(" 1/", "/");
+  const labelOf = (change) => [`${change.shown}: ${shown(change.figure)}`, ...change.marks].join(", ");
   const widthOf = (texts) => 12 + CHARACTER * Math.max(0, ...texts.map((text) => text.length));
   const isLower = (change) => change.figure < ranking.figure;
 
@@ -35,7 +34,7 @@ export function tornado(ranking, colours) {
   const row = ({ setting, changes: own }, y) => node("g", {},
     node("line", { x1: 6, x2: width - 6, y1: y, y2: y, stroke: colours.grid }),
     text(6, y + 15, setting.path),
-    text(6, y + 29, `${shortValue(setting)} (${setting.origin})`, { opacity: 0.7 }),
+    text(6, y + 29, `${setting.shown} (${setting.origin})`, { opacity: 0.7 }),
     own.map((change, i) => bar(change, y + (ROW - own.length * (BAR + 1)) / 2 + i * (BAR + 1))));
   const height = bottom + 26;
   const caption = `${rows.length} of ${ranking.settings.length} settings have a confirmed effect. No combinations were tested.`;

@@ -58,6 +58,7 @@ function plottedPoint(sweep, point, x, y, { colour, marks = MARKS }) {
   ].join("\n");
   const plotted = { x: x.estimates[point], y: y.estimates[point], value: colour?.estimates[point], describe };
   for (const mark of marks) plotted[mark] = sweep.points[point][mark];
+  if (![x, y, colour].some((axis) => axis?.is_duration)) plotted.incomplete = 0;
   return plotted;
 }
 
