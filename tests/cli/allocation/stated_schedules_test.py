@@ -69,6 +69,14 @@ class Moves(ScheduleTest):
             outcome = self.outcome(self.in_turn(scheduler, [crash], window=1000, rebalance=False, speculate=False))
             self.assertEqual(60, outcome["jobs"][0]["completed"])
 
+    def test_a_worker_that_hangs_does_not_block_its_planned_tasks(self):
+        job = {"tasks": 30, "layers": 2, "work": "100Mf", "spread": "80%"}
+        for behaviour, span in ("claim_and_idle", 9), ("stall", 3):
+            with self.subTest(behaviour):
+                document = short_hierarchy(10, {"scheduler": "heft", "span": span}, job, {"rate": "2/s", "requests": 2},
+                                           faults=[{"behaviour": behaviour, "agents": "member[8]"}])
+                self.assertEqual(30, self.outcome(document)["jobs"][0]["completed"])
+
     def test_a_worker_that_is_slower_than_declared_loses_its_plan_only_with_rebalance(self):
         slow = {"behaviour": "over_claim", "agents": "member[5]"}
         for rebalance in True, False:

@@ -314,10 +314,17 @@ bool Team::waits_at_worker(const Report& report, const Given& given) const {
 }
 
 void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
-  if (!queue_.empty() || given_ >= workers_) return;
+  // Waiting tasks have the first claim on idle workers. But pinned tasks cannot move there, so they would wait forever
+  // behind a worker that hangs.
+  const bool has_backlog = !queue_.empty() || given_ >= workers_;
+  const auto hangs = [&](const Given& given) {
+    return (view.now - given.due - std::chrono::seconds(1)) / 3 > longest_ && !given.waits && given.transfer == 0 &&
+           is_pinned(*given.order);
+  };
   std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // expected remaining time, task and holder
   for (const auto& [agent, report] : reports_)
     for (const auto& [name, given] : report.given) {
+      if (has_backlog && !hangs(given)) continue;
       if (given.over || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
         continue;
       if (overdue_copies(*given.order) > 0) continue;
@@ -327,6 +334,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
       if (is_pinned(*given.order) && !given.plan_outdated && waits_at_worker(report, given)) continue;
       late.emplace_back(given.due < view.now ? view.now - given.due : given.due - view.now, name, agent);
     }
+  if (has_backlog && late.empty()) return;
   std::sort(late.rbegin(), late.rend());
   for (const auto& [left, name, holder] : late) {
     const Given& given = reports_.at(holder).given.at(name);
