@@ -4,6 +4,7 @@
 #include <array>
 
 #include "core/offers.hpp"
+#include "core/unpaced_workload.hpp"
 
 namespace conclave {
 
@@ -32,7 +33,11 @@ ServingAgents::ServingAgents(const Roster& roster, std::string_view kind) : serv
 std::optional<TimeWindow> declared_period(const RunFacts& facts, const Group& group) {
   if (group.agents.count == 0) return std::nullopt;
   const OfferSchedule offers = offer_schedule(facts.estimate, group.agents.first);
-  if (offers.burst() || std::min(offers.until, facts.stop_at) <= offers.start) return std::nullopt;
+  if (std::min(offers.until, facts.stop_at) <= offers.start) return std::nullopt;
+  // A closed loop offers nothing while the service is stalled, but that time is part of its duration.
+  const OfferedLoad* load = offered_load(facts.estimate, group.agents);
+  const bool fills_duration = is_unpaced(offers) && load && load->last_offer() == offers.until;
+  if (offers.burst() && !fills_duration) return std::nullopt;
   return TimeWindow{offers.start, offers.until};
 }
 

@@ -46,6 +46,10 @@ class ClosedLoop(CliTest):
                     fault = f"faults=[{{behaviour: crash_recover, agents: client, at: {at}, until: 1100ms, state: {state}}}]"
                     self.assertGreater(self.loop("duration: 600ms", fault)["work"]["requests"]["completed"], 700)
 
+    def test_a_stall_until_the_end_of_the_duration_lowers_the_throughput(self):
+        result = self.loop("duration: 200ms", 'faults=[{behaviour: crash, agents: "replica[leader]", at: 1100ms}]')
+        self.assertAlmostEqual(8 / 0.004 / 2, result["performance"]["completed_per_s"], delta=8 / 0.2)
+
     def test_a_duration_that_is_cut_short_is_reported(self):
         missing = re.search(r"not offered: about (\d+)", str(self.loop("duration: 200ms", "stop_at=1100ms")["notes"]))
         self.assertAlmostEqual(8 * 100 / 4, int(missing[1]), delta=8)  # within one request per session
