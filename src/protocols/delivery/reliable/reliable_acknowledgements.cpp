@@ -33,6 +33,11 @@ void ReliableLayer::on_ack(const View& view, AgentId from, const DeliveryAck& ac
   const std::uint64_t bytes = pending ? pending->bytes : 0;
   if (!ack.accepted) {
     if (latest) on_refused(view, from, stream, ack.sequence);
+    // The receiver has all earlier messages and still no room, so it may be waiting for a dead letter. Its declaration
+    // would wait behind this message for ever. Declarations can be repeated, so copies go ahead without a number.
+    if (latest && ack.sequence == stream.missing)
+      for (std::uint64_t i = stream.untried; i < std::min(stream.pending.next(), stream.stored); i++)
+        if (const RecordPtr& body = stream.pending[i].body; body && is_declaration(*body)) out.send(from, body);
   } else {
     if (pending) sent = sent_at(*pending, ack.attempt);
     const bool measures = options_.timer == RetryTimer::adaptive || ack.low < ack.sequence;
