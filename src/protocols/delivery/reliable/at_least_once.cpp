@@ -34,12 +34,7 @@ const bool registered =
              "its outbox on the group's disk.",
          .example = "- { group: replica, count: 4, stack: [at_least_once, pbft] }",
          .persists = true,
-         .traits = {.reads = "nothing",
-                    .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
-                    .idle_when_silent = true,
-                    .edition_options = kReliableEditionOptions,
-                    .known_peers = true,
-                    .delivery = {.retransmissions = Retransmissions::reported, .delivers_duplicates = true}}}) &&
+         .traits = reliable_traits(/*delivers_duplicates=*/true)}) &&
     declare_promises("at_least_once",
                      {.checks = "conservation if stack is traffic|witness, bounded_buffers if stack is "
                                 "traffic|witness, sender_belief if confirm is true and stack is traffic|witness",

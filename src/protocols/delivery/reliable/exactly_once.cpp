@@ -50,12 +50,7 @@ const bool registered =
              "failure.",
          .example = "- { group: replica, count: 4, stack: [exactly_once, pbft], exactly_once: { timeout: 50ms } }",
          .persists = true,
-         .traits = {.reads = "nothing",
-                    .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
-                    .idle_when_silent = true,
-                    .edition_options = kReliableEditionOptions,
-                    .known_peers = true,
-                    .delivery = {.retransmissions = Retransmissions::reported}}}) &&
+         .traits = reliable_traits(/*delivers_duplicates=*/false)}) &&
     declare_promises(
         "exactly_once",
         {.checks =

@@ -56,6 +56,16 @@ struct ReliableOptions : Backoff {
 inline constexpr EditionOption kReliableEditionOptions[] = {
     {4, "exact_schedule", "true"}, {4, "window", "65536"}, {4, "credit", "65536"}};
 
+/// The traits of the reliable layers, which differ only in whether they deliver duplicates.
+constexpr Traits reliable_traits(bool delivers_duplicates) {
+  return {.reads = "nothing",
+          .stack = {.role = StackRole::reliability, .envelope = "numbered", .per_hop = true},
+          .idle_when_silent = true,
+          .edition_options = kReliableEditionOptions,
+          .known_peers = true,
+          .delivery = {.retransmissions = Retransmissions::reported, .delivers_duplicates = delivers_duplicates}};
+}
+
 /// A `timeout` without `timer` selects the fixed timer.
 inline bool has_adaptive_timer(const SettingScope& scope) {
   return scope.is_written("timer") ? scope.holds("timer is adaptive") : !scope.is_written("timeout");
@@ -96,15 +106,13 @@ Params<Options> reliable_params() {
       .add("exact_schedule", &Options::exact_schedule,
            "true: no default alters a stated schedule, which is a fixed `timeout` with `factor`, `cap`, `jitter`, "
            "`attempts` or `deadline`. Jitter and congestion control are then off unless they are given, and so is fast "
-           "retransmission. A given `factor` raises the default `cap`, and `deadline` the default `attempts`. True "
-           "from edition 4 on")
+           "retransmission. A given `factor` raises the default `cap`, and `deadline` the default `attempts`")
       .add("congestion_control", &Options::congestion_control,
            "true: timers start when a message has left the link, `window_bytes` applies, and a silent receiver gets "
            "only "
            "probes; false: every message is retransmitted on its own timer, which can cause a retry storm")
       .template add_switch<true, false>("pace", &Options::congestion_control, "the same as `congestion_control`")
-      .add("window", &Options::window,
-           "maximum number of messages in flight to one receiver; further ones wait. 65536 from edition 4 on",
+      .add("window", &Options::window, "maximum number of messages in flight to one receiver; further ones wait",
            {.least = 1, .most = 65'536})
       .add("window_bytes", &Options::window_bytes,
            "further messages to a receiver wait while this many bytes are in flight to it. If not given, it is raised "
@@ -115,8 +123,7 @@ Params<Options> reliable_params() {
            "maximum number of unacknowledged messages for one receiver; further ones are given up",
            {.least = 1, .most = kMessagesMax})
       .add("credit", &Options::credit,
-           "messages in flight that this agent allows each of its senders, from their first message on. 65536 from "
-           "edition 4 on",
+           "messages in flight that this agent allows each of its senders, from their first message on",
            {.least = 1, .most = kMessagesMax})
       .add("remember", &Options::remember, "number of finished messages whose state can still be queried",
            {.most = kMessagesMax})
