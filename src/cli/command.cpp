@@ -103,6 +103,9 @@ void Command::examples(const std::string& lines) const {
 DeclaredCommand Command::declared() const {
   return declared_command(*app_);
 }
+bool Command::has(const std::string& option) const {
+  return app_->count(option) > 0;
+}
 void Command::hide() const {
   app_->group("");
 }

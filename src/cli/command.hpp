@@ -73,6 +73,8 @@ class Command {
   void asks_for_command() const;
   /// What the command does; gives the exit code. A UserError is printed, and is bad usage.
   void runs(std::function<int()> execute) const;
+  /// Whether the command line has this option of the command. Call it from runs().
+  bool has(const std::string& option) const;
 
   // A name without dashes is an argument.
   Option option(std::string names, std::string& value, std::string about) const;

@@ -200,7 +200,7 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
     const std::string_view rule = maelstrom_link_rule(fault);
     bool acted = rule.empty();  // a behaviour has its own warning
     for (std::size_t i = 0; i < scenario.link_faults.size(); i++)
-      acted = acted || (scenario.link_faults[i].rule.name == rule && report.result.links_struck[i]);
+      acted = acted || (scenario.link_faults[i].rule.name == rule && !report.result.first_link_effects[i].empty());
     if (acted) continue;
     report.warnings.push_back(
         {"idle_nemesis",

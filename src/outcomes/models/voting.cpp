@@ -10,6 +10,7 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/wording.hpp"
+#include "observe/models/unfunded_tasks.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
@@ -45,6 +46,7 @@ class VotingOutcome final : public Outcome {
     const bool fault = timeline_.observe(event);
     if (is_requester(event.agent)) offers_.observe(event);
     if (fault || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+    unfunded_.observe(event);
     dispatch<PollOpened, PollClosed, ResultAccepted, ResultAbandoned>(
         *event.record, Overload{
                            [&](const PollOpened& opened) { on_opened(event, opened); },
@@ -169,6 +171,7 @@ class VotingOutcome final : public Outcome {
                     .offered = offers_.has(owner, poll.number) ? offers_.offered(owner, poll.number) : poll.started,
                     .started = poll.started};
       if (poll.ended != kNever) unit.end(poll.ended, !poll.failed);
+      unit.unfunded = unfunded_.has_task(owner, name.second);
       visit(unit);
     }
     for (const AgentRange group : requesters_)
@@ -178,6 +181,7 @@ class VotingOutcome final : public Outcome {
 
   const Roster& roster_;
   const AnswerKey key_;
+  UnfundedTasks unfunded_{roster_};
   FaultTimeline timeline_;
   OfferLog offers_;
   ServedRequests served_;

@@ -37,7 +37,7 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"process", {"core", "trace"}},
     {"python", {"core", "words", "observe", "protocols", "scenario", "process"}},
     {"run", {"core", "host", "observe", "scenario", "trace", "engine", "process"}},
-    {"regression", {"core", "scenario", "trace", "process", "run"}},
+    {"regression", {"core", "scenario", "trace", "process", "run", "explorer"}},
     {"sweep", {"core", "observe", "scenario", "trace", "engine", "process", "programs", "run"}},
     {"explorer", {"core", "words", "observe", "scenario", "trace", "engine", "process", "run", "report"}},
     {"report", {"core", "observe", "scenario", "trace", "process", "run", "sweep"}},
