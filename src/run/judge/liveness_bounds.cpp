@@ -219,17 +219,19 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
   return bound;
 }
 
-/// Such a bound knows the size of the work, but not the timers. A workload that lasts as long as the run counts with
-/// its start, because none of its work could be due otherwise.
+/// Such a bound knows the size of the work, but not the timers. A workload counts with its start unless the run
+/// lasts much longer, because stuck work might never be due otherwise.
 Time LivenessBounds::start_of_own_bound(std::string_view family) const {
+  constexpr Duration kUsualOwnBound = std::chrono::minutes(1);
   Time start = temporary_faults(scenario_).end;
   if (declared_bound(family) > Duration::zero()) return start;
   const Duration bound = of_family(family);
   for (const Group& group : scenario_.roster.groups())
     if (const OfferedLoad* load = offered_load(estimate_, group.agents)) {
       const OfferSchedule offers = estimate_.offers(group.agents.first);
-      const bool is_endless = std::max(offers.until, load->last_offer()) >= Time(scenario_.stop_at);
-      start = std::max(start, (is_endless ? offers.start : load->last_offer()) + bound);
+      const bool has_time =
+          has_derived_end(scenario_) || load->last_offer() + bound + kUsualOwnBound <= Time(scenario_.stop_at / 2);
+      start = std::max(start, (has_time ? load->last_offer() : offers.start) + bound);
     }
   return start;
 }
@@ -266,6 +268,7 @@ Duration LivenessBounds::longest_silence(std::string_view family) const {
 }
 
 /// TCP's timeout grows to the length of an outage, and doubles with each retransmission that is lost afterwards.
+/// At most half of a stated run is excused, because the requests of a starved client would never be due otherwise.
 Duration LivenessBounds::tcp_backoff() const {
   constexpr double kNegligibleProbability = 1e-6;
   constexpr int kLossesInRowMost = 10;
@@ -283,7 +286,7 @@ Duration LivenessBounds::tcp_backoff() const {
     total = std::min(total + timeout, kLongestDuration);
     probability *= failure;
   }
-  return total;
+  return has_derived_end(scenario_) ? total : std::min(total, scenario_.stop_at / 2);
 }
 
 Duration LivenessBounds::of_family(std::string_view family) const {

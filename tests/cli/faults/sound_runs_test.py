@@ -44,6 +44,31 @@ agents:
 faults:
   - { behaviour: crash, agents: "replica[0]", at: 24s }
 """
+STARVED_OWNER = """\
+edition: 4
+stop_at: 150s
+agents:
+  - { group: member, count: 4, stack: [hierarchy_member] }
+  - group: owner
+    count: 2
+    stack: [job_owner]
+    job_owner: { job: { tasks: 4, layers: 2, work: 400Mf } }
+    workload: { every: 10s, duration: 140s }
+faults:
+  - { link: partition, between: ["owner[1]", member], at: 3s }
+"""
+STARVED_CLIENT = """\
+edition: 4
+stop_at: 100s
+platform: { star: { latency: 20ms } }
+network: { transport: tcp }
+agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - { group: client, count: 2, stack: [consensus_client], workload: { rate: 1/s } }
+faults:
+  - { link: loss, probability: 10% }
+  - { link: partition, between: ["client[1]", replica], at: 3s }
+"""
 NO_QUORUM = "  - { behaviour: crash, agents: \"replica[1..2]\", at: 5s }\n"
 
 
@@ -76,6 +101,12 @@ class SoundRuns(CliTest):
     def test_tcp_backs_off_further_if_it_loses_retransmissions_after_an_outage(self):
         self.passes(TCP_OUTAGE)
         self.fails("progress", TCP_OUTAGE + NO_QUORUM)
+
+    def test_starved_work_is_due_before_a_stated_end(self):
+        for check, scenario in ("completion", STARVED_OWNER), ("progress", STARVED_CLIENT):
+            with self.subTest(check):
+                self.fails(check, scenario)
+                self.result(scenario.replace("at: 3s", "at: 3s, lasts: 1s"), OK)
 
     def test_a_view_change_with_a_full_log(self):
         self.passes(FULL_LOG)
