@@ -98,6 +98,10 @@ FigureNoise noise_between(const FigureSample& old, const FigureSample& now, std:
   FigureNoise noise({old.deviation, old.runs}, {now.deviation, now.runs}, figures, is_extreme_figure(now.figure));
   std::vector<double> worsenings = now.values;
   for (double& each : worsenings) each = now.figure.worsening(old.mean, each);
+  // A slight shift of all runs says nothing about a rare event that has moved the mean much further.
+  constexpr double kSlightShare = 0.1;
+  const double slight = std::min(kSlightShare * std::abs(old.mean), now.figure.worsening(old.mean, now.mean) / 2);
+  std::erase_if(worsenings, [&](double each) { return each < slight; });
   noise.count_outliers(worsenings);
   if (is_paired) noise.compare_pairs(values_by_seed(old, now.runs), values_by_seed(now, now.runs));
   return noise;

@@ -174,6 +174,23 @@ faults: [{ behaviour: crash, agents: replica, count: 1, at: 1s }]
         self.assertIn("possible regression: mean latency of requests went from", said)
         self.assertNotRegex(said, r"\d{5} seeds")
 
+    def test_a_slight_shift_of_all_seeds_does_not_make_a_rare_event_a_regression(self):
+        def check(code, faults, *options):
+            self.write("s.yaml", f"""\
+edition: 4
+seed: 101
+agents:
+  - {{ group: replica, count: 4, stack: [pbft] }}
+  - {{ group: client, stack: [consensus_client], workload: {{ requests: 4, every: 100ms }} }}
+faults: [{faults}]
+""")
+            return self.expect(code, self.conclave("test", "s.yaml", "--seeds", 20, "--tolerance", "10%", *options)).stdout
+        loss = "{ link: loss, probability: 1%, kinds: [request] }"
+        check(OK, loss, "--update")
+        # As the second fault, the loss has other draws, and now hits one seed.
+        self.assertIn("possible regression", check(OK, "{ link: slow, by: 1us, kinds: [reply] }, " + loss))
+        self.assertRegex(check(CHECK_FAILED, "{ link: slow, by: 1ms, kinds: [reply] }, " + loss), "mean latency.* got more")
+
     def test_damaged_values_are_an_error(self):
         self.check(OK, "200ms", 2, "--update")
         self.edit_record('"first_seed": 1', '"first_seed": 1, "requests.completed": [1]')
