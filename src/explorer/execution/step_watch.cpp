@@ -142,8 +142,10 @@ std::optional<std::string> StepWatch::report(const Roster& roster) const {
   if (!signalled_s_) return fmt::format("simulated time stood still for {} steps, up to {}", kStandstillStepsMax, step);
   const std::string spent = blocked_ ? fmt::format("{:.0f} s of waiting", *signalled_s_ - last_ran_s_)
                                      : fmt::format("{:.0f} s of CPU time", stalled_cpu_s_);
-  return fmt::format("it did not get beyond {} in {}{}\n      = if the code is only slow, raise --step-seconds", step,
-                     spent, stack_text(child));
+  return fmt::format(
+      "it did not get beyond {} in {}{}\n"
+      "      = if the code is only slow, raise --step-seconds, or `explore.step_seconds` in a test",
+      step, spent, stack_text(child));
 }
 
 }  // namespace conclave

@@ -54,7 +54,7 @@ class Findings(SearchTest):
         self.assertEqual(saved, (self.folder / "results/found/tests/a.yaml").read_text())
         self.assertIn("conservation", self.expect(CHECK_FAILED, self.follow("reproduce", case["failure"])).stdout)
         self.follow("keep it as a test", case["failure"])
-        for each in self.cases("results/found", "tests/a_bug_1.yaml", code=CHECK_FAILED):
+        for each in self.cases("results/found", "tests/bug_1_a.yaml", code=CHECK_FAILED):
             self.assertFalse(each["passed"])
             self.assertNotIn("explore:", (self.folder / each["file"]).read_text())
 
@@ -90,6 +90,7 @@ class Findings(SearchTest):
         crash, loop, sound = self.cases(".", code=CHECK_FAILED)
         self.assertIn("an execution crashed", crash["failure"])
         self.assertIn("an execution does not end", loop["failure"])
+        self.assertIn("`explore.step_seconds`", loop["failure"])
         self.assertIn("crash_recover", (self.folder / loop["search"]["counterexample"]).read_text())
         self.assertTrue(sound["passed"])
 
