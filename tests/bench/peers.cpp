@@ -61,12 +61,12 @@ Row quorum_writes_row() {
 
 Row family_row(const std::string& model, double aim) {
   const auto in_simpy = [model] { return peer_model_in_simpy({"simpy_families.py", model}); };
-  return {.title = fmt::format("peers/{}: 1000 agents", model),
-          .counts = "messages",
-          .cases = {{"conclave", [model] { return peer_model_in_conclave(model, "messages_sent"); }},
-                    {"SimPy", in_simpy}},
-          .targets = {times_faster(1, aim)},
-          .alike = 0.02};  // losses are random, and only Conclave repeats a failed contract
+  return {
+      .title = fmt::format("peers/{}: 1000 agents", model),
+      .counts = "messages",
+      .cases = {{"conclave", [model] { return peer_model_in_conclave(model, "messages_sent"); }}, {"SimPy", in_simpy}},
+      .targets = {times_faster(1, aim)},
+      .alike = 0.02};  // losses are random, and only Conclave repeats a failed contract
 }
 
 }  // namespace

@@ -75,7 +75,7 @@ if "CONCLAVE_SANITIZED" not in os.environ:  # a sanitizer reserves more memory t
         def test_of_too_many_agents_is_told_before_they_run(self):
             self.write("small.yaml", SMALL)
             result = self.conclave("run", "small.yaml", "--set", "agents.replica.count=1000000",
-                                   preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (30, 30)))
+                                   preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30)))
             self.assertRegex(self.expect(USAGE, result).stderr, r"needs about \d+(\.\d+)? [GT]B of memory .* only .* is free")
 
 

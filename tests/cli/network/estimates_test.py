@@ -1,4 +1,4 @@
-"""Warnings that `conclave run` prints before a run that may not fit the memory or may not finish."""
+"""The error and the warning that `conclave run` prints before a run that may not fit the memory or may not finish."""
 
 import os
 import resource
@@ -7,21 +7,11 @@ import unittest
 
 from support import OK, PROGRAM, SMALL, CliTest, clean_environment, end
 
-ALL_TO_ALL = """\
-seed: 1
-platform: { star: { hosts: 2400, latency: 500us } }
+LARGE_GROUP = """\
+edition: 4
+platform: {{ star: {{ latency: 5ms }} }}
 agents:
-  - { group: peer, count: 2400, stack: [exactly_once, traffic], traffic: { pattern: all }, workload: { requests: 1 } }
-faults:
-  - { behaviour: silent, agents: "peer[2399]" }
-stop_at: 1s
-"""
-FLOODING = """\
-seed: 1
-platform: {{ {} }}
-agents:
-  - {{ group: peer, count: 200000, stack: [flood, gossip_peer], overlay: {{ k_out: {{ k: 2 }} }} }}
-stop_at: 1s
+  - {{ group: large, count: 100000, stack: [{}] }}
 """
 FLOWS = SMALL.replace("hosts: 5", "hosts: 301").replace("requests: 3", "requests: 1") + "crypto: { signatures: modelled }\n"
 
@@ -41,15 +31,14 @@ class Estimates(CliTest):
 
     if "CONCLAVE_SANITIZED" not in os.environ:  # a sanitizer reserves more memory than the limit
 
-        def test_memory_of_a_few_thousand_agents_with_faults(self):
-            self.write("pairs.yaml", ALL_TO_ALL)
-            self.assertRegex(self.first_warning("pairs.yaml", memory=1 << 30), r"warning: this run may need up to .* GB of memory")
+        def test_memory_of_groups_that_vote_all_to_all(self):
+            for protocol in ("pbft", "tendermint", "bracha"):
+                self.write("votes.yaml", LARGE_GROUP.format(protocol))
+                self.assertIn("error: this run needs about 2.5 GB", self.first_warning("votes.yaml", memory=250 << 20))
 
-        def test_memory_of_a_platform_that_is_too_large_for_a_trial(self):
-            for platform in ("star: { hosts: 200000 }", "cluster: { racks: 20, hosts: 10000 }",
-                             "regions: { names: [a, b], round_trips: [[2ms, 9ms], [9ms, 2ms]], hosts: 100000 }"):
-                self.write("peers.yaml", FLOODING.format(platform))
-                self.assertRegex(self.first_warning("peers.yaml", memory=400 << 20), "warning: this run may need up to")
+        def test_other_groups_run_until_the_memory_is_exhausted(self):
+            self.write("leader.yaml", LARGE_GROUP.format("hotstuff"))
+            self.assertIn("out of memory", self.first_warning("leader.yaml", memory=250 << 20))
 
     def test_flow_model_with_all_to_all_voting(self):
         self.write("flows.yaml", FLOWS + "network: { model: flow }\n")
