@@ -26,7 +26,7 @@ Params<Options> with_common_params(Params<Options> params) {
   if constexpr (requires { &Options::derive_limits; })
     params.add("derive_limits", &Options::derive_limits,
                "derive the limits on batches and on concurrent proposals that are not set from the links and "
-               "processors, so that no fixed count caps the throughput. By default true from edition 4 on");
+               "processors, so that no fixed count caps the throughput");
   params
       .add("retransmit", &Options::retransmit,
            "`paced`: a message that is still queued is not repeated, retries back off, answers have a byte limit, and "
