@@ -333,6 +333,7 @@ Report judge_into(const Scenario& scenario, Run& run, RunOptions options, Result
   if (files.work_table) write_work_table(ledger, roster, *files.work_table);
   compare_plan_with_run(ledger, run.estimate(), report);
   summarise_work(ledger, without_names(outcomes), assessed, faults, report);
+  instances.remove_bystander_causes(assessed, report);
   name_broken_assumptions(facts, report);
   for (const EventWork* source : event_work)
     if (!end.interrupted) add_advisories({.warnings = source->warnings()}, report);

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <span>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/metric_catalogue.hpp"
 #include "observe/computation_borrower.hpp"
 #include "observe/served_work.hpp"
@@ -154,6 +156,25 @@ std::vector<WorkAssessment> InstanceOutcomes::conclude(const PartResources& reso
   for (const CheckResult& check : report.checks) add_instance_checks(check, results, worst);
   for (Advisory& note : instances_.notes()) report.notes.push_back(std::move(note));
   return assessments;
+}
+
+void InstanceOutcomes::remove_bystander_causes(const std::vector<WorkAssessment>& assessed, Report& report) const {
+  CONCLAVE_ASSERT(assessed.size() == entries_.size());
+  std::set<std::string> failed;
+  for (const CheckResult& check : report.checks)
+    for (const InstanceVerdict& verdict : check.instances)
+      if (!check.verdict.holds && verdict.state != CheckState::holds) failed.insert(verdict.instance);
+  for (const WorkAssessment& work : assessed)
+    if (!work.incomplete.empty()) failed.insert(work.instance);
+  if (failed.empty()) return;
+  const RunEnd& end = report.result.end;
+  std::set<std::string> of_failed, of_sound;
+  for (std::size_t i = 0; i < entries_.size(); i++)
+    for (const auto& [name, outcome] : entries_[i].outcomes)
+      for (const std::vector<std::string>& causes : {outcome->delay_causes(end), outcome->causes(end)})
+        (failed.contains(assessed[i].instance) ? of_failed : of_sound).insert(causes.begin(), causes.end());
+  std::erase_if(report.causes,
+                [&](const std::string& cause) { return of_sound.contains(cause) && !of_failed.contains(cause); });
 }
 
 bool InstanceOutcomes::is_summed(std::string_view name, const Report& report) {

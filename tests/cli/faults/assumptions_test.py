@@ -95,6 +95,15 @@ class BrokenAssumptions(ShortScenario):
         self.assertEqual(1, self.causes(peers("bracha") + other("bracha"), SPLIT).count("`bracha` assumes"))
         self.assertIn("`bracha` assumes", self.causes(served("pbft") + other("bracha"), {**LOSS, "agents": "other"}))
 
+    def test_a_shard_that_has_done_its_work_is_not_named(self):
+        agents = []
+        for shard, load in ("done", {"requests": 3}), ("busy", LOAD):
+            agents += [{"group": shard, "count": 3, "stack": ["raft"]},
+                       *peers("consensus_client", 1, group=f"{shard}_user", consensus_client={"replicas": shard}, workload=load)]
+        causes = self.causes(agents, {**CRASH, "agents": "done[0..1]"}, {**CRASH, "agents": "busy[0..1]"})
+        self.assertIn("2 of 3 `busy` were down", causes)
+        self.assertNotIn("`done` were down", causes)
+
     def test_an_assumption_that_held_is_not_named(self):
         self.assertNotIn("assumes", self.causes(peers("exactly_once bracha"), LOSS, {**CRASH, "agents": "peer[0..1]"}))
 
