@@ -262,24 +262,25 @@ Duration LivenessBounds::recovery_step(std::string_view family) const {
 Duration LivenessBounds::longest_silence(std::string_view family) const {
   const TemporaryFaults faults = temporary_faults(scenario_);
   const Duration outages = faults.end > Time(scenario_.heal_at) ? repeated(faults.length, kWaitsPerFault) : Duration();
-  return rounded_up(std::max({repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(recovery_step(family), 2),
-                              tcp_backoff()}) +
-                    outages + slow_leader_changes());
+  const Duration waits = outages + slow_leader_changes();
+  const Duration recovery =
+      std::max(repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(recovery_step(family), 2));
+  return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));
 }
 
 /// TCP's timeout grows to the length of an outage, and doubles with each retransmission that is lost afterwards.
 /// At most half of a stated run is excused, because the requests of a starved client would never be due otherwise.
-Duration LivenessBounds::tcp_backoff() const {
+Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
   constexpr double kNegligibleProbability = 1e-6;
   constexpr int kLossesInRowMost = 10;
-  if (!scenario_.network.tcp()) return {};
+  if (!scenario_.network.tcp()) return waits;
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
   double loss = path.segment_loss.lasting;
   for (const LinkFault& fault : scenario_.link_faults)
     if (fault.until >= Time(scenario_.stop_at)) loss = std::max(loss, random_loss_rate(fault, scenario_.roster));
   const double failure = loss * (2 - loss);  // of the segment or of its acknowledgement
-  Duration timeout = std::max(path.repair(), temporary_faults(scenario_).length), total{};
+  Duration timeout = std::max(path.repair(), temporary_faults(scenario_).length), total = waits;
   double probability = failure;
   for (int losses = 0; losses < kLossesInRowMost && probability > kNegligibleProbability; losses++) {
     timeout = std::min(repeated(timeout, 2), scenario_.network.max_rto);
@@ -290,14 +291,14 @@ Duration LivenessBounds::tcp_backoff() const {
 }
 
 Duration LivenessBounds::of_family(std::string_view family) const {
-  const Duration recovery = std::max(repeated(recovery_step(family), kRecoveryStepsPerBound), tcp_backoff());
+  const Duration recovery = std::max(repeated(recovery_step(family), kRecoveryStepsPerBound), declared_bound(family));
   Duration overload{};
   if (waits_for_actual_faults(scenario_))
     for (const Group& group : scenario_.roster.groups())
       overload = std::max(overload, wait_behind_requests(group, scenario_.roster, estimate_));
-  return rounded_up(std::max(recovery, declared_bound(family)) + overload +
-                    repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes() +
-                    slow_leader_changes());
+  const Duration waits = overload + repeated(temporary_faults(scenario_).length, kWaitsPerFault) + leader_changes() +
+                         slow_leader_changes();
+  return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));
 }
 
 Duration LivenessBounds::longest_timer(std::string_view family) const {

@@ -38,8 +38,8 @@ class LivenessBounds {
   /// The time for which all agents of a sound system can be inactive while work is open.
   Duration longest_silence(std::string_view family) const;
   Duration recovery_step(std::string_view family) const;
-  /// The time for which lasting loss can stall a TCP connection.
-  Duration tcp_backoff() const;
+  /// Adds the time for which lasting loss can stall a TCP connection.
+  Duration with_tcp_backoff(Duration waits) const;
   Duration longest_timer(std::string_view family) const;
   /// A broadcast of the largest payload and its replies.
   Duration network_round() const;

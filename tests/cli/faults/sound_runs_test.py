@@ -108,6 +108,9 @@ class SoundRuns(CliTest):
                 self.fails(check, scenario)
                 self.result(scenario.replace("at: 3s", "at: 3s, lasts: 1s"), OK)
 
+    def test_loss_on_another_link_excuses_no_starved_client(self):
+        self.fails("progress", STARVED_CLIENT.replace("10%", '30%, between: ["replica[2]", "replica[3]"]'))
+
     def test_a_view_change_with_a_full_log(self):
         self.passes(FULL_LOG)
         self.fails("progress", FULL_LOG.replace("replica[0]", "replica[0..4]"))
