@@ -117,7 +117,8 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
 /// that names nothing else only describes the end of the run, so it comes last.
 void remove_stop_at(std::vector<std::string>& causes) {
   constexpr std::string_view kAlone = " (`stop_at`)", kLast = ", `stop_at`)";
-  std::ranges::stable_partition(causes, [&](const std::string& cause) { return !cause.ends_with(kAlone); });
+  std::stable_partition(causes.begin(), causes.end(),
+                        [&](const std::string& cause) { return !cause.ends_with(kAlone); });
   for (std::string& cause : causes) {
     if (cause.ends_with(kAlone)) cause.resize(cause.size() - kAlone.size());
     if (cause.ends_with(kLast)) cause.replace(cause.size() - kLast.size(), kLast.size(), ")");
