@@ -38,16 +38,19 @@ fs::path kept_path(const fs::path& scenario) {
 }
 
 std::string violation_text(const ExplorationResult& result, const ExplorationOptions& request) {
+  constexpr std::size_t kFaultsShownMost = 12;  // hundreds can remain if the shrinking reaches its limit
   const Finding& found = *result.found;
   std::string text = found.origin ? fmt::format("the search violates `{}` after {}", found.check,
                                                 counted(result.state.schedules, "schedule"))
                                   : fmt::format("the scenario violates `{}` before its search", found.check);
   text += "\n  " + indented(CheckVerdict{found.check, found.detail, found.reworded}.text(), 2);
   const std::vector<Value> faults = faults_in(found.document);
-  for (std::size_t i = 0; i < faults.size(); i++) {
+  for (std::size_t i = 0; i < std::min(faults.size(), kFaultsShownMost); i++) {
     text += "\n  " + flow_text(faults[i]);
     if (i < found.causes.size()) text += "\n    " + join_text(found.causes[i], "\n    ");
   }
+  if (faults.size() > kFaultsShownMost)
+    text += fmt::format("\n  and {} in the counterexample", counted(faults.size() - kFaultsShownMost, "more fault"));
   return fmt::format("{}\nkeep it as a test: {} shrink {} --regression --out {}", text, program_name(),
                      shell_word(request.out), shell_word(kept_path(request.file).native()));
 }
