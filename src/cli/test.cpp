@@ -156,7 +156,9 @@ int run_tests(const TestCommand& command) {
   const std::optional<SuiteResult> result = run_suite(selection, command, [&](const SuiteCase& each) {
     done++;
     if (!command.by_lines()) return;
-    print_case(each.test, each.found, width, style);
+    std::optional<Expectation> shown = each.found;
+    if (shown && each.search && !each.search->failure.empty()) shown->verdict = "fail";
+    print_case(each.test, shown, width, style);
     if (each.search && each.search->failure.empty())
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);

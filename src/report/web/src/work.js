@@ -41,6 +41,7 @@ const valueAt = (object, path) => path.split(".").reduce((inner, key) => inner?.
 
 function figureText({ unit, share }, value) {
   if (share) return `${rounded(100 * value, 4)}%`;
+  if (unit === "1/s" && value > 0 && value < 0.001) return `${rounded(value * 3600, 4)}/h`; // as on the console
   return unit === "ns" ? duration(value) : rounded(value, 4) + ({ "1/s": "/s", s: " s" }[unit] ?? "");
 }
 
