@@ -13,7 +13,7 @@ from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
 EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "store.py",
-                 "counter.py", "visitor.py"}
+                 "counter.py", "visitor.py", "backfilling.py", "ledger.py"}
 PATH_WORDS_MAX = 22_000  # as `wc -w` counts them, with all four families, and the code and the output of the examples
 CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
