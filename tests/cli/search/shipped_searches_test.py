@@ -56,6 +56,28 @@ faults:
   - { behaviour: crash_recover, agents: "member[2]", state: lost, at: 1001ms, lasts: 1ms }
 """
 
+    DEAD_LETTER = """\
+edition: 4
+platform: { star: { latency: 5ms } }
+seed: 429054
+agents:
+  - group: peer
+    count: 2
+    stack: [exactly_once, dag, traffic]
+    exactly_once: { attempts: 4 }
+    dag: { buffer: 3, history: 3 }
+    traffic: { burst: 4, requires: 70% }
+    workload: { requests: 8, every: 2500ms, payload: 0B }
+faults:
+  - { link: loss, senders: "peer[0]", kinds: [traffic_item], when: { fields: { number: 13 } } }
+  - { link: loss, senders: "peer[0]", kinds: [traffic_item], when: { fields: { number: 14 }, nth_on_link: 1 } }
+  - { link: duplicate, gap: 700ms, senders: "peer[0]", kinds: [traffic_item], when: { fields: { number: 14 }, nth_on_link: 2 } }
+  - { link: partition, between: ["peer[0]", "peer[1]"], from: 9s, until: 20s }
+"""
+
+    def test_a_dead_letter_does_not_block_a_full_ordering_buffer(self):
+        self.assertEqual(0, self.run_json(self.write("s.yaml", self.DEAD_LETTER))["work"]["messages"]["open"])
+
     def test_a_root_without_memory_owes_a_tree_only_for_the_next_job(self):
         self.assertIn("? tree", self.conclave("run", self.write("s.yaml", self.ROOT_WITHOUT_MEMORY)).stdout)
         two_jobs = self.ROOT_WITHOUT_MEMORY.replace("requests: 1", "requests: 2")
