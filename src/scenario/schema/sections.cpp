@@ -346,14 +346,17 @@ constexpr std::string_view kInconclusiveChecksMeaning =
 constexpr const char* kDerivedWaitsMeaning =
     "what derived liveness bounds and a derived end allow for. actual: the scenario's "
     "own faults; worst_case: the worst order of leaders and the size of each group, and the end can be 12.5% late";
+constexpr const char* kEditionMeaning =
+    "selects the defaults of other keys; 4 is recommended, and the help gives its defaults. A scenario "
+    "without this key has edition 1";
+constexpr const char* kExploreMeaning =
+    "options of `conclave explore`, which its flags override; `conclave test` also searches a scenario that "
+    "has this section, unless it is `false`";
 
 const ParamTable& ScenarioSection::params() {
   static const auto table =
       Params<ScenarioSection>()
-          .add("edition", &ScenarioSection::edition,
-               "selects the defaults of other keys; 4 is recommended, and the help gives its defaults. A scenario "
-               "without this key has edition 1",
-               {.least = 1, .most = kLatestEdition})
+          .add("edition", &ScenarioSection::edition, kEditionMeaning, {.least = 1, .most = kLatestEdition})
           .add("include", &ScenarioSection::include,
                "base scenarios, which this file overrides; maps are merged by key and agent groups by name")
           .add("title", &ScenarioSection::title, "one-line description; the file name by default")
@@ -414,9 +417,7 @@ const ParamTable& ScenarioSection::params() {
           .add("expect", &ScenarioSection::expect,
                "results that `conclave test` requires; `conclave run` uses it only to accept vacuous checks that are "
                "listed as `pass`")
-          .add(kExploreKey, &ScenarioSection::explore,
-               "options of `conclave explore`, which its flags override; `conclave test` also searches a scenario that "
-               "has this section, unless it is `false`");
+          .add(kExploreKey, &ScenarioSection::explore, kExploreMeaning);
   static const WithDerivedKeys keys(table, {"platform", "stop_at"});
   return keys;
 }

@@ -64,7 +64,12 @@ void add_plan(Params<MemberOptions>& table) {
       .add("window", &O::window,
            "tasks that a subordinate is given at once, per worker in its branch, or per core with `all_cores`",
            {.least = 1, .most = 1000})
-      .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed")
+      .add("retries", &O::retries, "times that the root retries a task before it reports the task as failed");
+}
+
+void add_estimates(Params<MemberOptions>& table) {
+  using O = MemberOptions;
+  table
       .add("speed", &O::speed,
            "speed that the root assumes for a worker that has not declared one; built-in members declare that of "
            "`machine`",
@@ -172,6 +177,7 @@ const ParamTable& MemberOptions::params() {
   static const auto table = [] {
     Params<MemberOptions> all;
     add_plan(all);
+    add_estimates(all);
     add_care(all);
     return all;
   }();
