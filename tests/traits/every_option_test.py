@@ -66,13 +66,13 @@ def shown_elsewhere(name, path):
                for section, (owner, shown) in EMBEDDED.items())
 
 
-def candidates(component, path, option, edition):
-    """`explain` gives the default of edition 1, which can be a change in a later edition."""
+def candidates(component, path, option):
+    """`explain` gives the default of the newest edition, which can be a change in edition 1."""
     listed = VALUES.get(f"{component['name']}.{dotted(path)}") or VALUES.get(dotted(path)) or VALUES.get(path[-1])
     choices = option["type"].split(" | ") if " | " in option["type"] and is_mode(option) else []
     values = listed or choices or BY_TYPE.get(option["type"], [])
     others = [value for value in values if json.dumps(value).strip('"') != option["default"]]
-    return others + [value for value in values if edition and value not in others]
+    return others + [value for value in values if value not in others]
 
 
 def put(target, path, value):
@@ -132,8 +132,9 @@ def at_path(target, path):
 
 
 def in_default_mode(component, options):
+    """`switch_roles` is left out, because each of its values is the default of some edition."""
     return all(json.dumps(options[option["name"]]).strip('"') == option["default"]
-               for option in component["options"] if is_mode(option) and option["name"] in (options or {}))
+               for option in component["options"] if is_mode(option) and option["name"] in set(options or {}) - {"switch_roles"})
 
 
 class EveryOptionTest(CliTest):
@@ -165,7 +166,7 @@ class EveryOptionTest(CliTest):
         places = [(scenario, root) for scenario, root in places
                   if conditional or in_default_mode(component, at_path(scenario, root))]
         reported, first = set(), {}
-        for value in candidates(component, path, option, self.edition):
+        for value in candidates(component, path, option):
             for position, (scenario, root) in enumerate(places):
                 changed = copy.deepcopy(scenario)
                 if position in reported or not put(changed, (*root, *path), value):

@@ -77,7 +77,7 @@ class Shares(Study):
                 self.assertAlmostEqual(successes / 30, row["estimate"])
                 for wanted, end in zip(wilson(successes, 30), ("low", "high")):
                     self.assertAlmostEqual(wanted, row[end])
-        self.assertRegex(said, rf"whole +100.0 \[88.6, 100.0\]\n +lossy .*\] F{30 - passed} ")
+        self.assertRegex(said, rf"whole +100.0 \[88.6, 100.0\]\n +lossy .*\] F{30 - passed}\s")
 
     def test_all_work_is_no_less_certain_than_nearly_all(self) -> None:
         self.study(set={"agents.a.workload": {"requests": 200, "every": "1ms"}}, repetitions=5,
@@ -296,7 +296,8 @@ class Figures(Study):
     def test_undone_work_marks_only_latencies_and_can_be_hidden(self) -> None:
         for metric, marks, shown in (("latency_ns.mean", {}, True), ("latency_ns.mean", {"marks": ["failed"]}, False),
                                      ("offered", {}, False)):
-            self.study(parameters=grid({LOSS: ["0%", "80%"]}), metrics=[f"performance.{metric}"], figures=[marks])
+            self.study(parameters=grid({LOSS: ["0%", "80%"]}), metrics=[f"performance.{metric}"], figures=[marks],
+                       set={"agents.a.workload.requests": 50})
             said = self.conclave("sweep", "status", "sweep.yaml").stdout
             self.assertEqual(metric != "offered", "incomplete: a run has" in said)
             self.assertEqual(shown, "hollow: work left undone" in self.figure().itertext())
