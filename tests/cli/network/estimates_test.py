@@ -12,6 +12,7 @@ edition: 4
 platform: {{ star: {{ latency: 5ms }} }}
 agents:
   - {{ group: large, count: 100000, stack: [{}] }}
+stop_at: 1s
 """
 FLOWS = SMALL.replace("hosts: 5", "hosts: 301").replace("requests: 3", "requests: 1") + "crypto: { signatures: modelled }\n"
 
