@@ -449,3 +449,9 @@ metrics: { p99: performance.latency_ns.p99 }
 sensitivity:
   metric: p99
   settings: [{ path: platform.star.latency, value: 500us, origin: stated }]
+---
+edition: 4
+agents:
+  - { group: replica, count: 3, stack: [raft] }
+  - { group: client, count: 2, stack: [consensus_client], workload: { requests: 6 } }
+explore: { schedules: 500 }
