@@ -209,6 +209,25 @@ class Reallocation(AuctionTest):
             report = self.simulate(robots(options=f"tasks: 12, operations: 2Gf, {options}", group=group, faults=crash))
             self.assert_cause(report, "2 tasks stayed with an agent that is down (`reallocate`")
 
+    def test_a_holder_can_go_down_before_the_others_know_of_its_claim(self):
+        scenario = """\
+edition: 4
+platform: { star: { latency: 1ms } }
+agents:
+  - group: robot
+    count: 3
+    stack: [cbba]
+    cbba: { tasks: 2, capacity: 2, operations: 100Mf }
+    workload: { requests: 2, every: 1us, start: 0s }
+faults:
+  - { link: partition, receivers: "robot[0..1]", until: 380ms }
+  - { %s, from: 285ms, until: 4s }
+"""
+        self.assert_work(self.simulate(scenario % 'behaviour: pause, agents: "robot[2]"'), 8, 8, kind="bundle_tasks")
+        # A holder that keeps running has no such excuse.
+        report = self.simulate(scenario % 'link: partition, senders: "robot[2]"', CHECK_FAILED)
+        self.assertIn("have both agreed", str(report["checks"]))
+
     def test_a_short_pause_costs_no_task(self):
         pause = '{ behaviour: pause, agents: "robot[2]", from: 1s, until: 2s }'
         self.assertEqual(0, self.simulate(robots(options=self.OPTIONS, faults=pause))["outcome"]["bundles"]["reallocated"])
