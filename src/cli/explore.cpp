@@ -19,7 +19,6 @@
 #include "explorer/execution/schedule_runner.hpp"
 #include "explorer/execution/survey.hpp"
 #include "explorer/exploration.hpp"
-#include "explorer/generation/generators.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
@@ -400,7 +399,7 @@ void add_explore(const Command& app) {
   explore
       .changes("--without-generator", command->faults.without_generators,
                "leave out one generator of schedules, to measure what it finds")
-      .one_of(generator_names())
+      .one_of({kSearchGenerators.begin(), kSearchGenerators.end()})
       .of("NAME");
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");

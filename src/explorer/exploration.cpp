@@ -11,7 +11,6 @@
 #include "core/join_text.hpp"
 #include "explorer/execution/survey.hpp"
 #include "explorer/execution/timer_survey.hpp"
-#include "explorer/generation/generators.hpp"
 #include "explorer/generation/lasting_faults.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "explorer/shrinking/failure_shrinker.hpp"
@@ -357,11 +356,6 @@ class Exploration {
 std::optional<ExplorationOptions> stated_exploration(const std::string& file, const std::vector<std::string>& set) {
   const std::optional<ExploreSection> section = explore_in(overridden_document(file, set));
   if (!section) return std::nullopt;
-  const std::vector<std::string> generators = generator_names();
-  for (const std::string& name : section->without_generator)
-    if (std::ranges::count(generators, name) == 0)
-      throw UserError(fmt::format("{}: `explore.without_generator` has the unknown generator `{}`\n      = {}", file,
-                                  name, suggestion(name, generators)));
   AdversaryOptions faults{.group = section->group.value_or(""),
                           .byzantine = section->byzantine,
                           .without = section->without,

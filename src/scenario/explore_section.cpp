@@ -93,7 +93,12 @@ std::optional<ExploreSection> ParamType<ExploreSection>::read(const Value& value
   if (Diagnostics none; const std::optional<bool> enabled = ParamType<bool>::read(value, none)) {
     section.enabled = *enabled;
   } else if (value.is_map()) {
-    ExploreSection::params().read(value, &section, diagnostics);
+    for (const char* flag : {"jobs", "seconds"})
+      if (value.find(flag))
+        diagnostics.error(place_of(value, flag),
+                          fmt::format("`{}` depends on the machine, so a scenario cannot state it", flag),
+                          fmt::format("limit the search with `schedules`, or give `explore` the option --{}", flag));
+    if (diagnostics.count() == errors_before) ExploreSection::params().read(value, &section, diagnostics);
   } else {
     params_detail::wrong_type(value, "a map such as `{ schedules: 500 }`, `true` or `false`", diagnostics);
   }
@@ -108,6 +113,8 @@ void check_explore(Draft& draft) {
   check_searched_names(written->find("method"), "method", {kSearchMethods.begin(), kSearchMethods.end()}, diagnostics);
   check_searched_names(written->find("without"), "kind of fault", {kSearchedFaults.begin(), kSearchedFaults.end()},
                        diagnostics);
+  check_searched_names(written->find("without_generator"), "generator",
+                       {kSearchGenerators.begin(), kSearchGenerators.end()}, diagnostics);
   if (draft.roster_complete) check_searched_groups(section, *written, draft.scenario.roster, diagnostics);
   const auto refuse_both = [&](std::string_view key, std::string_view other) {
     diagnostics.error(place_of(*written, key), fmt::format("`{}` and `{}` exclude each other", key, other),

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "explorer/generation/application_faults.hpp"
 #include "explorer/generation/consistent_splits.hpp"
 #include "explorer/generation/forgeries.hpp"
@@ -13,6 +14,7 @@
 #include "explorer/generation/timed_faults.hpp"
 #include "explorer/generation/variations.hpp"
 #include "explorer/generation/view_by_view.hpp"
+#include "scenario/explore_section.hpp"
 
 namespace conclave {
 
@@ -60,6 +62,7 @@ const std::vector<Generator>& generator_table() {
       {"segmentation", with_segmentation, {{segments, 100}}},
       {"repetition", draw_repetition, {{repeats, 100}}},
   };
+  CONCLAVE_ASSERT(std::ranges::equal(table, kSearchGenerators, {}, &Generator::name));
   return table;
 }
 
@@ -84,12 +87,6 @@ Generated generate(Mix mix, const GeneratorInput& input) {
     left.erase(chosen);
   }
   return {input.parent, {}};
-}
-
-std::vector<std::string> generator_names() {
-  std::vector<std::string> names;
-  for (const Generator& generator : generator_table()) names.emplace_back(generator.name);
-  return names;
 }
 
 }  // namespace conclave

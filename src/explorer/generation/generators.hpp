@@ -54,7 +54,4 @@ struct Generated {
 /// outside the fault model.
 Generated generate(Mix mix, const GeneratorInput& input);
 
-/// In the order of the table.
-std::vector<std::string> generator_names();
-
 }  // namespace conclave

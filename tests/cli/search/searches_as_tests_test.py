@@ -143,6 +143,7 @@ class Options(SearchTest):
     def test_mistakes_have_a_position_and_a_remedy(self):
         for section, remedy in (("{ shedules: 5 }", "`schedules`"), ("{ without: [pause] }", "`pauses`"),
                                 ("{ method: randm }", "`random`"), ("{ lost_state: [peers] }", "`peer`"),
+                                ("{ without_generator: [races] }", "`race`"), ("{ jobs: 2 }", "--jobs"),
                                 ("{ crashes: { peer: 3 } }", "at most 2"), ("{ crashes: 1 }", "worker: 1"),
                                 ("{ lossy: true, reliable: true }", "exclude each other"), ("500", "schedules: 500"),
                                 ("true\nexpect: { verdict: fail, because: no }", "`explore: false`")):
