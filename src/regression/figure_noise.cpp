@@ -13,6 +13,9 @@ namespace conclave {
 
 namespace {
 
+/// Whatever the probability of an event, less than 2% of all tests record none and then see it in this many runs.
+constexpr std::ptrdiff_t kOutliersLeast = 4;
+
 /// The upper 95% confidence limit of a standard deviation, as a multiple of the measured one. Requires 2 runs.
 double deviation_limit_factor(double runs) {
   constexpr double kRisk = 0.05;
@@ -32,8 +35,6 @@ FigureNoise::FigureNoise(Spread before, Spread after, std::size_t figures, bool 
 }
 
 void FigureNoise::count_outliers(std::span<const double> worsenings) {
-  // Whatever the probability of an event, less than 2% of all tests record none and then see it in this many runs.
-  constexpr std::ptrdiff_t kOutliersLeast = 4;
   const auto runs = static_cast<double>(before_.runs);
   const double recorded_most = before_.deviation * (runs - 1) / std::sqrt(runs);  // Samuelson's inequality
   if (std::ranges::count_if(worsenings, [&](double each) { return each > recorded_most; }) >= kOutliersLeast)
@@ -50,6 +51,8 @@ void FigureNoise::compare_pairs(std::span<const double> before, std::span<const 
     shares.push_back((after[i] - before[i]) / (std::abs(after[i]) + std::abs(before[i])));
     change += (after[i] - before[i]) / static_cast<double>(before.size());
   }
+  const auto follows_mean = [&](double share) { return share * change > 0; };
+  rests_on_few_pairs_ = std::ranges::count_if(shares, follows_mean) < kOutliersLeast;
   if (shares.size() < 2) return;
   const auto pairs = static_cast<double>(shares.size());
   const double mean = std::accumulate(shares.begin(), shares.end(), 0.0) / pairs;

@@ -41,6 +41,8 @@ class FigureNoise {
 
   /// The largest difference of the means that chance explains.
   double bound() const;
+  /// Whether so few pairs differ that the edit may only have moved a rare event to other seeds.
+  bool rests_on_few_pairs() const { return rests_on_few_pairs_; }
   /// The seeds in each set that lower the bound to `wanted`, rounded up to two digits. Nothing if kSeedsMax are too
   /// few.
   std::optional<std::uint64_t> seeds_for(double wanted) const;
@@ -52,6 +54,7 @@ class FigureNoise {
   Spread before_{0, 1}, after_{0, 1};
   std::size_t figures_ = 1;
   bool is_extreme_ = false;
+  bool rests_on_few_pairs_ = false;
   std::optional<double> paired_bound_;
 };
 

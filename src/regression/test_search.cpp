@@ -29,7 +29,7 @@ fs::path counterexample_path(const fs::path& scenario, fs::path folder) {
   return folder;
 }
 
-/// A free name beside the scenario. It must not match `search*.yaml`, because generated projects search those files.
+/// A free name beside the scenario.
 fs::path kept_path(const fs::path& scenario) {
   for (unsigned number = 1;; number++)
     if (fs::path path = scenario.parent_path() / fmt::format("bug_{}_{}.yaml", number, scenario.stem().string());

@@ -232,10 +232,18 @@ class TrialJudge {
     if (!options_.tolerance || lacks_baseline()) return {};
     const double tolerance = *options_.tolerance;
     std::vector<std::string> labels;
-    for (const FigureChange& figure : figures_)
-      if (figure.exceeds(tolerance)) labels.push_back(figure.label());
+    bool is_rare = true;
+    for (const FigureChange& figure : figures_) {
+      if (!figure.exceeds(tolerance)) continue;
+      labels.push_back(figure.label());
+      is_rare = is_rare && figure.noise.rests_on_few_pairs();
+    }
     if (labels.empty()) return {};
-    return fmt::format("{} got more than {:g}% worse", join_text(labels, ", "), 100 * tolerance);
+    return fmt::format(
+        "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
+        is_rare
+            ? ", through only a few seeds; if the edit changed the draws of a rare fault, record and compare more seeds"
+            : "");
   }
 
   Expectation new_record() const {

@@ -189,6 +189,8 @@ faults: [{faults}]
         check(OK, loss, "--update")
         # As the second fault, the loss has other draws, and now hits one seed.
         self.assertIn("possible regression", check(OK, "{ link: slow, by: 1us, kinds: [reply] }, " + loss))
+        # Without that shift, the other seeds are equal, just as after a regression.
+        self.assertIn("through only a few seeds", check(CHECK_FAILED, "{ link: slow, by: 1us, kinds: [new_view] }, " + loss))
         self.assertRegex(check(CHECK_FAILED, "{ link: slow, by: 1ms, kinds: [reply] }, " + loss), "mean latency.* got more")
 
     def test_damaged_values_are_an_error(self):
