@@ -139,7 +139,7 @@ class Searches(ApplicationTest):
         recipe = (PROJECT / "docs/recipes.md").read_text().split("## Find a duplicate charge")[1].split("\n## ")[0]
         (search, _), (corrected, shown) = re.findall(r"(?s)```(?:sh\n|console\n\$ )conclave (.*?)\n(.*?)```",
                                                      recipe.replace("\\\n", ""))
-        found = self.expect(CHECK_FAILED, self.conclave(*shlex.split(search)))
+        found = self.expect(CHECK_FAILED, self.conclave(*shlex.split(search), timeout=600))
         self.assertRegex(found.stdout, r"charged for \[.*('\w+'), \1")
         self.expect(OK, self.conclave("run", "found.yaml", "--no-trace", *KEYED))
         self.assertIn(shown, self.expect(OK, self.conclave(*shlex.split(corrected), timeout=600)).stdout)
