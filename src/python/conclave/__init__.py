@@ -26,7 +26,7 @@ from ._declarations._types import AgentId, Digest, Duration, Json, Payload, Sign
 from ._net._packets import HttpRequest, HttpResponse
 
 if TYPE_CHECKING:
-    from ._commands import explore, run, sweep
+    from ._commands import assert_tests_pass, explore, run, sweep
     from ._components._history import History, Operation
     from ._program import ConclaveError, ScenarioError
     from ._results import Check, Counterexample, Expectation, Exploration, Run, Sweep
@@ -38,18 +38,18 @@ __all__ = [
     "outcome", "protocol", "replace", "run", "signer", "sweep", "Traits", "WorkUnitEnded", "WorkUnitStarted", "Json", "plain",
     "AgentMoved", "Expectation",
     "History", "Operation", "invariant", "Counter",
-    "RemoteCall", "RemoteError", "RemoteFailure", "RemoteResult", "HttpRequest", "HttpResponse",
+    "RemoteCall", "RemoteError", "RemoteFailure", "RemoteResult", "HttpRequest", "HttpResponse", "assert_tests_pass",
 ]
 
 # Names that version 0.5.0 did not export. `from conclave import *` leaves out those that the importing module already has,
 # such as `collections.Counter`. So `__all__` depends on the importer, and __getattr__ supplies it.
 _ADDED_LATER = ("Counter", "Expectation", "HttpRequest", "HttpResponse", "RemoteCall", "RemoteError", "RemoteFailure",
-                "RemoteResult")
+                "RemoteResult", "assert_tests_pass")
 _EXPORTED: list[str] = globals().pop("__all__")
 
 # Imported at their first use, so that a simulation does not pay for them.
 _DEFERRED = {
-    "._commands": ("explore", "run", "sweep"),
+    "._commands": ("assert_tests_pass", "explore", "run", "sweep"),
     "._components._history": ("History", "Operation"),
     "._program": ("ConclaveError", "ScenarioError"),
     "._results": ("Check", "Counterexample", "Expectation", "Exploration", "Run", "Sweep"),

@@ -116,6 +116,20 @@ def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path
     return result
 
 
+def assert_tests_pass(path: Path, **options: Any) -> None:
+    """Runs `conclave test` on a file or a folder, and raises AssertionError with its output if a test fails.
+
+    That command also searches each scenario that has the section `explore`.
+
+    options: any of `conclave test --help`, as in `strict=True, seeds=3`.
+    """
+    __tracebackhide__ = True
+    done = call(["test", *_options(**options), "--", os.fspath(path)])
+    if done.returncode != 0:
+        raise AssertionError(done.stdout)
+    sys.stdout.write(done.stdout)
+
+
 def _counterexample_file(name: str, search: str) -> pathlib.Path:
     """No two tests share one, and no two different searches of one process."""
     if test := os.environ.get("PYTEST_CURRENT_TEST"):

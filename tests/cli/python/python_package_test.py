@@ -119,8 +119,18 @@ class Projects(PythonTest):
                 shorten_searches(self.folder / name)
                 self.expect(OK, self.conclave("test", "scenarios", "--jobs", 1, cwd=self.folder / name))
         tests = "import test_my_delivery as tests; [test() for name, test in vars(tests).items() if name.startswith('test_')]"
-        subprocess.run([sys.executable, "-c", tests], cwd=self.folder / "my_delivery", check=True,
-                       env={**os.environ, "PYTHONPATH": str(PROJECT / "src/python")})
+
+        def run_tests():
+            return subprocess.run([sys.executable, "-c", tests], cwd=self.folder / "my_delivery", capture_output=True, text=True,
+                                  env={**os.environ, "PYTHONPATH": str(PROJECT / "src/python")})
+        self.expect(OK, run_tests())
+        self.write("my_delivery/scenarios/any_name.yaml", """\
+edition: 4
+agents: [{ group: peer, count: 2, stack: [fifo, traffic], workload: { requests: 2 } }]
+checks: [conservation]
+explore: { schedules: 30, lossy: true }
+""")
+        self.assertRegex(run_tests().stderr, "(?s)AssertionError.*the search violates `conservation`")
 
     def test_pip_keeps_the_program_behind_a_shim(self):
         self.write("shims/conclave", '#!/bin/sh\nexec pyenv exec conclave "$@"\n').chmod(0o755)

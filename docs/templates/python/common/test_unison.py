@@ -12,9 +12,8 @@ def test_scenarios_pass_with_several_seeds() -> None:
 
 
 def test_searches_find_no_violation() -> None:
-    """Name each scenario that has the section `explore` like these. `conclave test` searches it under any name."""
-    for scenario in sorted(SCENARIOS.glob("search*.yaml")):
-        conclave.explore(scenario).assert_passed()
+    """Also runs the scenarios that have no section `explore`."""
+    conclave.assert_tests_pass(SCENARIOS, strict=True)
 
 
 def test_runs_are_deterministic() -> None:
