@@ -7,7 +7,7 @@ agents:
     count: 3
     stack: [exactly_once, conversations, traffic]
     conversations: { orders: ["strict", "causal", "per_key", "dependencies"] }
-    traffic: { pattern: random, burst: 8, conversations: 4, keys: 3, requires: 50%, answers: 30% }
+    traffic: { pattern: random, burst: 8, "conversations": 4, keys: 3, requires: 50%, answers: 30% }
     workload: { requests: 4, every: 20ms }
 checks: [{ conservation: { complete: true } }]
 explore: { schedules: 25000, lost_state: [peer] }

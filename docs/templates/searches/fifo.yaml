@@ -7,7 +7,7 @@ agents:
     count: 2
     stack: [fifo, traffic]
     fifo: { buffer: 4, history: 4 }
-    traffic: { burst: 4, conversations: 2 }
+    traffic: { burst: 4, "conversations": 2 }
     workload: { requests: 12, every: 20ms }
 checks: [no_duplication, bounded_buffers]
 explore: { schedules: 80000, lost_state: [peer] }
