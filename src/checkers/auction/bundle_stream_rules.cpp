@@ -11,26 +11,6 @@ namespace conclave {
 
 namespace {
 
-using StreamTask = BundleStreamLog::Task;
-
-/// An attempt has one winner. Without `quorum`, a winner can go down before any other agent has seen its claim. The
-/// others then allocate the task again, and cannot know that this is a further attempt.
-void judge_stream_winners(std::uint64_t number, const StreamTask& task, bool quorum, const Roster& roster,
-                          const FaultTimeline& faults, Violation& violation) {
-  std::map<std::uint32_t, EventPlace> winners;
-  for (const BundleStreamLog::Win& win : task.wins) {
-    if (!roster.truthful(win.won.agent)) continue;
-    const auto [known, first] = winners.try_emplace(win.attempt, win.won);
-    if (first) continue;
-    if (!quorum && faults.was_down(known->second.agent, {known->second.time, win.won.time}))
-      known->second = win.won;
-    else
-      violation.note(fmt::format("{} and {} have both agreed on task {}", roster.name(known->second.agent),
-                                 roster.name(win.won.agent), number),
-                     {{known->second.agent, win.won.agent}, {{"task", number}}, {known->second, win.won}});
-  }
-}
-
 /// Since when the group has been able to allocate without a new fault; kNever if it is not.
 Time undisturbed_since(const BundleStreamLog::GroupLog& group, const FaultTimeline& faults, BundleStreamEnd end) {
   Time since = end.cut_until;
@@ -54,7 +34,11 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
   std::map<AgentId, Time> busy_until;
   std::uint64_t done = 0, reallocated = 0;
   for (const auto& [number, task] : group.tasks) {
-    judge_stream_winners(number, task, group.rules->quorum, roster, faults, violation);
+    for (const auto& [first, second] : rival_wins(task, group, roster, faults))
+      if (roster.truthful(first.agent) && roster.truthful(second.agent))
+        violation.note(fmt::format("{} and {} have both agreed on task {}", roster.name(first.agent),
+                                   roster.name(second.agent), number),
+                       {{first.agent, second.agent}, {{"task", number}}, {first, second}});
     done += task.done != kNever;
     reallocated += task.wins.size() > 1;
     for (const BundleStreamLog::Win& win : task.wins)

@@ -63,4 +63,21 @@ void BundleStreamLog::on_left(const Event& event, const TaskLeft& left, Task& ta
   task.wanted = std::vector<EventPlace>();
 }
 
+std::vector<std::pair<EventPlace, EventPlace>> rival_wins(const BundleStreamLog::Task& task,
+                                                          const BundleStreamLog::GroupLog& group, const Roster& roster,
+                                                          const FaultTimeline& faults) {
+  std::vector<std::pair<EventPlace, EventPlace>> rivals;
+  std::map<std::uint32_t, EventPlace> winners;
+  for (const BundleStreamLog::Win& win : task.wins) {
+    const auto [known, is_first] = winners.try_emplace(win.attempt, win.won);
+    if (is_first) continue;
+    EventPlace& earlier = known->second;
+    const bool replaces = (!group.rules->quorum || earlier.agent == win.won.agent) &&
+                          faults.was_down(earlier.agent, {earlier.time, win.won.time});
+    if (!replaces) rivals.emplace_back(earlier, win.won);
+    if (replaces || !roster.truthful(earlier.agent)) earlier = win.won;
+  }
+  return rivals;
+}
+
 }  // namespace conclave

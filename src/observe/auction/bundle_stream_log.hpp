@@ -4,10 +4,12 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <utility>
 #include <vector>
 
 #include "core/checker.hpp"
 #include "core/event.hpp"
+#include "observe/fault_timeline.hpp"
 #include "words/auction/bundle_stream.hpp"
 #include "words/auction/events.hpp"
 
@@ -56,5 +58,13 @@ class BundleStreamLog {
   const Roster* roster_;
   std::map<AgentId, GroupLog> groups_;
 };
+
+/// Each win of an attempt that has a winner already, after the earlier win, which is a truthful agent's if possible.
+///
+/// A winner can go down before the others have seen its claim, and they then cannot know that theirs is a further
+/// attempt. Such a win is no rival. With `quorum` a majority has seen the claim, so only the same agent can win again.
+std::vector<std::pair<EventPlace, EventPlace>> rival_wins(const BundleStreamLog::Task& task,
+                                                          const BundleStreamLog::GroupLog& group, const Roster& roster,
+                                                          const FaultTimeline& faults);
 
 }  // namespace conclave

@@ -1,7 +1,6 @@
 #include "outcomes/auction/bundle_stream_tasks.hpp"
 
 #include <algorithm>
-#include <set>
 
 namespace conclave {
 
@@ -17,11 +16,10 @@ BundleStreamTasks::Totals BundleStreamTasks::totals(Time end) const {
   for (const auto& [first, group] : log_.groups())
     for (const auto& [number, task] : group.tasks) {
       if (task.wins.empty()) continue;
-      std::set<std::uint32_t> attempts;
-      for (const BundleStreamLog::Win& win : task.wins) attempts.insert(win.attempt);
+      const std::size_t twice = rival_wins(task, group, roster_, faults_).size();
       totals.taken++;
-      totals.twice += task.wins.size() - attempts.size();
-      totals.reallocated += attempts.size() - 1;
+      totals.twice += twice;
+      totals.reallocated += task.wins.size() - twice - 1;
       totals.repeated_executions += std::max(1U, task.executions) - 1;
       totals.done += task.done != kNever;
       totals.value += task.done != kNever ? task.done_worth : task.wins.back().worth;

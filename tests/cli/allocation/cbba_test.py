@@ -223,10 +223,29 @@ faults:
   - { link: partition, receivers: "robot[0..1]", until: 380ms }
   - { %s, from: 285ms, until: 4s }
 """
-        self.assert_work(self.simulate(scenario % 'behaviour: pause, agents: "robot[2]"'), 8, 8, kind="bundle_tasks")
+        bundles = self.simulate(scenario % 'behaviour: pause, agents: "robot[2]"')["outcome"]["bundles"]
+        self.assertEqual([8, 2, 0], [bundles[key] for key in ("done", "reallocated", "taken_twice")])
         # A holder that keeps running has no such excuse.
         report = self.simulate(scenario % 'link: partition, senders: "robot[2]"', CHECK_FAILED)
         self.assertIn("have both agreed", str(report["checks"]))
+
+    def test_an_agent_that_lost_its_state_is_not_its_own_rival(self):
+        report = self.simulate("""\
+edition: 4
+seed: 160
+platform: { star: { latency: 1ms } }
+agents:
+  - group: r
+    count: 3
+    stack: [cbba]
+    cbba: { tasks: 2, capacity: 2, operations: 6Gf, quorum: true }
+    workload: { requests: 2, every: 1s }
+faults:
+  - { behaviour: pause, agents: "r[2]", at: 1063ms, until: 10063ms }
+  - { link: partition, senders: "r[0]", at: 95ms, until: 1695ms }
+  - { behaviour: crash_recover, agents: "r[0]", at: 397ms, until: 3497ms, state: lost }
+""")
+        self.assertEqual(0, report["outcome"]["bundles"]["taken_twice"])
 
     def test_a_short_pause_costs_no_task(self):
         pause = '{ behaviour: pause, agents: "robot[2]", from: 1s, until: 2s }'
