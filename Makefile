@@ -305,7 +305,7 @@ fuzz: tools ## fuzz the message decoders, the scenario loader and the table and 
 	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_messages -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
 	  messages seeds $(addprefix ../,$(wildcard tests/fuzz/messages))
 	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_scenarios -max_total_time=$(FUZZ_SECONDS) -max_len=8192 -print_final_stats=1 \
-	  scenarios $(addprefix ../,$(wildcard scenarios/*) tests/bad_input $(wildcard tests/fuzz/scenarios))
+	  scenarios $(addprefix ../,scenarios tests/bad_input $(wildcard tests/fuzz/scenarios))
 	@cd build-fuzz && nice tests/fuzz/conclave_fuzz_imports -max_total_time=$(FUZZ_SECONDS) -max_len=4096 -print_final_stats=1 \
 	  -dict=../tests/fuzz/imports.dict imports ../tests/fuzz/imports
 
