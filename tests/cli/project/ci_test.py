@@ -31,8 +31,8 @@ class Ci(CliTest):
 
     @in_both_sizes
     def test_each_step_can_fail_and_can_be_skipped_by_name(self):
-        steps = {"build": "build", "page": "page", "lint": "lint", "packages": "outside", "sanitizers": "sanitize-engine",
-                 "tests": "test", "slow": "test-slow", "interpreters": "interpreters"}
+        steps = {"build": "build", "page": "page", "lint": "lint", "sanitizers": "sanitize-engine", "tests": "test",
+                 "slow": "test-slow"}
         for step, target in sample(steps.items(), 4, 1):
             self.assertRegex(self.expect(1, self.ci(BROKEN=target)).stdout, f"{step} +FAILED")
             self.assertRegex(self.expect(0, self.ci(BROKEN=target, CI_SKIP=step)).stdout, f"{step} +skipped by CI_SKIP")
@@ -40,9 +40,11 @@ class Ci(CliTest):
 
     @in_both_sizes
     def test_the_complete_mode_adds_steps_and_tests(self):
-        for step in sample(("tables", "fetched", "pip", "swarm", "scaling", "frameworks", "variants"), 7):
-            self.assertRegex(self.expect(0, self.ci(BROKEN=step)).stdout, f"--complete +would add .*{step}")
-            self.assertRegex(self.expect(1, self.ci("--complete", BROKEN=step)).stdout, f"{step} +FAILED")
+        for step in sample(("packages", "interpreters", "tables", "fetched", "pip", "swarm", "scaling", "frameworks",
+                            "variants"), 9):
+            target = "outside" if step == "packages" else step
+            self.assertRegex(self.expect(0, self.ci(BROKEN=target)).stdout, f"--complete +would add .*{step}")
+            self.assertRegex(self.expect(1, self.ci("--complete", BROKEN=target)).stdout, f"{step} +FAILED")
         self.assertRegex(self.ci().stdout, "make test-slow .* EXCEPT=.*, in full\n")
         self.assertRegex(self.ci("--complete").stdout, "make test-slow .* EXCEPT=\n")
         self.assertIn("`--complete`", self.expect(2, self.ci("--all")).stderr)
@@ -52,7 +54,7 @@ class Ci(CliTest):
         self.expect(0, self.ci(SKIPPED_TEST="maelstrom_go", CI_SKIP="maelstrom_go"))
 
     def test_a_machine_without_namespaces_is_named_in_the_summary(self):
-        self.assertIn("forbids", self.expect(0, self.ci(namespaces=False, BROKEN="outside")).stdout)
+        self.assertIn("forbids", self.expect(0, self.ci("--complete", namespaces=False, BROKEN="outside")).stdout)
 
 
 class Times(CliTest):
