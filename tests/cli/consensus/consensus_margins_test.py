@@ -66,6 +66,12 @@ class BusyRaft(ConsensusTest):
                 self.assertLessEqual(result["consensus"]["highest_view"], 4)
                 self.assertGreater(result["performance"]["completed_per_s"], 650)
 
+    def test_a_leader_that_cannot_keep_up_with_its_heartbeats_is_replaced(self):
+        slow = {"behaviour": "slow", "agents": "replica[0]", "by": "27ms", "probability": "80%"}
+        replica = {"handling": "2us", "raft": {"first_leader": 0}}
+        result = self.simulate(group("raft", 5, {"requests": 30, "every": "50ms"}, replica=replica, faults=[slow]))
+        self.assertLess(slowest(result), 2)
+
     def test_followers_pass_on_all_requests_of_clients_that_choose_them(self):
         content = self.busy(400, 1, client={"ask": "spread"})
         content["agents"][1]["workload"] |= {"start": "1s", "duration": "2s"}

@@ -84,6 +84,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       [&](const WorkFinished& sync) {
         if (sync.completed) on_synced(view, sync.key, out);
       });
+  steps_since_heartbeat_++;
   if (is_heartbeat_overdue(view)) on_heartbeat(view, out);
   if (plan_) advance_plan(view, out);
   // Only committed entries are executed, and only executed entries are discarded.

@@ -267,6 +267,7 @@ class Raft final : public Protocol {
   AgentId leader_ = kNobody;  ///< of this term, as far as known
   std::optional<Time> heard_leader_;
   Time heartbeat_due_{};                               ///< a leader's
+  std::uint64_t steps_since_heartbeat_ = 0;            ///< a leader's
   bool has_led_ = false;                               ///< clients may still take this replica for the leader
   VoteSet votes_;                                      ///< for this replica's candidacy
   std::vector<RaftFollower> followers_;                ///< by rank; a leader's

@@ -67,13 +67,16 @@ void Raft::accepted(const View& view, std::uint64_t index, Outbox& out) const {
 void Raft::await_heartbeat(const View& view, Outbox& out) {
   const Duration wait = timing_.after(view, options_.heartbeat);
   heartbeat_due_ = view.now + wait;
+  steps_since_heartbeat_ = 0;
   out.set_timer(kHeartbeat, wait);
 }
 
 /// The timer waits in one queue with the requests. A new leader starts with the backlog of a whole election, and
-/// would be deposed before it has worked that off.
+/// would be deposed before it has worked that off. The replies to such heartbeats may take at most half of its steps,
+/// because a slow leader would otherwise keep its office while they lengthen its queue without limit.
 bool Raft::is_heartbeat_overdue(const View& view) const {
-  return role_ == Role::leader && inputs_queue_ && pacing_.paced() && view.now > heartbeat_due_ + backlog_limit();
+  return role_ == Role::leader && inputs_queue_ && pacing_.paced() && view.now > heartbeat_due_ + backlog_limit() &&
+         steps_since_heartbeat_ >= 2 * followers_.size();
 }
 
 void Raft::on_heartbeat(const View& view, Outbox& out) {
