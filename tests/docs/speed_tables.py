@@ -65,14 +65,13 @@ LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
 def readme(rows: Rows) -> str:
     table = Table(rows, "case | result | conditions", "---|---|---")
     table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT"),
-              f"all nine promised checks; {table.ratio(PHASES, 'SimPy', 'PBFT')} as fast as SimPy, which only counts votes")
+              f"nine checks; {table.ratio(PHASES, 'SimPy', 'PBFT')} as fast as SimPy, which only counts votes")
     for label, row in (("100 auctions among 1,000 bidders", "peers/contract_net"),
                        ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo")):
         table.add(label, table.time(row), f"five checks; {table.ratio(row, 'SimPy')} as fast as SimPy, which checks nothing")
-    for position, case in enumerate(("hotstuff", "hierarchy")):
-        agents, load = LOADED[case]
-        setting = "likewise" if position else "four regions, 1% loss, reordering, 10% faulty agents, no timer set"
-        table.add(agents, f"{table.time(FAMILIES_ROW, case)}, {table.memory(FAMILIES_ROW, case)}", f"{load} for 20 s; {setting}")
+    agents, load = LOADED["hotstuff"]
+    table.add(agents, f"{table.time(FAMILIES_ROW, 'hotstuff')}, {table.memory(FAMILIES_ROW, 'hotstuff')}",
+              f"{load} for 20 s; four regions, 1% loss, reordering, 10% faulty agents, no timer set")
     return table.text()
 
 
