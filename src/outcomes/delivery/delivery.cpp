@@ -31,7 +31,7 @@
 namespace conclave {
 namespace {
 
-__extension__ using Wide = unsigned __int128;
+__extension__ using WideSum = unsigned __int128;
 
 /// Exact sums of integers: mean and variance do not hang on the order.
 class Moments {
@@ -39,7 +39,7 @@ class Moments {
   void add(std::uint64_t value) {
     count_++;
     sum_ += value;
-    squares_ += static_cast<Wide>(value) * value;
+    squares_ += static_cast<WideSum>(value) * value;
   }
   /// Adds `count` values of which only the sums are known.
   void add(std::uint64_t count, std::uint64_t sum, std::uint64_t squares) {
@@ -59,8 +59,8 @@ class Moments {
 
  private:
   std::uint64_t count_ = 0;
-  Wide sum_ = 0;
-  Wide squares_ = 0;
+  WideSum sum_ = 0;
+  WideSum squares_ = 0;
 };
 
 /// A user's layer without a role can be a reliability layer too.
