@@ -61,6 +61,11 @@ class Growth:
                 f"{self.per_event('seconds', SECONDS_LEAST):6.1f} {self.per_event('mebibytes', MEBIBYTES_LEAST):6.1f}")
 
 
+def without(start_up: Cost, whole: Cost) -> Cost:
+    return dataclasses.replace(whole, seconds=max(0.0, whole.seconds - start_up.seconds),
+                               mebibytes=max(0.0, whole.mebibytes - start_up.mebibytes))
+
+
 class Survey:
     def __init__(self, options: argparse.Namespace) -> None:
         self.options = options
@@ -68,12 +73,14 @@ class Survey:
         self.start_up = min(idle, key=lambda cost: cost.seconds)
 
     def cost(self, scenario: dict) -> Cost:
-        whole = measure(self.options.program, scenario, self.options.cpu_limit)
-        return Cost(max(0.0, whole.seconds - self.start_up.seconds), max(0.0, whole.mebibytes - self.start_up.mebibytes),
-                    whole.events, whole.notes, whole.work)
+        return without(self.start_up, measure(self.options.program, scenario, self.options.cpu_limit))
 
-    def median_cost(self, scenario: dict) -> Cost:
-        return sorted((self.cost(scenario) for _ in range(5)), key=lambda cost: cost.seconds)[2]
+    def median_costs(self, *scenarios: dict) -> list[Cost]:
+        """The scenarios take turns with an idle one, so that a change in the machine's speed affects all of them alike."""
+        turns = [[measure(self.options.program, each, self.options.cpu_limit) for each in (cases.IDLE, *scenarios)]
+                 for _ in range(5)]
+        start_up, *medians = (sorted(costs, key=lambda cost: cost.seconds)[2] for costs in zip(*turns))
+        return [without(start_up, median) for median in medians]
 
     def growth(self, small: dict, large: dict, expected: bool) -> Growth:
         first = self.cost(small)
@@ -85,7 +92,7 @@ class Survey:
                 raise CaseError(note)
         # Another process may have slowed the larger run down, and the smaller one is little longer than the noise of a start.
         if growth.large.events and growth.excesses() and not expected:
-            return Growth(self.median_cost(small), self.median_cost(large))
+            return Growth(*self.median_costs(small, large))
         return growth
 
     def run(self, name: str, case: cases.Case) -> dict[str, list[str]]:
@@ -174,10 +181,10 @@ def survey_settings(options: argparse.Namespace, _: object) -> tuple[list[str], 
     for name, (family, scenario) in selected_variants(options).items():
         try:
             if family not in plain:
-                plain[family] = survey.median_cost(settings.PLAIN[family])
+                plain[family] = survey.median_costs(settings.PLAIN[family])[0]
             growth = Growth(plain[family], survey.cost(scenario))
             if growth.large.events and growth.excesses(settings.LIMIT) and name not in settings.KNOWN:
-                growth.large = min(growth.large, survey.cost(scenario), key=lambda cost: cost.seconds)
+                growth = Growth(*survey.median_costs(settings.PLAIN[family], scenario))
         except CaseError as error:
             errors.append(f"{name}: {error}")
             continue

@@ -95,8 +95,9 @@ def growth_of(options: argparse.Namespace, name: str, case: cases.Case, checks: 
     short = SHORT_RUN * length
     if name.startswith("auction/"):
         short = max(short, -(-AUCTIONS_LEAST // case.scenario(size, 1)["agents"][0]["workload"]["requests"]))
-    return Growth.between(*(measure(options.program, {**case.scenario(size, each), "checks": checks}, 3 * options.cpu_limit,
-                                    allocated=True) for each in (short, LONG_RUN * short)))
+    # This part judges memory. Its CPU limit only stops a run that does not end, so it grows with the run's length.
+    return Growth.between(*(measure(options.program, {**case.scenario(size, times * short), "checks": checks},
+                                    3 * times * options.cpu_limit, allocated=True) for times in (1, LONG_RUN)))
 
 
 def need_of(name: str) -> Need | None:
