@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/math_policy.hpp"
 
 namespace conclave {
 
@@ -21,7 +22,8 @@ double deviation_limit_factor(double runs) {
   constexpr double kRisk = 0.05;
   constexpr double kFreedomMost = 1e6;  // the factor is 1.001 there, and the quantile takes ever longer to compute
   const double freedom = std::min(runs - 1, kFreedomMost);
-  return std::sqrt(freedom / boost::math::quantile(boost::math::chi_squared(freedom), kRisk));
+  const boost::math::chi_squared_distribution<double, MathPolicy> distribution(freedom);
+  return std::sqrt(freedom / boost::math::quantile(distribution, kRisk));
 }
 
 }  // namespace
@@ -68,7 +70,8 @@ double FigureNoise::bound() const {
 
 double FigureNoise::critical_value(double freedom) const {
   constexpr double kFalseAlarms = 0.01;
-  return boost::math::quantile(boost::math::students_t(freedom), 1 - kFalseAlarms / static_cast<double>(figures_));
+  const boost::math::students_t_distribution<double, MathPolicy> distribution(freedom);
+  return boost::math::quantile(distribution, 1 - kFalseAlarms / static_cast<double>(figures_));
 }
 
 double FigureNoise::welch_bound() const {

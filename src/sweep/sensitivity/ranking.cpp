@@ -11,6 +11,7 @@
 #include <set>
 
 #include "core/json.hpp"
+#include "core/math_policy.hpp"
 #include "core/quantity.hpp"
 #include "core/units.hpp"
 #include "sweep/statistics/point_statistics.hpp"
@@ -74,7 +75,7 @@ struct PairedMetric {
       squares += difference * difference;
       is_unanimous = is_unanimous && (difference > 0) == (after > before);
     }
-    return is_unanimous || (sum > 0 && boost::math::erf(sum / std::sqrt(2 * squares)) > confidence);
+    return is_unanimous || (sum > 0 && boost::math::erf(sum / std::sqrt(2 * squares), MathPolicy()) > confidence);
   }
   bool is_significant(double confidence) const {
     if (differences.size() < 2) return false;

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "core/assert.hpp"
+#include "core/math_policy.hpp"
 #include "core/percentile.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 
@@ -98,7 +99,7 @@ std::optional<std::size_t> convincing_successes(std::size_t trials, double share
   const auto all = static_cast<double>(trials);
   for (auto least = static_cast<std::size_t>(share * all) + 1; least <= trials; least++) {
     const auto count = static_cast<double>(least);
-    if (boost::math::ibeta(count, all - count + 1, share) <= (1 - kIntervalConfidence) / 2) return least;
+    if (boost::math::ibeta(count, all - count + 1, share, MathPolicy()) <= (1 - kIntervalConfidence) / 2) return least;
   }
   return std::nullopt;
 }

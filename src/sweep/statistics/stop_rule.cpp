@@ -4,6 +4,7 @@
 #include <boost/math/distributions/students_t.hpp>
 #include <cmath>
 
+#include "core/math_policy.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {
@@ -15,7 +16,7 @@ MeanEstimate estimate_mean(const std::vector<double>& values, double confidence)
   const double mean = sum / count;
   for (const double value : values) squares += (value - mean) * (value - mean);
   const double deviation = std::sqrt(squares / (count - 1));
-  const boost::math::students_t distribution(count - 1);
+  const boost::math::students_t_distribution<double, MathPolicy> distribution(count - 1);
   const double t = boost::math::quantile(distribution, 0.5 + confidence / 2);
   return {mean, t * deviation / std::sqrt(count)};
 }
