@@ -1,7 +1,7 @@
 # Unity builds. Most files are small and instantiate the same templates from large headers, so several folders are compiled as
 # one translation unit. Names in unnamed namespaces must therefore be unique within a unit.
 #
-# A large unit takes up to a minute. Once one of its source files is edited, a build tree compiles it as one unit per folder.
+# A large unit takes up to a minute. So a build tree compiles each edited source file alone, and the rest of its unit together.
 option(CONCLAVE_TOGETHER "Compile several files as one translation unit" ON)
 
 # The large units, as NAME:REGEX. The first match of a file's path below src/ counts. Any other folder is a unit of its own.
@@ -62,25 +62,36 @@ function(conclave_large_unit source result)
   set(${result} ${unit} PARENT_SCOPE)
 endfunction()
 
+# Many edited files, as after a checkout, are compiled faster together. Beyond this number, those of a unit form one unit.
+set(CONCLAVE_ALONE_MAX 6)
+
 # Assigns a unit to each source file of a target that has none. Each file remembers it as its property UNITY_GROUP.
 function(conclave_assign_units target)
   get_target_property(sources ${target} SOURCES)
-  set(edited_units "")
+  set(edited "")
   foreach(source ${sources})
     get_source_file_property(separate ${source} SKIP_UNITY_BUILD_INCLUSION)
     get_source_file_property(assigned ${source} UNITY_GROUP)
     get_filename_component(path ${source} ABSOLUTE)
     if(separate OR assigned)
-      list(REMOVE_ITEM sources ${source})
-    elseif(NOT ${CONCLAVE_UNEDITED} IS_NEWER_THAN ${path})
-      conclave_large_unit(${source} unit)
-      list(APPEND edited_units ${unit})
+      continue()
+    endif()
+    conclave_large_unit(${source} unit)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
+    if(EXISTS ${path} AND NOT ${CONCLAVE_UNEDITED} IS_NEWER_THAN ${path})
+      list(APPEND edited ${source})
+      list(APPEND edited_in_${unit} ${source})
     endif()
   endforeach()
-  foreach(source ${sources})
-    conclave_large_unit(${source} unit)
-    if(unit IN_LIST edited_units)
-      conclave_folder_unit(${source} unit)
+  foreach(source ${edited})
+    get_source_file_property(unit ${source} UNITY_GROUP)
+    list(LENGTH edited_in_${unit} count)
+    if(count GREATER CONCLAVE_ALONE_MAX)
+      set(unit ${unit}_edited)
+    else()
+      conclave_folder_unit(${source} folder)
+      get_filename_component(name ${source} NAME_WE)
+      set(unit ${folder}_${name})
     endif()
     set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${unit})
   endforeach()
