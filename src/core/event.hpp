@@ -84,6 +84,14 @@ class Observer {
   /// The kinds that it wants: others are not even built.
   virtual EventKinds interests() const = 0;
   virtual void observe(const Event& event) = 0;
+
+  // These two narrow the interests, which saves time. An observer may still get other events, and must ignore them.
+  // Their answers must not change during a run. A class that others may derive from should not override them.
+
+  /// False if the observer needs no `emitted` event with a record of this kind.
+  virtual bool reads_record(const RecordType& /*kind*/) const { return true; }
+  /// False if the observer needs no `delivered` and no `timer` event of this agent.
+  virtual bool follows_agent(AgentId /*agent*/) const { return true; }
 };
 
 }  // namespace conclave

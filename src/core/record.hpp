@@ -57,6 +57,8 @@ struct RecordMaker {
   const Record* blank;  ///< set for kinds that are declared at run time, which share one function
 };
 
+struct OrderingFacts;  // defined beside the delivery layers, which alone read it
+
 /// What is known of a kind of record. One object per kind in the program.
 struct RecordType {
   std::string_view name;
@@ -81,6 +83,8 @@ struct RecordType {
   const Record* (*enclosed)(const Record&) = nullptr;  ///< set for envelopes; see Record::enclosed()
   bool datagram = false;                               ///< see is_datagram()
   const Record* (*forwarded)(const Record&, std::size_t) = nullptr;  ///< see Record::forwarded_message()
+  /// Set if the kind has a function `void describe_ordering(OrderingFacts&) const`.
+  void (*describe_ordering)(const Record&, OrderingFacts&) = nullptr;
 };
 
 /// Base of every record. Not polymorphic: the type pointer stands in for a virtual table, which leaves derived records
@@ -182,10 +186,22 @@ constexpr auto forwarded() -> const Record* (*)(const Record&, std::size_t) {
     return [](const Record& record, std::size_t at) { return static_cast<const Kind&>(record).forwarded_at(at); };
   return nullptr;
 }
+template <class Kind>
+constexpr auto describe_ordering() -> void (*)(const Record&, OrderingFacts&) {
+  if constexpr (requires { &Kind::describe_ordering; })
+    return [](const Record& record, OrderingFacts& out) { static_cast<const Kind&>(record).describe_ordering(out); };
+  return nullptr;
+}
 }  // namespace codec
 
 template <class Kind>
 inline constexpr std::uint32_t kRecordTag = record_tag(Kind::kName);
+
+/// Whether `kind` is one of `Kinds`.
+template <class... Kinds>
+constexpr bool is_kind_among(const RecordType& kind) {
+  return ((kind.tag == kRecordTag<Kinds>) || ...);
+}
 
 /// Whether the kind says `static constexpr bool kDecision = true;`. A decision's fields hold what was decided: neither
 /// when, nor on what way (a view, a round, a retry), for these differ between runs that come to the same result.
@@ -208,7 +224,7 @@ template <class Kind>
 inline constexpr RecordType kRecordType{
     Kind::kName,        kRecordTag<Kind>,      is_decision<Kind>(),     &codec::write<Kind>, &codec::show<Kind>,
     &codec::make<Kind>, &codec::meaning<Kind>, codec::enclosed<Kind>(), is_datagram<Kind>(),
-    codec::forwarded<Kind>(),
+    codec::forwarded<Kind>(), codec::describe_ordering<Kind>(),
 };
 
 /// Derive records from RecordOf<Self>.
@@ -222,7 +238,7 @@ struct RecordOf : Record {
 
 // By tag and not by address: whoever only asks for a kind needs none of its code.
 template <class Kind>
-const Kind* Record::as() const {
+[[gnu::always_inline]] inline const Kind* Record::as() const {
   return type->tag == kRecordTag<Kind> ? static_cast<const Kind*>(this) : nullptr;
 }
 

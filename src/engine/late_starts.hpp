@@ -25,6 +25,8 @@ class LateStarts {
           !late.empty() && interests.contains(EventKind::stopped) && !interests.contains(EventKind::started);
       simulation.stream.subscribe(adapt ? adapters_.emplace_back(*observer, late) : *observer);
     }
+    // TCP keeps the delay of each message until its event is built.
+    if (!simulation.tcp) simulation.stream.route_steps(simulation.agents.size());
   }
 
  private:
@@ -34,6 +36,8 @@ class LateStarts {
       for (const AgentId id : late) inner.observe(event_of(id, kStartOfRun, EventKind::stopped));
     }
     EventKinds interests() const override { return inner_->interests() | EventKinds{EventKind::started}; }
+    bool reads_record(const RecordType& kind) const override { return inner_->reads_record(kind); }
+    bool follows_agent(AgentId agent) const override { return inner_->follows_agent(agent); }
     void observe(const Event& event) override {
       if (event.kind != EventKind::started) return inner_->observe(event);
       if (event.time > kStartOfRun && inner_->interests().contains(EventKind::restarted))

@@ -13,6 +13,14 @@ EventKinds FaultRecorder::interests() const {
          (stalls_ ? stalls_->interests() : EventKinds{});
 }
 
+bool FaultRecorder::reads_record(const RecordType& kind) const {
+  return FaultTimeline::reads_record(kind) || (stalls_ && stalls_->reads_record(kind));
+}
+
+bool FaultRecorder::follows_agent(AgentId agent) const {
+  return stalls_ && stalls_->follows_agent(agent);
+}
+
 void FaultRecorder::observe(const Event& event) {
   timeline_.observe(event);
   if (cuts_) cuts_->observe(event);

@@ -51,6 +51,8 @@ class FaultTimeline {
  public:
   /// The events that an observer must pass to observe().
   static constexpr EventKinds kInterests{EventKind::emitted, EventKind::stopped, EventKind::restarted};
+  /// Of the `emitted` events, observe() needs only those with such a record.
+  static bool reads_record(const RecordType& kind) { return is_kind_among<FaultInjected>(kind); }
 
   /// A view of the run's timeline, or a separate timeline if `facts` has none. Borrows what `facts` refers to.
   explicit FaultTimeline(const RunFacts& facts);

@@ -38,6 +38,11 @@ EventKinds UserWork::interests() const {
   return kinds;
 }
 
+bool UserWork::reads_record(const RecordType& kind) const {
+  return !sources_.empty() || !work_trackers().empty() || FaultTimeline::reads_record(kind) ||
+         is_kind_among<WorkUnitStarted, WorkUnitEnded>(kind);
+}
+
 void UserWork::observe(const Event& event) {
   now_ = event;
   faults_.observe(event);
