@@ -3,26 +3,30 @@
 SHELL := /bin/bash
 BUILD ?= build
 TYPE ?= Release
-# For us: a warning of a compiler that we do not know is no reason to fail.
+# `make check` fails on a warning of any compiler. With the compiler that CI uses, every build does (CMakeLists.txt).
 STRICT := -DCMAKE_COMPILE_WARNING_AS_ERROR=ON
 JOBS ?= $(shell nproc)
 # Mutants need a second build of the protocols, so only the targets that run them turn this on.
 MUTANTS := OFF
+COMMA := ,
 S ?= docs/examples/four_families.yaml
 # Bash counts up a SECONDS of its own, so only one given to make itself is meant.
 FUZZ_SECONDS := $(if $(filter command line,$(origin SECONDS)),$(SECONDS),60)
 
 # Every Debian package that building, testing and running needs. libpython3-dev only brings the shared library of the default
 # Python, which scenarios with `python:` load.
-PACKAGES := g++ cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml-cpp-dev libeigen3-dev doctest-dev libfmt-dev \
+PACKAGES := g++ ccache cmake ninja-build pkg-config libsimgrid-dev libboost-dev libyaml-cpp-dev libeigen3-dev doctest-dev libfmt-dev \
             libsqlitecpp-dev libsodium-dev libxxhash-dev libzstd-dev libprotozero-dev liblemon-dev libcli11-dev nlohmann-json3-dev python3 perl \
             libpython3-dev zlib1g-dev duktape-dev python3-jsonschema python3-yaml python3-greenlet
 
 # What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib zstd
 
-# The linker for the test programs.
-LINKER := mold
+# What `make test` needs on top. mold links the test programs.
+BASE_TESTS := mold git jq zstd python3-pandas python3-pytest
+
+# The tests that `make test` leaves out, because they need further packages. Each suite is a label of ctest.
+SUITES := python browser external
 
 # The version in the names of Debian's Python packages, such as 3.11. It is evaluated only after `packages` has installed Python.
 PYTHON_VERSION = $(shell /usr/bin/python3 -c 'import sysconfig; print(sysconfig.get_python_version())')
@@ -38,10 +42,10 @@ WHEEL_TOOLS := python3-pip python3-wheel python3-setuptools patchelf dpkg-dev
 # What builds the manual as a site.
 SITE_TOOLS := mkdocs mkdocs-material python3-pymdownx python3-pygments
 
-# The browser in which `make test` opens reports.
+# The browser in which the suite `browser` opens reports.
 BROWSER := chromium
 
-# The cluster to which `make test` submits sweeps, and the compiler for its node in Go. If these cannot be installed,
+# The cluster to which the suite `external` submits sweeps, and the compiler for its node in Go. If these cannot be installed,
 # ctest lists their tests as skipped, which fails CI.
 CLUSTER := slurmctld slurmd slurm-client munge
 GO := golang-go
@@ -50,7 +54,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-slow test-all test-times test-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-suites test-mutants test-slow test-all test-times test-packages base-packages python-packages browser-packages external-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 # apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
@@ -74,7 +78,7 @@ endef
 help: ## this list
 	$(call describe,Using Conclave,run test install wheel clean help)
 	$(call describe,\nBuilding and packaging,build packages tools package page)
-	$(call describe,\nChecking a change,check lint format test-slow test-all golden test-times)
+	$(call describe,\nChecking a change,check lint format test-suites test-mutants test-slow test-all golden test-times)
 	$(call describe,\nLooking for bugs,explore swarm chaos envelope fuzz sanitize sanitize-engine races)
 	$(call describe,\nTesting other systems and installations,matrix container outside pip fetched variants interpreters frameworks)
 	$(call describe,\nMeasuring speed and accuracy,bench peer scaling big bugs closed-forms published)
@@ -155,25 +159,57 @@ container: ## build on Debian 13 by the recipe for containers, and run the scena
 	@/usr/bin/python3 tests/installed/container_test.py . $(BUILD)/debian_13
 
 CTEST = cd $(BUILD) && ctest --output-on-failure -j $(JOBS) --no-tests=error --output-junit Testing/$@.xml
-test-packages: packages
-	$(call install,$(LINKER) $(ANALYSIS) $(BROWSER) $(PYTHON_TESTS) $(SITE_TOOLS))
-	-$(call install,$(CLUSTER))
-	-$(call install,$(GO))
+# The labels in $(1), as a regular expression.
+any_label = '^($(subst $() ,|,$(strip $(1))))$$'
+# Succeeds if ctest finds a test with the options $(1).
+has_test = (cd $(BUILD) && ctest -N $(1) | grep 'Test *\#' >/dev/null)
+
+base-packages: packages
+	$(call install,$(BASE_TESTS))
 	@# The tests write no bytecode, and would otherwise compile the package in each of their runs.
 	-@/usr/bin/python3 -m compileall -q src/python/conclave
+
+python-packages: base-packages
+	$(call install,$(ANALYSIS) $(PYTHON_TESTS))
+
+browser-packages: base-packages
+	$(call install,$(BROWSER))
+	-@[ -d src/report/web/node_modules ] || $(MAKE) --no-print-directory page-tools
+
+external-packages: base-packages
+	$(call install,$(SITE_TOOLS) valgrind)
+	-$(call install,$(CLUSTER))
+	-$(call install,$(GO))
+
+test-packages: $(addsuffix -packages,$(SUITES))
 
 # What the steps of .ci/run install.
 ci-packages: test-packages tools
 	$(call install,$(WHEEL_TOOLS) file debootstrap)
 
-test: test-packages build ## build and test every feature, without the mutants and the slow tests (R=regex selects any tests)
-	@$(CTEST) $(if $(R),-R '$(value R)',-LE slow)
+test: base-packages build ## build, and test every feature once (R=regex selects any tests, and installs what they need)
+ifeq ($(R),)
+	@echo "This leaves out the suites ($(SUITES)), the mutants and the slow tests. \`make test-all\` runs them too."
+	@$(CTEST) -LE $(call any_label,slow $(SUITES))
+else
+	@$(call has_test,-R '$(value R)') || $(MAKE) --no-print-directory build MUTANTS=ON
+	@for suite in $(SUITES); do ! $(call has_test,-R '$(value R)' -L "^($$suite|slow)$$") || \
+	  $(MAKE) --no-print-directory $$suite-packages || exit 1; done
+	@$(CTEST) -R '$(value R)'
+endif
 
 quick: test
 
-test-slow test-all: MUTANTS := ON
-test-slow: test-packages build ## only the mutants, the slow tests, and the generators and searches at their full size (EXCEPT=regex)
-	@$(CTEST) -L slow $(if $(value EXCEPT),-E '$(value EXCEPT)')
+test-suites: test-packages build ## only the tests that need further packages (SUITES="python browser external")
+	@$(CTEST) -L $(call any_label,$(SUITES))
+
+test-mutants test-slow test-all: MUTANTS := ON
+test-mutants: TARGET := --target conclave_mutant_programs
+test-mutants: base-packages build ## only the deliberate bugs that checks must detect
+	@$(CTEST) -L mutants
+
+test-slow: test-packages build ## only the mutants, the slow tests, and the generators and searches at their full size (EXCEPT=regex, SHARD=1/3)
+	@$(CTEST) -L slow $(if $(value EXCEPT),-E '$(value EXCEPT)') $(if $(SHARD),-I $(subst /,$(COMMA)$(COMMA),$(SHARD)))
 
 test-all: test-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
 	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
@@ -229,9 +265,10 @@ big: build ## one decision among a hundred thousand replicas, and ten million me
 	@for scenario in tests/big/*.yaml; do $(BUILD)/conclave run $$scenario --no-trace || exit 1; done
 
 SEEDS ?= 10000
+FIRST ?= 1
 swarm: TARGET := --target conclave
-swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000): no crash, no violation
-	@$(BUILD)/conclave swarm --seeds $(SEEDS) --jobs $(JOBS) $(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml'))
+swarm: build ## random faults for many seeds of the shipped scenarios (SEEDS=10000 FIRST=1): no crash, no violation
+	@$(BUILD)/conclave swarm --first $(FIRST) --seeds $(SEEDS) --jobs $(JOBS) $(sort $(shell grep -lE '^swarm:' -r scenarios --include='*.yaml'))
 
 SEARCHES ?= *
 explore: TARGET := --target conclave
@@ -263,10 +300,11 @@ check: large-units lint test-all ## lint and run all tests
 large-units:
 	@rm -f $(BUILD)/unedited_sources
 
-# Files that are new since the last release; moved and copied ones are not.
+# Files that are new since the first release; moved and copied ones are not.
 RELEASED := fdddf99
-NEW := /usr/bin/python3 tests/new_files.py $(RELEASED)
-lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the last release
+NEWEST_RELEASE := eb8a0b53
+NEW := /usr/bin/python3 tests/new_files.py $(if $(CHANGED),--changed-since $(NEWEST_RELEASE)) $(RELEASED)
+lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the first release (CHANGED=1: and changed since the newest)
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
 	@$(NEW) '*.cpp' '*.hpp' | xargs -r clang-format --dry-run --Werror
 	@cmake -S . -B build-tidy -G Ninja -DCMAKE_CXX_COMPILER=clang++ -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON -DCONCLAVE_TOGETHER=OFF -DBUILD_TESTING=ON >/dev/null

@@ -1,11 +1,13 @@
-"""Prints the files that were added since a commit and match the patterns: new_files.py COMMIT PATTERN...
+"""Prints the files that were added since a commit and match the patterns.
+
+    new_files.py [--changed-since LATER_COMMIT] COMMIT PATTERN...
 
 A file that was moved or copied is not new. Moves are followed commit by commit, because a moved file may have changed too much
 since COMMIT for git to recognise it.
 """
 
+import argparse
 import subprocess
-import sys
 
 
 def git(*arguments: str) -> list[str]:
@@ -23,4 +25,10 @@ def new_files(commit: str, patterns: list[str]) -> list[str]:
 
 
 if __name__ == "__main__":
-    print(*new_files(sys.argv[1], sys.argv[2:]), sep="\n")
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--changed-since", help="leave out the files that are the same as in this commit")
+    parser.add_argument("commit")
+    parser.add_argument("patterns", nargs="*")
+    arguments = parser.parse_args()
+    changed = set(git("diff", "--name-only", arguments.changed_since or arguments.commit))
+    print(*(name for name in new_files(arguments.commit, arguments.patterns) if name in changed), sep="\n")

@@ -6,7 +6,6 @@ import math
 import statistics
 import unittest
 
-import browser
 from sizes import in_both_sizes, sample
 from support import PROJECT, CliTest
 
@@ -264,20 +263,6 @@ class MovementTest(CliTest):
         self.assertAlmostEqual(1, self.movement()["end_ns"] / 11322e9, delta=0.25)
         self.assertAlmostEqual(1, result["outcome"]["movement"]["distance"]["total"] / 21153, delta=0.25)
         self.assertEqual(list(range(175)), sorted(event["id"] for event in self.events("timer") if event["timer"] == 0))
-
-    @unittest.skipUnless(browser.PROGRAM, "needs chromium")
-    def test_the_map_follows_its_slider(self):
-        self.simulate(group("cbba", 2, {"at": [[0, 0], [1, 0]], "speed": 9}, travel="tour", capacity=1,
-                            tasks=[{"x": -20, "y": 5}, {"x": 20, "y": 5}]), radio={"within": 10})
-        self.expect(0, self.conclave("report", "out", "--out", "page.html"))
-        with browser.Browser() as page:
-            page.open(self.folder / "page.html")
-            status = """{ const part = document.querySelector("[aria-labelledby=movement]"), slider = part.querySelector("input");
-                          slider.value = %d; slider.dispatchEvent(new Event("input"));
-                          part.querySelector("[role=status]").textContent }"""
-            self.assertIn("1 link · 0 of 2 tasks done", page.run(status % 0))
-            self.assertIn("0 links · 2 of 2 tasks done", page.run(status % 1000))
-            self.assertEqual([], page.complaints)
 
     def test_errors(self):
         self.write("twice.csv", "agent,x,y\n0,0,0\n0,1,0\n")

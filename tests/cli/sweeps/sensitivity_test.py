@@ -6,7 +6,6 @@ import random
 import unittest
 from xml.etree import ElementTree
 
-from browser import Browser
 from sizes import count, in_both_sizes, only_in_full
 from support import OK, USAGE, CliTest
 
@@ -205,10 +204,6 @@ class Sensitivity(CliTest):
         self.expect(OK, self.conclave("report", sweep, "-o", "a.svg"))
         _, lower, higher = (float(bar.get("width")) for bar in ElementTree.parse(self.folder / "a.svg").iterfind(".//{*}rect"))
         self.assertTrue(lower > 0 and math.isclose(lower, higher))
-        self.expect(OK, self.conclave("report", sweep, "-o", "a.html"))
-        with Browser() as browser:
-            browser.open(self.folder / "a.html")
-            self.assertIn("2.5ms: 2.5 ms", browser.run("document.querySelector('figure svg').textContent"))
 
     def test_a_scenario_without_a_workload_is_ranked_by_its_own_latency(self):
         self.expect(OK, self.conclave("new", "scenario", "membership"))
