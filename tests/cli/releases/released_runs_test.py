@@ -30,7 +30,7 @@ class ReleasedRuns(CliTest):
         report = json.loads(result.stdout)
         self.assertEqual((saved["schedules"], len(saved["entries"]), saved["situations"]),
                          (report["schedules"], report["kinds"], list(report["situations"].values())))
-        if self.version not in self.conclave("--version").stdout:
+        if self.version not in self.conclave("--version").stdout.split():
             self.assertIn(f"version {self.version}", result.stderr)
             self.assertEqual([original], [path.read_text() for path in self.folder.glob("search.state.before-*")])
         more = self.conclave(*EXPLORE, "--state", "search.state", "--json", "--schedules", saved["schedules"] + 100)
@@ -87,6 +87,20 @@ class RunsOfB9649a94(RunsOf7ec179f4):
         for edited, code in (original + "seed: 100\n", OK), (original.replace("1ms", "3ms"), CHECK_FAILED):
             self.write("noisy.yaml", edited)
             self.expect(code, self.conclave("test", "noisy.yaml", "--tolerance", "1%", "--seeds", 5))
+
+
+class RunsOfEb8a0b53(RunsOfB9649a94):
+    """Its record also has the value of each seed."""
+    commit, version = "eb8a0b53", "0.9.0"
+
+    def test_the_values_of_the_seeds_are_read_and_kept(self):
+        def values():
+            return [line for line in (self.folder / "expected.txt").read_text().splitlines() if "values of 5 seeds" in line]
+
+        recorded, = values()
+        self.expect(OK, self.conclave("test", "noisy.yaml", "--tolerance", "1%", "--seeds", 5))
+        self.expect(OK, self.conclave("test", "--update", "tiny.yaml"))
+        self.assertEqual([recorded], values())
 
 
 if __name__ == "__main__":

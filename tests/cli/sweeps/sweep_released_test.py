@@ -148,5 +148,9 @@ class HalfDoneBy27aaab5e(ReleasedHalfDone):
     commit = "27aaab5e"
 
 
+class HalfDoneByEb8a0b53(ReleasedHalfDone):
+    commit = "eb8a0b53"
+
+
 if __name__ == "__main__":
     unittest.main()
