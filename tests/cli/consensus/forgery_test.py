@@ -1,5 +1,6 @@
 """Every Byzantine protocol accuses the sender of an invalid signature, and nobody else."""
 
+import itertools
 import json
 import unittest
 
@@ -16,8 +17,13 @@ class Forgery(CliTest):
         client = {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 12}}
         content = {"edition": 2, "seed": seed, "platform": {"star": {"hosts": 5}}, "agents": [replicas, client], "faults": faults,
                    "stop_at": "5s", "checks": ["accountability"]}
-        outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace")["outcome"]["consensus"]
+        outcome = self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", "run")["outcome"]["consensus"]
         return {each["agent"] for each in outcome["byzantine_detected"] if each["type"] == "invalid signature"}
+
+    def emitted(self, agent):
+        """The records that an agent emitted in the last run."""
+        events = map(json.loads, (self.folder / "run/trace.jsonl").read_text().splitlines()[1:])
+        return [event["record"] for event in events if event["event"] == "emitted" and event["agent"] == agent]
 
     @in_both_sizes
     def test_the_sender_is_accused_although_loss_makes_others_relay(self):
@@ -34,6 +40,7 @@ class Forgery(CliTest):
             with self.subTest(protocol):
                 self.assertEqual(set(), self.accused(protocol,
                                                      {"behaviour": "replay", "agents": "replica[1]", "probability": "50%"}))
+                self.assertIn("replayed", {record.get("what") for record in self.emitted(agent=1)})
 
     def test_an_origin_is_not_accused_of_what_a_relay_has_corrupted(self):
         faults = [{"behaviour": "corrupt_bytes", "agents": "replica[1]"},  # whose copies arrive first
@@ -42,6 +49,9 @@ class Forgery(CliTest):
             for sign in (True, False):
                 with self.subTest(protocol, sign=sign):
                     self.assertLessEqual(self.accused(protocol, *faults, flood={"sign": sign}), {"replica[1]"})
+                    relayed = [then.get("what") for first, then in itertools.pairwise(self.emitted(agent=1))
+                               if first["name"] == "gossip_received" and first["id"]["origin"] != 1]
+                    self.assertIn("corrupted", relayed)
 
 
 if __name__ == "__main__":
