@@ -1,11 +1,10 @@
-// Rows for scenarios/thousands/, and for the same sizes under sustained load: the CPU time and memory of the whole
+// Rows for docs/examples/thousands/, and for the same sizes under sustained load: the CPU time and memory of the whole
 // `conclave run` process.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <limits>
 #include <utility>
 
@@ -19,28 +18,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Copies a released scenario as a user would write it today: in edition 4, with promised checks and a derived end.
-void write_with_defaults(const fs::path& released, const fs::path& copy) {
-  constexpr std::string_view kStated[] = {"edition:", "checks:", "stop_at:", "stop_after_work:", "expect:"};
-  constexpr std::string_view kProject = "../..";
-  std::ifstream in(released);
-  std::ofstream out(copy);
-  out << "edition: 4\n";
-  bool skips = false;
-  for (std::string line; std::getline(in, line);) {
-    if (!line.starts_with(' '))
-      skips = std::ranges::any_of(kStated, [&](std::string_view key) { return line.starts_with(key); });
-    if (const std::size_t at = line.find(kProject); at != std::string::npos)
-      line.replace(at, kProject.size(), CONCLAVE_SOURCE_DIR);
-    if (!skips) out << line << '\n';
-  }
-}
-
-Measurement cpu_time_of_run(const fs::path& released) {
+Measurement cpu_time_of_run(const fs::path& scenario) {
   const conclave::Scratch results;
-  const bool has_endless_churn = released.stem() == "hierarchy_churn";  // so it needs its stated end
-  const fs::path scenario = has_endless_churn ? released : results.path() / released.filename();
-  if (!has_endless_churn) write_with_defaults(released, scenario);
   return cpu_time_of(
       {CONCLAVE_PROGRAM, "run", scenario.string(), "--no-trace", "--out", (results.path() / "run").string()});
 }
@@ -113,8 +92,8 @@ std::vector<Row> loaded_rows() {
 }  // namespace
 
 std::vector<Row> thousands_rows() {
-  std::vector<fs::path> scenarios;
-  for (const auto& entry : fs::directory_iterator(CONCLAVE_SOURCE_DIR "/scenarios/thousands"))
+  std::vector<fs::path> scenarios{CONCLAVE_SOURCE_DIR "/scenarios/thousands/hierarchy_churn.yaml"};
+  for (const auto& entry : fs::directory_iterator(CONCLAVE_SOURCE_DIR "/docs/examples/thousands"))
     if (entry.path().extension() == ".yaml") scenarios.push_back(entry.path());
   std::sort(scenarios.begin(), scenarios.end());
   std::vector<Row> rows = loaded_rows();

@@ -10,6 +10,10 @@ def number(value: float, digits: int = 2) -> str:
     return f"{rounded:,}" if rounded >= 10 ** (digits - 1) else f"{rounded:#.{digits}g}"
 
 
+def version_numbers(release: str) -> list[int]:
+    return [int(part) for part in release.split(".")]
+
+
 class Table:
     """A Markdown table. If a line was measured with an earlier release, a last column names the release of each."""
 
@@ -39,7 +43,7 @@ class Table:
 
     def add(self, label: str, *cells: str) -> None:
         self.lines.append("| " + " | ".join((label, *cells)) + " |")
-        self.line_releases.append(", ".join(sorted(self.releases)))
+        self.line_releases.append(", ".join(sorted(self.releases, key=version_numbers)))
         self.releases = set()
 
     def text(self) -> str:
@@ -69,9 +73,9 @@ def readme(rows: Rows) -> str:
     for label, row in (("100 auctions among 1,000 bidders", "peers/contract_net"),
                        ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo")):
         table.add(label, table.time(row), f"five checks; {table.ratio(row, 'SimPy')} as fast as SimPy, which checks nothing")
-    agents, load = LOADED["hotstuff"]
-    table.add(agents, f"{table.time(FAMILIES_ROW, 'hotstuff')}, {table.memory(FAMILIES_ROW, 'hotstuff')}",
-              f"{load} for 20 s; four regions, 1% loss, reordering, 10% faulty agents, no timer set")
+    table.add("[1,000 HotStuff replicas](docs/examples/thousands/hotstuff.yaml)",
+              f"{table.time('thousands/hotstuff.')}, {table.memory('thousands/hotstuff.')}",
+              "20 requests; 21 regions, 1% loss, 10% Byzantine replicas, a crashed leader")
     return table.text()
 
 
@@ -89,7 +93,8 @@ def peers(rows: Rows) -> str:
 def thousands(rows: Rows) -> str:
     table = Table(rows, "scenario | CPU time | memory", "---|--:|--:")
     for name in THOUSANDS:
-        table.add(f"`{name}.yaml`", table.time(f"thousands/{name}."), table.memory(f"thousands/{name}."))
+        table.add(f"[`{name}.yaml`](examples/thousands/{name}.yaml)", table.time(f"thousands/{name}."),
+                  table.memory(f"thousands/{name}."))
     return table.text()
 
 

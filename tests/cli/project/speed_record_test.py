@@ -9,7 +9,7 @@ from support import PROJECT
 
 sys.path.insert(0, str(PROJECT / "tests/docs"))
 from speed_record import RECORD, RecordError, current_release, take_benchmark  # noqa: E402
-from speed_tables import tcp  # noqa: E402
+from speed_tables import Table, tcp  # noqa: E402
 
 WAKU = "tcp/waku: 1000 nodes, 500 kB"
 
@@ -39,6 +39,12 @@ class Record(unittest.TestCase):
         self.assertIn(f"| 9.0 s | 77 MiB | 4.5 × | {current_release()} |\n", tcp(self.rows))
         self.assertIn("| 0.1.0 |\n", tcp(self.rows))
         self.assertIn("| 4.5 × |\n", tcp({title: row | {"release": current_release()} for title, row in self.rows.items()}))
+
+    def test_releases_are_ordered_by_their_numbers(self):
+        rows = {release: {"release": release, "cases": {"conclave": {"seconds": 1}}} for release in ("0.10.0", "0.9.0")}
+        table = Table(rows, "case | new | old", "---|---|---")
+        table.add("a", *map(table.time, rows))
+        self.assertIn("| 0.9.0, 0.10.0 |", table.text())
 
     def test_row_with_a_missing_case_is_rejected(self):
         with self.assertRaisesRegex(RecordError, "has no case `without TCP`"):

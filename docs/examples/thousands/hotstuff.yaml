@@ -1,0 +1,22 @@
+# 1,000 HotStuff replicas in 21 regions, of which 100 are Byzantine. The first leader crashes during its reign. No timer is set.
+edition: 4
+title: 1,000 HotStuff replicas replace a crashed leader
+seed: 1
+platform: { file: platforms/wan_21_regions.xml }
+crypto: { signatures: modelled, sign: 20us, verify: 50us }
+agents:
+  - { group: replica, count: 1000, stack: [hotstuff], handling: 2us }
+  - group: client
+    count: 1
+    stack: [consensus_client]
+    hosts: [eu-west-1-1]
+    handling: 2us
+    workload: { requests: 20, every: 3s, payload: 512B }
+faults:
+  - { link: loss, probability: 1% }
+  - { link: jitter, mean: 5ms }   # reorders messages
+  - { behaviour: silent, agents: ["replica[10]", "replica[101..139]"] }   # the first of these becomes leader
+  - { behaviour: equivocate, agents: "replica[400..419]" }
+  - { behaviour: withhold_votes, agents: "replica[600..619]" }
+  - { behaviour: forge_view_change, agents: "replica[800..819]", forgery: proof }
+  - { behaviour: crash, agents: "replica[0]", at: 500ms }
