@@ -408,8 +408,8 @@ void add_explore(const Command& app) {
                "write a scenario that `conclave test` fails until the bug is fixed");
   explore.flag("--strict", command->strict, "fail on warnings that no fault excuses, such as for a deadlock");
   explore.flag("--json", command->json, "print one JSON object");
-  explore.examples(R"(conclave explore scenarios/consensus/pbft_4.yaml --seconds 10      expect no violation
-conclave explore scenarios/consensus/pbft_4.yaml --byzantine 2     exceed f and get a counterexample)");
+  explore.examples(R"(conclave explore scenarios/gallery/pbft.yaml --seconds 10      expect no violation
+conclave explore scenarios/gallery/pbft.yaml --byzantine 2     exceed f and get a counterexample)");
   explore.runs([command, explore] { return execute(*command, explore); });
 }
 

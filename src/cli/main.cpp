@@ -23,9 +23,9 @@ namespace conclave {
 namespace {
 
 constexpr const char* kExamples = R"(Examples:
-  conclave run scenarios/consensus/pbft_4.yaml        run a scenario
+  conclave run scenarios/gallery/pbft.yaml            run a scenario
   conclave run FILE --seed 8 --set stop_at=10s        run it with another seed and an override
-  conclave validate scenarios/consensus/*.yaml        check for errors without running
+  conclave validate scenarios/gallery/*.yaml          check for errors without running
   conclave list protocol                              list the available protocols
   conclave explain pbft                               describe the options of one
 

@@ -67,7 +67,7 @@ int print_manual(const DeclaredCommand& program) {
   fmt::print(
       ".SH FILES\n.TP\n.I share/conclave\n"
       "Shipped scenarios, platforms and the JSON Schema, below the installation prefix. A file that is not in the "
-      "current folder is looked up there, so \\(lqscenarios/consensus/pbft_4.yaml\\(rq works in any folder.\n"
+      "current folder is looked up there, so \\(lqscenarios/gallery/pbft.yaml\\(rq works in any folder.\n"
       ".TP\n.I share/doc/conclave\nThe manual, below the installation prefix. Start with the tutorial.\n"
       ".TP\n.I results\nResults of runs and sweeps, in the current folder.\n"
       ".SH EXIT STATUS\n"

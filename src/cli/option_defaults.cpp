@@ -130,7 +130,7 @@ OptionDefault newest_default(const ParamTable::Param& param) {
 std::string default_text(const ParamTable::Param& param) {
   const auto [value, is_derived] = newest_default(param);
   if (value.empty() || value.starts_with('{')) return is_derived ? "derived" : "";
-  return (is_derived ? "derived, plain default " : "default ") + value;
+  return (is_derived ? "derived from the scenario; otherwise " : "default ") + value;
 }
 
 }  // namespace conclave

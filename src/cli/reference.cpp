@@ -41,7 +41,7 @@ std::string markdown_table(const ParamTable& table) {
   for (const ParamTable::Param& param : table.params()) {
     const auto [value, is_derived] = newest_default(param);
     std::string by_default = value.empty() || value.starts_with('{') ? "" : fmt::format("`{}`", markdown_cell(value));
-    if (is_derived) by_default.insert(0, by_default.empty() ? "derived" : "derived, plain default ");
+    if (is_derived) by_default.insert(0, by_default.empty() ? "derived" : "derived; otherwise ");
     const std::string mode = param.condition.empty() ? "" : ". Only if " + condition_text(param);
     out += fmt::format("| `{}` | {} | {} | {} | {} |\n", param.name, markdown_cell(param.type),
                        param.required ? "required" : by_default, markdown_cell(param.limits),

@@ -211,11 +211,11 @@ void add_report(const Command& app) {
   report.option("--until", command->until, "draw every message sent up to this time, as SVG").of("TIME");
   command->runs.declare(report);
   command->cause_runs.declare(report);
-  report.examples(R"(conclave report results/pbft_4-7                      explain a finished run
+  report.examples(R"(conclave report results/pbft-1                        explain a finished run
 conclave report results/loss.sqlite -o loss.html      plot a sweep
 conclave report loss.yaml -o loss.svg                 draw its figure
 conclave report pbft.sqlite raft.sqlite               plot two sweeps together
-conclave report scenarios/byzantine/two_faced_f_plus_1.yaml -o why.svg)");
+conclave report scenarios/gallery/fork.yaml -o why.svg)");
   report.runs([command] { return execute(*command); });
 }
 

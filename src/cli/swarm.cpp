@@ -191,8 +191,8 @@ void add_swarm(const Command& app) {
   swarm.option("--junit", command->junit, "also write the results to this file as JUnit XML").of("FILE");
   swarm.flag("--strict", command->strict, "fail on any warning that `expect` does not state");
   swarm.flag("--json", command->json, "print one JSON object");
-  swarm.examples(R"(conclave swarm scenarios/swarm/pbft.yaml --seeds 1000      look for crashes and violations
-conclave shrink FILE --swarm --seed 17                     minimise the faults of a failing seed)");
+  swarm.examples(R"(conclave swarm scenarios/gallery/random_faults.yaml --seeds 1000  look for crashes and violations
+conclave shrink FILE --swarm --seed 17                            minimise the faults of a failing seed)");
   swarm.runs([command] {
     if (command->strict) command->set.emplace_back("strict=true");
     return execute(*command);

@@ -139,7 +139,7 @@ void add_validate(const Command& app) {
   command.option("FILE", *files, "scenario or sweep files").shipped().required();
   auto set = std::make_shared<std::vector<std::string>>();
   command.changes("--set", *set, "override one value, as in agents.replica.count=7");
-  command.examples("conclave validate scenarios/consensus/*.yaml      report every error with its position");
+  command.examples("conclave validate scenarios/gallery/*.yaml      report every error with its position");
   command.runs([files, set] { return validate(*files, *set); });
 }
 

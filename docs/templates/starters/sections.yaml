@@ -400,44 +400,44 @@ agents:
           columns: { input_tokens: read, output_tokens: written }
     workload: { requests: 3 }
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 parameters:
   - grid: { agents.replica.count: [4, 7], platform.star.latency: [1ms, 5ms] }
 repetitions: 5
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 designs:
   PBFT: {}
   HotStuff: { agents.replica.stack: [hotstuff] }
 metrics: { p99: performance.latency_ns.p99 }
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 set: { crypto.verify: 100us }
 parameters:
   - grid: { agents.replica.count: [4, 7], platform.star.latency: [1ms, 5ms] }
 derive: { platform.star.hosts: count + 1 }
 exclude: [{ agents.replica.count: 7, platform.star.latency: 5ms }]
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 parameters:
   - grid: { agents.replica.count: [4, 7], platform.star.latency: [1ms, 5ms] }
 metrics: { p99: performance.latency_ns.p99 }
 until: { metric: p99, rel_ci: 0.05, max: 50 }
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 parameters:
   - grid: { platform.star.latency: { range: 1ms..9ms, step: 1ms } }
 metrics: { p99: performance.latency_ns.p99 }
 limit: { highest: latency, target: { p99: "< 50ms" } }
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 parameters:
   - grid: { agents.replica.count: [4, 7], platform.star.latency: [1ms, 5ms] }
 metrics: { p99: performance.latency_ns.p99 }
 labels: { count: replicas }
 figures: [{ x: count, y: p99, series: latency }]
 ---
-scenario: scenarios/consensus/pbft_4.yaml
+scenario: scenarios/gallery/pbft.yaml
 parameters:
   - list:   # the first seeds select the settings, and the later ones confirm their effects
       - { seed: 1 }

@@ -27,13 +27,13 @@ class Defaults(CliTest):
         for owner, option, words, cell in (("hierarchy_member", "switch_roles", "default true", "`true`"),
                                            ("exactly_once", "window", "default 65536", "`65536`"),
                                            ("crypto", "signatures", "default modelled", "`modelled`"),
-                                           ("pbft", "batch", "derived, plain default 100", "derived, plain default `100`")):
+                                           ("pbft", "batch", "derived from the scenario; otherwise 100", "derived; otherwise `100`")):
             with self.subTest(option):
                 self.assertIn(words, self.said("explain", f"{owner}.{option}"))
                 self.assertIn(f"({words})", keys[owner]["properties"][option]["description"])
                 self.assertRegex(pages.split(f"### {owner}\n")[1].split("### ")[0], rf"\| `{option}` \|.* \| {cell} \|")
         self.assertNotRegex(pages, r"(from|in) edition \d")
-        self.assertIn("derived, plain default 5s", self.said("explain", "progress.within"))
+        self.assertIn("derived from the scenario; otherwise 5s", self.said("explain", "progress.within"))
 
     @only_in_full
     def test_a_run_changes_only_the_defaults_that_are_called_derived(self):
