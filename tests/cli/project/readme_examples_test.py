@@ -1,4 +1,4 @@
-"""The README's examples show what they claim, and fail when they are broken."""
+"""The examples of the README and the gallery's service show what they claim, and fail when they are broken."""
 
 import re
 import unittest
@@ -8,11 +8,12 @@ from sizes import FULL, count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT
 
 README = (PROJECT / "README.md").read_text()
+GALLERY = (PROJECT / "docs/gallery.md").read_text()
 
 
 class Examples(PythonTest):
     def result(self, file, *changes, code=OK):
-        self.assertIn(f" {file}", README)
+        self.assertIn(f" {file}", README + GALLERY)
         return self.run_json(file, "--no-trace", "--cause-runs=0", *(f"--set={change}" for change in changes), code=code)
 
     def failed(self, file, *changes):
@@ -47,7 +48,8 @@ class Examples(PythonTest):
     def test_the_shop(self):
         shop = "docs/examples/payments/shop.yaml"
         self.result(shop)
-        self.assertIn("no_exceptions", self.failed(shop, "faults[+]=" + re.search(r"^ +(\{\w+: .*\})$", README, re.MULTILINE)[1]))
+        found = re.search(r"^ +(\{\w+: .*\})$", GALLERY, re.MULTILINE)[1]
+        self.assertIn("no_exceptions", self.failed(shop, f"faults[+]={found}"))
         if FULL:
             self.assertIn("application_states", self.failed(shop, "faults[+]={behaviour: crash, agents: service, at: 1s}"))
 

@@ -32,6 +32,16 @@ class Reference(CliTest):
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
         self.assertEqual([], [each["name"] for each in components if each["kind"] == "checker" and each["name"] not in named])
 
+    def test_the_page_of_each_family_defines_its_promised_checks(self):
+        components = json.loads(self.expect(OK, self.conclave("explain", "--all", "--json")).stdout)
+        promised = {name for each in components for name in re.findall(r"`(\w+)`", each["traits"].get("promises", ""))}
+        for family, page in (("consensus", "consensus"), ("auction", "auctions"), ("hierarchy", "hierarchies"),
+                             ("delivery", "delivery")):
+            checks = {each["name"] for each in components if (each["kind"], each["family"]) == ("checker", family)} & promised
+            defined = re.findall(r"^\| `(\w+)` \|", (PROJECT / f"docs/{page}.md").read_text(encoding="utf-8"), re.MULTILINE)
+            self.assertTrue(checks, family)
+            self.assertEqual(set(), checks - set(defined), f"add a row to the table of checks in docs/{page}.md")
+
     def test_shared_sections_are_printed_once_and_no_row_is_lost(self):
         stored = "".join(page.read_text(encoding="utf-8") for page in PROJECT.glob("docs/reference/options/*.md"))
         rows, whole = (re.findall(r"^\| `.*", text, re.MULTILINE) for text in (stored, self.conclave("explain", "--all").stdout))
