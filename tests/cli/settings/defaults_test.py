@@ -27,7 +27,8 @@ class Defaults(CliTest):
         for owner, option, words, cell in (("hierarchy_member", "switch_roles", "default true", "`true`"),
                                            ("exactly_once", "window", "default 65536", "`65536`"),
                                            ("crypto", "signatures", "default modelled", "`modelled`"),
-                                           ("pbft", "batch", "derived from the scenario; otherwise 100", "derived; otherwise `100`")):
+                                           ("pbft", "batch", "derived from the scenario; otherwise 100",
+                                            "derived; otherwise `100`")):
             with self.subTest(option):
                 self.assertIn(words, self.said("explain", f"{owner}.{option}"))
                 self.assertIn(f"({words})", keys[owner]["properties"][option]["description"])
