@@ -22,8 +22,13 @@ class LayerEstimate {
   /// The size of a message with the largest payload of any workload.
   std::uint64_t message_bytes() const { return message_.bytes; }
 
-  /// A small message and its reply on idle links. No reply can be expected sooner.
-  Duration round_trip() const { return path_.round_trip(); }
+  /// A small message and its reply on idle links. No reply can be expected sooner. One step of the receiver handles the
+  /// message and sends the reply, and the sender's steps lie outside its timer.
+  Duration round_trip() const {
+    PathEstimate links = path_;
+    links.senders.handling = links.receivers.handling = Duration::zero();
+    return std::min(links.round_trip() + path_.receivers.handling, kLongestDuration);
+  }
   /// A reply to a message that is queued with `messages` - 1 others of the largest payload.
   Duration round_trip_behind(std::uint64_t messages) const {
     return std::max(path_.broadcast(message_, messages), path_.fan_in(message_, messages)) + path_.reversed().message();

@@ -2,6 +2,7 @@
 
 import csv
 import json
+import re
 import unittest
 
 from support import CHECK_FAILED, OK, CliTest
@@ -40,6 +41,18 @@ class DerivedTimers(CliTest):
         warning = json.loads((self.folder / "run/verdict.json").read_text())["warnings"][0]
         self.assertRegex(warning, r"^`agents.replica.raft.election_timeout` is 150ms, but it needs at least \S+, because ")
         self.assertIn(warning, result.stdout)
+
+    def test_the_warning_counts_the_handling_of_a_slow_receiver_once(self):
+        for timeout, own, retransmissions in ("3900ms", "0s", 3), ("4100ms", "0s", 0), ("4100ms", "4s", 0):
+            with self.subTest(timeout=timeout, own=own):
+                self.write("slow.yaml", json.dumps({"edition": 4, "agents": [
+                    {"group": "server", "stack": ["at_least_once", "traffic"], "at_least_once": {"timeout": timeout, "factor": 1},
+                     "traffic": {"to": "consumer"}, "handling": own, "workload": {"requests": 3, "every": "60s", "start": "10s"}},
+                    {"group": "consumer", "stack": ["at_least_once", "traffic"], "handling": "4s"}]}))
+                result = self.run_json("slow.yaml", "--no-trace")
+                self.assertEqual(retransmissions, result["outcome"]["delivery"]["retransmissions"])
+                needed = [re.search(r"needs at least (\w+)", each)[1] for each in result["warnings"] if ".timeout`" in each]
+                self.assertEqual(["4100ms"] if retransmissions else [], needed)
 
     def test_test_and_swarm(self):
         self.expect(OK, self.conclave("test", "far.yaml", "--update"))

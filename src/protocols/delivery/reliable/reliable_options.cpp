@@ -96,7 +96,7 @@ void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate
   __extension__ using Wide = unsigned __int128;
   constexpr std::uint64_t kMebibyte = 1u << 20;
   constexpr std::uint64_t kMebibytesMax = 1u << 20;
-  const auto round_trip_ns = static_cast<std::uint64_t>(estimate.round_trip().count());
+  const auto round_trip_ns = static_cast<std::uint64_t>(estimate.path().round_trip().count());
   const Wide in_transit = Wide{estimate.path().senders.bandwidth.bits_per_second} * round_trip_ns / 8 / 1'000'000'000;
   const Wide wanted = 2 * in_transit + Wide{kQueuedMessages} * estimate.message_bytes();
   const auto mebibytes =
