@@ -46,6 +46,7 @@
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
 #include "core/assert.hpp"
+#include "core/group_stack.hpp"
 #include "core/promises.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/raft/replica.hpp"
@@ -61,14 +62,14 @@ Raft::Raft(const Options& options, const Deployment& deployment)
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
       lease_(options.lease.value_or(options.safe_lease(options.max_drift.share().value()))),
       first_incarnation_(deployment.instance == 0),
-      inputs_queue_(duplicate_cost(deployment, deployment.group) +
-                        deployment.estimate.of(deployment.group.agents).sign >
-                    Duration::zero()),
+      costs_(deployment.estimate.of(deployment.group.agents)),
+      layers_(stack_layers(deployment.estimate, deployment.group).size()),
       timing_(options.tick),
       relay_budget_(options.retransmit, backlog_limit(), deployment) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {
   if (view.disk && !std::holds_alternative<Start>(input)) compact_disk(view, out);
+  const std::uint64_t last_index = log_.last_index(), executed = executed_;
   match(
       input,
       [&](const Start&) {
@@ -86,6 +87,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       });
   steps_since_heartbeat_++;
   if (is_heartbeat_overdue(view)) on_heartbeat(view, out);
+  if (role_ == Role::leader) note_work(view, input, log_.last_index() - last_index, executed_ - executed);
   if (plan_) advance_plan(view, out);
   // Only committed entries are executed, and only executed entries are discarded.
   CONCLAVE_ASSERT(log_.base() <= executed_ && executed_ <= commit_);

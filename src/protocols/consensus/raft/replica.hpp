@@ -161,6 +161,7 @@ class Raft final : public Protocol {
   void propose(const View& view, const RaftEntry& entry, Outbox& out);
   void accepted(const View& view, std::uint64_t index, Outbox& out) const;
   void await_heartbeat(const View& view, Outbox& out);
+  void note_work(const View& view, const Input& input, std::uint64_t appended, std::uint64_t executed);
   bool is_heartbeat_overdue(const View& view) const;
   void on_heartbeat(const View& view, Outbox& out);
   void replicate(const View& view, bool heartbeat, Outbox& out);
@@ -249,7 +250,8 @@ class Raft final : public Protocol {
   const RetransmitPacing pacing_;
   const Duration lease_;
   const bool first_incarnation_;
-  const bool inputs_queue_;  ///< handling them takes time
+  const AgentsEstimate costs_;  ///< The processing costs of a replica without faults.
+  const std::uint64_t layers_;
   RaftTiming timing_;
   RelayBudget relay_budget_;
 
@@ -268,6 +270,7 @@ class Raft final : public Protocol {
   std::optional<Time> heard_leader_;
   Time heartbeat_due_{};                               ///< a leader's
   std::uint64_t steps_since_heartbeat_ = 0;            ///< a leader's
+  Duration work_since_due_{};                          ///< The leader's steps since `heartbeat_due_`, at `costs_`.
   bool has_led_ = false;                               ///< clients may still take this replica for the leader
   VoteSet votes_;                                      ///< for this replica's candidacy
   std::vector<RaftFollower> followers_;                ///< by rank; a leader's

@@ -71,12 +71,26 @@ void Raft::await_heartbeat(const View& view, Outbox& out) {
   out.set_timer(kHeartbeat, wait);
 }
 
+/// Adds the time that this step takes a leader without faults. Each layer and the disk can take a step of their own for
+/// it, for example for an acknowledgement. A client's message that adds no entry is a read or a retry.
+void Raft::note_work(const View& view, const Input& input, std::uint64_t appended, std::uint64_t executed) {
+  const auto* message = std::get_if<Message>(&input);
+  const bool is_unlogged =
+      appended == 0 && message && (message->body->as<ClientRequest>() || message->body->as<ClientQuery>());
+  if (view.now <= heartbeat_due_) work_since_due_ = {};
+  work_since_due_ += repeated(costs_.handling, 1 + layers_ + (view.disk ? 1 : 0)) +
+                     repeated(costs_.verify, appended + is_unlogged) + repeated(costs_.sign, executed + is_unlogged);
+  work_since_due_ = std::min(work_since_due_, kLongestDuration);
+}
+
 /// The timer waits in one queue with the requests. A new leader starts with the backlog of a whole election, and
-/// would be deposed before it has worked that off. The replies to such heartbeats may take at most half of its steps,
-/// because a slow leader would otherwise keep its office while they lengthen its queue without limit.
+/// would be deposed before it has worked that off. So a leader sends the heartbeat without its timer if its work
+/// accounts for the delay, because no other replica would be faster. A slow leader waits for the timer and is replaced.
+/// The replies to such heartbeats may take at most half of the steps.
 bool Raft::is_heartbeat_overdue(const View& view) const {
-  return role_ == Role::leader && inputs_queue_ && pacing_.paced() && view.now > heartbeat_due_ + backlog_limit() &&
-         steps_since_heartbeat_ >= 2 * followers_.size();
+  const Duration delay = view.now - heartbeat_due_;
+  return role_ == Role::leader && pacing_.paced() && delay > backlog_limit() &&
+         delay <= work_since_due_ + work_since_due_ / 4 && steps_since_heartbeat_ >= 2 * followers_.size();
 }
 
 void Raft::on_heartbeat(const View& view, Outbox& out) {
