@@ -1,6 +1,7 @@
 // Says which honest agents were down, slow or cut off, and when, as a cause of undone or late work in any family.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -8,16 +9,21 @@
 
 namespace conclave {
 
+struct BehaviourFault;
+
 class FaultLog {
  public:
   /// Borrows both.
   FaultLog(const Roster& roster, const FaultTimeline& timeline) : roster_(&roster), timeline_(&timeline) {}
 
   bool any_slow() const;
-  /// One clause for each period, for the earliest few.
-  std::vector<std::string> causes(Time end) const;
+  /// One clause for each period, for the earliest few. `leaders_found` is that of the RunResult for these `faults`.
+  std::vector<std::string> causes(Time end, std::span<const BehaviourFault> faults,
+                                  const std::vector<bool>& leaders_found) const;
 
  private:
+  std::vector<AgentId> slowed_by(const BehaviourFault& fault) const;
+
   const Roster* roster_;
   const FaultTimeline* timeline_;
 };

@@ -171,7 +171,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
   const std::vector<std::string> losses = losses_in_downtime(ledger);
   report.causes.insert(open || violation ? report.causes.end() : report.causes.begin(), losses.begin(), losses.end());
-  report.fault_causes = faults.causes(end.at);
+  report.fault_causes = faults.causes(end.at, report.scenario.faults, report.result.leaders_found);
   report.causes.insert(report.causes.end(), report.fault_causes.begin(), report.fault_causes.end());
   if (report.disk) add_disk_causes(*report.disk, report.checks, open, report.causes);
   add_saturation(report, faults, open || violation, report.causes);
