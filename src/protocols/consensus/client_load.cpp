@@ -315,14 +315,28 @@ std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration
                                              segments, static_cast<double>(path.initial_window), kSegmentsMax)));
 }
 
+/// The part of a proposal that TCP sends in slow start, which ends when the copies fill the leader's link, or 0 if the
+/// initial window holds it. A derived `batch_bytes` allows for the link's time, but not for these round trips.
+///
+/// A leader that rotates begins each turn in slow start, and the heartbeats of one that only collects votes wait behind
+/// its entries. Other proposers keep their connections warm, and their timers cover the first proposal.
+std::uint64_t bytes_in_slow_start(const Deployment& deployment, const Group& replicas, std::uint64_t bytes) {
+  const ReplicaTraits& traits = replica_traits(replicas);
+  if (traits.every_replica_proposes || (!traits.rotates_leader && traits.votes != VotePattern::to_leader)) return 0;
+  const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
+  const std::uint64_t copies = std::max<std::uint32_t>(peers.receivers.count, 2) - 1;
+  const std::uint64_t part = std::min(bytes, bytes_within(peers.bandwidth, repeated(peers.worst, 4)) / copies);
+  return peers.initial_window > 0 && segments_for(part) > peers.initial_window ? part : 0;
+}
+
 }  // namespace
 
 MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
   const std::uint64_t fitting = bytes_max ? std::max<std::uint64_t>(bytes_max->bytes / request_bytes, 1) : 1;
   const std::uint64_t requests = std::min(requests_max, sessions);
   const std::uint64_t for_load = bytes_max ? 0 : std::min(requests_max, per_round) * arrival_bytes;
-  const std::uint64_t for_relays = bytes_max ? 0 : std::min(requests * request_bytes, direct_bytes);
-  return {.bytes = std::max({std::min(requests, fitting) * request_bytes, for_load, for_relays}),
+  const std::uint64_t for_sessions = bytes_max ? 0 : std::min(requests * request_bytes, direct_bytes);
+  return {.bytes = std::max({std::min(requests, fitting) * request_bytes, for_load, for_sessions}),
           .signatures = 1 + requests};
 }
 
@@ -336,6 +350,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   const Duration queue = longest_queue(all, &Clients::cost);
   const Duration arrival_queue = longest_queue(all, &Clients::arrival_cost);
   add_open_loops(load, all, deployment, replicas);
+  std::uint64_t closed_bytes = 0;
   for (const Clients& clients : all) {
     const MessageEstimate largest{.bytes = clients.path.senders.payload_bytes + kRequestOverheadBytes, .signatures = 1};
     const PathEstimate local = without_latency(clients.path);
@@ -356,6 +371,7 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
         std::min(load.queue + receiving(clients.open_loop ? together : clients.open_within(queue)), kLongestDuration);
     if (!clients.open_loop) {
       load.closed_sessions += sessions;
+      closed_bytes += sessions * clients.mean.bytes;
       continue;
     }
     const Duration writing = disk_time(deployment, replicas, together * clients.mean.bytes);
@@ -370,7 +386,8 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   if (const ReplicaTraits& traits = replica_traits(replicas);
       !traits.every_replica_proposes && traits.votes != VotePattern::to_leader)
     load.bulk = bulk_estimate(deployment.estimate, replicas);
-  if (load.bulk) load.direct_bytes = load.bulk->least_bytes;
+  load.direct_bytes =
+      std::max(load.bulk ? load.bulk->least_bytes : 0, bytes_in_slow_start(deployment, replicas, closed_bytes));
   return load;
 }
 

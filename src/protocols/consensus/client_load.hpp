@@ -27,7 +27,7 @@ struct ClientLoad {
   std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
   std::uint64_t per_round = 0;           ///< requests of open loops that batch() makes room for; see ViewBatches
   std::optional<BulkEstimate> bulk{};    ///< if a layer relays the leader's large proposals
-  std::uint64_t direct_bytes = 0;        ///< up to which the timers must then let a proposal grow to be relayed
+  std::uint64_t direct_bytes = 0;        ///< Timers let a proposal grow to this size, for relays and for slow start.
   bool open_loop = false;                ///< some requests arrive whether or not earlier ones have completed
   std::uint64_t closed_sessions = 0;     ///< the part of `sessions` that belongs to no open loop
   /// The share of the busiest link, processor or disk that open loops take while their mean rate is highest. It is

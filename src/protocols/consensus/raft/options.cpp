@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/tcp.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -31,7 +32,7 @@ Params<Raft::Options> raft_limit_params() {
            "run's `scenario.yaml` records it")
       .add("first_election_timeout", &Options::first_election_timeout,
            "replaces `election_timeout`, and limits `election_spread`, at the start of the run. If not set and an open "
-           "loop has raised these, their values without load",
+           "loop or slow start has raised these, their values without load",
            {.least = kLeast})
       .add("heartbeat", &Options::heartbeat,
            "time between two heartbeats of the leader. If not set, long enough that heartbeats take at most 10% of "
@@ -83,6 +84,13 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
       derivation.given("entries_in_flight") ? (options.entries_in_flight - 1) / options.entries_per_append + 1 : 0;
   const std::uint64_t appends = std::min(std::max({kAppendsMin, affordable, for_entries, for_bytes}), kAppendsMax);
   options.appends_in_flight = static_cast<std::uint32_t>(std::max(appends, for_stated_window));
+}
+
+/// The time that TCP's slow start adds to a message; 0 without TCP.
+Duration slow_start_time(const PathEstimate& peers, MessageEstimate sent) {
+  PathEstimate warm = peers;
+  if (warm.initial_window > 0) warm.initial_window = segments_for(sent.bytes);
+  return peers.message(sent) - warm.message(sent);
 }
 
 /// The heartbeats of an overloaded leader wait behind its requests, and another leader would fare no better.
@@ -205,7 +213,8 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   // The candidate and the voter each sync once. A follower's reply waits for at most two syncs as well.
   const Duration sync = options.fsync == RaftFsync::always ? peers.receivers.sync : Duration::zero();
   const Duration election = peers.broadcast(kControl) + peers.fan_in(kControl) + repeated(sync, 2);
-  const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst +
+  const MessageEstimate batch = load.batch(options.entries_per_append, options.batch_bytes);
+  const Duration append = local.broadcast(batch) + load.burst +
                           (options.leader_sync == RaftLeaderSync::before_send ? sync : Duration::zero());
   const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
   const Duration idle =
@@ -214,9 +223,11 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
       tick;
   const Duration sending = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
   // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
-  // They also wait while a layer stalls.
-  const Duration repairs = std::max(load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall);
-  const Duration wanted = std::max(sending, options.heartbeat + append + repairs + overload_wait(options, deployment));
+  // They also wait while a layer stalls, and behind an append in slow start.
+  const Duration slow_start = slow_start_time(peers, batch);
+  const Duration held =
+      std::max({load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall, slow_start});
+  const Duration wanted = std::max(sending, options.heartbeat + append + held + overload_wait(options, deployment));
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
   const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
@@ -233,7 +244,8 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
                       repeated(typical_request, rivals > 0 ? std::max(rivals, 4U) : 0) / 2,
                       "with less, many replicas become candidates at once and split the vote");
   const Duration first = std::max({plain_timeout, rounded_up(idle), options.election_spread});
-  if (load.open_loop && !options.first_election_timeout && first < options.election_timeout)
+  const bool is_for_slow_start = slow_start > peers.stall && wanted > sending && !derivation.given("election_timeout");
+  if ((load.open_loop || is_for_slow_start) && !options.first_election_timeout && first < options.election_timeout)
     options.first_election_timeout = first;
   // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].
   if (options.election_timeout > plain_timeout || options.tick)
