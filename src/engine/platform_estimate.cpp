@@ -43,17 +43,38 @@ Amount least_known(Amount a, Amount b) {
 /// A shorter period of loss ends within a few timeouts, so it is no reason to configure the whole run for it.
 constexpr Duration kPeakLossLengthLeast = std::chrono::seconds(10);
 
-bool side_has_all(const LinkSide& side, AgentRange agents) {
-  const auto has = [&](AgentId id) {
-    return std::ranges::any_of(side.agents, [id](AgentRange range) { return range.contains(id); });
-  };
-  return side.everyone() || std::all_of(agents.begin(), agents.end(), has);
+/// The share of the pairs of different agents whose link the fault covers.
+double share_of_pairs(const LinkScope& scope, AgentRange senders, AgentRange receivers) {
+  std::map<std::uint32_t, double> senders_by_mask, receivers_by_mask;
+  double covered = 0, pairs = static_cast<double>(senders.count) * receivers.count;
+  for (const AgentId id : receivers) receivers_by_mask[scope.directions_to(id)]++;
+  for (const AgentId id : senders) {
+    senders_by_mask[scope.directions_from(id)]++;
+    if (!receivers.contains(id)) continue;
+    pairs--;
+    if (scope.covers_link(id, id)) covered--;
+  }
+  for (const auto& [from, sending] : senders_by_mask)
+    for (const auto& [to, receiving] : receivers_by_mask)
+      if ((from & to) != 0) covered += sending * receiving;
+  return pairs > 0 ? covered / pairs : 0;
+}
+
+/// The highest loss rate that a quorum cannot avoid by leaving out a third of the agents, whose links are 5/9 of all.
+double unavoidable_loss(const std::map<double, double, std::greater<>>& shares_by_rate) {
+  double covered = 0;
+  for (const auto& [rate, share] : shares_by_rate) {
+    covered += share;
+    if (9 * covered > 5) return rate;
+  }
+  return 0;
 }
 
 }  // namespace
 
 PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<const Workloads> workloads,
-                                   const RouteTable& routes, std::vector<Host> hosts, std::vector<std::uint32_t> placed,
+                                   const RouteTable& routes, std::vector<Host> hosts,
+                                   const std::vector<std::string>& host_names, std::vector<std::uint32_t> placed,
                                    RouteSampler sample, OptionsFinder find_options)
     : scenario_(scenario),
       workloads_(std::move(workloads)),
@@ -77,6 +98,11 @@ PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<con
     add(group.protocol.options);
     for (const auto& layer : group.layers) add(layer.options);
   }
+  if (!scenario.network.tcp()) return;
+  const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed_);
+  for (const LinkFault& fault : scenario.link_faults)
+    if (const double rate = random_loss_rate(fault, scenario.roster); rate > 0)
+      losses_.push_back({&fault, rate, LinkScope(fault, false, scenario.roster.size(), host_names, shared)});
 }
 
 std::vector<const Group*> PlatformEstimate::groups_naming(const Roster& roster, const Group& group) const {
@@ -171,25 +197,29 @@ bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
   return true;
 }
 
-/// Of the faults on all links between the two sets, and of a graph's edges as seen from the first sender.
+/// Each fault counts by the share of the pairs that it covers, and a graph's edges as seen from the first sender.
+/// Loss that a quorum can avoid is only a peak, so that it does not limit the throughput of the other links.
 PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) const {
-  const auto has_all_links = [&](const LinkDirection& direction) {
-    return side_has_all(direction.senders, senders) &&
-           std::ranges::any_of(direction.receivers,
-                               [&](const LinkSide& side) { return side_has_all(side, receivers); });
-  };
   double peak = mean_edge_loss(scenario_, placed_[index(senders.first)],
                                std::span(placed_).subspan(index(receivers.first), receivers.count));
   double arrives = 1;
   if (scenario_.heal_at == Duration::zero() || lasts_through_offers(kStartOfRun, Time(scenario_.heal_at)))
     arrives -= peak;
-  for (const LinkFault& fault : scenario_.link_faults) {
-    if (!fault.directions.empty() && std::ranges::none_of(fault.directions, has_all_links)) continue;
-    const double rate = random_loss_rate(fault, scenario_.roster);
-    if (fault.until - fault.from >= kPeakLossLengthLeast) peak = std::max(peak, rate);
-    if (lasts_through_offers(fault.from, fault.until)) arrives *= 1 - rate;
+  double partial = 0;  // the mean rate of the lasting faults that cover only some pairs
+  std::map<double, double, std::greater<>> shares_by_rate;
+  for (const auto& [fault, rate, scope] : losses_) {
+    const double share = fault->directions.empty() ? 1 : share_of_pairs(scope, senders, receivers);
+    if (fault->until - fault->from >= kPeakLossLengthLeast) peak = std::max(peak, rate * share);
+    if (!lasts_through_offers(fault->from, fault->until)) continue;
+    if (share == 1) {
+      arrives *= 1 - rate;
+    } else {
+      partial += (1 - partial) * rate * share;
+      shares_by_rate[rate] += share;
+    }
   }
-  return {.lasting = 1 - arrives, .peak = std::max(peak, 1 - arrives)};
+  return {.lasting = 1 - arrives * (1 - std::min(partial, unavoidable_loss(shares_by_rate))),
+          .peak = std::max(peak, 1 - arrives * (1 - partial))};
 }
 
 const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const {

@@ -8,6 +8,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -15,6 +16,7 @@
 #include "core/clock_tolerance.hpp"
 #include "core/estimate.hpp"
 #include "core/offers.hpp"
+#include "engine/network/link_faults.hpp"
 #include "engine/platform/route_table.hpp"
 #include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
@@ -35,8 +37,8 @@ class PlatformEstimate final : public NetworkEstimate {
   /// `placed` gives each agent's host. `sample` is used only if routes are looked up on demand. References are
   /// borrowed.
   PlatformEstimate(const Scenario& scenario, std::shared_ptr<const Workloads> workloads, const RouteTable& routes,
-                   std::vector<Host> hosts, std::vector<std::uint32_t> placed, RouteSampler sample,
-                   OptionsFinder find_options);
+                   std::vector<Host> hosts, const std::vector<std::string>& host_names,
+                   std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options);
 
   AgentsEstimate of(AgentRange agents) const override;
   PathEstimate between(AgentRange senders, AgentRange receivers) const override;
@@ -74,6 +76,12 @@ class PlatformEstimate final : public NetworkEstimate {
     SerialisationRate slowest;
     PathEstimate::SegmentLoss segment_loss;
   };
+  /// A fault that loses TCP's segments independently.
+  struct RandomLoss {
+    const LinkFault* fault;
+    double rate;
+    LinkScope scope;
+  };
 
   GroupSpan span_of(AgentRange agents) const;
   AgentRange agents_of(GroupSpan span) const;
@@ -95,6 +103,7 @@ class PlatformEstimate final : public NetworkEstimate {
   const RouteSampler sample_;
   const OptionsFinder find_options_;
   std::vector<std::uint32_t> agents_on_;  ///< by host
+  std::vector<RandomLoss> losses_;
   /// By the name of a group: the positions of groups_naming().
   std::map<std::string_view, std::set<std::size_t>> naming_;
 
