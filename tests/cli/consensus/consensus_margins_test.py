@@ -7,6 +7,7 @@ import unittest
 
 from consensus_support import ConsensusTest
 from sizes import count, in_both_sizes, sample
+from support import CHECK_FAILED
 
 LOSS = {"link": "loss", "probability": "2%"}
 
@@ -50,6 +51,14 @@ class PbftLaggard(ConsensusTest):
                 self.complete(group("pbft", 13, {"rate": "2/s", "requests": 20}, seed=seed,
                                     faults=[*faults, {**LOSS, "probability": "10%"}]))
 
+    @in_both_sizes
+    def test_f_crashes_and_heavy_loss(self):
+        faults = [{"behaviour": "crash", "agents": agents, "at": "2s"} for agents in ("replica[0]", "replica[4]")]
+        for seed in range(3, count(10, 53)):
+            with self.subTest(seed=seed):
+                self.complete(group("pbft", 7, {"rate": "2/s", "requests": 20}, seed=seed,
+                                    faults=[*faults, {**LOSS, "probability": "20%"}]))
+
 
 class BusyRaft(ConsensusTest):
     @staticmethod
@@ -72,11 +81,57 @@ class BusyRaft(ConsensusTest):
         result = self.simulate(group("raft", 5, {"requests": 30, "every": "50ms"}, replica=replica, faults=[slow]))
         self.assertLess(slowest(result), 2)
 
+    def test_a_slow_leader_is_replaced_whatever_the_processing_costs(self):
+        slow = {"behaviour": "slow", "agents": "replica[0]", "by": "10ms"}
+        costs = (("0ns", {}), ("1us", {}), ("1ms", {}), ("0ns", {"sign": "20us", "verify": "50us"}))
+        for (handling, crypto), start in itertools.product(costs, ("0s", "1s")):
+            with self.subTest(handling=handling, crypto=crypto, start=start):
+                content = group("raft", 5, {"rate": "10/s", "duration": "4s"}, clients=3, crypto=crypto,
+                                replica={"handling": handling, "raft": {"first_leader": 0}}, faults=[slow | {"from": start}])
+                result = self.simulate(content)
+                self.assertGreater(result["consensus"]["highest_view"], 1)
+                self.assertLess(slowest(result), 1.5)
+
+    def test_the_cause_names_only_the_leader_that_was_slow(self):
+        for by, name in ("30ms", "replica[2]"), ("1h", "the leader"):  # a step that outlasts the run leaves no event
+            with self.subTest(by):
+                content = group("raft", 5, {"rate": "10/s", "duration": "2s"}, replica={"raft": {"first_leader": 2}},
+                                faults=[{"behaviour": "slow", "agents": "replica[leader]", "by": by, "from": "1s"}],
+                                checks=[{"progress": {"within": "20ms"}}], stop_at="5s")
+                causes = self.simulate(content, CHECK_FAILED)["causes"]
+                self.assertEqual([f"{name} was slow from 1 s until the end"], [each for each in causes if " slow from " in each])
+
     def test_followers_pass_on_all_requests_of_clients_that_choose_them(self):
         content = self.busy(400, 1, client={"ask": "spread"})
         content["agents"][1]["workload"] |= {"start": "1s", "duration": "2s"}
         content["agents"][1]["consensus_client"]["retry"] = "1s"
         self.assertLess(slowest(self.simulate(content)), 1)
+
+
+class ClosedLoopOverTcp(ConsensusTest):
+    @staticmethod
+    def loop(protocol, sessions, **sections):
+        return group(protocol, 5 if protocol == "raft" else 4, {"duration": "8s", "payload": "4kB"}, clients=5, seed=2,
+                     client={"closed_loop": True, "outstanding": sessions}, platform={"file": "platforms/wan_5_regions.xml"},
+                     network={"transport": "tcp"}) | sections
+
+    def test_no_leader_is_replaced_during_slow_start(self):
+        for protocol, first_view in ("tendermint", 0), ("raft", 1):
+            with self.subTest(protocol):
+                self.assertEqual(first_view, self.simulate(self.loop(protocol, 40))["consensus"]["highest_view"])
+        self.assertNotIn("simplex_nullify", self.simulate(self.loop("simplex", 40))["sent"])
+
+    def test_only_slow_start_lengthens_the_timeout(self):
+        def timeout(sessions, **sections):
+            content = self.loop("tendermint", sessions, **sections)
+            content["agents"][1]["workload"] = {"requests": sessions, "payload": "4kB"}
+            self.complete(content)
+            return self.recorded("timeout")
+
+        self.assertGreater(timeout(40), 3)
+        self.assertEqual(1, timeout(40, network={}))
+        self.assertEqual(1, timeout(40, network={"transport": "tcp", "initial_window": 1000}))
+        self.assertEqual(1, timeout(40, platform={"star": {"latency": "100us"}}))
 
 
 class LossyTcp(ConsensusTest):
@@ -105,6 +160,22 @@ class LossyTcp(ConsensusTest):
             with self.subTest(edit):
                 self.assertEqual(expected, self.batch_bytes(faults=[LOSS | edit]))
         self.assertEqual(self.batch_bytes(network={}), self.batch_bytes(network={}, faults=[LOSS]))
+
+    def test_loss_counts_by_the_share_of_the_pairs(self):
+        everywhere, plain = self.batch_bytes(faults=[LOSS]), self.batch_bytes()
+        regions = [f"host:{name}-*" for name in ("us-east-1", "eu-north-1", "ap-southeast-2", "us-west-1", "ap-northeast-1")]
+        for faults in ([LOSS | {"between": regions}], [LOSS | {"senders": "replica[0..5]"}],
+                       [LOSS | {"senders": f"replica[{rank}]"} for rank in range(6)]):
+            with self.subTest(faults):
+                self.assertTrue(everywhere < self.batch_bytes(faults=faults) < 1.2 * everywhere)
+        self.assertLess(self.batch_bytes(faults=[LOSS | {"agents": "replica[6]"}]), plain)
+
+    def test_loss_that_a_quorum_avoids_leaves_the_batch_that_the_load_needs(self):
+        few, most = ([LOSS | {"agents": agents}] for agents in ("replica[0..1]", "replica[0..2]"))
+        needed = self.batch_bytes("100kB", faults=[LOSS | {"from": "200ms"}])
+        self.assertEqual(needed, self.batch_bytes("100kB", faults=few))
+        self.assertEqual(needed, self.batch_bytes("100kB", faults=[*few, LOSS | {"probability": "0.0000001%"}]))
+        self.assertLess(self.batch_bytes("100kB", faults=most), needed)
 
     def test_loss_in_a_part_of_the_run_leaves_the_batch_that_the_rest_needs(self):
         lasting, late, plain = (self.batch_bytes("100kB", faults=each) for each in ([LOSS], [LOSS | {"from": "200ms"}], []))

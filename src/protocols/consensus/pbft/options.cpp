@@ -37,8 +37,8 @@ const ParamTable& Pbft::Options::params() {
                {.least = 1})
           .add("view_timeout", &Options::view_timeout,
                "time in which a waiting request must be executed before a replica starts a view change; grows by "
-               "`backoff` with each of up to 6 views without an execution. The default follows the network and the "
-               "load, and the run's `scenario.yaml` records it",
+               "`backoff` with each failed view, up to 6 times, and shrinks by it with each executed slot. The default "
+               "follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = kLeast})
           .add("extend_view_timeout", &Options::extend_view_timeout,
                "during a view change, wait at least twice the time that its messages need, as estimated from their "

@@ -79,7 +79,9 @@ void Pbft::resend(const View& view, Outbox& out) {
     tell_status(view, out);
     resend_timer_.on_attempt();
   }
-  resend_timer_.set(pacing_, out);
+  // A quorum has just formed this view, so it is reachable. If both timers doubled, each longer timeout would add only
+  // one attempt, and under heavy loss one view after another would fail.
+  resend_timer_.set(pacing_, out, !(active_ && view_timer_.has_failed_repeatedly()));
 }
 
 /// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.

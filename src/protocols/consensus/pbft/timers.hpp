@@ -38,6 +38,8 @@ class PbftViewTimer {
   /// The arrival number of the request for which the timer runs.
   std::optional<std::uint64_t> awaited() const { return awaited_; }
   bool awaits_new_view() const { return new_view_due_; }
+  /// True if the timeout has been lengthened more than once.
+  bool has_failed_repeatedly() const { return given_up_ > 1; }
   /// True if a timer that was set at `since` would have expired.
   bool overdue(Time now, Time since) const { return now - since >= patience() && now >= extended_until_; }
 
@@ -53,7 +55,7 @@ class PbftViewTimer {
     extended_until_ = now + extended(transfer);
     set(now, out);
   }
-  /// Each abandoned view lengthens the timeout until the next execution.
+  /// Each abandoned view lengthens the timeout by one step.
   void leave_views(std::uint64_t views, Outbox& out) {
     given_up_ += static_cast<std::uint32_t>(std::min<std::uint64_t>(views, kDoublingsMax));
     extended_until_ = {};
@@ -64,7 +66,9 @@ class PbftViewTimer {
     extended_until_ = now + extended(transfer);
     stop(out);
   }
-  void on_execution() { given_up_ = 0; }
+  /// Takes back one step of the backoff. A replica that returned to the plain timeout at once would leave the view
+  /// alone, and with f replicas down the others would then wait out their long timeouts without a quorum.
+  void on_execution() { given_up_ = std::clamp(given_up_, 1u, kDoublingsMax) - 1; }
   /// This batch has been executed, and the awaited request still waits.
   void on_overtaken(Time now, const Batch& batch) {
     if (!extends_ || overtaking_.unfair) return;
@@ -112,7 +116,7 @@ class PbftViewTimer {
   Duration timeout_;
   Factor backoff_;
   Time extended_until_{};       ///< no timeout before: the view change is still under way
-  std::uint32_t given_up_ = 0;  ///< views in a row without an execution
+  std::uint32_t given_up_ = 0;  ///< The steps of the backoff.
   bool new_view_due_ = false;
   bool extends_;
 };
@@ -135,10 +139,10 @@ class PbftResendTimer {
   /// True while a large transfer is under way, so that the absence of messages is no sign of loss.
   bool quiet(Time now) const { return now < quiet_until_; }
 
-  /// Sets the timer, with the backoff of the attempts so far.
-  void set(const RetransmitPacing& pacing, Outbox& out) {
+  /// Sets the timer, with the backoff of the attempts so far if it `backs_off`.
+  void set(const RetransmitPacing& pacing, Outbox& out, bool backs_off = true) {
     running_ = true;
-    pacing.set_timer({kPbftResendTimer}, backed_off(period_, attempt_, kDoublingsMax), out);
+    pacing.set_timer({kPbftResendTimer}, backed_off(period_, backs_off ? attempt_ : 0, kDoublingsMax), out);
   }
   void cancel(Outbox& out) {
     running_ = false;
