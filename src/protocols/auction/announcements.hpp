@@ -16,6 +16,8 @@ void announce_refused(std::uint64_t auction, AgentId bidder, std::string reason,
 void announce(std::uint64_t auction, AgentId bidder, const Assessment& assessment, Outbox& out);
 /// How a bid was judged.
 void announce(std::uint64_t auction, const Evaluated& bid, Outbox& out);
+/// The same, but the event takes `measured` and `parts` from the bid.
+void announce_moving_measures(std::uint64_t auction, Evaluated& bid, Outbox& out);
 /// What the rounds of bidding have come to.
 void announce(std::uint64_t auction, const PriceRounds& rounds, Outbox& out);
 /// To whom the task at this position is awarded, and why. Requires that the attempt has been counted.

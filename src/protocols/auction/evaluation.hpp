@@ -37,6 +37,12 @@ std::vector<Evaluated> evaluate(const AuctionTerms& terms, const ScoringRule& ru
                                 const TaskOffers& offers, const std::map<AgentId, Assessment>& assessments,
                                 const InnovationArchive& archive, const Stream& lots,
                                 const CustomMeasures& custom = {});
+/// The bidders ascend.
+using Assessments = std::vector<std::pair<AgentId, Assessment>>;
+std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringRule& rule, const AuctionTask& task,
+                                       const TaskOffers& offers, const Assessments& assessments,
+                                       const InnovationArchive& archive, const Stream& lots,
+                                       const CustomMeasures& custom);
 
 /// Where an offer stands among others, each measure as a share of its criterion's range; 0 where there is none.
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer);

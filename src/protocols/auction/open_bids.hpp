@@ -1,29 +1,31 @@
 // The auctions in which a bidder's offers still stand, by name and by its own number for them. Offers stand long after
-// the award, so there are hundreds. Nearly every access is to the newest or the oldest, which touches no other entry.
+// the award, so there are hundreds, and one is read again only if it wins. Thousands of bidders take steps in turn, so
+// every pointer that a step follows misses the cache. A sealed offer for one task is therefore packed into an array,
+// and gets an entry in the index of names only when an older offer is looked up.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "words/auction/messages.hpp"
-#include "words/auction/rules.hpp"
 
 namespace conclave {
 
 /// An auction that a bidder takes part in.
 struct OpenBid {
   AgentId auctioneer = kNobody;
-  std::uint32_t round = 0;  ///< that it has bid in last: who signs two bids for one round contradicts itself
-  std::uint64_t auction = 0;
+  std::uint32_t round = 0;   ///< that it has bid in last: who signs two bids for one round contradicts itself
   std::uint64_t number = 0;  ///< its own, for timers
   std::shared_ptr<const CallForBids> call;
-  std::shared_ptr<const Mechanism> mechanism;
-  std::vector<TaskOffer> offers;  ///< as bid
+  bool in_rounds = false;
+  bool published = false;         ///< The mechanism publishes the results.
+  std::vector<TaskOffer> offers;  ///< Once a sealed bid is sent, only their tasks, qualities and durations are valid.
   std::vector<Millionths> costs;  ///< of the same tasks, if bidding is in rounds
   /// Until it has bid, for each task of the call; nothing if it is too busy for it.
   std::vector<std::optional<Duration>> promised;
@@ -33,64 +35,101 @@ struct OpenBid {
 
 class OpenBids {
  public:
-  /// Requires a new name, and a number above all earlier ones. The reference lasts until the entry is erased.
-  OpenBid& add(OpenBid bid) {
-    if (by_number_.empty()) first_number_ = bid.number;
-    newest_auctioneer_ = bid.auctioneer;
-    newest_ = {bid.auction, bid.number};
-    Index& index = by_auctioneer_[bid.auctioneer];
-    index.insert(position(index, bid.auction), {bid.auction, bid.number});
-    by_number_.resize(bid.number - first_number_);
-    return *by_number_.emplace_back(std::make_unique<OpenBid>(std::move(bid)));
+  /// Requires a new name, and a number above all earlier ones. A sealed bid that has offers must have been signed.
+  void add(OpenBid&& bid) {
+    CONCLAVE_ASSERT(bid.number > newest_number_);
+    newest_name_ = {bid.auctioneer, bid.call->auction};
+    newest_number_ = bid.number;
+    Entry& entry = entries_.emplace_back(Entry{.number = bid.number, .name = newest_name_});
+    if (!bid.in_rounds && bid.offers.size() == 1 && bid.call->tasks.size() == 1) {
+      entry.call = std::move(bid.call);
+      entry.duration = bid.offers.front().duration;
+      entry.quality = bid.offers.front().quality.value_or(0);
+      return;
+    }
+    const bool is_new = numbers_.emplace(entry.name, entry.number).second;
+    CONCLAVE_ASSERT(is_new);
+    entry.unpacked = std::make_unique<OpenBid>(std::move(bid));
   }
 
-  /// Null if there is none, like the next.
+  /// True for every open auction in which the bidder has signed no bid, and for some of the others.
+  bool is_indexed(AgentId auctioneer, std::uint64_t auction) const { return numbers_.contains({auctioneer, auction}); }
+
+  /// Null if there is none, like the next. The pointer lasts until the entry is erased.
   OpenBid* find(std::uint64_t number) {
-    return number - first_number_ < by_number_.size() ? by_number_[number - first_number_].get() : nullptr;
+    Entry* entry = entry_of(number);
+    if (entry && !entry->unpacked) unpack(*entry);
+    return entry ? entry->unpacked.get() : nullptr;
   }
-  OpenBid* find(AgentId auctioneer, std::uint64_t auction) {
-    const std::optional<std::uint64_t> number = number_of(auctioneer, auction);
-    return number ? find(*number) : nullptr;
-  }
-  std::optional<std::uint64_t> number_of(AgentId auctioneer, std::uint64_t auction) {
-    if (auctioneer == newest_auctioneer_ && auction == newest_.auction) return newest_.number;
-    const auto index = by_auctioneer_.find(auctioneer);
-    if (index == by_auctioneer_.end()) return std::nullopt;
-    const auto entry = position(index->second, auction);
-    return entry != index->second.end() && entry->auction == auction ? std::optional(entry->number) : std::nullopt;
+  OpenBid* find(AgentId auctioneer, std::uint64_t auction) { return find(number_of(auctioneer, auction)); }
+
+  /// If the auction has no entry, the result is 0 or the number of an erased one.
+  std::uint64_t number_of(AgentId auctioneer, std::uint64_t auction) {
+    constexpr std::ptrdiff_t kSearchedMost = 16;
+    const Name name{auctioneer, auction};
+    if (name == newest_name_) return newest_number_;
+    const auto older = entries_.rbegin() + std::min(kSearchedMost, std::ssize(entries_));
+    if (const auto recent = std::ranges::find(entries_.rbegin(), older, name, &Entry::name); recent != older)
+      return recent->number;
+    for (auto entry = older; entry != entries_.rend() && entry->number > indexed_until_; ++entry)
+      if (!entry->is_erased()) numbers_.emplace(entry->name, entry->number);
+    if (older != entries_.rend()) indexed_until_ = std::max(indexed_until_, older->number);
+    const auto found = numbers_.find(name);
+    return found == numbers_.end() ? 0 : found->second;
   }
 
-  void erase(const OpenBid& bid) {
-    if (bid.number == newest_.number) newest_auctioneer_.reset();
-    const auto index = by_auctioneer_.find(bid.auctioneer);
-    index->second.erase(position(index->second, bid.auction));
-    if (index->second.empty()) by_auctioneer_.erase(index);
-    by_number_[bid.number - first_number_].reset();
-    for (; !by_number_.empty() && !by_number_.front(); first_number_++) by_number_.pop_front();
+  /// Has no effect if there is no such entry.
+  void erase(std::uint64_t number) {
+    Entry* entry = entry_of(number);
+    if (!entry) return;
+    numbers_.erase(entry->name);
+    *entry = {.number = number, .name = entry->name};
+    while (oldest_ < entries_.size() && entries_[oldest_].is_erased()) oldest_++;
+    if (2 * ++erased_ <= entries_.size()) return;
+    const std::size_t removed = std::erase_if(entries_, [](const Entry& each) { return each.is_erased(); });
+    CONCLAVE_ASSERT(removed == erased_ && numbers_.size() <= entries_.size());
+    oldest_ = erased_ = 0;
   }
 
  private:
+  using Name = std::pair<AgentId, std::uint64_t>;
   struct Entry {
-    std::uint64_t auction;
-    std::uint64_t number;
-  };
-  using Index = std::deque<Entry>;  ///< ascending auctions
+    std::uint64_t number = 0;
+    Name name;
+    std::shared_ptr<const CallForBids> call{};  ///< This and the next two describe a packed offer.
+    Duration duration{};
+    Millionths quality = 0;
+    std::unique_ptr<OpenBid> unpacked{};
 
-  /// Of the first entry that is not below `auction`.
-  static Index::iterator position(Index& index, std::uint64_t auction) {
-    constexpr std::ptrdiff_t kNewest = 4;
-    if (index.empty() || index.back().auction < auction) return index.end();
-    const auto newest = index.end() - std::min(kNewest, std::ssize(index));
-    if (newest->auction > auction && index.front().auction >= auction) return index.begin();
-    return std::ranges::lower_bound(newest->auction <= auction ? newest : index.begin(), index.end(), auction, {},
-                                    &Entry::auction);
+    bool is_erased() const { return !call && !unpacked; }
+  };
+
+  Entry* entry_of(std::uint64_t number) {
+    auto entry = entries_.begin() + static_cast<std::ptrdiff_t>(oldest_);
+    if (entry == entries_.end()) return nullptr;
+    if (entry->number != number) entry = std::ranges::lower_bound(entry, entries_.end(), number, {}, &Entry::number);
+    return entry != entries_.end() && entry->number == number && !entry->is_erased() ? &*entry : nullptr;
   }
 
-  std::optional<AgentId> newest_auctioneer_;  ///< of the entry that was added last, until that is erased
-  Entry newest_{};
-  std::map<AgentId, Index> by_auctioneer_;
-  std::deque<std::unique_ptr<OpenBid>> by_number_;  ///< null for the numbers of jobs and of erased entries
-  std::uint64_t first_number_ = 0;
+  static void unpack(Entry& entry) {
+    entry.unpacked = std::make_unique<OpenBid>();
+    OpenBid& bid = *entry.unpacked;
+    bid.auctioneer = entry.name.first;
+    bid.number = entry.number;
+    bid.call = std::move(entry.call);
+    TaskOffer& offer = bid.offers.emplace_back();
+    offer.task = bid.call->tasks.front().number;
+    offer.quality = entry.quality;
+    offer.duration = entry.duration;
+  }
+
+  Name newest_name_{kNobody, 0};
+  std::uint64_t newest_number_ = 0;
+  std::vector<Entry> entries_;  ///< The numbers ascend, and at most half of the entries are erased.
+  std::map<Name, std::uint64_t> numbers_;
+  std::uint64_t indexed_until_ = 0;  ///< All entries up to this number are in `numbers_`.
+  std::size_t oldest_ = 0;           ///< The position of the first entry that is not erased.
+  std::size_t erased_ = 0;
 };
 
 }  // namespace conclave

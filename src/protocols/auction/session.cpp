@@ -10,6 +10,7 @@ namespace conclave {
 
 std::vector<TaskOffers> Session::offers() const {
   std::vector<TaskOffers> by_task(tasks.size());
+  if (!tasks.empty()) by_task.front().reserve(bids.size());
   for (const auto& [bidder, bid] : bids)
     for (const TaskOffer& offer : bid->offers) by_task[position(offer.task)].emplace_back(bidder, offer);
   return by_task;
@@ -40,7 +41,7 @@ bool Session::all_answered(const std::vector<AgentRange>& bidders) const {
   if (bids.size() + declined.size() + excluded.size() < asked) return false;
   for (const AgentRange group : bidders)  // the sum counts a bidder twice if it has both bid and declined
     for (const AgentId bidder : group)
-      if (!bids.contains(bidder) && !declined.contains(bidder) && !excluded.contains(bidder)) return false;
+      if (!bids.contains(bidder) && may_keep_room(bidder)) return false;
   return true;
 }
 
@@ -69,6 +70,8 @@ std::vector<std::pair<std::size_t, AuctionContract>> Session::settle(const Aucti
     if (state.contract) busy.insert(state.contract->bidder);
   std::vector<ScoredBid> left;
   std::vector<const Evaluated*> sources;
+  left.reserve(evaluated.size() + wanted.size());
+  sources.reserve(evaluated.size());
   for (const Evaluated& each : evaluated) {
     const std::size_t at = position(each.offer.task);
     if (!places[at] || states[at].tried.contains(each.bidder) || busy.contains(each.bidder)) continue;

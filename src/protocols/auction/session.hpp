@@ -2,16 +2,97 @@
 // under.
 #pragma once
 
+#include <algorithm>
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "protocols/auction/evaluation.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
 namespace conclave {
+
+/// A map by bidder, in one array. Consecutive agents share a page of it, so an insertion rarely moves an entry.
+template <class Value>
+class BidderMap {
+ public:
+  using value_type = std::pair<AgentId, Value>;
+
+  /// Visits the entries in ascending order of their bidders.
+  class const_iterator {
+   public:
+    using value_type = BidderMap::value_type;
+    using difference_type = std::ptrdiff_t;
+
+    const_iterator() = default;
+    const_iterator(const value_type* at, const value_type* end) : at_(at), end_(end) {
+      while (at_ != end_ && at_->first == kNobody) ++at_;
+    }
+    const value_type& operator*() const { return *at_; }
+    const value_type* operator->() const { return at_; }
+    const_iterator& operator++() { return *this = {at_ + 1, end_}; }
+    const_iterator operator++(int) { return std::exchange(*this, {at_ + 1, end_}); }
+    bool operator==(const const_iterator&) const = default;
+
+   private:
+    const value_type* at_ = nullptr;
+    const value_type* end_ = nullptr;
+  };
+
+  const_iterator begin() const { return from(0); }
+  const_iterator end() const { return from(slots_.size()); }
+  const_iterator find(AgentId bidder) const { return from(position(bidder)); }
+  std::size_t size() const { return size_; }
+  bool empty() const { return size_ == 0; }
+  bool contains(AgentId bidder) const { return position(bidder) < slots_.size(); }
+  const Value& at(AgentId bidder) const { return slots_.at(position(bidder)).second; }
+
+  /// The reference lasts until the next insertion.
+  Value& operator[](AgentId bidder) {
+    CONCLAVE_ASSERT(bidder != kNobody);
+    const std::uint32_t number = index(bidder) / kPageAgents;
+    const auto page = std::ranges::lower_bound(pages_, number);
+    const std::ptrdiff_t first = (page - pages_.begin()) * kPageAgents;
+    if (page == pages_.end() || *page != number) {
+      pages_.insert(page, number);
+      slots_.insert(slots_.begin() + first, kPageAgents, {kNobody, Value()});
+    }
+    value_type& slot = slots_[static_cast<std::size_t>(first) + index(bidder) % kPageAgents];
+    CONCLAVE_ASSERT(slot.first == kNobody || slot.first == bidder);
+    size_ += std::exchange(slot.first, bidder) == kNobody;
+    return slot.second;
+  }
+  /// Has no effect if the bidder has an entry.
+  void emplace(AgentId bidder, Value value) {
+    if (!contains(bidder)) (*this)[bidder] = std::move(value);
+  }
+  std::size_t erase(AgentId bidder) {
+    if (!contains(bidder)) return 0;
+    slots_[position(bidder)] = {kNobody, Value()};
+    size_--;
+    return 1;
+  }
+
+ private:
+  static constexpr std::uint32_t kPageAgents = 32;
+
+  const_iterator from(std::size_t at) const { return {slots_.data() + at, slots_.data() + slots_.size()}; }
+  /// The number of slots if the bidder has no entry.
+  std::size_t position(AgentId bidder) const {
+    const auto page = static_cast<std::size_t>(std::ranges::lower_bound(pages_, index(bidder) / kPageAgents) -
+                                               pages_.begin());
+    const std::size_t at = page * kPageAgents + index(bidder) % kPageAgents;
+    return at < slots_.size() && slots_[at].first == bidder ? at : slots_.size();
+  }
+
+  std::vector<std::uint32_t> pages_;  ///< The ascending numbers of the pages in `slots_`.
+  std::vector<value_type> slots_;     ///< A vacant slot has kNobody.
+  std::size_t size_ = 0;
+};
 
 /// What has been agreed with a bidder about a task.
 struct AuctionContract {
@@ -48,14 +129,15 @@ struct Session {
   std::vector<AuctionTask> tasks;
   std::vector<TaskState> states;  ///< as tasks
   Time deadline;
-  std::optional<Time> due;         ///< the latest of its tasks
-  std::map<AgentId, BidPtr> bids;  ///< that count; in rounds the last to arrive of each bidder
-  PriceRounds rounds;              ///< where bidding goes on in rounds
+  std::optional<Time> due;  ///< the latest of its tasks
+  BidderMap<BidPtr> bids;   ///< that count; in rounds the last to arrive of each bidder
+  PriceRounds rounds;       ///< where bidding goes on in rounds
   std::map<std::pair<AgentId, std::uint32_t>, BidPtr> said;  ///< then all bids, by bidder and round: one for each
-  std::vector<Evaluated> evaluated;                          ///< when bidding is over; those that are considered
-  std::string infeasible;                                    ///< who made the first that is not, and why it is not
-  std::map<AgentId, std::string> declined;                   ///< why they did not bid, as they say
-  std::set<AgentId> waiting;                                 ///< bidders who have not been told that they have lost
+  /// When bidding is over, those that are considered. Their `measured` and `parts` have moved to their events.
+  std::vector<Evaluated> evaluated;
+  std::string infeasible;           ///< who made the first that is not, and why it is not
+  BidderMap<std::string> declined;  ///< why they did not bid, as they say
+  std::vector<AgentId> waiting;     ///< bidders who have not been told that they have lost, in ascending order
   bool settled = false;
   std::set<AgentId> excluded;  ///< bidders that are not asked, because they failed at this task before
   bool overlapped = false;     ///< another auction of this auctioneer reserved capacity when this one was opened
@@ -79,6 +161,8 @@ struct Session {
   std::size_t busy_bidders() const;
   /// True if each of these bidders has bid, has declined or is excluded.
   bool all_answered(const std::vector<AgentRange>& bidders) const;
+  /// True unless the bidder has declined or is excluded. A bidder keeps room from the call on.
+  bool may_keep_room(AgentId bidder) const { return !declined.contains(bidder) && !excluded.contains(bidder); }
   bool holds_contract(AgentId bidder) const;
   /// Whether every task is under way or over: then the losers need wait no longer.
   bool nothing_to_award() const;
