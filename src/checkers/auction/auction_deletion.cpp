@@ -33,6 +33,8 @@ class AuctionDeletion final : public Checker {
   AuctionDeletion(const Options& options, const RunFacts& facts)
       : roster_(facts.roster), no_case_(facts), all_(options.all) {}
 
+  bool reads_record(const RecordType& kind) const override { return open_.reads_record(kind); }
+
   void observe(const Event& event) override {
     const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
     if (!ended) return;

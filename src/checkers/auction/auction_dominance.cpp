@@ -48,6 +48,10 @@ class AuctionDominance final : public Checker {
   AuctionDominance(const Options& options, const RunFacts& facts)
       : roster_(facts.roster), no_case_(facts), options_(options) {}
 
+  bool reads_record(const RecordType& kind) const override {
+    return open_.reads_record(kind) || is_kind_among<BidPlaced>(kind);
+  }
+
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>())
       costs_[{placed->auctioneer, placed->auction, placed->task, event.agent}] = placed->cost;

@@ -26,6 +26,11 @@ class AuctionEpsilon final : public Checker {
 
   EventKinds interests() const override { return stalls_.interests(); }
 
+  bool reads_record(const RecordType& kind) const override {
+    return stalls_.reads_record(kind) ||
+           is_kind_among<AuctionOpened, BidScored, TaskAwarded, BidPlaced, PricesCutOff, PricesAgreed>(kind);
+  }
+
   void observe(const Event& event) override {
     if (stalls_.observe(event)) return;
     if (const auto* placed = event.record->as<BidPlaced>())

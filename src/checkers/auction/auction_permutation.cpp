@@ -18,6 +18,8 @@ class AuctionPermutation final : public Checker {
  public:
   AuctionPermutation(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts) {}
 
+  bool reads_record(const RecordType& kind) const override { return open_.reads_record(kind); }
+
   void observe(const Event& event) override {
     const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
     if (!ended) return;

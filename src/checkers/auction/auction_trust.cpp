@@ -40,10 +40,17 @@ class AuctionTrust final : public Checker {
     return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};
   }
 
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || open_.reads_record(kind) ||
+           is_kind_among<BiddingShortened, PricesAgreed, BidPlaced, BidTaken>(kind) ||
+           is_kind_among<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(kind);
+  }
+
   void observe(const Event& event) override {
     if (event.kind == EventKind::sent) return on_sent(event);
     if (event.kind == EventKind::delivered) return on_delivered(event);
-    if (faults_.observe(event)) return;
+    // Other records must not settle an auction, or its evidence would depend on the routing.
+    if (faults_.observe(event) || !reads_record(*event.record->type)) return;
     const std::optional<AuctionName> over = open_.observe(event);
     if (over && roster_.truthful(event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);
     const auto ended = [&](const auto& task) { closed_.insert({event.agent, task.auction}); };

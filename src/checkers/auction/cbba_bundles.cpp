@@ -42,6 +42,11 @@ class CbbaBundles final : public Checker, public TcpStalls {
 
   EventKinds interests() const override { return FaultTimeline::kInterests | EventKinds{EventKind::dropped}; }
 
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || BundleStreamLog::reads_record(kind) ||
+           is_kind_among<BundlesBegun, BundleAgreed>(kind);
+  }
+
   void observe(const Event& event) override {
     if (event.kind == EventKind::dropped) {
       const auto reason = static_cast<DropReason>(event.amount);

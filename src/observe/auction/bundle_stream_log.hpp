@@ -47,6 +47,10 @@ class BundleStreamLog {
 
   /// Requires an emitted event. True if its agent belongs to such a group.
   bool observe(const Event& event);
+  static bool reads_record(const RecordType& kind) {
+    return is_kind_among<BundleStreamBegun, BundlesBegun, BundleTaskValued, BundleTaskRefused, BundleTaskWon,
+                         BundleTaskReopened, TaskBegun, TaskLeft>(kind);
+  }
   /// By their first agents.
   const std::map<AgentId, GroupLog>& groups() const { return groups_; }
 
