@@ -4,6 +4,7 @@
 //
 //   considered   every bid of an honest bidder that reached it before the deadline was scored, at its price
 //   paid         the first award of a task promises what the mechanism makes of the prices that arrived
+//   honoured     a payment is what the latest award of the task to that bidder has promised
 //
 // What the auctioneer expects of a bidder beyond its price is its own opinion, and taken from its books. Bids count
 // inside the envelopes of any layer. A bid that a layer holds back or rejects, or that reaches an auctioneer that is
@@ -42,7 +43,7 @@ class AuctionTrust final : public Checker {
 
   bool reads_record(const RecordType& kind) const override {
     return FaultTimeline::reads_record(kind) || open_.reads_record(kind) ||
-           is_kind_among<BiddingShortened, PricesAgreed, BidPlaced, BidTaken>(kind) ||
+           is_kind_among<BiddingShortened, PricesAgreed, BidPlaced, BidTaken, BidderPaid>(kind) ||
            is_kind_among<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(kind);
   }
 
@@ -64,11 +65,13 @@ class AuctionTrust final : public Checker {
     dispatch<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(*event.record, withheld);
     if (const auto* placed = event.record->as<BidPlaced>()) on_placed(event, *placed);
     if (const auto* taken = event.record->as<BidTaken>()) on_taken(event, *taken);
+    if (const auto* paid = event.record->as<BidderPaid>()) on_paid(event, *paid);
     while (!ended_.empty() && ended_.begin()->first < event.time) settle(ended_.extract(ended_.begin()).value().second);
   }
 
   Verdict conclude(const RunEnd&) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
+    for (const WrongPayment& payment : wrong_payments_) report(payment);
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       for (const auto& [auctioneer, harm] : harms_) verdict.detail += "; in all, " + text_of(auctioneer, harm);
@@ -89,10 +92,17 @@ class AuctionTrust final : public Checker {
 
   /// All violations of one auctioneer.
   struct Harm {
-    std::uint64_t bids = 0;    ///< that it has ignored or altered
-    std::uint64_t awards = 0;  ///< against the rule
-    Millionths withheld = 0;   ///< from the rightful winners of those
+    std::uint64_t bids = 0;      ///< that it has ignored or altered
+    std::uint64_t awards = 0;    ///< against the rule
+    std::uint64_t payments = 0;  ///< that differ from their awards
+    Millionths withheld = 0;     ///< from the rightful winners, by those awards and payments
     std::set<AgentId> bidders;
+  };
+
+  struct WrongPayment {
+    EventPlace said;
+    BidderPaid paid;
+    std::optional<AuctionBook::Award> promise;  ///< Absent if the bidder had no award of the task.
   };
 
   std::string text_of(AgentId auctioneer, const Harm& harm) const {
@@ -100,6 +110,7 @@ class AuctionTrust final : public Checker {
     std::vector<std::string> deeds, names;
     if (harm.bids > 0) deeds.push_back("ignored or altered " + counted(harm.bids, "bid"));
     if (harm.awards > 0) deeds.push_back(fmt::format("made {} against the rule", counted(harm.awards, "award")));
+    if (harm.payments > 0) deeds.push_back(fmt::format("made {} not as awarded", counted(harm.payments, "payment")));
     if (harm.withheld > 0) deeds.push_back(fmt::format("withheld {:.6g}", units(harm.withheld)));
     for (const AgentId bidder : harm.bidders)
       if (names.size() < kNamesMost) names.push_back(roster_.name(bidder));
@@ -162,6 +173,34 @@ class AuctionTrust final : public Checker {
     const AuctionName name{event.agent, taken.auction};
     if (placed_.contains({name.first, name.second, taken.bidder}))
       arrived_[name].try_emplace(taken.bidder, Arrival{.in = event}).first->second.taken = true;
+  }
+
+  /// Only the auctions of truthful auctioneers are forgotten, and auction_payments examines their later payments.
+  void on_paid(const Event& event, const BidderPaid& paid) {
+    if (open_.is_forgotten({event.agent, paid.auction})) return;
+    std::optional<AuctionBook::Award> promise;
+    if (const auto* auction = open_.find({event.agent, paid.auction}); auction && auction->awarded.contains(paid.task))
+      for (const AuctionBook::Award& each : auction->awarded.at(paid.task))
+        if (each.award->bidder == paid.bidder) promise = each;
+    if (!promise || promise->award->payment != paid.amount) wrong_payments_.push_back({event, paid, promise});
+  }
+
+  void report(const WrongPayment& payment) {
+    const auto& [said, paid, promise] = payment;
+    Harm& harm = harms_[said.agent];
+    harm.payments++;
+    harm.bidders.insert(paid.bidder);
+    Subject about{{said.agent, paid.bidder}, {{"auction", paid.auction}, {"task", paid.task}}, {said}};
+    std::string objection = "who had no award of it";
+    if (promise) {
+      harm.withheld += promise->award->payment - paid.amount;
+      about.events.insert(about.events.begin(), promise->said);
+      objection = fmt::format("but the award said {}", units(promise->award->payment));
+    }
+    violation_.judging({said.agent, paid.auction});
+    fail(fmt::format("at {:.6f} s {} paid {} to {} for task {}, {}", seconds(said.time), roster_.name(said.agent),
+                     units(paid.amount), roster_.name(paid.bidder), paid.task, objection),
+         std::move(about));
   }
 
   const Prices& prices_of(const AuctionName& name, AgentId bidder) const {
@@ -259,6 +298,7 @@ class AuctionTrust final : public Checker {
   std::map<AgentId, std::pair<AgentId, AuctionName>> in_process_;  ///< by auctioneer, if its last message was a new bid
   std::map<AuctionName, Time> early_ends_;                         ///< of the bidding
   std::map<AgentId, Harm> harms_;                                  ///< by auctioneer
+  std::vector<WrongPayment> wrong_payments_;  ///< They are reported last, because a wrong award explains more.
   std::uint64_t judged_ = 0;
   std::uint64_t paid_ = 0;
   AuctionViolation violation_;
