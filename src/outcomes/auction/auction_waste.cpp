@@ -60,7 +60,7 @@ void AuctionWaste::on_begun(const Event& event, const TaskBegun& begun) {
   if (!task) return;
   task->executions.push_back({event.agent, event.time});
   Machine& machine = machines_[event.agent];
-  machine.cores = std::max(machine.cores, ++machine.running);
+  machine.set_running(machine.running + 1, event.time);
 }
 
 void AuctionWaste::on_left(const Event& event, const TaskLeft& left) {
@@ -78,7 +78,8 @@ void AuctionWaste::on_left(const Event& event, const TaskLeft& left) {
 
 void AuctionWaste::end_execution(Execution& execution, Time now) {
   execution.ended = now;
-  machines_[execution.bidder].running--;
+  Machine& machine = machines_[execution.bidder];
+  machine.set_running(machine.running - 1, now);
 }
 
 void AuctionWaste::on_closed(const Event& event, const TaskClosed& closed) {
@@ -124,7 +125,7 @@ AuctionWaste::Unpaid AuctionWaste::unpaid(Time end) const {
 Duration AuctionWaste::work_bound() const {
   if (fastest_ == 0 || critical_.empty()) return {};
   double capacity = 0;
-  for (const auto& [bidder, machine] : machines_) capacity += machine.speed * machine.cores;
+  for (const auto& [bidder, machine] : machines_) capacity += machine.speed * std::max(machine.cores, machine.running);
   const auto largest = static_cast<double>(critical_.begin()->second);
   return std::max(time_for(operations_, capacity), time_for(largest, fastest_));
 }

@@ -1,6 +1,7 @@
 // The effort of auctions that completed no task, and the makespan against its lower bound. Keeps only open tasks.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -55,7 +56,15 @@ class AuctionWaste {
     double speed = 0;  ///< operations per second of one computation
     std::uint32_t cores = 1;
     std::uint32_t running = 0;
+    Time running_since{};
     bool has_held = false;
+
+    /// A bidder may begin a task before it reports the end of the last one. So only an overlap that lasts counts.
+    void set_running(std::uint32_t tasks, Time now) {
+      if (now > running_since) cores = std::max(cores, running);
+      running = tasks;
+      running_since = now;
+    }
   };
 
   Task* find(AgentId auctioneer, std::uint64_t task);
