@@ -180,6 +180,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "The run ended before a workload did. With a `duration`, the rest can be an estimate.",
      "`group`, `offered`, `never_offered`"},
     {"signing_cost", AdvisoryLevels::note, "Real signatures take most of the run's CPU time.", "`signatures`"},
+    {"silent_bidders", AdvisoryLevels::note,
+     "Tasks that found only busy bidders were called again, because another bidder was silent.", "`tasks`"},
     {"slow_start", AdvisoryLevels::note, "TCP's slow start would delay a message noticeably.",
      "`bytes`, `round_trip_ns`, `plain_ns`, `with_tcp_ns`"},
     {"stake_raises_redundancy", AdvisoryLevels::note,

@@ -20,6 +20,8 @@ struct TaskPutOff : RecordOf<TaskPutOff> {
   std::string reason;
   Time again;  ///< at the latest
   TaskSetback setback{};
+  /// Every bidder that answered was busy, and the task would have failed if none had been silent. It is not encoded.
+  bool is_for_silent_bidders = false;
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
