@@ -6,6 +6,7 @@
 
 #include "core/distribution.hpp"
 #include "core/join_text.hpp"
+#include "core/keyed_list.hpp"
 #include "core/setting_scope.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
@@ -92,6 +93,20 @@ void set_derived_bound(const CriterionOptions& options, Millionths most, Criteri
   criterion.most = most;
   if (!options.ideal && options.better == Better::higher) criterion.ideal = most;
 }
+
+Value written_usual_criteria() {
+  Value cost = Value::map(), all = Value::map();
+  cost.set("weight", Value::scalar("0.4"));
+  cost.set("most", ParamType<Factor>::write(TaskOptions().reserve));
+  all.set("cost", std::move(cost));
+  for (const auto& [measure, weight] :
+       {std::pair("quality", "0.2"), {"performance", "0.1"}, {"reliability", "0.2"}, {"innovation", "0.1"}})
+    all.set(measure, Value::scalar(weight));
+  return all;
+}
+
+const bool registered = declare_keyed_list(
+    {.section = &CriterionOptions::params, .key = "of", .short_key = "weight", .defaults = &written_usual_criteria});
 
 }  // namespace
 
@@ -236,16 +251,8 @@ Value ParamType<GroupNames>::write(const GroupNames& groups) {
 }
 
 std::vector<CriterionOptions> AuctioneerOptions::usual_criteria() {
-  std::vector<CriterionOptions> criteria;
-  for (const auto& [measure, weight] : {std::pair(Measure::cost, 0.4),
-                                        {Measure::quality, 0.2},
-                                        {Measure::performance, 0.1},
-                                        {Measure::reliability, 0.2},
-                                        {Measure::innovation, 0.1}})
-    criteria.emplace_back(criterion_defaults(measure)).weight = Factor::of(weight);
-  criteria.front().most = TaskOptions().reserve;
-  criteria.front().scaled_to_tasks = false;
-  return criteria;
+  Diagnostics none;
+  return ParamType<std::vector<CriterionOptions>>::read(written_usual_criteria(), none).value();
 }
 
 constexpr const char* kCloseEarlyHelp =

@@ -7,6 +7,8 @@
 #include <optional>
 #include <vector>
 
+#include "core/component.hpp"
+#include "core/keyed_list.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {
@@ -113,6 +115,64 @@ Value* walk(Value& from, const Step& step, Location at, Diagnostics& diagnostics
   return from.find(step.key);
 }
 
+/// The options below a key of `table`, or below a key of a group if that is null. Null if they are unknown.
+const ParamTable* options_below(const ParamTable* table, std::string_view key) {
+  if (table) {
+    const auto param = std::ranges::find(table->params(), key, &ParamTable::Param::name);
+    if (param == table->params().end()) return nullptr;
+    if (param->section) return param->section;
+  }
+  const ComponentInfo* component = find_component(ProtocolKind::kName, key);
+  if (!component) component = find_component(LayerKind::kName, key);
+  return component ? static_cast<const ParamTable*>(component->params) : nullptr;
+}
+
+/// The form of the option that the steps before `end` lead to. Null unless it is a keyed list in a group's stack.
+const KeyedList* keyed_list_before(const std::vector<Step>& steps, std::size_t end) {
+  constexpr std::size_t kComponentStep = 2;  // as in `agents.GROUP.COMPONENT`
+  if (end <= kComponentStep + 1 || steps[0].key != "agents" || steps[end].position) return nullptr;
+  const ParamTable* table = nullptr;
+  for (std::size_t i = kComponentStep; i < end; i++) {
+    table = steps[i].position ? nullptr : options_below(table, steps[i].key);
+    if (!table) return nullptr;
+  }
+  for (const KeyedList& list : keyed_lists())
+    if (&list.section() == table) return &list;
+  return nullptr;
+}
+
+/// The item that `name` stands for, which is appended if there is none. Its key may have options: `{ NAME: {...} }`.
+Value& keyed_item(Value& list, const KeyedList& form, const std::string& name, Location at) {
+  for (Value& item : list.items)
+    if (const Value* key = item.is_map() ? item.find(form.key) : nullptr)
+      if (key->is_map() ? key->find(name) != nullptr : key->text == name) return item;
+  Value& item = list.items.emplace_back(Value::map(at));
+  item.set(std::string(form.key), Value::scalar(name, false, at));
+  return item;
+}
+
+/// Takes one step into a keyed list without losing its other entries, or the other options of that entry. `assigned` is
+/// null unless the step is the last one.
+Value* walk_keyed(Value& list, const KeyedList& form, const Step& step, Value* assigned, Location at,
+                  Diagnostics& diagnostics) {
+  if (list.kind == Value::Kind::null) {
+    list = form.defaults();
+    place_everything(list, at);
+  }
+  Value* entry = list.is_list() ? &keyed_item(list, form, step.key, at) : walk(list, step, at, diagnostics);
+  if (!entry) return nullptr;
+  if (!assigned && entry->is_scalar()) {
+    Value section = Value::map(entry->at);
+    section.set(std::string(form.short_key), std::move(*entry));
+    *entry = std::move(section);
+  } else if (assigned && !assigned->is_map() && entry->is_map()) {
+    return walk(*entry, {std::string(form.short_key)}, at, diagnostics);
+  } else if (assigned && list.is_list() && !assigned->find(form.key)) {
+    assigned->set(std::string(form.key), *entry->find(form.key));
+  }
+  return entry;
+}
+
 bool has_overridden_part(const Value& value) {
   return value.at.line == 0 || std::any_of(value.items.begin(), value.items.end(), has_overridden_part) ||
          std::any_of(value.entries.begin(), value.entries.end(),
@@ -151,7 +211,9 @@ void apply_override(Value& document, std::string_view assignment, Location at, D
       group = target;
       old_stack = *group->find("stack");
     }
-    target = walk(*target, step, at, diagnostics);
+    const KeyedList* form = keyed_list_before(steps, static_cast<std::size_t>(&step - steps.data()));
+    target = form ? walk_keyed(*target, *form, step, &step == &steps.back() ? &*value : nullptr, at, diagnostics)
+                  : walk(*target, step, at, diagnostics);
     if (!target) return;
   }
   *target = std::move(*value);
