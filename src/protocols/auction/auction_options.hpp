@@ -67,6 +67,8 @@ struct CriterionOptions {
   Curve curve = Curve::linear;
   Missing missing = Missing::refused;
   bool scaled_to_tasks = false;  ///< a cost or completion without `most`, which then follows `reserve` or `within`
+  /// Such a completion that is listed with its `unit`. Its scale is 1 s while the bids fit into that.
+  bool prefers_one_second = false;
   static const ParamTable& params();
   Criterion criterion() const;
 };
@@ -160,7 +162,8 @@ struct AuctioneerOptions {
   /// The weights sum to 1. A completion without `most` has no upper bound yet.
   AuctionTerms terms() const;
   /// `general`, which comes from terms(), with the bound of such a completion for one auction.
-  AuctionTerms terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold) const;
+  AuctionTerms terms_for(AuctionTerms general, const std::vector<AuctionTask>& sold,
+                         bool bids_fit_one_second = false) const;
   Learning learning() const;
   /// The `number`-th task; `draws` are those of the run's tasks.
   AuctionTask task(std::uint64_t number, const Stream& draws) const;

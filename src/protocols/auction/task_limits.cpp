@@ -40,11 +40,14 @@ TaskLimits::TaskLimits(const AuctioneerOptions& options, const Deployment& deplo
   }
 }
 
+Duration TaskLimits::slowest_promise(std::uint64_t operations) const {
+  const double work = static_cast<double>(operations) * seconds_per_operation_ * (1U << doublings_);
+  return Duration(static_cast<std::int64_t>(std::min(work, seconds(kDefaultLimitMax)) * 1e9)) + margin_;
+}
+
 Duration TaskLimits::within(const TaskOptions& plan, std::uint64_t operations) const {
   if (plan.given_within) return *plan.given_within;
-  const double work = static_cast<double>(operations) * seconds_per_operation_ * (1U << doublings_);
-  const Duration promise =
-      Duration(static_cast<std::int64_t>(std::min(work, seconds(kDefaultLimitMax)) * 1e9)) + margin_;
+  const Duration promise = slowest_promise(operations);
   return promise <= plan.within ? plan.within : rounded_up(2 * std::min(promise, kDefaultLimitMax / 2));
 }
 

@@ -13,6 +13,8 @@ class TaskLimits {
   /// Requires that the groups of bidders exist.
   TaskLimits(const AuctioneerOptions& options, const Deployment& deployment);
 
+  /// The promise of the slowest bidder while it is idle.
+  Duration slowest_promise(std::uint64_t operations) const;
   /// The plan's own limit, if it has one. Otherwise its plain default, or twice the promise of the slowest bidder if
   /// that promise would exceed it.
   Duration within(const TaskOptions& plan, std::uint64_t operations) const;

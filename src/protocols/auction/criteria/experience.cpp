@@ -23,6 +23,7 @@ class Experience final : public BidMeasure {
   std::optional<Millionths> measure(const MeasuredBid& bid) const override {
     return static_cast<Millionths>(std::min(bid.contracts, limit_)) * kOne;
   }
+  Millionths default_most() const override { return static_cast<Millionths>(limit_) * kOne; }
 
  private:
   std::uint64_t limit_;
@@ -34,7 +35,7 @@ const bool registered = CriterionCatalog::add<Experience>(
      .summary = "the number of past contracts with the bidder",
      .about =
          "With `better: higher` the auctioneer prefers bidders that it knows. With `better: lower` it spreads its "
-         "tasks evenly. Set the criterion's `most` to `limit`, or bidders with more contracts are not considered."});
+         "tasks evenly. The criterion's `most` is `limit` by default."});
 
 }  // namespace
 }  // namespace conclave
