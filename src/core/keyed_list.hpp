@@ -1,5 +1,5 @@
-// An option that is a list of sections, and can also be written as a map from one of their keys. A path of `--set` names
-// its entries by that key in both forms.
+// An option that is a list of sections, and can also be written as a map from one of their keys. A path of `--set`
+// names its entries by that key in both forms.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,5 @@
-// An ordered map of auctions or tasks. It remembers the entry that it found last, because the events of one auction come
-// in long runs.
+// An ordered map of auctions or tasks. It remembers the entry that it found last, because the events of one auction
+// come in long runs.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
-// One row for each scored bid, which the checkers and the outcome share. A `BidScored` can therefore be freed while it is
-// still in the cache. The rows of an auction last until all their readers have forgotten it.
+// One row for each scored bid, which the checkers and the outcome share. A `BidScored` can therefore be freed while it
+// is still in the cache. The rows of an auction last until all their readers have forgotten it.
 #pragma once
 
 #include <cstdint>

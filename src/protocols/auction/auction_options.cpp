@@ -160,7 +160,8 @@ std::optional<std::vector<CriterionOptions>> ParamType<std::vector<CriterionOpti
     CriterionOptions::params().read(item, &options, diagnostics);
     options.scaled_to_tasks = options.scaled_to_tasks && !item.find("most");
     options.prefers_one_second = value.is_list() && prefers_one_second(options, item);
-    if (options.of == Measure::custom && !item.find("most")) options.most = default_most(options.of.custom);
+    if (options.of == Measure::custom && of && !item.find("most"))
+      options.most = default_most(options.of.custom);
   }
   return criteria;
 }

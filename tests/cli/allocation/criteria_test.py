@@ -43,6 +43,48 @@ class Criteria(CliTest):
         forms = ("", f"criteria: {weights}", f"criteria: {listed}")
         self.assertEqual(1, len({self.market(each, task="")["fingerprint"] for each in forms}))
 
+    def test_a_path_changes_only_the_value_that_it_names(self):
+        usual = "quality: 0.2, performance: 0.1, reliability: 0.2, innovation: 0.1"
+        listed = "[{ of: cost, weight: 1, most: 300 }, { of: quality, weight: 2 }]"
+        for stated, setting, meant in (
+                (None, ".cost=0.9", f"{{ cost: {{ weight: 0.9, most: 100 }}, {usual} }}"),
+                (None, ".completion=1", f"{{ cost: {{ weight: 0.4, most: 100 }}, {usual}, completion: 1 }}"),
+                (None, "={ cost: 1 }", "{ cost: 1 }"),
+                ("{ cost: { weight: 3, most: 300 }, quality: 2 }", ".cost=1", listed),
+                ("{ cost: 1, quality: 2 }", ".cost.most=300", listed),
+                (listed, ".cost=3", "{ cost: { weight: 3, most: 300 }, quality: 2 }"),
+                (listed, ".cost={ weight: 3 }", "{ cost: 3, quality: 2 }"),
+                (listed, ".reliability=1", "{ cost: { weight: 1, most: 300 }, quality: 2, reliability: 1 }")):
+            with self.subTest(stated=stated, setting=setting):
+                changed = self.market(f"criteria: {stated}" if stated else "",
+                                      "--set", f"agents.buyer.auctioneer.criteria{setting}")
+                written = self.market(f"criteria: {meant}")
+                self.assertEqual((written["fingerprint"], written["notes"]), (changed["fingerprint"], changed["notes"]))
+
+    def test_a_listed_completion_with_its_unit_has_one_second_if_the_bids_fit(self):
+        listed = "criteria: [{ of: cost, unit: EUR, most: 100, weight: 1 }, { of: completion, %s weight: 1 }]"
+        bidder = "members: [{ cost: 20, speed: 100Mf }, { cost: 30, speed: 1Gf }, { cost: 90, speed: 1Gf }]"
+        for operations, same_as, price in (("50Mf", "most: 1,", 30), ("70Mf", "", 20)):
+            with self.subTest(operations):
+                keys = {"task": f"operations: {operations}", "bidder": bidder}
+                expected = self.market(listed % same_as, **keys)["fingerprint"]
+                self.assertEqual(price, self.price(listed % "unit: s,", **keys))
+                self.assertEqual(expected, self.run_json("out/scenario.yaml")["fingerprint"])
+        wide = self.market(listed % "", task="operations: 50Mf", bidder=bidder)
+        self.assertEqual(20, wide["outcome"]["auction"]["auctions"][0]["tasks"][0]["payment"])
+        self.assertEqual(wide["fingerprint"], self.run_json("out/scenario.yaml")["fingerprint"])
+
+    def test_a_queue_that_outgrows_one_second_loses_no_task(self):
+        result = self.market("criteria: [{ of: completion, unit: s, weight: 1 }]", "--set", "agents.bidder.count=1", "--set",
+                             "agents.buyer.workload={ requests: 6, every: 200ms }", task="operations: 500Mf", bidder="capacity: 8")
+        self.assertEqual((6, 1), (result["outcome"]["auction"]["done"], result["outcome"]["auction"]["waste"]["repeated_calls"]))
+
+    def test_the_default_scale_of_experience_shuts_nobody_out(self):
+        for criteria in ("{ cost: 0.6, experience: 0.4 }", "[{ of: { experience: { limit: 500 } }, weight: 1 }]"):
+            with self.subTest(criteria):
+                result = self.market(f"criteria: {criteria}", "--set", "agents.buyer.workload.requests=10")
+                self.assertEqual(10, result["outcome"]["auction"]["done"])
+
     def test_one_weight_can_be_overridden_and_is_ranked(self):
         self.assertEqual(40, self.price("criteria: { cost: 1, quality: 2 }", "--set", "agents.buyer.auctioneer.criteria.quality=9"))
         ranking = self.conclave("sweep", "sensitivity", "s.yaml", "--path", "criteria", "--figure", "welfare", "--seeds", 1)

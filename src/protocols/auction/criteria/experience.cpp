@@ -33,9 +33,8 @@ const bool registered = CriterionCatalog::add<Experience>(
     {.name = "experience",
      .family = "auction",
      .summary = "the number of past contracts with the bidder",
-     .about =
-         "With `better: higher` the auctioneer prefers bidders that it knows. With `better: lower` it spreads its "
-         "tasks evenly. The criterion's `most` is `limit` by default."});
+     .about = "With `better: higher` the auctioneer prefers bidders that it knows. With `better: lower` it spreads its "
+              "tasks evenly. The criterion's `most` is `limit` by default."});
 
 }  // namespace
 }  // namespace conclave

@@ -1,0 +1,86 @@
+// The flat containers of bidders and auctioneers, compared with ordered maps under random operations.
+
+#include <doctest/doctest.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "protocols/auction/commitments.hpp"
+#include "protocols/auction/open_bids.hpp"
+#include "protocols/auction/session.hpp"
+#include "protocols/auction/signed_auctions.hpp"
+
+namespace conclave {
+
+TEST_CASE("auction containers: a map by bidder has the entries and the order of a std::map") {
+  const Stream draws(1, "bidder map");
+  BidderMap<std::uint64_t> flat;
+  std::map<AgentId, std::uint64_t> model;
+  for (std::uint64_t step = 0; step < 2000; step++) {
+    const AgentId bidder = agent(static_cast<std::uint32_t>(draws.at(step) % 100 + draws.at(step) % 3 * 5000));
+    REQUIRE(flat.contains(bidder) == model.contains(bidder));
+    if (step % 3 == 0) REQUIRE(flat.erase(bidder) == model.erase(bidder));
+    if (step % 3 == 1) flat[bidder] = model[bidder] = step;
+    if (step % 3 == 2) flat.emplace(bidder, step), model.emplace(bidder, step);
+    REQUIRE(flat.size() == model.size());
+  }
+  const auto same = [](const auto& a, const auto& b) { return a.first == b.first && a.second == b.second; };
+  CHECK(std::ranges::equal(flat, model, same));
+}
+
+TEST_CASE("auction containers: an offer is found by name and by number until it is erased") {
+  const Stream draws(1, "open bids");
+  OpenBids bids;
+  std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> model;
+  for (std::uint64_t step = 1; step < 5000; step++) {
+    const std::pair name(agent(static_cast<std::uint32_t>(draws.at(step) % 3)), draws.at(step) % 50);
+    if (!model.contains(name)) {
+      if (step % 4 == 0) REQUIRE(!bids.find(name.first, name.second));
+      CallForBids call;
+      call.auction = name.second;
+      call.tasks.emplace_back();
+      OpenBid bid;
+      bid.auctioneer = name.first;
+      bid.number = model[name] = step;
+      bid.call = share(std::move(call));
+      bid.in_rounds = step % 7 == 0;
+      bid.offers.emplace_back().duration = Duration(step);
+      bids.add(std::move(bid));
+    } else if (step % 2 == 0) {
+      bids.erase(model.extract(name).mapped());
+    } else {
+      const OpenBid* bid = bids.find(name.first, name.second);
+      REQUIRE(bid);
+      REQUIRE(bid == bids.find(model.at(name)));
+      REQUIRE(bid->offers.front().duration == Duration(model.at(name)));
+      REQUIRE((!bid->in_rounds || bids.is_indexed(name.first, name.second)));
+    }
+  }
+}
+
+TEST_CASE("auction containers: exactly the signed auctions are remembered, in any order") {
+  const Stream draws(1, "signed auctions");
+  SignedAuctions auctions;
+  std::set<std::pair<AgentId, std::uint64_t>> model;
+  for (std::uint64_t step = 0; step < 1500; step++) {
+    const std::pair name(agent(static_cast<std::uint32_t>(draws.at(step) % 3)), step / 8 + draws.at(step) % 5);
+    REQUIRE(auctions.contains(name.first, name.second) == model.contains(name));
+    if (step % 2 == 0) auctions.add(name.first, name.second, kNever, Time()), model.insert(name);
+  }
+}
+
+TEST_CASE("auction containers: the tightest of many promises limits further work") {
+  for (std::uint64_t tightest = 1; tightest <= 20; tightest++) {
+    Commitments commitments(1);
+    for (std::uint64_t number = 1; number <= 20; number++)
+      commitments.promise(number, Duration(1), Duration(number == tightest ? 25 : 99));
+    CHECK(commitments.bears(Time(), Duration(6)));
+    CHECK(!commitments.bears(Time(), Duration(7)));
+    commitments.end(tightest);
+    CHECK(!commitments.contains(tightest));
+    CHECK(commitments.bears(Time(), Duration(81)));
+  }
+}
+
+}  // namespace conclave
