@@ -315,7 +315,9 @@ const bool registered = declare_outcome_keys({
 const bool has_declared_family_figures =
     declare_main_figures("auction", {{"welfare", BetterIf::higher}, {"paid", BetterIf::lower, "payments"}}) &&
     declare_main_figures("bundles", {{"done_value", BetterIf::higher, "value of completed tasks"}}) &&
-    declare_main_figures("gossip", {{.key = "coverage", .better = BetterIf::higher, .share = true}}) &&
+    declare_main_figures("gossip", {{.key = "coverage", .better = BetterIf::higher, .share = true},
+                                    {"latency_ns.mean", BetterIf::lower, "mean latency of receipts"},
+                                    {"latency_ns.p99", BetterIf::lower, "99th percentile latency of receipts"}}) &&
     declare_main_figures("membership", {{"false_deaths", BetterIf::lower}}) &&
     declare_main_figures("models",
                          {{"cost", BetterIf::lower, "cost of model calls"},

@@ -26,6 +26,18 @@ double deviation_limit_factor(double runs) {
   return std::sqrt(freedom / boost::math::quantile(distribution, kRisk));
 }
 
+double mean_of_values(std::span<const double> values) {
+  return std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
+}
+
+/// Requires 2 values.
+FigureNoise::Spread spread_of_values(std::span<const double> values) {
+  const double mean = mean_of_values(values);
+  double squares = 0;
+  for (const double value : values) squares += (value - mean) * (value - mean);
+  return {std::sqrt(squares / static_cast<double>(values.size() - 1)), values.size()};
+}
+
 }  // namespace
 
 FigureNoise::FigureNoise(Spread before, Spread after, std::size_t figures, bool is_extreme)
@@ -43,29 +55,45 @@ void FigureNoise::count_outliers(std::span<const double> worsenings) {
     after_.deviation = std::min(after_.deviation, before_.deviation);
 }
 
-void FigureNoise::compare_pairs(std::span<const double> before, std::span<const double> after) {
-  CONCLAVE_ASSERT(before.size() == after.size());
-  after_.deviation = std::min(after_.deviation, before_.deviation);
+void FigureNoise::compare_pairs(std::span<const double> before, std::span<const double> after,
+                                bool is_mostly_unaffected) {
+  CONCLAVE_ASSERT(before.size() == after.size() && before.size() >= 2);
+  std::vector<double> differences;
   std::vector<double> shares;  // each difference as a share of its pair, so that one extreme run hides no other
-  double change = 0;
   for (std::size_t i = 0; i < before.size(); i++) {
-    if (before[i] == after[i]) continue;
-    shares.push_back((after[i] - before[i]) / (std::abs(after[i]) + std::abs(before[i])));
-    change += (after[i] - before[i]) / static_cast<double>(before.size());
+    differences.push_back(after[i] - before[i]);
+    if (before[i] != after[i])
+      shares.push_back(differences.back() / (std::abs(after[i]) + std::abs(before[i])));
+    else if (!is_mostly_unaffected)
+      shares.push_back(0);
   }
-  const auto follows_mean = [&](double share) { return share * change > 0; };
-  rests_on_few_pairs_ = std::ranges::count_if(shares, follows_mean) < kOutliersLeast;
+  differences_ = spread_of_values(differences);
+  const double change = mean_of_values(differences);
+  if (is_mostly_unaffected) {
+    after_.deviation = std::min(after_.deviation, before_.deviation);
+    const auto follows_mean = [&](double share) { return share * change > 0; };
+    rests_on_few_pairs_ = std::ranges::count_if(shares, follows_mean) < kOutliersLeast;
+  }
   if (shares.size() < 2) return;
-  const auto pairs = static_cast<double>(shares.size());
-  const double mean = std::accumulate(shares.begin(), shares.end(), 0.0) / pairs;
-  double squares = 0;
-  for (const double share : shares) squares += (share - mean) * (share - mean);
-  if (mean * change > 0)
-    paired_bound_ = critical_value(pairs - 1) * std::sqrt(squares / (pairs - 1) / pairs) * change / mean;
+  const double mean = mean_of_values(shares);
+  double share_bound = paired_bound(spread_of_values(shares));
+  if (is_mostly_unaffected) share_bound /= widening(static_cast<double>(shares.size()));  // no run changed by chance
+  // Without significance, the ratio of the two means is itself noise and cannot convert the bound.
+  if (mean * change > 0 && share_bound < std::abs(mean)) relative_bound_ = share_bound * change / mean;
 }
 
 double FigureNoise::bound() const {
-  return paired_bound_ ? std::min(*paired_bound_, welch_bound()) : welch_bound();
+  const double absolute = differences_ ? std::min(welch_bound(), paired_bound(*differences_)) : welch_bound();
+  return std::min(absolute, relative_bound_.value_or(absolute));
+}
+
+double FigureNoise::widening(double runs) const {
+  return is_extreme_ ? deviation_limit_factor(runs) : 1;
+}
+
+double FigureNoise::paired_bound(Spread differences) const {
+  const auto pairs = static_cast<double>(differences.runs);
+  return widening(pairs) * critical_value(pairs - 1) * differences.deviation / std::sqrt(pairs);
 }
 
 double FigureNoise::critical_value(double freedom) const {
@@ -83,14 +111,15 @@ double FigureNoise::welch_bound() const {
   if (before_.runs < 2 || error == 0) return 0;
   const double share = (error_before / error) * (error_before / error);
   const double freedom = 1 / (share * share / (runs_before - 1) + (1 - share) * (1 - share) / (runs_after - 1));
-  const double widening = is_extreme_ ? deviation_limit_factor(std::min(runs_before, runs_after)) : 1;
-  return widening * error * critical_value(freedom);
+  return widening(std::min(runs_before, runs_after)) * error * critical_value(freedom);
 }
 
 std::optional<std::uint64_t> FigureNoise::seeds_for(double wanted) const {
-  for (std::uint64_t seeds = 2; seeds <= kSeedsMax; seeds += seeds < 100 ? 1 : 10)
-    if (FigureNoise({before_.deviation, seeds}, {after_.deviation, seeds}, figures_, is_extreme_).bound() <= wanted)
-      return seeds;
+  for (std::uint64_t seeds = 2; seeds <= kSeedsMax; seeds += seeds < 100 ? 1 : 10) {
+    FigureNoise larger({before_.deviation, seeds}, {after_.deviation, seeds}, figures_, is_extreme_);
+    if (differences_) larger.differences_ = Spread{differences_->deviation, seeds};
+    if (larger.bound() <= wanted) return seeds;
+  }
   return std::nullopt;
 }
 

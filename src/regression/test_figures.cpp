@@ -35,7 +35,8 @@ bool is_in_partial_records(const MainFigure& figure) {
 }
 
 bool is_extreme_figure(const MainFigure& figure) {
-  return figure.name.ends_with(".longest_gap_ns") || figure.name.ends_with(".p99_ns");
+  return figure.name.ends_with(".longest_gap_ns") || figure.name.ends_with(".p99_ns") ||
+         figure.name.ends_with("_ns.p99");
 }
 
 double with_significant_digits(double value, int digits) {
@@ -70,6 +71,7 @@ std::optional<FigureSample> sample_in(const TestFigures& figures, const std::str
 
 /// Empty unless the value of each of these seeds is known.
 std::vector<double> values_by_seed(const FigureSample& sample, std::uint64_t seeds) {
+  if (sample.figure.count && sample.mean == 0) return std::vector(seeds, 0.0);  // also if the set lacks it
   if (sample.runs != seeds) return {};
   return sample.deviation == 0 ? std::vector(seeds, sample.mean) : sample.values;
 }
@@ -87,14 +89,14 @@ bool is_mostly_unaffected(const std::string& name, const TestFigures& before, co
 
 /// A count is often equal by chance. A mean latency depends on most random draws, so it shows whether they were kept.
 bool has_kept_draws(const TestFigures& before, const TestFigures& after) {
-  if (before.seeds == 0 || before.first_seed != after.first_seed) return false;
   return std::ranges::all_of(before.samples, [&](const auto& each) {
-    const bool is_evidence = each.first.ends_with(".mean_ns") && each.second.runs == before.seeds;
+    const bool is_mean_latency = each.first.ends_with(".mean_ns") || each.first.ends_with(".latency_ns.mean");
+    const bool is_evidence = is_mean_latency && each.second.runs == before.seeds;
     return !is_evidence || is_mostly_unaffected(each.first, before, after);
   });
 }
 
-FigureNoise noise_between(const FigureSample& old, const FigureSample& now, std::size_t figures, bool is_paired) {
+FigureNoise noise_between(const FigureSample& old, const FigureSample& now, std::size_t figures) {
   FigureNoise noise({old.deviation, old.runs}, {now.deviation, now.runs}, figures, is_extreme_figure(now.figure));
   std::vector<double> worsenings = now.values;
   for (double& each : worsenings) each = now.figure.worsening(old.mean, each);
@@ -103,7 +105,6 @@ FigureNoise noise_between(const FigureSample& old, const FigureSample& now, std:
   const double slight = std::min(kSlightShare * std::abs(old.mean), now.figure.worsening(old.mean, now.mean) / 2);
   std::erase_if(worsenings, [&](double each) { return each < slight; });
   noise.count_outliers(worsenings);
-  if (is_paired) noise.compare_pairs(values_by_seed(old, now.runs), values_by_seed(now, now.runs));
   return noise;
 }
 
@@ -231,15 +232,20 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
       compared.try_emplace(name, sample.figure);
       if (sample.deviation > 0) varying.insert(name);
     }
-  const bool may_pair = has_kept_draws(before, after);
+  const bool has_same_seeds = before.seeds > 1 && before.seeds == after.seeds && before.first_seed == after.first_seed;
+  const bool has_same_draws = has_same_seeds && has_kept_draws(before, after);
   std::vector<FigureChange> changes;
   for (const auto& [name, figure] : compared) {
     const std::optional<FigureSample> old = sample_in(before, name, figure), now = sample_in(after, name, figure);
     FigureChange change{name, figure};
     if (old) change.before = old->mean;
     if (now) change.after = now->mean;
-    if (old && now && varying.contains(name))
-      change.noise = noise_between(*old, *now, varying.size(), may_pair && is_mostly_unaffected(name, before, after));
+    if (old && now && varying.contains(name)) {
+      change.noise = noise_between(*old, *now, varying.size());
+      const std::vector<double> from = values_by_seed(*old, after.seeds), to = values_by_seed(*now, after.seeds);
+      if (has_same_seeds && !from.empty() && !to.empty())
+        change.noise.compare_pairs(from, to, has_same_draws && is_mostly_unaffected(name, before, after));
+    }
     if (change.before != change.after) changes.push_back(std::move(change));
   }
   std::ranges::stable_sort(changes, {}, [](const FigureChange& each) { return -std::abs(each.relative()); });

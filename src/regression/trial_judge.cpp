@@ -77,6 +77,11 @@ Value tested_document(const std::filesystem::path& scenario) {
   return read_document(text_of_file(scenario), scenario, none).value_or(Value::map());
 }
 
+/// An outcome can gain main figures, in a release or by a user's edit.
+bool is_unrecorded(const FigureChange& change) {
+  return change.figure.is_of_outcome() && !change.before;
+}
+
 class TrialJudge {
  public:
   /// Requires a trial with a result. Borrows the arguments.
@@ -97,6 +102,7 @@ class TrialJudge {
       compared_seeds_ = seeds;
       figures_ = changed_figures(wanted_->figures.at(seeds), figures);
     }
+    if (is_same_run()) std::erase_if(figures_, is_unrecorded);
   }
   TrialJudge(const TrialJudge&) = delete;
   TrialJudge& operator=(const TrialJudge&) = delete;
@@ -214,7 +220,10 @@ class TrialJudge {
   }
 
   bool is_same_run() const { return wanted_ && wanted_->fingerprint == found_.fingerprint; }
-  bool has_partial_record() const { return compared_seeds_ > 0 && wanted_->figures.at(compared_seeds_).partial; }
+  bool has_partial_record() const {
+    return compared_seeds_ > 0 &&
+           (wanted_->figures.at(compared_seeds_).partial || std::ranges::any_of(figures_, is_unrecorded));
+  }
   bool lacks_baseline() const { return options_.tolerance && compared_seeds_ != options_.seeds; }
   std::string missing_baseline() const {
     return fmt::format("--tolerance has no figures{} to compare",

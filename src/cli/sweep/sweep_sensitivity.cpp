@@ -159,15 +159,15 @@ class SensitivityStudy {
       labels_.set(figure.name, Value::scalar(figure.label, true));
       if (figure.better == BetterIf::higher) section_.higher_is_better.push_back(figure.name);
       if (command_.figure == figure.name || command_.figure == figure.path) section_.metric = figure.name;
-      // Without measured work, each kind has its own latency. The ranking names the one that it takes.
+      // If the measured work has no latency, another kind or an outcome may. The ranking names the one that it takes.
       if (section_.metric.empty() && command_.figure == "latency" && figure.path.ends_with(".latency_ns.mean"))
         section_.metric = figure.name;
     }
     const auto labelled = std::ranges::find(figures, command_.figure, &MainFigure::label);
     if (section_.metric.empty() && labelled != figures.end()) section_.metric = labelled->name;
     if (section_.metric.empty())
-      throw UserError(fmt::format("--figure: the scenario's run has no main figure `{}`\n      = {}", command_.figure,
-                                  suggestion(command_.figure, names)));
+      throw UserError(fmt::format("the scenario's run has no main figure `{}` to rank by (--figure)\n      = {}",
+                                  command_.figure, suggestion(command_.figure, names)));
   }
 
   void select_paths() {

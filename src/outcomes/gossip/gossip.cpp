@@ -140,6 +140,9 @@ class GossipOutcome final : public Outcome, public TimeDemand {
     if (all.latencies.empty()) return figures;
     figures.add_key(fmt::format("hops {:.1f} mean, {} at most", all.hops_mean(), all.by_hops.size()));
     figures.new_line();
+    const DurationSummary latency(all.latencies);
+    figures.add_key(fmt::format("receipts after {} mean, {} p99", rounded(latency.mean), rounded(latency.p99)));
+    figures.new_line();
     figures.add_key(times_text(all));
     add_wait(figures, end.at);
     figures.new_line();
