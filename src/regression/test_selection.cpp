@@ -115,6 +115,7 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
         for (const fs::path& file : found)
           if (belongs_to_other_tool(file)) skipped.insert(file);
         for (const fs::path& file : skipped) found.erase(file);
+        for (const fs::path& file : found) require_scenario(file);
         if (found.empty())
           throw UserError(fmt::format("{}: there is no scenario (*.yaml, *.yml) in this folder", written));
         scenarios.merge(found);

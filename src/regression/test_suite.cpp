@@ -1,9 +1,14 @@
 #include "regression/test_suite.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/file.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <map>
+#include <utility>
 
 #include "core/join_text.hpp"
 #include "core/user_error.hpp"
@@ -103,14 +108,37 @@ std::map<fs::path, Folder> read_folders(const ScenarioSelection& selection, bool
   return folders;
 }
 
-/// Keeps what is known of scenarios that gave no result, and of those that were not selected.
+/// Waits until no other command is updating a folder's records. On a file system without locks, it does not wait.
+class RecordsLock {
+ public:
+  explicit RecordsLock(const fs::path& folder) : descriptor_(::open((folder / ".").c_str(), O_RDONLY | O_CLOEXEC)) {
+    while (descriptor_ >= 0 && ::flock(descriptor_, LOCK_EX) != 0 && errno == EINTR) continue;
+  }
+  ~RecordsLock() {
+    if (descriptor_ >= 0) ::close(descriptor_);
+  }
+  RecordsLock(const RecordsLock&) = delete;
+  RecordsLock& operator=(const RecordsLock&) = delete;
+
+ private:
+  const int descriptor_;
+};
+
+/// Changes only the records of this command's results, and removes those that were stale when it began. Another
+/// command may have written the others since then, so they are read again.
 std::vector<fs::path> write_folders(const std::map<fs::path, Folder>& folders, const ScenarioSelection& selection) {
   std::vector<fs::path> written;
   for (const auto& [path, folder] : folders) {
-    Expectations expectations = folder.expected;
-    if (selection.searched.contains(path))
-      std::erase_if(expectations, [&, &path = path](const auto& entry) { return !selection.has(path / entry.first); });
-    for (const auto& [name, found] : folder.found) expectations[name] = found;
+    const RecordsLock lock(path);
+    std::vector<std::string> damaged;  // an update drops such lines
+    Expectations expectations = read_expectations(path, damaged);
+    for (const auto& [name, record] : folder.expected)
+      if (selection.searched.contains(path) && !selection.has(path / name)) expectations.erase(name);
+    for (const auto& [name, found] : folder.found) {
+      Expectation& record = expectations[name];
+      const Expectation other = std::exchange(record, found);
+      if (other.fingerprint == found.fingerprint) record.figures.insert(other.figures.begin(), other.figures.end());
+    }
     const bool needed = !expectations.empty() || fs::exists(path / kExpectedFile);
     if (needed && write_expectations(path, expectations)) written.push_back(path / kExpectedFile);
   }

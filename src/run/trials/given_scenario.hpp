@@ -11,7 +11,8 @@
 
 namespace conclave {
 
-/// Throws UserError, naming the right command, if the file is a sweep or holds the results of one.
+/// Throws UserError, naming the right command, if the file is a sweep or holds the results of one. It also
+/// refuses a name with a line break.
 void require_scenario(const std::filesystem::path& file);
 
 class GivenScenario {

@@ -1,10 +1,13 @@
 """`conclave test` is green only if the checks held, or if the scenario says that they fail."""
 
+import fcntl
 import json
+import os
 import shlex
+import subprocess
 import unittest
 
-from support import CHECK_FAILED, OK, SMALL, USAGE, CliTest
+from support import CHECK_FAILED, OK, PROGRAM, SMALL, USAGE, CliTest, clean_environment, end
 
 SOUND = SMALL.replace("client, count: 1", "client, count: 2").split("checks:")[0] + "checks: [agreement, progress]\n"
 FORK = 'faults: [{ behaviour: two_faced, agents: "replica[0..1]" }]\n'
@@ -32,6 +35,32 @@ class Updating(CliTest):
         self.assertRegex(self.update(SOUND + FORK + advice), "s.yaml: agreement.* changed from pass to fail")
         self.expect(OK, self.conclave("test", "."))
         self.assertRegex(self.update(SOUND), "agreement.* changed from fail to pass")
+
+    def test_simultaneous_updates_keep_each_others_records(self):
+        """The lock holds both commands back until each has read the old records and printed its result."""
+        self.update(SOUND)
+        self.write("s.yaml", SOUND.replace("500us", "600us"))
+        self.write("t.yaml", SOUND)
+        folder = os.open(self.folder, os.O_RDONLY)
+        self.addCleanup(os.close, folder)
+        fcntl.flock(folder, fcntl.LOCK_EX)
+        before, commands = self.recorded(), []
+        for arguments in (["s.yaml"], ["t.yaml"], ["t.yaml", "--seeds", "2"]):
+            commands.append(subprocess.Popen([PROGRAM, "test", "--update", *arguments], cwd=self.folder, env=clean_environment(),
+                                             stdout=subprocess.PIPE, stderr=subprocess.PIPE))
+            self.addCleanup(end, commands[-1])
+            commands[-1].stdout.readline()
+        self.assertEqual(before, self.recorded())
+        fcntl.flock(folder, fcntl.LOCK_UN)
+        self.assertEqual([OK] * 3, [command.wait() for command in commands])
+        self.expect(OK, self.conclave("test", "."))
+        self.assertIn("t.yaml values of 2 seeds", self.recorded())
+
+    def test_a_name_with_a_line_break_is_refused(self):
+        self.write("a\nb.yaml", SOUND)
+        for arguments in (["test", "--update", "."], ["test", "--update", "a\nb.yaml"], ["explore", "a\nb.yaml"]):
+            self.assertIn("must not contain a line break", self.expect(USAGE, self.conclave(*arguments)).stderr)
+        self.assertEqual(["a\nb.yaml"], self.files())
 
     def test_an_unmet_expectation_records_no_failure(self):
         self.update(SOUND)
