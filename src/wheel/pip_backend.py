@@ -36,6 +36,13 @@ def has_bundled_program() -> bool:
     return any(pathlib.Path(folder, "conclave/_prefix/bin/conclave").exists() for folder in folders)
 
 
+def refuse_to_remove_program(reason: str, advice: str) -> None:
+    """pip replaces an installed wheel, so a package without the binary would leave the user with none."""
+    if has_bundled_program() and not has_installed_program():
+        sys.exit(f"conclave: {reason}, so this package would remove the installed one. {advice}, or set CONCLAVE to the path of "
+                 "another binary.")
+
+
 def configured_build() -> pathlib.Path | None:
     """The build folder of the checkout, or a new one. None if a tool, a library or the C++ source is missing."""
     if not (shutil.which("cmake") and os.path.exists("CMakeLists.txt")):
@@ -49,9 +56,7 @@ def configured_build() -> pathlib.Path | None:
 def build_wheel(wheel_directory: str, config_settings: Any = None, metadata_directory: str | None = None) -> str:
     package = pathlib.Path(wheel_directory, SETUPTOOLS.build_wheel(wheel_directory, config_settings, metadata_directory))
     if has_installed_program() or not (build := configured_build()):
-        if has_bundled_program() and not has_installed_program():
-            sys.exit("conclave: no binary can be built here, so this package would remove the installed one. Install a wheel or "
-                     "the build tools (`make packages`), or set CONCLAVE to the path of another binary.")
+        refuse_to_remove_program("no binary can be built here", "Install a wheel or the build tools (`make packages`)")
         print("conclave: the package gets no binary, because one is installed or none can be built here", file=sys.stderr)
         return package.name
     import build_wheel as steps  # a source distribution has neither this module nor the C++ source
@@ -65,6 +70,11 @@ def build_wheel(wheel_directory: str, config_settings: Any = None, metadata_dire
         package.unlink()
         # The wheel is for this system, so it uses the system's libraries instead of bundling them.
         return pathlib.Path(shutil.copy(steps.pack_as_binary(root, f"linux_{platform.machine()}"), wheel_directory)).name
+
+
+def build_editable(wheel_directory: str, config_settings: Any = None, metadata_directory: str | None = None) -> str:
+    refuse_to_remove_program("an editable install has no binary", "Install without -e")
+    return str(SETUPTOOLS.build_editable(wheel_directory, config_settings, metadata_directory))
 
 
 def build_sdist(sdist_directory: str, config_settings: Any = None) -> str:

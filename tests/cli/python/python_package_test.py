@@ -142,8 +142,10 @@ explore: { schedules: 30, lossy: true }
         self.write("shims/conclave", '#!/bin/sh\nexec pyenv exec conclave "$@"\n').chmod(0o755)
         self.write(f"user/lib/python3.{sys.version_info.minor}/site-packages/conclave/_prefix/bin/conclave", "")
         self.write("source/pyproject.toml", '[project]\nname = "conclave"\nversion = "1"\n')
-        for folder, is_refused in (self.folder / "shims", True), (os.path.dirname(os.environ["CONCLAVE"]), False):
-            built = subprocess.run([sys.executable, "-B", "-c", "import pip_backend; pip_backend.build_wheel('..')"],
+        shims, binary = self.folder / "shims", os.path.dirname(os.environ["CONCLAVE"])
+        for hook, folder, is_refused in (("wheel", shims, True), ("wheel", binary, False), ("editable", shims, True),
+                                         ("editable", binary, False)):
+            built = subprocess.run([sys.executable, "-B", "-c", f"import pip_backend; pip_backend.build_{hook}('..')"],
                                    cwd=self.folder / "source", capture_output=True, text=True,
                                    env={"PATH": folder, "PYTHONPATH": PROJECT / "src/wheel",
                                         "PYTHONUSERBASE": self.folder / "user"})
