@@ -48,7 +48,7 @@ jobs:
       - name: Reports of failed scenarios and counterexamples
         if: failure()
         run: |
-          { jq -r '.scenarios[]? | select(.passed | not) | .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
+          { jq -r '.scenarios[]? | select(.passed | not) | .search.counterexample // .file' results/scenarios.json; find results -maxdepth 1 -name '*.yaml'; } |
             while read -r file; do conclave report "$file" -o "results/$(echo "${file#./}" | tr / _).html" || true; done
       - uses: actions/upload-artifact@v7
         if: always()

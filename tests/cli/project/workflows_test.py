@@ -95,6 +95,21 @@ class Workflows(CliTest):
         self.expect(OK, self.step("Reports"))
         self.assertTrue((self.folder / "results/my scenarios_a.yaml.html").exists())
 
+    def test_a_failed_search_of_a_test_draws_its_counterexample(self):
+        self.write("s.yaml", SMALL + "explore: { schedules: 40, crashes: { replica: 4 }, method: crashes }\n")
+        self.expect(CHECK_FAILED, self.step("Scenarios"))
+        self.expect(OK, self.step("Reports"))
+        self.assertEqual(["results_found_s.yaml.html"], [page.name for page in self.folder.glob("results/*.html")])
+
+    def test_the_pytest_of_a_project_selects_the_scenarios_of_the_command(self):
+        self.expect(OK, self.conclave("new", "protocol", "mine", "--python", "--family", "delivery"))
+        (self.folder / "mine/scenarios/search.yaml").unlink()
+        self.write("mine/scenarios/parts/near.yaml", "network: { header: 60B }\n")
+        self.write("mine/scenarios/other.yaml", "include: [mine.yaml, parts/near.yaml]\n")
+        self.expect(OK, self.conclave("new", "sweep", "mine.yaml", cwd=self.folder / "mine/scenarios"))
+        workflow = {"jobs": {"test": {"steps": [{"name": "All", "run": "python3 -m pytest -k 'not deterministic'"}]}}}
+        self.assertIn("1 passed", self.expect(OK, self.step("All", workflow, "mine")).stdout)
+
     def test_a_counterexample_gets_a_report(self):
         self.write("pbft.yaml", (PROJECT / "scenarios/byzantine/two_faced_f_plus_1.yaml").read_text())
         self.expect(OK, self.conclave("test", "--update", "."))

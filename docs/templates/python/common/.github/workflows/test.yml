@@ -40,7 +40,7 @@ jobs:
       - name: Scenarios and searches
         run: |
           mkdir -p results
-          conclave test scenarios --strict --junit results/scenarios.xml --github --json >results/scenarios.json
+          conclave test scenarios --strict --seeds 3 --junit results/scenarios.xml --github --json >results/scenarios.json
       # A search in a test writes its counterexample to results/.
       - name: Tests
         run: python3 -m pytest -k 'not test_searches_find_no_violation'
