@@ -76,6 +76,11 @@ def _warnings_of_revision_1(meta, values, seed):
     return warnings
 
 
+def _with_padded_indices(name):
+    """A key that orders the entries of a series by their index, and other names as texts."""
+    return re.sub(r"(?<=\[)\d+", lambda index: index[0].zfill(20), name)
+
+
 def load_sweep(database):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
@@ -137,8 +142,9 @@ def load_sweep(database):
     parameters = runs.pop("parameters").map(json.loads)
     for path in paths:
         runs[names[path]] = [number(values[path]) if path in values else None for values in parameters]
-    frame = runs.merge(metrics.pivot(index="run", columns="name", values="value"), left_on="run", right_index=True,
-                       how="left").drop(columns="run")
+    values = metrics.pivot(index="run", columns="name", values="value")
+    values = values[sorted(values.columns, key=_with_padded_indices)]
+    frame = runs.merge(values, left_on="run", right_index=True, how="left").drop(columns="run")
     frame.attrs["units"] = dict(zip(metrics["name"], metrics["unit"]))
     presented = meta.get("presented_campaign") == meta["campaign"] and meta.get("presentation")
     declared = json.loads(presented)["metrics"] if presented else []

@@ -52,6 +52,7 @@ std::vector<ResultKeys> time_series_keys() {
       {summary_keys("latency_ns") + " " + summary_keys("service_ns"), "latency and service time after the warm-up"},
       {"longest_gap_ns longest_gap_from_ns", "the longest time in which work waited and none completed, and its start"},
       {"later_gap_ns later_gap_from_ns", "the longest such gap in service after the first completion, and its start"},
+      {"finished_by_s", "the end of the last step, if all work has ended"},
       {"steps[]{at_s length_s begun_per_s done_per_s failed_per_s open latency_ns latency_max_ns}", "the time series"},
       {"definition$ same_as$", "what a unit is, and the kind's other name"},
   };

@@ -11,6 +11,7 @@
 #include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "report/columns.hpp"
+#include "report/finished_steps.hpp"
 #include "report/report_page.hpp"
 #include "report/sweep_report.hpp"
 #include "sweep/design/axis.hpp"
@@ -197,6 +198,7 @@ class SweepPages {
     about["parameters"] = parameters();
     about["metrics"] = metrics();
     about["has_named_metrics"] = statistics_.has_named_metrics();
+    about["has_default_metrics"] = has_default_metrics_;
     about["figures"] = figures();
     about["limits"] = limits();
     about["correlations"] = correlations();
@@ -317,15 +319,21 @@ class SweepPages {
     const Store store(stored.database, Store::Access::read);
     Part sweep{stored.database, stored.plan, points_};
     statistics_.present(sweep.plan);
-    if (!sweep.plan.presentation.empty())
-      for (const Json presentation = parse_json<Json>(sweep.plan.presentation);
-           const Json& metric : presentation.at("metrics"))
-        if (metric.value("path", "").ends_with("steps[].at_s")) step_times_.insert(metric.value("name", ""));
+    const Json metrics =
+        sweep.plan.presentation.empty() ? Json::array() : parse_json<Json>(sweep.plan.presentation).at("metrics");
+    for (const Json& metric : metrics) has_default_metrics_ = has_default_metrics_ || metric.value("optional", false);
+    FinishedSteps steps(metrics);
+    for (const std::string& name : steps.times()) step_times_.insert(name);
+    if (!steps.times().empty())
+      store.each_run([&](RunRecord&& run) {
+        if (sweep.plan.includes(run)) steps.measure(run);
+      });
     PrecisionTally precision;
     store.each_run([&](RunRecord&& run) {
       if (!sweep.plan.includes(run)) return;
       precision.add(sweep.plan, run);
       sweep.progress.add(sweep.plan, run);
+      steps.extend(run);
       run.point += sweep.first_point;
       table_.add(run);
       statistics_.add(run);
@@ -364,6 +372,7 @@ class SweepPages {
   SweepTable table_;
   PointStatistics statistics_;
   std::set<std::string> step_times_;  ///< the metrics that are the starts of the steps of a time series
+  bool has_default_metrics_ = false;  ///< the named metrics are the main figures, because a sweep lists none
   ValueKeys value_keys_;
   std::map<std::pair<std::string, std::string>, std::string> spellings_;  ///< by path and key
 };

@@ -114,10 +114,11 @@ class WorkSeries {
   std::vector<Step> steps_;
 };
 
-std::vector<Time> regular_borders(Time after, Duration every, Time until) {
+/// Nothing happens after finished work, so the rates of its last step are known for the full length.
+std::vector<Time> regular_borders(Time after, Duration every, Time until, bool is_finished) {
   std::vector<Time> borders{after};
   while (until - borders.back() > every) borders.push_back(borders.back() + every);
-  borders.push_back(until);
+  borders.push_back(is_finished && until > after ? borders.back() + every : until);
   return borders;
 }
 
@@ -136,11 +137,13 @@ nlohmann::ordered_json work_steps(const WorkAccount& account, const std::vector<
   return series.value();
 }
 
-nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end) {
+nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end, bool is_finished) {
   const TimeWindow period = account.period(end, after);
   const Duration length = period.until - period.from;
   PeriodTotals totals{period};
-  WorkSeries series(regular_borders(after, every, std::max(period.until, account.active_until(end))));
+  const std::vector<Time> borders =
+      regular_borders(after, every, std::max(period.until, account.active_until(end)), is_finished);
+  WorkSeries series(borders);
   account.each(end, [&](const WorkUnit& unit) {
     totals.add(unit);
     series.add(unit);
@@ -157,6 +160,7 @@ nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Durat
           {"open", mean_open(totals.open, length)},
           {"latency_ns", account.summary(WorkSpan::latency, end, after).value()},
           {"service_ns", account.summary(WorkSpan::service, end, after).value()},
+          {"finished_by_s", is_finished ? nlohmann::ordered_json(seconds(borders.back())) : nullptr},
           {"steps", series.value()}};
 }
 

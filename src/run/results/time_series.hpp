@@ -21,8 +21,8 @@ std::size_t step_containing(const std::vector<Time>& borders, Time at);
 nlohmann::ordered_json work_steps(const WorkAccount& account, const std::vector<Time>& borders, Time end);
 
 /// A member of `over_time`. Its totals are those of the account's period. Its steps begin at `after` and go on while
-/// work is open, so the last one may be shorter than `every`. Latencies are those of the units that were offered from
-/// `after` on.
-nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end);
+/// work is open. `is_finished` says that all work has ended; otherwise the last step may be shorter than `every`.
+/// Latencies are those of the units that were offered from `after` on.
+nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Duration every, Time end, bool is_finished);
 
 }  // namespace conclave

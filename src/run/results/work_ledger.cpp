@@ -13,6 +13,7 @@ namespace conclave {
 WorkLedger::WorkLedger(const Report& report, WorkResources resources)
     : end_(report.result.end.at),
       horizon_(report.result.end_moved && !has_derived_end(report.scenario) ? Time(report.scenario.stop_at) : end_),
+      cut_off_at_(has_derived_end(report.scenario) && !report.result.end.interrupted ? kNever : horizon_),
       resources_(resources) {}
 
 void WorkLedger::add(const WorkAccount& account, Scope scope) {
@@ -67,7 +68,9 @@ nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) co
   auto out = nlohmann::ordered_json::object();
   for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
     const Time until = count.open() > 0 ? end_ : horizon_;
-    nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until);
+    const std::optional<TimeWindow>& declared = account->kind().declared;
+    const bool is_finished = count.open() == 0 && (!declared || declared->until <= cut_off_at_);
+    nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until, is_finished);
     if (account->kind().role != WorkRole::auxiliary)
       series.update(service_gaps_value(*account, end_, Time(steps.after)));
     out[name] = series;

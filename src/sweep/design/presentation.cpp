@@ -59,7 +59,7 @@ const ParamTable& FigureSection::params() {
                "gives a "
                "timeline, a histogram its distribution, and a sampled parameter a scatter plot")
           .add("y", &FigureSection::y,
-               "metrics or `axis` sections, each with its own panel; by default the first 6 metrics")
+               "metrics or `axis` sections, each with its own panel; by default all that `metrics` names")
           .add("colour", &FigureSection::colour,
                "a metric or an `axis` section for a heat map, whose `x` and `y` are parameters")
           .add("along", &FigureSection::along, "the parameter that varies along a line if `x` is a metric")

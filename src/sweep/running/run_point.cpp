@@ -20,6 +20,7 @@
 #include "sweep/storage/named_inputs.hpp"
 #include "sweep/storage/program_files.hpp"
 #include "sweep/storage/run_inputs.hpp"
+#include "sweep/storage/series_names.hpp"
 #include "trace/result_path.hpp"
 #include "trace/stored_results.hpp"
 
@@ -60,6 +61,22 @@ void keep_histogram(const MetricSpec& spec, const SortedJson& results, PointFigu
   if (buckets.empty()) figures.missing.emplace_back(spec.name, "no measured work was completed");
 }
 
+/// A time series of one step stays a series, because other seeds can have more steps.
+std::optional<double> single_value_of(const MetricSpec& spec, const SortedJson& results) {
+  if (spec.shape == MetricShape::steps) return std::nullopt;
+  return spec.shape == MetricShape::verdict ? verdict_metric(results, spec.path) : find_number(results, spec.path);
+}
+
+void keep_series(const MetricSpec& spec, const std::vector<std::optional<double>>& series, const SortedJson& results,
+                 std::vector<Metric>& metrics) {
+  for (std::size_t i = 0; i < series.size(); i++)
+    if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i] / spec.factor});
+  if (!spec.path.ends_with(kStepTimesPath)) return;
+  const std::string kind = spec.path.substr(0, spec.path.size() - kStepTimesPath.size());
+  if (const std::optional<double> end = find_number(results, kind + "finished_by_s"))
+    metrics.push_back({spec.name + std::string(kFinishedBySuffix), spec.unit, *end / spec.factor});
+}
+
 /// The metrics that are kept, and hints for those that are not there.
 void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, PointFigures& figures) {
   std::vector<Metric>& metrics = figures.metrics;
@@ -76,14 +93,12 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
       keep_arithmetic(spec, *spec.arithmetic, results, figures);
     } else if (spec.shape == MetricShape::histogram) {
       keep_histogram(spec, results, figures);
-    } else if (const auto value = spec.shape == MetricShape::verdict ? verdict_metric(results, spec.path)
-                                                                     : find_number(results, spec.path)) {
+    } else if (const std::optional<double> value = single_value_of(spec, results)) {
       metrics.push_back({spec.name, spec.unit, *value / spec.factor});
     } else if (spec.optional) {
       continue;
     } else if (const auto series = find_series(results, spec.path); !series.empty()) {
-      for (std::size_t i = 0; i < series.size(); i++)
-        if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i] / spec.factor});
+      keep_series(spec, series, results, metrics);
     } else if (const auto found = find_result(results, spec.path); found && found->is_null()) {
       figures.missing.emplace_back(spec.name,
                                    fmt::format("`{}` exists, but is null: there was nothing to measure", spec.path));

@@ -7,6 +7,7 @@
 
 #include "core/json.hpp"
 #include "sweep/design/paths.hpp"
+#include "sweep/storage/series_names.hpp"
 
 namespace conclave {
 
@@ -145,6 +146,7 @@ std::vector<const MetricSamples*> PointStatistics::metrics(bool all) const {
   std::vector<const MetricSamples*> found;
   for (const auto& [key, metric] : metrics_)
     if (all || position(&metric) != declared_.end()) found.push_back(&metric);
+  std::ranges::stable_sort(found, MetricNameOrder(), &MetricSamples::name);
   std::ranges::stable_sort(found, {}, position);
   return found;
 }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "core/join_text.hpp"
 #include "core/json.hpp"
 #include "sweep/statistics/summary.hpp"
+#include "sweep/storage/series_names.hpp"
 
 namespace conclave {
 
@@ -32,7 +34,9 @@ class Exporter {
   void each_run(Visit&& visit) const {
     store_.each_run([&](RunRecord&& run) {
       if (!plan_.includes(run)) return;  // of repetitions that are asked for no longer
-      if (options_.where.has(plan_.points[run.point], run)) visit(run);
+      if (!options_.where.has(plan_.points[run.point], run)) return;
+      std::ranges::stable_sort(run.metrics, MetricNameOrder(), &Metric::name);
+      visit(run);
     });
   }
 
@@ -140,7 +144,7 @@ std::size_t export_long(const Exporter& exporter, Output& out) {
 }
 
 std::size_t export_wide(const Exporter& exporter, Output& out) {
-  std::map<std::string, std::string> units;
+  std::map<std::string, std::string, MetricNameOrder> units;
   exporter.each_run([&](const RunRecord& run) {
     for (const Metric& metric : run.metrics) units.emplace(metric.name, metric.unit);
   });

@@ -41,6 +41,14 @@ class OverTime(CliTest):
             requests = self.course(self.write("steady.yaml", STEADY), "--set", f"over_time.every={every}")["requests"]
             self.assertEqual((10, 2e9, 6e9), (requests["done_per_s"], requests["from_ns"], requests["until_ns"]))
 
+    def test_the_last_step_is_short_only_if_the_run_cuts_work_off(self):
+        """The last request completes 5 ms after the border at 5.9 s."""
+        self.write("steady.yaml", STEADY.replace("after: 2s", "after: 900ms"))
+        for stop_at, length_s, finished_by_s in (("10s", 1, 6.9), ("6s", 1, 6.9), ("5902ms", 0.002, None), ("4950ms", 0.05, None)):
+            with self.subTest(stop_at):
+                requests = self.course("steady.yaml", "--set", f"stop_at={stop_at}", "--set", "checks=[agreement]")["requests"]
+                self.assertEqual((length_s, finished_by_s), (requests["steps"][-1]["length_s"], requests["finished_by_s"]))
+
     def test_tells_what_is_never_done(self):
         self.write("steady.yaml", STEADY + "faults: [ { behaviour: crash, agents: 'replica[2..3]', at: 4s } ]\n")
         steps = self.run_json("steady.yaml", "--no-trace", "--out", "run", code=CHECK_FAILED)["over_time"]["requests"]["steps"]

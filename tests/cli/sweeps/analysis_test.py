@@ -32,6 +32,13 @@ class Sweep(Sweeps):
         exported = {(row["fingerprint"], float(row["metrics.messages_sent [1]"])) for row in self.rows("--wide")}
         self.assertEqual(exported, set(zip(self.frame["fingerprint"], self.frame["metrics.messages_sent"])))
 
+    def test_orders_a_series_by_its_index(self):
+        self.write("steps.yaml", "scenario: tiny.yaml\nset: { over_time: { every: 20ms } }\n"
+                                 "metrics: { done: 'over_time.requests.steps[].done_per_s' }\n")
+        self.expect(OK, self.conclave("sweep", "run", "steps.yaml"))
+        names = [name for name in conclave.load_sweep(self.folder / "results/steps.sqlite") if name.startswith("done")]
+        self.assertEqual([f"done[{i}]" for i in range(max(len(names), 11))], names)
+
     def test_gives_means_with_confidence_intervals(self):
         means = conclave.mean_ci(self.frame, ["count", "latency"], "metrics.latency_ns.p50")
         self.assertEqual([3] * 4, list(means["runs"]))
