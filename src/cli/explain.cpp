@@ -242,7 +242,8 @@ bool explain_name(const std::string& name) {
   if (!found && name.find('.') == name.npos) print_options_at(name, title, style);
   print_summary_terms(name, title);
   for (const ResultTopic* topic : result_topics_named(name)) {
-    title(fmt::format("result of the family {}: {}", topic->outcome, topic->terms.front()));
+    const std::string owner = topic->outcome.empty() ? "every family" : fmt::format("the family {}", topic->outcome);
+    title(fmt::format("result of {}: {}", owner, topic->terms.front()));
     print_topic(*topic);
   }
   if (!metrics.empty()) {

@@ -11,6 +11,16 @@ namespace conclave {
 
 namespace {
 
+std::vector<ResultTopic> common_topics() {
+  return {
+      {{},
+       {"failover", "failover time", "downtime"},
+       "The longest time in which work waited and none completed, such as the time from a leader's crash until the "
+       "next completion. The later gap leaves out the start of the run, which can include a first election.",
+       {"performance.longest_gap_ns", "work_timing.KIND.longest_gap_ns", "work_timing.KIND.later_gap_ns"}},
+  };
+}
+
 std::vector<ResultTopic> consensus_topics() {
   constexpr std::string_view kOutcome = "consensus";
   return {
@@ -62,6 +72,7 @@ std::vector<ResultTopic> auction_topics() {
        "The value of the completed tasks minus the true cost of all finished executions, its upper bound, and the "
        "share of that which was missed.",
        {"welfare", "optimum", "gap"}},
+      {kOutcome, {"revenue"}, "The sum of the payments that the bidders received from the auctioneers.", {"paid"}},
   };
 }
 
@@ -139,13 +150,13 @@ std::string as_topic_term(std::string_view name) {
 }  // namespace
 
 std::string ResultTopic::path_of(std::string_view key) const {
-  return fmt::format("outcome.{}.{}", outcome, key);
+  return outcome.empty() ? std::string(key) : fmt::format("outcome.{}.{}", outcome, key);
 }
 
 const std::vector<ResultTopic>& result_topics() {
   static const std::vector<ResultTopic> topics = [] {
     std::vector<ResultTopic> all;
-    for (const auto family : {&consensus_topics, &auction_topics, &hierarchy_topics, &delivery_topics})
+    for (const auto family : {&common_topics, &consensus_topics, &auction_topics, &hierarchy_topics, &delivery_topics})
       std::ranges::copy(family(), std::back_inserter(all));
     return all;
   }();

@@ -9,7 +9,7 @@
 namespace conclave {
 
 struct ResultTopic {
-  std::string_view outcome;
+  std::string_view outcome;             ///< empty for results that every family has
   std::vector<std::string_view> terms;  ///< what users call it, in lower case; the guide's term comes first
   std::string_view answer;
   std::vector<std::string_view> keys;  ///< below the outcome

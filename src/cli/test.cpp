@@ -53,11 +53,18 @@ void print_case(const TestCase& test, const std::optional<Expectation>& found, s
   std::fflush(stdout);
 }
 
-/// The warnings that `expect` does not state, and the notes of a passing run. Of several seeds, all are counted.
+/// The warnings that `expect` does not state, and the notes of a passing run. Those of several seeds are counted.
 void print_case_advisories(const SuiteCase& each) {
   for (const std::string& warning : each.seeds.runs > 1 ? each.remarks : each.test.warnings)
     if (each.test.failure.find(warning) == std::string::npos) fmt::print("    warning: {}\n", warning);
-  if (each.seeds.runs > 1) return fmt::print("{}", counts_text(each.seeds, "    "));
+  if (each.seeds.runs > 1) {
+    VerdictTally shown = each.seeds;
+    std::erase_if(shown.warnings, [&](const auto& counted_warning) {
+      const auto repeats = [&](const std::string& text) { return text.starts_with(counted_warning.second.text); };
+      return std::ranges::none_of(each.test.warnings, repeats);
+    });
+    return fmt::print("{}", counts_text(shown, "    "));
+  }
   if (!each.verdict || each.verdict->status != RunStatus::passed) return;
   for (const RunAdvisory& advisory : each.verdict->advisories)
     if (advisory.level == AdvisoryLevel::note) fmt::print("    note: {}\n", advisory.text);

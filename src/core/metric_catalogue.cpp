@@ -68,6 +68,17 @@ struct ResultNode {
     return keys;
   }
 
+  /// The shortest path from here that ends in `key` and has no placeholder; empty if there is none.
+  std::string path_to(std::string_view key, const std::string& own) const {
+    if (const ResultNode* found = find(key)) return found->path_from(own);
+    std::string shortest;
+    for (const ResultNode& each : children) {
+      std::string path = each.is_placeholder() ? "" : each.path_to(key, each.path_from(own));
+      if (!path.empty() && (shortest.empty() || path.size() < shortest.size())) shortest = std::move(path);
+    }
+    return shortest;
+  }
+
   void list(const std::string& path, std::vector<MetricInfo>& all) const {
     if (children.empty() || find(kAnyKeys)) return all.push_back({path, meaning, text || !children.empty()});
     for (const ResultNode& each : children) {
@@ -161,8 +172,11 @@ class ResultWalk {
     keys.reserve(node.children.size());
     for (const ResultNode& each : node.children) keys.push_back(each.name);
     const std::string near = nearest(key, keys);
-    if (near.empty()) return at == 0 ? "`conclave explain metrics` lists the results" : suggestion(key, keys);
-    return fmt::format("did you mean `{}{}{}`?", path_.substr(0, at), near, path_.substr(at + key.size()));
+    if (near.empty() && at == 0) return "`conclave explain metrics` lists the results";
+    const std::string meant =
+        near.empty() ? node.path_to(key, std::string(parent)) : std::string(path_.substr(0, at)) + near;
+    if (meant.empty()) return suggestion(key, keys);
+    return fmt::format("did you mean `{}{}`?", meant, path_.substr(at + key.size()));
   }
 
   std::string_view path_;

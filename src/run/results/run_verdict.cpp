@@ -43,8 +43,10 @@ std::string CheckVerdict::shown() const {
 
 void add_advisory(std::vector<RunAdvisory>& list, AdvisoryLevel level, const Advisory& advisory) {
   std::string subject = advisory.kind;
+  // The bottleneck is a measurement. Among equal hosts, it differs from seed to seed.
   for (const NamedValue& value : advisory.values)
-    if (const auto* word = std::get_if<std::string>(&value.content)) subject += " " + *word;
+    if (const auto* word = std::get_if<std::string>(&value.content); word && value.name != "bottleneck")
+      subject += " " + *word;
   if (advisory.kind == kOtherAdvisory) subject = advisory.text;
   std::string topic = subject;
   const auto is_taken = [&](const RunAdvisory& other) {

@@ -125,6 +125,26 @@ void remove_stop_at(std::vector<std::string>& causes) {
   }
 }
 
+/// An outcome does not know the stacks either. The defaults of a dissemination layer are derived to reach every peer,
+/// so missed peers point to the options that the scenario gives it, or else to the layer itself.
+void name_dissemination_options(const Scenario& scenario, std::vector<std::string>& causes) {
+  constexpr std::string_view kPlaceholder = "(`overlay`, `stack`)";
+  std::set<std::string> names;
+  for (const GroupSection& group : scenario.groups)
+    for (const auto& layer : group.layers) {
+      if (traits_of(LayerKind::kName, layer.name).stack.role != StackRole::dissemination) continue;
+      if (!layer.written || layer.written->entries.empty())
+        names.emplace(layer.name);
+      else
+        for (const Value::Entry& option : layer.written->entries) names.insert(option.key);
+    }
+  if (names.empty()) return;
+  if (scenario.roster.overlays()) names.emplace("overlay");
+  for (std::string& cause : causes)
+    if (const std::size_t at = cause.find(kPlaceholder); at != cause.npos)
+      cause.replace(at, kPlaceholder.size(), fmt::format("(`{}`)", join_text(names, "`, `")));
+}
+
 /// An outcome does not know the checks. Its finding of a violation is a warning unless one of them has examined it.
 void add_outcome_note(Advisory note, Report& report) {
   if (note.kind != "unchecked_violation") return report.notes.push_back(std::move(note));
@@ -169,6 +189,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
       for (std::string& cause : outcome->delay_causes(end)) report.causes.push_back(std::move(cause));
   for (const Outcome* outcome : outcomes)
     for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
+  name_dissemination_options(report.scenario, report.causes);
   const std::vector<std::string> losses = losses_in_downtime(ledger);
   report.causes.insert(open || violation ? report.causes.end() : report.causes.begin(), losses.begin(), losses.end());
   report.fault_causes = faults.causes(end.at);

@@ -144,6 +144,64 @@ class Noise(CliTest):
         self.assertIn("about 180 seeds", case["test_warnings"][0])  # 2.347 × 40 / √180 is just below 7
 
 
+class SteadyRegression(CliTest):
+    LOSSY = """\
+edition: 4
+platform: { star: { latency: 5ms } }
+agents:
+  - group: sensor
+    stack: [exactly_once, traffic]
+    exactly_once: { timeout: 200ms, factor: 2 }
+    traffic: { to: sink }
+    workload: { requests: 50, every: 10s }
+  - { group: sink, stack: [exactly_once, traffic] }
+faults: [{ link: loss, probability: 20% }]
+"""
+    GOSSIP = """\
+edition: 4
+platform: { star: { latency: 10ms } }
+agents:
+  - { group: peer, count: 60, stack: [forward_once, gossip_peer], forward_once: { fanout: 2 }, gossip_peer: { messages: 3 } }
+expect: { warnings: [incomplete_work] }
+"""
+
+    def check(self, code, scenario, seeds, *options):
+        self.write("s.yaml", scenario)
+        arguments = ("test", "s.yaml", "--seeds", seeds, "--strict", "--tolerance", "10%", "--jobs", 1, *options)
+        return self.expect(code, self.conclave(*arguments)).stdout
+
+    def test_seeds_that_differ_widely_are_compared_in_pairs(self):
+        self.check(OK, self.LOSSY, 20, "--update")
+        for timeout in ("260ms", "350ms"):
+            self.assertRegex(self.check(CHECK_FAILED, self.LOSSY.replace("200ms", timeout), 20), "mean latency.* got more than")
+        self.assertNotIn("mean latency of messages (", self.check(OK, self.LOSSY.replace("200ms", "205ms"), 20))
+
+    def test_slower_gossip_fails_although_no_message_reaches_every_peer(self):
+        self.assertNotIn("warning", self.check(OK, self.GOSSIP, 3, "--update"))
+        said = self.check(CHECK_FAILED, self.GOSSIP.replace("10ms", "100ms"), 3)
+        self.assertRegex(said, "mean latency of receipts.* got more than")
+        self.assertRegex(said, "99th percentile latency of receipts.* got more than")
+
+    def test_a_record_without_the_latency_of_receipts_holds(self):
+        self.check(OK, self.GOSSIP, 3, "--update")
+        record = (self.folder / "expected.txt").read_text()
+        self.write("expected.txt", re.sub(r', "outcome.gossip.latency_ns.\w+": (\[.*?]|\d+)', "", record))
+        self.assertNotIn("figures", self.check(OK, self.GOSSIP, 3))
+        self.assertIn("only some of the main figures", self.check(OK, self.GOSSIP.replace("10ms", "100ms"), 3))
+
+    def test_missed_peers_point_to_the_layer_and_the_receipts_rank_its_settings(self):
+        self.assertRegex(self.run_json(self.write("s.yaml", self.GOSSIP))["causes"][0], r"missing.* \(`fanout`\)$")
+        ring = self.GOSSIP.replace("forward_once: { fanout: 2 }", "overlay: { small_world: { degree: 2, rewire: 0% } }")
+        causes = self.run_json(self.write("ring.yaml", ring + "faults: [{ link: loss, probability: 30% }]"), code=CHECK_FAILED)
+        self.assertRegex(causes["causes"][0], r"\(`forward_once`, `overlay`\)$")
+        self.expect(OK, self.conclave("sweep", "sensitivity", "s.yaml", "--plan", "-o", "plan.yaml"))
+        self.assertIn("metric: gossip.latency_ns.mean", (self.folder / "plan.yaml").read_text())
+
+    def test_a_warning_that_is_not_stated_is_counted(self):
+        self.write("s.yaml", self.GOSSIP.split("expect")[0])
+        self.assertIn("warning in 2 runs", self.expect(OK, self.conclave("test", "s.yaml", "--seeds", 2, "--update")).stdout)
+
+
 class RareRegression(CliTest):
     """The crash hits the leader in 5 of the 20 seeds."""
     SCENARIO = """\

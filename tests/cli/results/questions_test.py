@@ -113,6 +113,11 @@ class Questions(CliTest):
             self.assertIn(": winning bid\n", self.explain(name))
         self.assertIn("did you mean `winning_bid`?", self.expect(USAGE, self.conclave("explain", "wining bid")).stderr)
 
+    def test_terms_of_operations_and_of_markets(self) -> None:
+        for name, path in (("failover", "performance.longest_gap_ns"), ("downtime", "performance.longest_gap_ns"),
+                           ("revenue", "outcome.auction.paid")):
+            self.assertIn(f"\n  {path}\n", self.explain(name))
+
     def test_a_term_hides_no_option_of_the_same_name(self) -> None:
         text = self.explain("tokens")
         self.assertIn("key of `limits`", text)
