@@ -6,6 +6,8 @@
 #include <set>
 #include <string_view>
 
+#include "core/component.hpp"
+#include "report/down_periods.hpp"
 #include "report/explanation.hpp"
 #include "report/phrases.hpp"
 #include "report/work_paths.hpp"
@@ -23,7 +25,9 @@ struct Course {
   std::string_view field{};       ///< the field that identifies the unit's records where timers break the causal chain
   std::string_view task_end{};    ///< the first such record selects the one task that is followed
   std::string_view milestones{};  ///< the records to show, each between spaces; if empty, nearly all
+  bool is_of_down_agent = false;  ///< `field` must name an agent that is down when the unit begins
 };
+constexpr std::string_view kSuspicionRecords = " member_suspected suspicion_confirmed ";
 /// In a run with several families, the first entry with a completed unit is explained.
 constexpr Course kCourses[] = {
     {"job", "job_submitted", "job_accepted", "job", "task_settled",
@@ -37,7 +41,8 @@ constexpr Course kCourses[] = {
     {"broadcast", "broadcast_started", "broadcast_delivered"},
     {"operation", "operation_begun", "operation_ended"},
     {"message", "message_submitted", "message_received"},
-    {"failure detection", "probe_failed", "member_dead", "member", {}, " member_suspected suspicion_confirmed "}};
+    {"failure detection", "probe_failed", "member_dead", "member", {}, kSuspicionRecords, true},
+    {"false death", "probe_failed", "member_dead", "member", {}, kSuspicionRecords}};
 
 /// A diagram with more arrows is unreadable.
 constexpr std::size_t kArrowsMax = 80;
@@ -50,6 +55,13 @@ constexpr std::string_view kUntold[] = {"voted",           "buffer_level",      
                                         "message_held",    "message_submitted", "message_received",
                                         "message_settled", "program_log",       "gossip_published",
                                         "gossip_received", "gossip_duplicate"};
+
+/// The rule of the mechanism that an opened auction names. A published name can go on with options.
+AwardRule opened_award_rule(std::string_view opened) {
+  std::string_view name = value_at(opened, "terms.mechanism");
+  if (name.starts_with('"')) name.remove_prefix(1);
+  return traits_of("mechanism", name.substr(0, name.find_first_of("\"{"))).award_rule;
+}
 
 /// Decides which records belong to the work that begins at a row.
 class WorkFilter {
@@ -65,6 +77,8 @@ class WorkFilter {
       if (row.kind != EventKind::emitted || trace.subject(row) != course.task_end || !has_key(row)) continue;
       task_ = field(row, "task");
       bidder_ = field(row, "bidder");
+      rule_ = opened_award_rule(trace.text(trace.rows()[first]));
+      if (rule_ == AwardRule::next_price) find_second_bid(first, i);
     }
     for (const WorkPath& path : work_paths())
       if (const auto unit = path.thing == "request" ? unit_beginning_at(trace, path, first) : std::nullopt)
@@ -73,11 +87,15 @@ class WorkFilter {
 
   bool led_to(std::size_t row) const { return led_[row]; }
 
+  /// The row of the losing bid whose price the winner is paid; CausalTrace::kNone if there is none.
+  std::size_t second_bid() const { return second_bid_; }
+
   /// True if the row belongs to the unit. Requires that it is an emitted record.
   bool contains(std::size_t at) const {
     const CausalTraceRow& row = trace_.rows()[at];
     const std::string& name = trace_.subject(row);
     if (name == "bundle_agreed") return course_.end == name && row.agent == owner_;
+    if (name == "bid_scored" && (rule_ == AwardRule::lowest_price || rule_ == AwardRule::next_price)) return false;
     if (request_) return belongs_to_request(at);
     if (key_.empty()) return led_[at];
     if (name != course_.end && course_.milestones.find(" " + name + " ") == std::string_view::npos) return false;
@@ -101,6 +119,21 @@ class WorkFilter {
   }
 
  private:
+  /// Searches backwards from the end of the task, so that its award comes before the bids.
+  void find_second_bid(std::size_t first, std::size_t closed) {
+    std::string_view payment;
+    for (std::size_t i = closed; i > first; i--) {
+      const CausalTraceRow& row = trace_.rows()[i];
+      if (row.kind != EventKind::emitted) continue;
+      const std::string& name = trace_.subject(row);
+      if ((name != "task_awarded" && name != "bid_placed") || field(row, "task") != task_) continue;
+      if (name == "task_awarded" && has_key(row) && payment.empty()) payment = field(row, "payment");
+      if (name == "bid_placed" && field(row, "auction") == key_ && field(row, "auctioneer") == std::to_string(owner_) &&
+          std::to_string(row.agent) != bidder_ && field(row, "price") == payment)
+        second_bid_ = i;
+    }
+  }
+
   /// The messages of one request also carry the votes and decisions of other slots.
   bool belongs_to_request(std::size_t at) const {
     const CausalTraceRow& row = trace_.rows()[at];
@@ -128,8 +161,21 @@ class WorkFilter {
   const std::string_view key_;
   std::string_view task_;
   std::string_view bidder_;  ///< that won the task
+  AwardRule rule_ = AwardRule::undeclared;
+  std::size_t second_bid_ = CausalTrace::kNone;
   std::optional<UnitProgress> request_;
 };
+
+/// Adds an arrow for the prober's last message to the member. The messages that follow its failure are the next probe.
+void add_unanswered_probe(const CausalTrace& trace, Explanation& story) {
+  const CausalTraceRow& failed = trace.rows()[story.steps.front().row];
+  const std::string_view member = LineFields::find(trace.text(failed), "member");
+  for (std::size_t i = story.steps.front().row; i-- > 0;) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (row.arrival() && row.cause != i && row.peer == failed.agent && std::to_string(row.agent) == member)
+      return story.add_arrow(trace, i);
+  }
+}
 
 /// Adds arrows for the messages that led to the steps, and for all messages that the unit caused unless they are too
 /// many.
@@ -160,6 +206,10 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
       story.steps.push_back({i, in_words(trace, rows[i]), trace.subject(rows[i]) == "contract_ended" ? "failed" : ""});
       steps_max++;
     }
+    if (i == work.second_bid()) {
+      story.steps.push_back({i, in_words(trace, rows[i]) + "; this second-lowest bid sets the payment", {}});
+      steps_max++;
+    }
     if (!work.contains(i)) continue;
     const std::string_view subject = trace.subject(rows[i]);
     if (subject == "proposed" && names.empty()) {
@@ -171,10 +221,21 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
     if (end || (story.steps.size() + 1 < steps_max && told.insert(subject).second))
       story.steps.push_back({i, in_words(trace, rows[i], names), subject == "fault_injected" ? "fault" : ""});
     if (!end) continue;
-    add_arrows(trace, work, story);
+    if (course.milestones == kSuspicionRecords)
+      add_unanswered_probe(trace, story);
+    else
+      add_arrows(trace, work, story);
     return story;
   }
   return {};
+}
+
+bool is_about_down_agent(const CausalTrace& trace, const CausalTraceRow& row, std::string_view field,
+                         const std::vector<DownPeriod>& down) {
+  const std::string_view named = LineFields::find(trace.text(row), field);
+  return std::ranges::any_of(down, [&](const DownPeriod& period) {
+    return period.from_ns <= row.time_ns && row.time_ns < period.until_ns && std::to_string(period.agent) == named;
+  });
 }
 
 }  // namespace
@@ -183,13 +244,16 @@ Explanation tell_of_first(const CausalTrace& trace) {
   const CausalRows& rows = trace.rows();
   for (const Course& course : kCourses) {
     if (std::ranges::find(trace.names(), course.beginning) == trace.names().end()) continue;
+    const auto down = course.is_of_down_agent ? down_periods(trace, {}) : std::vector<DownPeriod>();
     int tried = 0;
     for (std::size_t i = 0; i < rows.size() && tried < kTriesMax; i++) {
       if (rows[i].kind != EventKind::emitted || trace.subject(rows[i]) != course.beginning) continue;
+      if (course.is_of_down_agent && !is_about_down_agent(trace, rows[i], course.field, down)) continue;
       tried++;
       Explanation story = tell_course(trace, course, i);
       story.work = course.work;
-      if (tried > 1) story.work += course.end == course.task_end ? " that closed a task" : " that ended";
+      if (tried > 1 && course.milestones != kSuspicionRecords)
+        story.work += course.end == course.task_end ? " that closed a task" : " that ended";
       if (!story.steps.empty()) return story;
     }
   }

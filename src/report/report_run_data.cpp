@@ -28,6 +28,7 @@
 #include "report/map_data.hpp"
 #include "report/phrases.hpp"
 #include "report/report_page.hpp"
+#include "report/run_setup.hpp"
 #include "report/space_time_svg.hpp"
 #include "report/work_plots.hpp"
 #include "run/results/figure_values.hpp"
@@ -473,6 +474,7 @@ ReportPage report_of_run(const RunResults& run) {
     about["main_figures"].push_back(main_figure_json(figure));
     about["main_figures"].back()["unit"] = unit_of_path(figure.path);
   }
+  about["setup"] = run_setup(resolved);
   about["map"] = map_data(run.folder);
   about["effects"] = fault_effects(resolved);
   add_console_texts(about["verdict"], resolved);

@@ -16,6 +16,15 @@ class Membership(Pages):
             self.assertIn(wanted, self.text("main"))
         self.assertNotIn("False accusations", self.text("main"))
 
+    def test_a_real_failure_precedes_an_earlier_false_death(self):
+        swim = "{ profile: paper, probe_interval: 1s, suspicion_timeout: 1s }"
+        lossy = (f"edition: 4\nseed: 0\nstop_at: 40s\nagents: [{{ group: member, count: 32, stack: [swim], swim: {swim} }}]\n"
+                 "faults:\n  - { link: loss, probability: 20% }\n")
+        self.open(self.report(self.write("a.yaml", lossy + '  - { behaviour: crash, agents: "member[7]", at: 20s }\n')))
+        self.assertRegex(self.text("[aria-labelledby^=the-first-failure-detection] .causes"), r"probe of member\[7\]")
+        self.open(self.report(self.write("a.yaml", lossy)))
+        self.assertIn("The first false death, step by step", self.text("main"))
+
     def test_a_false_death_is_traced_to_the_byzantine_member(self):
         self.open(self.report(SCENARIOS / "false_suspicion.yaml", "--set", "faults[0].claim=dead"))
         self.assertIn("the claim came from member[3]", self.text("h1"))

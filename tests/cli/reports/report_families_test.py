@@ -60,7 +60,7 @@ class Families(Pages):
         self.conclave("run", "a.yaml", "--out", "out")
         verdict = json.loads((self.folder / "out/verdict.json").read_text())
         self.open(self.report("out"))
-        self.assertEqual(["requests", "3", "1", "0", "2"], self.text("[aria-label=work] tbody").split()[:5])
+        self.assertEqual("requests 1 of 3 2 open".split(), self.text("[aria-label=work] tbody").split()[:6])
         self.assertEqual([cause.replace("`", "") for cause in verdict["causes"]],
                          self.text("[aria-label='possible causes']").split("\n"))
         classes = "[...document.querySelectorAll('.legend .class')].map(key => key.innerText.slice(2))"

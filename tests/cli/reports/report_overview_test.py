@@ -29,15 +29,54 @@ class Overview(Pages):
     def texts(self, selector):
         return self.browser.run(f"[...document.querySelectorAll({selector!r})].map(one => one.textContent)")
 
-    def test_the_first_screen_has_the_work_and_both_plots(self):
-        for scenario in (self.write("a.yaml"), *(PROJECT / f"scenarios/{name}.yaml" for name in (
-                "auction/overclaiming", "hierarchy/flat", "delivery/at_most_once"))):
-            with self.subTest(scenario):
-                self.open(self.report(scenario))
-                self.assertEqual("Work", self.text("h2"))
-                self.browser.run("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
-                self.assertEqual(2, len(self.texts("[aria-labelledby=work] canvas")))
-                self.assertLess(self.browser.run("document.querySelector('section').getBoundingClientRect().bottom"), 800)
+    def top(self, selector):
+        self.browser.run("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+        return self.browser.run(f"document.querySelector({selector!r}).getBoundingClientRect().top")
+
+    def test_the_family_picture_follows_the_setup_and_precedes_the_work(self):
+        for name, titles in (("consensus/pbft_4", ["The messages of the first request"]),
+                             ("auction/overclaiming", ["Task assignment over time"]),
+                             ("hierarchy/flat", ["Reporting structure", "Task execution"]),
+                             ("gossip/advertise_only", ["Coverage over time", "Receipts by hop count"])):
+            with self.subTest(name):
+                self.open(self.report(PROJECT / f"scenarios/{name}.yaml"))
+                self.assertEqual(titles, self.texts(".lead strong"))
+                tops = [self.top(selector) for selector in ("h1", ".setup", ".lead", "#work")]
+                self.assertEqual(sorted(tops), tops)
+                self.assertLess(tops[2], 200)
+                self.assertTrue(self.browser.run("""(table => table.scrollWidth <= table.clientWidth)(
+                    document.querySelector("[aria-label=work]"))"""))
+
+    def test_without_a_picture_the_first_screen_has_the_work_and_both_plots(self):
+        self.open(self.report(PROJECT / "scenarios/delivery/at_most_once.yaml"))
+        self.assertLess(self.top("[aria-labelledby=work] canvas"), 500)
+        self.assertEqual(2, len(self.texts("[aria-labelledby=work] canvas")))
+
+    def test_failed_work_is_red(self):
+        self.open(self.report(PROJECT / "scenarios/gossip/rumour.yaml", "--set", "agents.peer.count=200"))
+        self.assertRegex(self.exported("Throughput of gossip", "SVG"), r'<polyline[^>]*stroke="#b3261e"')
+
+    def test_the_setup_names_protocols_agents_network_and_faults(self):
+        faults = 'network: { transport: tcp }\nfaults: [{ behaviour: crash, agents: "replica[3]", at: 50ms }]\n'
+        self.open(self.report(self.write("a.yaml", SMALL + faults)))
+        self.assertEqual(["5 in all: 4 × replica with pbft; 1 × client with consensus_client",
+                          "star, latency 500us, bandwidth 1Gbps, TCP", "crash of replica[3] at 50 ms"], self.texts(".setup dd"))
+        self.assertEqual("verdict good", self.browser.run("document.querySelector('.verdict').className"))
+
+    def test_a_batch_has_no_plot_of_latency_against_time(self):
+        for every, is_plotted in (("1us", False), ("100ms", True)):
+            group = f"  - {{ group: peer, count: 2, stack: [traffic], workload: {{ requests: 20, every: {every}, payload: 1MB }} }}"
+            self.open(self.report(self.write("a.yaml", PEERS + group + "\nchecks: []\n")))
+            self.assertEqual(is_plotted, "End-to-end latency" in self.texts("figcaption strong"))
+            self.assertEqual(["NO CHECKS"], self.texts(".verdict.quiet"))
+
+    def test_a_second_price_is_traced_to_its_bid(self):
+        self.open(self.report(PROJECT / "scenarios/auction/second_price.yaml"))
+        steps = " ".join(self.texts(".causes button"))
+        self.assertRegex(steps, r"bids (\S+) for task \d+; this second-lowest bid sets the payment.* awards .* for \1 ")
+        self.assertNotIn("score", steps)
+        self.open(self.report(PROJECT / "scenarios/auction/own_tables.yaml"))
+        self.assertNotIn("second-lowest", self.text(".causes"))
 
     def test_the_figures_are_those_after_the_warm_up(self):
         self.open(self.report(self.write("a.yaml", SMALL + "over_time: { every: 100ms, after: 100ms }\n")))

@@ -151,7 +151,7 @@ class Run(Pages):
 class BestPicture(Pages):
     def test_of_a_hierarchy_is_its_tree(self):
         self.open(self.report("scenarios/hierarchy/deep.yaml"))
-        self.assertIn("Reporting structure", self.text("section:nth-of-type(2) figcaption"))
+        self.assertIn("Reporting structure", self.text("figcaption"))
 
     def test_of_consensus_is_a_few_requests(self):
         self.open(self.report(self.write("a.yaml", SMALL.replace("requests: 3, every: 100ms", "requests: 30, every: 10ms"))))
@@ -239,7 +239,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
                         scenario.replace("seed: 7", f"seed: {seed}"))
         failed, passed = self.rows("runs")
         self.assertEqual(("10s", "pass", ""), (passed["stop_at"], passed["verdict"], passed["failures"]))
-        self.assertIn("`1,280` is ambiguous", passed["warnings"])
+        self.assertIn("1,280 is ambiguous", passed["warnings"])
         self.assertEqual(("1ms", str(seed), "fail"), (failed["stop_at"], failed["seed"], failed["verdict"]))
         self.assertIn(("progress was untested", "1"),
                       [(row["failed check or status"], row["runs"]) for row in self.rows("failures")])

@@ -13,7 +13,7 @@ const time = (name, ns) => ({ name, unit: "ns", value: ns, show: (row) => (ns(ro
 function uploadCurve(members) {
   return members.length > 1 && curve({
     title: "Upload by member",
-    x: { name: "member", values: members.map((_, i) => i) },
+    x: { name: "member", isCount: true, values: members.map((_, i) => i) },
     y: "upload [MB]",
     lines: [{ name: "upload", values: members.map((member) => member.upload_bytes / 1e6) }],
   });
@@ -38,10 +38,10 @@ function totals(outcome) {
   return h("dl", {}, rows.filter(Boolean).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
 }
 
-export function coded(outcome) {
+export function coded(outcome, { lead }) {
   if (outcome.broadcasts + outcome.byzantine_broadcasts === 0) return section("Coded broadcasts", h("p", { class: "quiet" }, "No broadcast was coded."));
   return section("Coded broadcasts",
-    h("div", { class: "figures" }, uploadCurve(outcome.by_member)),
+    lead(uploadCurve(outcome.by_member)),
     shortenedNote(outcome, "by_member", "members"),
     totals(outcome),
     shortenedNote(outcome, "by_broadcast", "broadcasts"),

@@ -8,6 +8,8 @@ import { quantity, rounded, tickLabel, ticks, timeUnit } from "./units.js";
 const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
 const CHARACTER_WIDTH = 7.5; // of a 12 px font, at most
 
+const colourOf = (line, i) => line.colour ?? COLOURS[i % COLOURS.length];
+
 /** The y range: it includes zero and all values. */
 function yRange(lines) {
   let [low, high] = [0, 0];
@@ -35,7 +37,7 @@ function inSuitableUnits({ x, y, yUnit, lines, faults = [], ...rest }) {
   const [across, up] = [suitableAxis(x.name, x.unit, xRange(x)[1]), suitableAxis(y, yUnit, yRange(lines)[1])];
   return {
     ...rest,
-    x: { name: across.title, values: x.values.map(across.convert), range: x.range?.map(across.convert) },
+    x: { ...x, name: across.title, values: x.values.map(across.convert), range: x.range?.map(across.convert) },
     y: up.title,
     lines: lines.map((line) => ({ ...line, name: line.name === y ? up.title : line.name, values: line.values.map(up.convert) })),
     faults: faults.map((span) => span.map(across.convert)),
@@ -73,7 +75,7 @@ function drawing(shown) {
     return b > a && svg("rect", { x: a, width: b - a, y: top, height: bottom - top, fill: "#b3261e", opacity: 0.12 });
   });
   const style = getComputedStyle(document.documentElement);
-  const keys = lines.map((line, i) => ({ fill: style.getPropertyValue(COLOURS[i % COLOURS.length]).trim(), text: line.name }));
+  const keys = lines.map((line, i) => ({ fill: style.getPropertyValue(colourOf(line, i)).trim(), text: line.name }));
   const curves = lines.map((line, i) => {
     const stroke = keys[i].fill;
     const place = (j) => [across(x.values[j]), up(line.values[j])];
@@ -117,16 +119,16 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
       y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show)) },
     },
     axes: [
-      { ...axis, label: x.name, values: (_, marks) => marks.map(tickLabel), size: 34 },
+      { ...axis, label: x.name, values: (_, marks) => marks.map((mark) => (x.isCount && mark % 1 ? "" : tickLabel(mark))), size: 34 },
       { ...axis, label: y, values: (_, marks) => marks.map(tickLabel), size: (_, labels) => labelWidth(labels ?? []) + 20 },
     ],
     series: [{ label: x.name, value: legendValue }, ...lines.map((line, i) => ({
       label: line.name,
-      stroke: colour(COLOURS[i % COLOURS.length]),
+      stroke: colour(colourOf(line, i)),
       width: line.dots ? 0 : 1.6,
       value: legendValue,
       spanGaps: Boolean(line.spansGaps),
-      points: line.dots ? { show: true, size: 5, fill: colour(COLOURS[i % COLOURS.length]) } : { show: true, filter: dotsOf(line) },
+      points: line.dots ? { show: true, size: 5, fill: colour(colourOf(line, i)) } : { show: true, filter: dotsOf(line) },
     }))],
     hooks: { drawClear: [(plot) => paintFaults(plot, faults)] },
   };
@@ -134,10 +136,10 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
 
 /**
  * A figure.
- * - `x` is { name, values, unit?, range? }: the values ascend. The range is read when the plot is drawn, after the page is complete.
+ * - `x` is { name, values, unit?, range?, isCount? }: the values ascend. The range is read when the plot is drawn, after the page is complete.
  * - `y` is the title of the y axis.
  * - `x.unit` and `yUnit` are given for times. The CSV file has these units, whereas the plot chooses suitable ones.
- * - `lines` are { name, values, dots?, spansGaps? }: a value or null for each x.
+ * - `lines` are { name, values, dots?, spansGaps?, colour? }: a value or null for each x. A colour is a variable of style.css.
  * - `faults` are intervals [from, until] on the x axis.
  */
 export function curve(shown) {

@@ -14,7 +14,7 @@ function fill(element, attributes, children) {
 /** The elements that hold sentences, in which the program marks names with backticks as it does in the console. */
 const PROSE = new Set(["h1", "p", "li", "dd", "td"]);
 
-const withCode = (child) =>
+export const withCode = (child) =>
   typeof child === "string" ? child.split(/`([^`]+)`/).map((part, i) => (i % 2 ? h("code", {}, part) : part)) : child;
 
 export const h = (name, attributes = {}, ...children) =>

@@ -30,7 +30,7 @@ function highestView(trace, word, faults) {
   return points(`Highest ${word}`, word, views, faults);
 }
 
-function consensus(outcome, trace, faults, work) {
+function consensus(outcome, { trace, faults, work, lead }) {
   const rounds = outcome.rounds;
   const words = new Set(trace?.groups.map((group) => group.view_word).filter(Boolean));
   const word = words.size === 1 ? [...words][0] : "view";
@@ -39,7 +39,7 @@ function consensus(outcome, trace, faults, work) {
     h("div", { class: "figures" },
       recordPlot("Decisions", work?.requests, { decided: "decisions of all replicas" }, faults),
       whole(trace, ["view_entered"], `Highest ${word}`, () => highestView(trace, word, faults))),
-    dagFigures(trace),
+    lead(dagFigures(trace)),
     shortenedNote(outcome, "rounds", "slots"),
     table([
       { name: "slot", value: (round) => round.round_id },
@@ -87,7 +87,7 @@ function welfareText({ paid, welfare, gap, optimum_is_bound: isBound, optimum_of
   return `Paid ${rounded(paid, 6)}, welfare ${rounded(welfare, 6)}${comparison}.`;
 }
 
-function auction(outcome, trace, faults) {
+function auction(outcome, { trace, faults, lead }) {
   const tasks = outcome.auctions.flatMap((one) => one.tasks.map((task) => ({ auction: one.auction_id, auctioneer: one.auctioneer, ...task })));
   const bids = outcome.auctions.flatMap((one) => (one.bids || []).map((bid) => ({ auction: one.auction_id, ...bid })));
   let paid = 0;
@@ -95,7 +95,7 @@ function auction(outcome, trace, faults) {
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
   return section("Auctions",
     outcome.welfare != null && h("p", {}, welfareText(outcome)),
-    holdings(trace, tasks),
+    lead(holdings(trace, tasks)),
     h("div", { class: "figures" }, whole(trace, ["bidder_paid"], "Cumulative payments", () => points("Cumulative payments", "total paid", payments, faults)),
       whole(trace, ["capability_assessed"], "Assessed reliability", () => assessments("Assessed reliability", trace, faults))),
     h("h3", {}, "Tasks"),
@@ -122,10 +122,9 @@ function auction(outcome, trace, faults) {
     ], bids, "bids"));
 }
 
-function bundles(outcome, trace) {
+function bundles(outcome, { trace, lead }) {
   return section("Task bundles",
-    trace && h("div", { class: "figures" }, routeMap(trace)),
-    holdings(trace),
+    lead(trace && routeMap(trace), holdings(trace)),
     table([
       { name: "agent", value: (one) => one.agent },
       { name: "tasks in route order", value: (one) => (one.tasks || []).join(", ") },
@@ -137,14 +136,14 @@ function bundles(outcome, trace) {
 /** A job's id holds its owner in the upper 32 bits and its number in the lower. */
 const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.floor(id / 2 ** 32))}` : String(id));
 
-function hierarchy(outcome, trace, faults) {
+function hierarchy(outcome, { trace, faults, lead }) {
   const bars = trace?.hasAll(EXECUTION_RECORDS) ? executionBars(trace) : [];
   const { reviews, rejections } = outcome.changes ?? {};
   return section("Hierarchy",
     reviews > 0 && h("p", {}, `Reviews: ${reviews}. Rejections: ${rejections}. The table of jobs counts the reviews of a task as one more task.`),
-    whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace)),
-    whole(trace, EXECUTION_RECORDS, "Task execution", () =>
-      [gantt("Task execution", trace, bars, faults), bars.length > 1 && load(bars, faults)]),
+    lead(whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace)),
+      whole(trace, EXECUTION_RECORDS, "Task execution", () => gantt("Task execution", trace, bars, faults))),
+    bars.length > 1 && load(bars, faults),
     table([
       { name: "job", value: (job) => jobName(job.job, trace) },
       { name: reviews ? "tasks completed, with reviews" : "tasks completed", value: (job) => job.completed },
@@ -184,7 +183,7 @@ function bufferLevels(trace, faults) {
   return points("Peak buffer occupancy", "messages", levels, faults);
 }
 
-function delivery(outcome, trace, faults) {
+function delivery(outcome, { trace, faults }) {
   return section("Message delivery", h("div", { class: "figures" },
     whole(trace, ["buffer_level"], "Peak buffer occupancy", () => bufferLevels(trace, faults))), facts(outcome));
 }
@@ -209,7 +208,7 @@ function history(trace) {
   return operations;
 }
 
-function maelstrom(outcome, trace, faults, work) {
+function maelstrom(outcome, { trace, faults, work, lead }) {
   const records = ["operation_begun", "operation_ended"];
   const operations = trace?.hasAll(records) ? history(trace) : [];
   const ended = operations.filter((one) => one.until !== undefined);
@@ -218,8 +217,8 @@ function maelstrom(outcome, trace, faults, work) {
   return section("Operations",
     h("div", { class: "figures" },
       !work && points("Operation latency", "latency", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults, "ms"),
-      rates("Operations by result", ["ok", "fail", "info"].map((end) => [end, ends(end)]), faults, work?.operations)),
-    whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults)),
+      rates("Operations by result", Object.entries({ ok: "--good", fail: "--bad", info: "--c5" }).map(([end, colour]) => [end, ends(end), colour]), faults, work?.operations)),
+    lead(whole(trace, records, "Operations of each client", () => gantt("Operations of each client", trace, operations.map(bar), faults))),
     operations.length > 0 && table([
       { name: "client", value: (one) => trace.nameOf(one.agent) },
       { name: "invoked", unit: "ns", value: (one) => one.from, show: (one) => moment(one.from) },
@@ -245,17 +244,23 @@ function facts(outcome) {
   return h("dl", {}, rows.filter(([, text]) => text !== null).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
 }
 
-const VIEWS = { consensus, broadcast, auction, bundles, hierarchy, delivery, maelstrom, gossip, coded, membership, models, overlay };
-
-/** The families whose pictures say more than the space-time diagram. */
-const LEADING = ["hierarchy"];
+/** If a run has several families, the first that has a picture opens the page. */
+const VIEWS = { hierarchy, auction, bundles, maelstrom, consensus, broadcast, membership, gossip, coded, models, delivery, overlay };
 
 /**
- * The sections with which a page is `leading`, and the `others`. `work` is the data of the work ledger by kind, or null if the
- * run folder has no work_units.csv.
+ * The picture with which a page is `leading`, if there is one, and the `others`: a section for each family. `work` is the data
+ * of the work ledger by kind, or null if the run folder has no work_units.csv.
  */
 export function families(outcomes, trace, faults, work) {
-  const sections = (lead) => Object.entries(outcomes).filter(([family]) => LEADING.includes(family) === lead).map(([family, outcome]) =>
-    VIEWS[family] ? VIEWS[family](outcome, trace, faults, work) : section(`Outcome: ${family}`, facts(outcome)));
-  return { leading: sections(true), others: sections(false) };
+  let leading = null;
+  // A view passes its own pictures through this function, which keeps those of the first view.
+  const lead = (...content) => {
+    const pictures = content.flat().filter(Boolean);
+    if (leading || !pictures.length) return pictures;
+    leading = h("div", { class: "lead" }, pictures);
+    return null;
+  };
+  const present = Object.keys(VIEWS).filter((family) => family in outcomes);
+  const sections = new Map(present.map((family) => [family, VIEWS[family](outcomes[family], { trace, faults, work, lead })]));
+  return { leading, others: Object.entries(outcomes).map(([family, outcome]) => sections.get(family) ?? section(`Outcome: ${family}`, facts(outcome))) };
 }

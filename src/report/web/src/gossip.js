@@ -22,7 +22,7 @@ function coverageCurve(steps) {
 function hopsCurve(receipts) {
   return receipts.length > 1 && curve({
     title: "Receipts by hop count",
-    x: { name: "hops", values: receipts.map((_, i) => i + 1) },
+    x: { name: "hops", isCount: true, values: receipts.map((_, i) => i + 1) },
     y: "receipts",
     lines: [{ name: "receipts", values: receipts }],
   });
@@ -46,10 +46,11 @@ function totals(outcome) {
   return h("dl", {}, rows.filter(Boolean).map(([name, text]) => [h("dt", {}, name), h("dd", {}, text)]));
 }
 
-export function gossip(outcome) {
+export function gossip(outcome, { lead }) {
   const listed = outcome.by_message;
+  const curves = [coverageCurve(outcome.coverage_over_time), hopsCurve(outcome.hops.receipts)];
   return section("Gossip",
-    h("div", { class: "figures" }, coverageCurve(outcome.coverage_over_time), hopsCurve(outcome.hops.receipts)),
+    lead(curves.some(Boolean) && h("div", { class: "figures" }, curves)),
     totals(outcome),
     listed.length < outcome.messages && h("p", { class: "quiet" }, `The table lists the first ${count(listed.length)} messages.`),
     listed.length > 0 && table([

@@ -25,7 +25,7 @@ function summary(outcome) {
   return h("dl", {}, rows.map(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
 }
 
-export function membership(outcome, trace, faults) {
+export function membership(outcome, { faults, lead }) {
   const steps = outcome.series;
   const plot = (title, y, lines) => steps.length > 1 && curve({
     title,
@@ -36,10 +36,11 @@ export function membership(outcome, trace, faults) {
   });
   return section("Membership",
     summary(outcome),
-    h("div", { class: "figures" },
+    lead(steps.length > 1 && h("div", { class: "figures" },
       plot("Members down and listed as dead", "members", { down: "down", listed_dead: "listed as dead, mean over live members" }),
       outcome.false_suspicions + outcome.false_deaths > 0 &&
-        plot("False accusations", "per interval", { false_suspicions: "false suspicions", false_deaths: "false deaths" }),
+        plot("False accusations", "per interval", { false_suspicions: "false suspicions", false_deaths: "false deaths" }))),
+    h("div", { class: "figures" },
       plot("Membership messages", "messages per second", { messages_per_s: "messages" }),
       plot("Membership traffic", "bytes per second", { bytes_per_s: "bytes" })),
     outcome.detections.length > 0 && table([

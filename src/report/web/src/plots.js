@@ -64,7 +64,7 @@ export function rates(title, named, faults, work) {
   const seen = named.filter(([, times]) => times.length);
   if (!seen.length) return null;
   const steps = work?.steps.length ? work.steps : roundSteps(seen.map(([, times]) => times));
-  const lines = seen.map(([name, times]) => ({ name, values: rate(times, steps) }));
+  const lines = seen.map(([name, times, colour]) => ({ name, values: rate(times, steps), colour }));
   return curve({ title, x: stepAxis(steps), y: "per second", lines, faults: spans(faults) });
 }
 
@@ -75,8 +75,17 @@ export const timesOf = (trace, name) => {
   return times;
 };
 
+/** Units that were offered together have a latency that only repeats the time of their completion. */
+function isDiagonal({ latencies, steps }) {
+  const OFFERS_SHARE_MAX = 0.1;
+  if (!latencies) return steps.every((step, i) => i < Math.max(1, OFFERS_SHARE_MAX * steps.length) || step.begun_per_s === 0);
+  const span = (times) => times.reduce((a, b) => Math.max(a, b), -Infinity) - times.reduce((a, b) => Math.min(a, b), Infinity);
+  return span(latencies.map(([end, latency]) => end - latency)) <= OFFERS_SHARE_MAX * span(latencies.map(([end]) => end));
+}
+
 /** From the offer to the completion. `work` is one kind of the work ledger (src/report/work_plots.hpp). */
 export function latencyPlot(title, work, faults) {
+  if (isDiagonal(work)) return null;
   if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms");
   const line = (name, key) => ({ name, values: work.steps.map((step) => (step[key] == null ? null : step[key] / 1e6)) });
   const lines = [line("mean of each interval", "latency_ns"), line("maximum of each interval", "latency_max_ns")];
@@ -99,9 +108,9 @@ export function throughputPlot(title, work, { done, records }, faults) {
   const { steps } = work;
   const last = steps.map((step) => step.begun_per_s > 0).lastIndexOf(true);
   return ratePlot(title, work, [
-    { name: "offered", values: steps.map((step, i) => (i <= last || last === 0 ? step.begun_per_s : null)) },
-    { name: done, values: steps.map((step) => step.done_per_s) },
-    { name: "failed", values: steps.map((step) => step.failed_per_s) },
-    ...recordLines(work, records),
+    { name: "offered", values: steps.map((step, i) => (i <= last || last === 0 ? step.begun_per_s : null)), colour: "--c1" },
+    { name: done, values: steps.map((step) => step.done_per_s), colour: "--good" },
+    { name: "failed", values: steps.map((step) => step.failed_per_s), colour: "--bad" },
+    ...recordLines(work, records).map((line, i) => ({ ...line, colour: i ? "--c6" : "--c5" })),
   ], faults);
 }

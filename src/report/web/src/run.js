@@ -1,4 +1,5 @@
 // The report of one run.
+import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
 import { failureCause, possibleCauses, stuckWork } from "./failure.js";
@@ -13,7 +14,8 @@ import { Trace } from "./trace.js";
 import { count, duration, moment } from "./units.js";
 import { workSections } from "./work.js";
 
-const WORDS = { pass: "PASS", fail: "FAIL", interrupted: "INTERRUPTED" };
+const setup = (texts) => h("dl", { class: "setup", "aria-label": "setup" },
+  Object.entries(texts).map(([name, text]) => h("div", {}, h("dt", {}, name), h("dd", {}, text))));
 
 /** The events that explain the verdict. A click shows one in the space-time diagram. */
 function causes(story, passed, pick) {
@@ -26,6 +28,9 @@ function causes(story, passed, pick) {
     story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")),
     story.picture && picture(story.picture));
 }
+
+const firstDiagram = (story) => h("div", { class: "lead" },
+  h("strong", {}, `The messages of the first ${story.work}`), h("span", { class: "quiet" }, " (its numbered steps are explained below)"), picture(story.picture));
 
 function checksOf(checks) {
   if (!checks.length) return null;
@@ -152,17 +157,21 @@ export function runReport(about) {
   };
   const { movement: travel, ...outcomes } = about.outcome;
   const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, about.work_plots);
-  if (about.map && travel) leading.push(movement(travel, about.map, faults));
+  const map = about.map && travel && movement(travel, about.map, faults);
+  // Without a chart, the picture of an agreement or an auction is its pattern of messages.
+  const leadsWithDiagram = !failed && !leading && story.picture && ["request", "broadcast", "auction"].includes(story.work.split(" ")[0]);
+  const lead = leadsWithDiagram ? firstDiagram(story) : leading;
   const work = workSections(about, trace, faults);
   const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`));
-  const explanation = [story.stuck && stuckWork(story.stuck), causes(story, verdict.verdict === "pass", goTo), about.lost && noReturn(about.lost)];
+  const explanation = [story.stuck && stuckWork(story.stuck), causes(leadsWithDiagram ? { ...story, picture: null } : story, verdict.verdict === "pass", goTo), about.lost && noReturn(about.lost)];
   const results = [work.main, instancesSection(verdict.instances)];
   return [
     h("p", { class: "title" }, verdict.title),
-    h("h1", {}, h("span", { class: `verdict ${verdict.verdict === "pass" ? "good" : "bad"}` }, WORDS[verdict.verdict] || verdict.verdict), " ", story.sentence),
+    h("h1", {}, badge(verdict), " ", story.sentence),
+    setup(about.setup),
     failed && failureCause(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
-    ...(failed ? [notes, explanation, results, leading] : [results, notes, possibleCauses(verdict), leading, explanation]),
+    ...(failed ? [notes, explanation, lead, results, map] : [lead, results, notes, possibleCauses(verdict), map, explanation]),
     trace && faultTimeline(about.faults, trace, about.outcome?.consensus?.changes),
     work.other,
     section("Reproduce this run", commandLine(about.command),

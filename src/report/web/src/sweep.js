@@ -2,6 +2,7 @@
 import { commandButton } from "./command.js";
 import { h, section } from "./dom.js";
 import { axesOf } from "./figure/axes.js";
+import { firstPlot } from "./figure/lines.js";
 import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
 import { table } from "./table.js";
@@ -62,10 +63,22 @@ const correlationSection = (rows) => section("Sampled parameters", table([
   { name: "rank correlation, with its 95% interval", value: (row) => row.value, show: (row) => row.text },
 ], rows, "correlations"));
 
+/** For a sweep that declares none. Numbers, time series and distributions each need a figure of their own. */
+function defaultFigures(sweep, about) {
+  const numbers = sweep.metrics.filter((metric) => !metric.entry_of);
+  const { x, y } = firstPlot(sweep, sweep.parameters); // of the figure with controls
+  const hasFurther = sweep.hasNamedMetrics && !sweep.hasDefaultMetrics && !about.sensitivity && numbers.some((metric) => metric !== x && metric !== y);
+  const hasLines = sweep.parameters.some((axis) => axis.named || axis.sampled) || (hasFurther && sweep.parameters.length > 0);
+  const curves = sweep.series.filter(({ isTime, shape }) => isTime || shape === "histogram").map(({ name }) => ({ x: { metric: name } }));
+  const steps = sweep.series.filter(({ shape }) => shape === "steps");
+  if (steps.length > 0 && !steps.some(({ isTime }) => isTime)) curves.push({ y: steps.map(({ name }) => ({ metric: name })) });
+  if (!curves.length) return hasLines ? [{}] : [];
+  return numbers.length > 0 && sweep.parameters.length > 0 ? [{ hasCurvesBeside: true }, ...curves] : curves;
+}
+
 export function sweepReport(about) {
   const sweep = sweepOf(about);
-  const hasDefault = sweep.parameters.some((axis) => axis.named || axis.sampled) || sweep.series.some(({ shape }) => shape !== "list");
-  const figures = !about.figures.length && hasDefault ? [{}] : about.figures;
+  const figures = about.figures.length ? about.figures : defaultFigures(sweep, about);
   const problems = problemSections(sweep);
   return [
     h('p', {class: 'title'}, about.title),

@@ -1,9 +1,11 @@
 // The failed checks, aborted runs and warnings of a sweep: summarised by cause, and listed by run.
 import { commandButton } from "./command.js";
-import { h, section } from "./dom.js";
+import { h, section, withCode } from "./dom.js";
 import { table } from "./table.js";
+import { count } from "./units.js";
 
 const LABELS_MAX = 20;
+const UNFOLDED_RUNS_MAX = 12;
 
 /** Why a run failed: [cause, detail] for each failed check, or for its status if it has no results. */
 function failuresOf(result) {
@@ -15,7 +17,7 @@ function failuresOf(result) {
 /** The first label of a group, and the others folded away. */
 function labelsOf({ labels }) {
   const [first, ...others] = labels.values();
-  return h("div", {}, first, others.length > 0 &&
+  return h("div", {}, withCode(first), others.length > 0 &&
     h("details", {}, h("summary", {}, `${others.length} more of this kind`), others.slice(0, LABELS_MAX).map((label) => h("p", {}, label)),
       others.length > LABELS_MAX && h("p", {}, "`conclave sweep export` has the others.")));
 }
@@ -56,19 +58,22 @@ function byRun(sweep) {
   const list = (name, texts) => runs.some((run) => texts(run).length) && {
     name,
     value: (run) => texts(run).join(" | "),
-    show: (run) => h("div", {}, texts(run).map((text) => h("div", {}, text))),
+    show: (run) => h("div", {}, texts(run).map((text) => h("div", {}, withCode(text)))),
   };
   const command = h("div", {});
   const untested = runs.some(failed) &&
     h("p", { class: "quiet" }, "A sweep does not test which faults a failure needs. The command that reproduces a run does.");
-  return runs.length > 0 && [untested, command, table([
+  const listed = table([
     ...sweep.parameterColumns((run) => run.point).filter((column) => column.name !== "seed"),
     { name: "seed", value: (run) => (Number.isSafeInteger(Number(run.seed)) ? Number(run.seed) : run.seed) },
     { name: "verdict", value: ({ result }) => (result.status === "ok" ? result.verdict : result.status) },
     list("failures", described),
     list("warnings", (run) => run.result.warnings),
     { name: "reproduce", value: (run) => sweep.commandOf(run), show: (run) => commandButton(sweep.commandOf(run), command) },
-  ].filter(Boolean), runs, "runs")];
+  ].filter(Boolean), runs, "runs");
+  // The sections above have each cause once, so a long list would mostly repeat them.
+  return runs.length > 0 && [untested, runs.length <= UNFOLDED_RUNS_MAX ? [command, listed]
+    : h("details", {}, h("summary", {}, `Show the ${count(runs.length)} runs`), command, listed)];
 }
 
 /** The sections; each is false if it would be empty. */

@@ -6,10 +6,11 @@ const ROWS_MAX = 300;
 const SEEN_AT_ONCE = 12; // fewer rows need no filter
 
 /**
- * `columns` are { name, value(row), unit?, order(row)?, show(row)? }. `value` goes into the CSV file, in `unit`.
+ * `columns` are { name, value(row), unit?, order(row)?, show(row)?, onlyInCsv? }. `value` goes into the CSV file, in `unit`.
  * `order` is the key for sorting and `show` the text or element of the cell; both default to `value`.
  */
-export function table(columns, rows, name) {
+export function table(all, rows, name) {
+  const columns = all.filter((column) => !column.onlyInCsv);
   let order = null;
   let wanted = "";
   const body = h("tbody");
@@ -55,7 +56,7 @@ export function table(columns, rows, name) {
     return cell;
   });
   draw();
-  const asCsv = () => csv([columns.map(({ name, unit }) => (unit ? `${name} [${unit}]` : name)), ...chosen().map((row) => columns.map((column) => column.value(row)))]);
+  const asCsv = () => csv([all.map(({ name, unit }) => (unit ? `${name} [${unit}]` : name)), ...chosen().map((row) => all.map((column) => column.value(row)))]);
   return h("div", {},
     h("div", { class: "tools" },
       rows.length > SEEN_AT_ONCE && h("label", {}, "filter ", h("input", {

@@ -1,4 +1,5 @@
 // The report of two runs: where they diverge, and their results side by side.
+import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
 import { h, section } from "./dom.js";
 import { picture } from "./picture.js";
@@ -34,7 +35,7 @@ export function reportOfTwo({ sentence, runs }) {
   return [
     h("h1", {}, sentence),
     side((run) => [
-      h("p", {}, h("span", { class: `verdict ${run.verdict.verdict === "pass" ? "good" : "bad"}` }, run.verdict.verdict.toUpperCase()), run.story.sentence),
+      h("p", {}, badge(run.verdict), run.story.sentence),
       (run.verdict.cause_test?.summary ?? []).map((line) => h("p", { class: "quiet" }, line)),
       commandLine(run.command)]),
     runs[0].parting && section("First divergence and its causes", side(events)),

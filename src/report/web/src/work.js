@@ -48,7 +48,8 @@ function figureText({ unit, share }, value) {
 /** The main figures of the outcomes and of the traffic. */
 function otherFigures(about) {
   const present = about.main_figures.filter(({ path }) => typeof valueAt(about, path) === "number");
-  return h("p", { class: "main-figures" }, present.map((figure) => `${figure.label} ${figureText(figure, valueAt(about, figure.path))}`).join(" · "));
+  return h("p", { class: "main-figures" }, present.map((figure, i) =>
+    [i > 0 && " · ", h("span", {}, `${figure.label} ${figureText(figure, valueAt(about, figure.path))}`)]));
 }
 
 /** The two parts of the latency that the work ledger measures. A kind whose units never wait has only one. */
@@ -61,28 +62,25 @@ function latencyBreakdown({ work_timing: timings }) {
   ], rows, "latency"));
 }
 
+/** The columns of the console. The CSV file also has each count and the period of measurement. */
 function workTable(about) {
   const rows = Object.entries(about.verdict.work ?? {}).map(([kind, counts]) => ({ kind, ...counts, timing: timingOf(about, kind) }));
-  const units = (name) => ({ name, value: (row) => row[name] ?? 0 });
-  const undone = (name) => ({ ...units(name), show: (row) => h("span", { class: row[name] > 0 ? "bad" : null }, String(row[name])) });
-  const measure = (name, read, text, unit) => {
+  const others = ["failed", "cancelled", "expired", "refused", "open"];
+  const remark = (row, name) => row[name] > 0 && h("div", { class: name === "failed" || name === "open" ? "bad" : "quiet" }, `${row[name]} ${name}`);
+  const measure = (name, read, unit = "ns") => {
     const value = (row) => row.timing && read(row.timing);
-    return { name, unit, value, show: (row) => (value(row) == null ? "–" : text(value(row))) };
+    return { name, unit, value, order: (row) => value(row) ?? -1, show: (row) => (value(row) == null ? "–" : figureText({ unit }, value(row))) };
   };
-  const time = (name, read) => measure(name, read, duration, "ns");
-  const timed = about.main_figures.filter(({ path, unit }) => path.startsWith("performance.") && unit !== "1").map((figure) =>
-    measure(figure.label, (timing) => valueAt({ performance: timing }, figure.path), (value) => figureText(figure, value), figure.unit));
+  const latency = (name, key) => measure(name, (timing) => timing.latency_ns[key]);
   return rows.length > 0 && table([
     { name: "kind", value: (row) => inWords(row.kind) },
-    units("offered"),
-    units("completed"),
-    undone("failed"),
-    ...["cancelled", "expired", "refused"].filter((name) => rows.some((row) => row[name] > 0)).map(units),
-    undone("open"),
-    ...timed,
-    time("worst latency", (timing) => timing.latency_ns.max),
-    time("measured from", (timing) => timing.from_ns),
-    time("until", (timing) => timing.until_ns),
+    { name: "completed", value: (row) => row.completed, show: (row) => h("div", {}, `${row.completed} of ${row.offered}`, others.map((name) => remark(row, name))) },
+    measure("throughput", (timing) => timing.completed_per_s, "1/s"),
+    latency("mean latency", "mean"), latency("median", "p50"), latency("p99", "p99"), latency("worst", "max"),
+    measure("longest gap in service", (timing) => timing.longest_gap_ns),
+    { ...measure("measured from", (timing) => timing.from_ns), onlyInCsv: Object.keys(about.after_warm_up ?? {}).length === 0 },
+    { ...measure("until", (timing) => timing.until_ns), onlyInCsv: true },
+    ...["offered", ...others].map((name) => ({ name, value: (row) => row[name] ?? 0, onlyInCsv: true })),
   ], rows, "work");
 }
 

@@ -68,9 +68,10 @@ function seriesOf(metrics) {
 }
 
 /** Of the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
-export const axesOf = ({ points, parameters, metrics, correlations, has_named_metrics: hasNamedMetrics }) => ({
+export const axesOf = ({ points, parameters, metrics, correlations, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
   points,
   hasNamedMetrics,
+  hasDefaultMetrics,
   correlations,
   all: points.map((_, point) => point).filter((point) => !points[point].skipped),
   parameters: parameters.map((parameter, i) => parameterAxis(parameter, points.map(({ values }) => values[i] ?? UNSET))),

@@ -6,8 +6,8 @@ import { exactly, grouped, shownAs } from "./axes.js";
 const entriesAt = (series, point) => shownAs({ ...series, numeric: true, stored: series.entries.map(({ estimates }) => estimates[point]) });
 
 /**
- * Each value of a time series holds for its step. The last step of a run can be too short for a rate, so the curve ends
- * before that of the shortest run. Without an `x`, the entries are counted from 0.
+ * Each value of a time series holds for its step, which needs the next time as its end. All runs have that time until one is
+ * cut off, because report/finished_steps.hpp extends the finished ones. Without an `x`, the entries are counted from 0.
  */
 function timelineCurve(x, y, point) {
   const places = {};

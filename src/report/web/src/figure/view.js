@@ -11,6 +11,17 @@ const OUTSIDE = "outside an axis";
 const PANEL_VALUES_MAX = 16;
 const MARKS = ["saturated", "failed", "incomplete"];
 
+/** The metrics of a figure without `y`: all that the sweep file names. Its default metrics are too many for that. */
+function defaultMetrics(sweep, numbers, x, first) {
+  if (!sweep.hasNamedMetrics || (first && sweep.hasDefaultMetrics)) return [];
+  const others = (numbers.length ? numbers : sweep.metrics).filter((metric) => metric !== first && (x.isParameter || metric.name !== x.name));
+  return sweep.hasDefaultMetrics ? others.slice(0, DEFAULT_METRICS_MAX) : first ? [first, ...others] : others;
+}
+
+/** The number of metrics that are on none of the axes. A series counts as one. */
+const omittedCount = (sweep, numbers, axes) =>
+  numbers.concat(sweep.series).filter(({ name }) => !axes.some((axis) => !axis.path && (axis.entry_of || axis.name) === name)).length;
+
 /** The choices of viewOf() for an entry of `figures`, with defaults for all that it omits; or else { problem }. */
 export function choicesOf(sweep, figure) {
   const parameter = (path) => sweep.parameters.find((axis) => axis.path === path);
@@ -25,7 +36,8 @@ export function choicesOf(sweep, figure) {
     const given = (axis) => ({ ...seriesOf(axis), ...axis });
     const histogram = !named.length && !sweep.series.some(({ isTime }) => isTime) && sweep.series.find(({ shape }) => shape === "histogram");
     const curves = curveChoices(sweep, figure.x ? given(figure.x) : histogram || undefined, figure.y?.map(given), points);
-    return curves.ys.length ? { ...shared, ...curves, along: unordered(sweep, []) } : { problem: "a timeline needs a second series as its `y`" };
+    if (!curves.ys.length) return { problem: "a timeline needs a second series as its `y`" };
+    return { ...shared, ...curves, along: unordered(sweep, []), omittedMetrics: named.length ? 0 : omittedCount(sweep, numbers, [curves.x, ...curves.ys]) };
   }
   const absent = named.find((axis) => !source(axis));
   if (absent) return { problem: `the figure needs \`${absent.metric ?? absent.parameter}\`, which no run has as a single number` };
@@ -41,12 +53,11 @@ export function choicesOf(sweep, figure) {
   const first = firstPlot(sweep, figure.along ? [parameter(figure.along)] : free.length ? free : sweep.parameters);
   const sampled = figure.x || figure.along ? [] : free.filter((axis) => axis.sampled);
   const x = figure.x ? declared(figure.x) : sampled[0] ?? (figure.y ? first.along : first.x);
-  const defaults = sweep.hasNamedMetrics && (figure.x || x.isParameter)
-    ? (numbers.length ? numbers : sweep.metrics).filter(({ name }) => x.isParameter || name !== x.name) : [];
-  const ys = figure.y?.map(declared) ?? (defaults.length ? defaults.slice(0, DEFAULT_METRICS_MAX) : [first.y]);
+  const defaults = defaultMetrics(sweep, numbers, x, !figure.x && !x.isParameter && first.y);
+  const ys = figure.y?.map(declared) ?? (defaults.length ? defaults : [first.y]);
   return {
     ...shared, x: scaled(x), furtherXs: sampled.slice(1).map(scaled), ys: ys.map(scaled), along: x.isParameter ? x : first.along,
-    omittedMetrics: figure.y ? 0 : (sweep.hasNamedMetrics ? defaults : sweep.metrics).length - ys.length,
+    omittedMetrics: figure.y || figure.hasCurvesBeside ? 0 : omittedCount(sweep, numbers, [x, ...ys]),
   };
 }
 
@@ -125,7 +136,7 @@ export function viewOf(sweep, choices) {
   const caption = [
     meansSentence(drawn, choices),
     "Failed runs count if they have the metric.",
-    x.isTime && "A curve ends before the last step of its shortest run, which may be incomplete.",
+    x.isTime && "A run whose work has ended counts as 0 in later rates. If a run was cut off, the curve ends before its last step.",
     drawn.some((point) => point.saturated) &&
       "At a saturated point the backlog kept growing in at least half of the runs, so its latency depends on their length.",
     ...MARKS.filter((mark) => !curveOf && !marks.includes(mark) && points.some((point) => sweep.points[point][mark]))

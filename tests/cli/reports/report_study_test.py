@@ -1,0 +1,45 @@
+"""The page of a sweep draws all its metrics over their whole time, and lists a repeated warning once."""
+
+import csv
+import io
+import unittest
+
+from report_test import Pages
+from support import OK
+
+RETRIES = """\
+scenario:
+  edition: 4
+  agents:
+    - { group: node, count: 4, stack: [at_least_once, traffic], traffic: { to: server }, workload: { requests: 1 },
+        at_least_once: { timeout: 300ms, factor: 1 } }
+    - { group: server, stack: [at_least_once, traffic] }
+  faults: [{ link: loss, probability: 40% }, { link: loss, from: 100s }]
+  over_time: { every: 100ms }
+parameters: [{ grid: { agents.node.count: [2, 4] } }]
+repetitions: 8
+metrics:
+  time: over_time.messages.steps[].at_s
+  arrivals: over_time.messages.steps[].done_per_s
+  slowest: performance.latency_ns.max
+  sent: metrics.messages_sent
+"""
+
+
+class Study(Pages):
+    def test_finished_runs_count_as_zero_and_a_repeated_warning_is_folded(self) -> None:
+        self.expect(OK, self.conclave("sweep", "run", self.write("s.yaml", RETRIES), "--jobs", 1))
+        self.open(self.report("s.yaml"))
+        self.assertIn("slowest, sent against count", self.text("main"))
+        steps = list(csv.DictReader(io.StringIO(self.exported("arrivals against time", "CSV"))))
+        self.assertEqual({"8"}, {step["number of values"] for step in steps})
+        for count in (2, 4):
+            rates = [float(step["value"]) for step in steps if step["line"] == f"count {count}"]
+            self.assertAlmostEqual(count, 0.1 * sum(rates))
+        self.assertNotIn("`", self.browser.run("[...document.querySelectorAll('td')].map(cell => cell.textContent).join()"))
+        self.assertTrue(self.browser.run("!!document.querySelector('[aria-label=warnings] code')"))
+        self.assertFalse(self.browser.run("document.querySelector('[aria-label=runs]').closest('details').open"))
+
+
+if __name__ == "__main__":
+    unittest.main()
