@@ -10,6 +10,7 @@
 
 #include "core/join_text.hpp"
 #include "core/units.hpp"
+#include "observe/dissemination_causes.hpp"
 #include "observe/served_work.hpp"
 #include "run/judge/fault_log.hpp"
 #include "run/results/report.hpp"
@@ -125,10 +126,9 @@ void remove_stop_at(std::vector<std::string>& causes) {
   }
 }
 
-/// An outcome does not know the stacks either. The defaults of a dissemination layer are derived to reach every peer,
-/// so missed peers point to the options that the scenario gives it, or else to the layer itself.
-void name_dissemination_options(const Scenario& scenario, std::vector<std::string>& causes) {
-  constexpr std::string_view kPlaceholder = "(`overlay`, `stack`)";
+/// The defaults of a dissemination layer are derived to reach every peer. So missed peers point to the options that the
+/// scenario gives it, or else to the layer itself.
+std::string dissemination_settings(const Scenario& scenario) {
   std::set<std::string> names;
   for (const GroupSection& group : scenario.groups)
     for (const auto& layer : group.layers) {
@@ -138,11 +138,15 @@ void name_dissemination_options(const Scenario& scenario, std::vector<std::strin
       else
         for (const Value::Entry& option : layer.written->entries) names.insert(option.key);
     }
-  if (names.empty()) return;
+  if (names.empty()) names.emplace("stack");
   if (scenario.roster.overlays()) names.emplace("overlay");
-  for (std::string& cause : causes)
-    if (const std::size_t at = cause.find(kPlaceholder); at != cause.npos)
-      cause.replace(at, kPlaceholder.size(), fmt::format("(`{}`)", join_text(names, "`, `")));
+  return fmt::format("`{}`", join_text(names, "`, `"));
+}
+
+std::vector<std::string> causes_of_outcome(const Outcome& outcome, const Report& report) {
+  const auto* spreading = dynamic_cast<const DisseminationCauses*>(&outcome);
+  const RunEnd& end = report.result.end;
+  return spreading ? spreading->causes_with(end, dissemination_settings(report.scenario)) : outcome.causes(end);
 }
 
 /// An outcome does not know the checks. Its finding of a violation is a warning unless one of them has examined it.
@@ -188,8 +192,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
     for (const Outcome* outcome : outcomes)
       for (std::string& cause : outcome->delay_causes(end)) report.causes.push_back(std::move(cause));
   for (const Outcome* outcome : outcomes)
-    for (std::string& cause : outcome->causes(end)) report.causes.push_back(std::move(cause));
-  name_dissemination_options(report.scenario, report.causes);
+    for (std::string& cause : causes_of_outcome(*outcome, report)) report.causes.push_back(std::move(cause));
   const std::vector<std::string> losses = losses_in_downtime(ledger);
   report.causes.insert(open || violation ? report.causes.end() : report.causes.begin(), losses.begin(), losses.end());
   report.fault_causes = faults.causes(end.at);

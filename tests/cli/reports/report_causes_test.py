@@ -101,7 +101,7 @@ class Causes(Pages):
         self.open(self.report(self.write("a.yaml", CRASH), "--cause-runs", 0))
         self.assertEqual("Possible causes", self.text("h2"))
         self.assertIn("tolerates 1", self.text("[aria-label='possible causes'] li"))
-        self.assertRegex(self.text("h1 + p"), r"progress requires: .*within: 1s")
+        self.assertRegex(self.text(".setup + p"), r"progress requires: .*within: 1s")
         self.assertEqual(["crash of replica[0]: from 50 ms until the end", "crash of replica[1]: from 70 ms until the end"],
                          self.timeline())
 
@@ -125,7 +125,7 @@ class Causes(Pages):
 
     def test_a_partition_is_one_interval_and_the_dag_opens_there(self):
         self.open(self.report(self.write("a.yaml", PARTITION)))
-        self.assertRegex(self.text("h1 + p + p"), "^The failure needs: partition between")
+        self.assertRegex(self.text(".setup + p + p"), "^The failure needs: partition between")
         self.assertEqual(["jitter: the whole run", "partition between replica[0..1] and replica[2..3]: from 1 s until 5 s"],
                          self.timeline())
         plot = ElementTree.fromstring(self.browser.run(SAVED_SVG))

@@ -249,7 +249,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         self.expect(CHECK_FAILED, self.conclave(*shlex.split(self.text(".command code"))[1:], "--out", "again"))
         verdict = json.loads((self.folder / "again/verdict.json").read_text())
         self.assertEqual(seed, verdict["seed"])
-        self.assertEqual([f"{check['name']} was untested: {check['detail'].removeprefix('nothing was judged: ')}"
+        self.assertEqual([f"{check['name']} was untested: {check['detail'].removeprefix('nothing was judged: ')}".replace("`", "")
                           for check in verdict["checks"] if check["verdict"] != "pass"], failed["failures"].split("\n"))
 
     def test_table_names_the_unit_of_its_values_above_them(self):
