@@ -7,6 +7,12 @@
 
 namespace conclave {
 
+bool CallTime::reads_record(const RecordType& kind) {
+  return FaultTimeline::reads_record(kind) ||
+         is_kind_among<JobSubmitted, TaskStarted, ConversationBegan, ConversationEnded, CallSent, CallEnded,
+                       CallAdmitted, CallRefused>(kind);
+}
+
 void CallTime::observe(const Event& event) {
   total_ = total(event.time);
   last_ = event.time;

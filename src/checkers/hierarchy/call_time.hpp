@@ -20,6 +20,7 @@ class CallTime {
   /// Borrows both. `faults` must have observed each event before this object does.
   CallTime(const Roster& roster, const FaultTimeline& faults) : roster_(roster), faults_(faults) {}
 
+  static bool reads_record(const RecordType& kind);
   void observe(const Event& event);
 
   /// For how long at least one live member has had a conversation. `now` is not before the latest event.

@@ -81,6 +81,11 @@ class Prediction final : public Checker {
         error_(options.error) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests | jobs_->interests(); }
+  bool reads_record(const RecordType& kind) const override {
+    return jobs_.reads_record(kind) || CallTime::reads_record(kind) ||
+           is_kind_among<TaskStarted, TaskResumed, TaskFinished, TaskPreempted, TaskStopped, TaskCreated, TaskSettled,
+                         JobStarted, JobFinished, PerformancePredicted, EstimateExceeded>(kind);
+  }
 
   void observe(const Event& event) override {
     jobs_.observe(event);

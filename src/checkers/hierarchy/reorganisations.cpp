@@ -36,6 +36,10 @@ class Reorganisations final : public Checker {
 
   Reorganisations(const Options& options, const RunFacts& facts) : roster_(facts.roster), options_(options) {}
 
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || is_kind_among<ProfileDeclared, Reorganised>(kind);
+  }
+
   void observe(const Event& event) override {
     if (!roster_.truthful(event.agent) || violation_) return;
     members_ = members_ || event.record->as<ProfileDeclared>();

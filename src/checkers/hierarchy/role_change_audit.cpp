@@ -14,6 +14,11 @@
 
 namespace conclave {
 
+bool RoleChangeAudit::reads_record(const RecordType& kind) {
+  return is_kind_among<FaultInjected, ProfileDeclared, RoleChanged, TaskStarted, TaskResumed, TaskFinished, TaskStopped,
+                       TaskPreempted>(kind);
+}
+
 std::string RoleChangeAudit::observe(const Event& event) {
   if (event.kind != EventKind::emitted || event.record->as<FaultInjected>()) {
     workers_.erase(event.agent);  // its tasks may have ended without an event

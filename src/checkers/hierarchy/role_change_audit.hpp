@@ -20,6 +20,7 @@ class RoleChangeAudit {
  public:
   explicit RoleChangeAudit(const RunFacts& facts) : roster_(facts.roster), estimate_(facts.estimate) {}
 
+  static bool reads_record(const RecordType& kind);
   /// Takes the emitted records and the restarts of truthful agents. Returns what the agent does wrong, or "".
   std::string observe(const Event& event);
 

@@ -22,6 +22,7 @@ class ModelAccounting final : public Checker {
       : roster_(facts.roster), providers_(facts), tracker_(facts), faults_(facts), starts_(facts.roster.size()) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
+  bool reads_record(const RecordType& kind) const override { return is_tracked_record(kind); }
 
   void observe(const Event& event) override {
     tracker_.observe(event);

@@ -20,6 +20,8 @@ class ModelBudgetsHold final : public Checker {
   ModelBudgetsHold(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), providers_(facts), tracker_(facts) {}
 
+  bool reads_record(const RecordType& kind) const override { return is_tracked_record(kind); }
+
   void observe(const Event& event) override {
     tracker_.observe(event);
     const CallChange& change = tracker_->change();

@@ -42,6 +42,10 @@ class ModelLimitsHold final : public Checker {
  public:
   ModelLimitsHold(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), providers_(facts) {}
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<ConversationBegan, CallAdmitted, CallClosed, ProviderStarted>(kind);
+  }
+
   void observe(const Event& event) override {
     any_conversation_ = any_conversation_ || event.record->as<ConversationBegan>();
     if (const auto* admitted = event.record->as<CallAdmitted>()) {

@@ -46,6 +46,7 @@ class ModelProgress final : public Checker {
         tally_(facts, work_->timeline()) {}
 
   EventKinds interests() const override { return work_->interests(); }
+  bool reads_record(const RecordType& kind) const override { return work_.reads_record(kind); }
   void observe(const Event& event) override { work_.observe(event); }
 
   Advisories advisories() const override { return tally_.advisories(); }

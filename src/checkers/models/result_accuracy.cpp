@@ -29,6 +29,9 @@ class ResultAccuracy final : public Checker {
         wrong_most_(options.wrong_most.value_or(Probability::of(options.least ? 1 : 0))),
         results_(facts) {}
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<ResultWanted, TaskCompleted, ResultAccepted, ResultAbandoned>(kind);
+  }
   void observe(const Event& event) override { results_.observe(event); }
 
   Verdict conclude(const RunEnd&) override {

@@ -67,6 +67,10 @@ class ResultSupport final : public Checker {
       all_honest_ = all_honest_ && !(SafetyScope::may_forge(roster_, id) && may_review(roster_.group_of(id)));
   }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<VoteCast, PollClosed, ReviewGiven, ResultAccepted>(kind);
+  }
+
   void observe(const Event& event) override {
     if (violation_ || (!roster_.truthful(event.agent) && !event.record->as<ReviewGiven>())) return;
     dispatch<VoteCast, PollClosed, ReviewGiven, ResultAccepted>(

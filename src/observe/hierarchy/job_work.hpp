@@ -16,6 +16,7 @@ class JobWork final : public Observer {
   explicit JobWork(const RunFacts& facts);
 
   EventKinds interests() const override { return OfferLog::kInterests; }
+  bool reads_record(const RecordType& kind) const override;
   void observe(const Event& event) override;
 
   const WorkAccount& account() const { return account_; }

@@ -14,6 +14,8 @@ namespace {
 /// A misspelt kind silently gets the `default`, and kinds are known only when calls name them.
 class UnusedKinds final : public WarningSource {
  public:
+  bool reads_record(const RecordType& kind) const override { return is_kind_among<AnswerGiven, ReviewGiven>(kind); }
+
   void observe(const Event& event) override {
     dispatch<AnswerGiven, ReviewGiven>(*event.record, [&](const auto& given) { seen_.insert(given.kind); });
   }

@@ -24,6 +24,10 @@ Duration longest_limit_period(const ProviderOptions& provider) {
 
 class CallAdvice final : public WarningSource {
  public:
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<CallRefused, CallSent, CallClosed>(kind);
+  }
+
   void observe(const Event& event) override {
     if (const auto* refused = event.record->as<CallRefused>()) {
       failing_.insert(event.agent);

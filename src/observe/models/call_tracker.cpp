@@ -2,7 +2,17 @@
 
 #include <algorithm>
 
+#include "core/fault_events.hpp"
+#include "words/models/answer_events.hpp"
+#include "words/models/review_inverted.hpp"
+
 namespace conclave {
+
+bool is_tracked_record(const RecordType& kind) {
+  return is_kind_among<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, CallStreamed, ConversationBegan,
+                       ConversationEnded, ConversationPaused, ProviderStarted, AnswerGiven, ReviewGiven, ReviewInverted,
+                       ResultWanted, ResultAccepted, ResultAbandoned, TaskCompleted, FaultInjected>(kind);
+}
 
 void CallTracker::observe(const Event& event) {
   using Stage = TrackedCall::Stage;

@@ -57,11 +57,16 @@ struct CallChange {
   const TrackedConversation* conversation = nullptr;
 };
 
+/// The records that the tracker and all its readers share: those of calls, conversations, answers, results and faults.
+/// A reader that got any other record would find the change() of an earlier event.
+bool is_tracked_record(const RecordType& kind);
+
 class CallTracker final : public Observer {
  public:
   explicit CallTracker(const RunFacts&) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
+  bool reads_record(const RecordType& kind) const override { return is_tracked_record(kind); }
   void observe(const Event& event) override;
 
   /// What the latest emitted event was about.

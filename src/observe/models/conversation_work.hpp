@@ -32,6 +32,7 @@ class ConversationWork final : public Observer {
   explicit ConversationWork(const RunFacts& facts);
 
   EventKinds interests() const override { return OfferLog::kInterests; }
+  bool reads_record(const RecordType& kind) const override { return is_tracked_record(kind); }
   void observe(const Event& event) override;
 
   /// The tasks that are no jobs, polls or auctioned tasks, and the requests that should have become such tasks.

@@ -4,6 +4,10 @@
 
 namespace conclave {
 
+bool UnfundedTasks::reads_record(const RecordType& kind) {
+  return is_kind_among<ConversationBegan, CallEnded, ConversationEnded>(kind);
+}
+
 void UnfundedTasks::observe(const Event& event) {
   const AgentId caller = event.agent;
   if (const auto* began = event.record->as<ConversationBegan>()) {

@@ -16,7 +16,8 @@ class UnfundedTasks {
   /// Borrows the roster.
   explicit UnfundedTasks(const Roster& roster) : roster_(roster) {}
 
-  /// Takes every emitted event.
+  static bool reads_record(const RecordType& kind);
+  /// Takes emitted events.
   void observe(const Event& event);
 
   bool has_task(AgentId owner, TaskKey task) const { return tasks_.contains({owner, task}); }

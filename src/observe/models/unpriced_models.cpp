@@ -16,6 +16,8 @@ namespace {
 
 class UnpricedModels final : public WarningSource {
  public:
+  bool reads_record(const RecordType& kind) const override { return is_kind_among<CallClosed>(kind); }
+
   void observe(const Event& event) override {
     if (const auto* closed = event.record->as<CallClosed>(); closed && closed->cost == 0)
       free_[closed->model].insert(event.agent);

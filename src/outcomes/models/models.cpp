@@ -45,6 +45,7 @@ class ModelsOutcome final : public Outcome {
       : work_(facts), usage_(facts), conversations_(*work_), correctness_(facts), limit_options_(facts) {}
 
   EventKinds interests() const override { return work_->interests(); }
+  bool reads_record(const RecordType& kind) const override { return is_tracked_record(kind); }
 
   void observe(const Event& event) override {
     work_.observe(event);

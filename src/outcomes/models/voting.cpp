@@ -42,6 +42,11 @@ class VotingOutcome final : public Outcome {
     return requesters_.empty() ? std::vector<const WorkAccount*>{} : std::vector{&account_};
   }
 
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || UnfundedTasks::reads_record(kind) ||
+           is_kind_among<PollOpened, PollClosed, ResultAccepted, ResultAbandoned>(kind);
+  }
+
   void observe(const Event& event) override {
     const bool fault = timeline_.observe(event);
     if (is_requester(event.agent)) offers_.observe(event);
