@@ -61,12 +61,14 @@ HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) cons
 
 void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   heartbeats_.note_lag(lag);
-  const std::vector<AgentId> reports = team_.reports();
-  std::set<AgentId> to(reports.begin(), reports.end());
-  if (leads_) to.insert(succession_.electors().begin(), succession_.electors().end());
-  if (elector(view.self) && root_ != kNobody) to.insert(root_);
-  to.erase(view.self), to.erase(place_.manager());
-  if (!to.empty()) out.multicast({to.begin(), to.end()}, share(heartbeat(view, false)));
+  std::vector<AgentId> to = team_.reports();
+  const auto add = [&](AgentId agent) {
+    if (const auto at = std::ranges::lower_bound(to, agent); at == to.end() || *at != agent) to.insert(at, agent);
+  };
+  if (leads_) std::ranges::for_each(succession_.electors(), add);
+  if (elector(view.self) && root_ != kNobody) add(root_);
+  std::erase_if(to, [&](AgentId agent) { return agent == view.self || agent == place_.manager(); });
+  if (!to.empty()) out.multicast(std::move(to), share(heartbeat(view, false)));
   if (place_.manager() != kNobody) out.send(place_.manager(), share(heartbeat(view, true)));
 }
 

@@ -80,6 +80,7 @@ std::unique_ptr<ModelCaller> make_caller(const MemberOptions& options, const Dep
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
       profile_(own_profile(options, deployment)),
+      electors_{deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)},
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       replay_(deployment.estimate.of(deployment.group.agents)),
       clocks_(deployment.estimate),

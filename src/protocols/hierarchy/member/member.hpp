@@ -196,11 +196,12 @@ class HierarchyMember final : public Protocol {
   void on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded, Outbox& out);
   void keep_lease(const View& view, Outbox& out);
   void on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
-  bool elector(AgentId agent) const { return succession_.rank(agent).has_value(); }
+  bool elector(AgentId agent) const { return electors_.contains(agent); }
 
   // Configuration.
   const MemberOptions options_;
   const Profile profile_;
+  const AgentRange electors_;
   const Duration transit_;  ///< the largest one-way latency between members
   ResultReplay replay_;
   const ClockTolerance clocks_;
@@ -211,8 +212,8 @@ class HierarchyMember final : public Protocol {
   AppointmentPtr obeyed_;  ///< from the last charter that it has obeyed; null before the first
   MemberPlace place_;
   ManagerContact contact_;
-  bool teams_ = false;                 ///< leaders of teams exchange work
-  std::map<AgentId, Time> chartered_;  ///< by subordinate: when its latest charter was sent
+  bool teams_ = false;        ///< leaders of teams exchange work
+  AgentMap<Time> chartered_;  ///< by subordinate: when its latest charter was sent
 
   // Tasks.
   Team team_;

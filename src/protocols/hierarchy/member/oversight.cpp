@@ -12,12 +12,13 @@ constexpr std::int64_t kLn10 = 2'302'585;
 }  // namespace
 
 void Oversight::watch(const View& view, AgentId agent, Outbox& out) {
-  if (!on() || agent == view.self || !watches_.try_emplace(agent, Watch{view.now, rules_.beat}).second) return;
+  if (!on() || agent == view.self || watches(agent)) return;
+  watches_[agent] = {view.now, rules_.beat};
   out.set_timer(key(agent), first_wait(agent));
 }
 
 void Oversight::unwatch(AgentId agent, Outbox& out) {
-  if (watches_.erase(agent) > 0) out.cancel_timer(key(agent));
+  if (watches_.erase(agent)) out.cancel_timer(key(agent));
 }
 
 std::vector<AgentId> Oversight::watched() const {

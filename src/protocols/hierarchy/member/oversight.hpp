@@ -9,8 +9,9 @@
 #pragma once
 
 #include <algorithm>
-#include <map>
+#include <vector>
 
+#include "core/agent_map.hpp"
 #include "core/params.hpp"
 #include "core/protocol.hpp"
 
@@ -57,7 +58,7 @@ class Oversight {
  private:
   struct Watch {
     Time last;
-    Duration mean;  ///< of the intervals so far, recent ones counting more
+    Duration mean{};  ///< of the intervals so far, recent ones counting more
     bool suspected = false;
   };
   Duration first_wait(AgentId agent) const;
@@ -65,7 +66,7 @@ class Oversight {
 
   const Rules rules_;
   const std::uint32_t timer_;
-  std::map<AgentId, Watch> watches_;
+  AgentMap<Watch> watches_;
 };
 
 }  // namespace conclave

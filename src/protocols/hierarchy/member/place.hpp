@@ -1,6 +1,7 @@
 // A member's place in the organisation, and its record of the contact with its manager.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -14,6 +15,10 @@ class MemberPlace {
  public:
   /// One list for each subordinate: its node, followed by the nodes of its descendants.
   using Branches = std::vector<std::vector<OrgNode>>;
+  struct BranchHead {
+    AgentId report;
+    std::uint32_t levels;  ///< The depth of its branch, which is 1 for a worker.
+  };
 
   bool placed() const { return !nodes_.empty(); }
   /// The epoch in which the member last took a place.
@@ -23,6 +28,8 @@ class MemberPlace {
   /// The member's own node, followed by the nodes of its descendants.
   const std::vector<OrgNode>& nodes() const { return nodes_; }
   const Branches& branches() const { return branches_; }
+  /// One for each of branches(), in the same order.
+  const std::vector<BranchHead>& heads() const { return heads_; }
   /// True once all subordinates have joined, or `join_within` has expired.
   bool ready() const { return ready_; }
   /// True in a new term until the subordinates have reported the tasks that they hold from earlier terms.
@@ -37,7 +44,14 @@ class MemberPlace {
     manager_ = manager;
     nodes_ = std::move(nodes);
     ready_ = homeless_ = false;
-    return std::exchange(branches_, conclave::branches(nodes_));
+    Branches before = std::exchange(branches_, conclave::branches(nodes_));
+    heads_.clear();
+    for (const std::vector<OrgNode>& branch : branches_) {
+      std::vector<std::uint32_t> depth(branch.size(), 1);
+      for (std::size_t i = 1; i < branch.size(); i++) depth[i] = depth[branch[i].parent] + 1;
+      heads_.push_back({branch[0].holder, std::ranges::max(depth)});
+    }
+    return before;
   }
   void become_ready() {
     ready_ = true;
@@ -49,6 +63,7 @@ class MemberPlace {
   void leave() {
     nodes_.clear();
     branches_.clear();
+    heads_.clear();
     homeless_ = true;
     manager_ = kNobody;
   }
@@ -61,6 +76,7 @@ class MemberPlace {
   bool homeless_ = false;
   std::vector<OrgNode> nodes_;
   Branches branches_;
+  std::vector<BranchHead> heads_;
 };
 
 /// Decides whether a manager that releases this member can have had a reason to suspect it.

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <map>
 
+#include "core/agent_map.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
 
@@ -21,7 +21,7 @@ class Pulse {
   /// which `has` returns false.
   template <class Has>
   Duration lag(Time now, Has&& has) {
-    std::erase_if(lags_, [&](const auto& each) { return !has(each.first); });
+    lags_.erase_if([&](AgentId report) { return !has(report); });
     Duration most = std::max(Duration::zero(), now - due_);
     for (const auto& [report, theirs] : lags_) most = std::max(most, theirs);
     return most;
@@ -36,7 +36,7 @@ class Pulse {
 
  private:
   Time due_;
-  std::map<AgentId, Duration> lags_;  ///< by subordinate: the lag in its latest heartbeat
+  AgentMap<Duration> lags_;  ///< by subordinate: the lag in its latest heartbeat
   std::uint32_t beats_late_ = 0;
 };
 

@@ -50,7 +50,7 @@ Duration HierarchyMember::loan_retry() const {
 
 /// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.
 void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
-  std::erase_if(chartered_, [&](const auto& each) { return !team_.has(each.first); });
+  if (team_.all_joined()) return;
   for (const std::vector<OrgNode>& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
     if (team_.joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;

@@ -22,12 +22,8 @@ void HierarchyMember::press(const View& view, Outbox& out) {
   if (options_.task_timeout.count() == 0) return;
   take_back_loans(view, out);
   // A copy, because an accusation may change the branches.
-  const std::vector<std::vector<OrgNode>> branches = place_.branches();
-  for (const std::vector<OrgNode>& branch : branches) {
-    const AgentId report = branch[0].holder;
-    std::vector<std::uint32_t> depth(branch.size(), 1);
-    for (std::size_t i = 1; i < branch.size(); i++) depth[i] = depth[branch[i].parent] + 1;
-    const std::uint32_t levels = *std::max_element(depth.begin(), depth.end());
+  const std::vector<MemberPlace::BranchHead> heads = place_.heads();
+  for (const auto [report, levels] : heads) {
     const Duration most = repeated(options_.task_timeout, levels);
     if (const std::optional<TaskName> name = team_.check_silence(view, report, most, levels)) {
       accuse(view, report, std::string(kKeptTooLong), *name, out);

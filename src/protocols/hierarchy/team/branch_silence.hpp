@@ -6,7 +6,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <vector>
 
@@ -54,7 +53,5 @@ class BranchSilence {
   std::optional<std::vector<TaskName>> pending_;  ///< the tasks that it has had ever since it was suspected
   Time pending_until_;
 };
-
-struct BranchSilences : std::map<AgentId, BranchSilence> {};
 
 }  // namespace conclave

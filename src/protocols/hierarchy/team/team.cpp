@@ -9,7 +9,11 @@
 namespace conclave {
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
-  std::map<AgentId, Report> before = std::exchange(reports_, {});
+  AgentMap<Report> before = std::exchange(reports_, {});
+  std::set<AgentId> heads;
+  for (std::size_t i = 1; i < nodes.size(); i++)
+    if (nodes[i].parent == 0) heads.insert(nodes[i].holder);
+  for (const AgentId head : heads) reports_[head].agent = head;
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
@@ -18,8 +22,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   for (std::uint32_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
     branch[i] = node.parent == 0 ? node.holder : branch[node.parent];
-    Report& report = reports_[branch[i]];
-    report.agent = branch[i];
+    Report& report = reports_.at(branch[i]);
     report.members++;
     if (node.parent == 0) report.link = node.link;
     if (node.skills == 0) continue;
@@ -33,15 +36,15 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   note_branches(nodes, branch);
   for (auto& [agent, old] : before) {
     const auto still = reports_.find(agent);
-    if (silences_ && !kept.contains(agent)) (*silences_)[agent].excuse(view.now);
     if (still == reports_.end()) {
-      note_answer(agent);
       for (const auto& [name, given] : old.given) {
         given_--, moved_ += volume(*given.order);
         wait_again(given);
       }
       continue;
     }
+    if (checks_silence_ && !kept.contains(agent)) silence_of(old)->excuse(view.now);
+    still->second.silence = std::move(old.silence);
     still->second.missed = std::move(old.missed);
     still->second.overdue = std::move(old.overdue);
     // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
@@ -108,6 +111,7 @@ void Team::disband() {
 
 std::vector<AgentId> Team::reports() const {
   std::vector<AgentId> all;
+  all.reserve(reports_.size());
   for (const auto& [agent, report] : reports_) all.push_back(agent);
   return all;
 }

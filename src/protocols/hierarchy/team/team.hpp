@@ -35,6 +35,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/agent_map.hpp"
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
@@ -44,8 +45,8 @@
 
 namespace conclave {
 
+class BranchSilence;
 class ExpectedRoles;
-struct BranchSilences;
 struct HierarchyLoad;
 
 class Team {
@@ -250,35 +251,38 @@ class Team {
     AgentId maker = kNobody;  ///< the report that has delivered it
   };
   struct Report {
+    // Every heartbeat reads these, so they are adjacent.
     AgentId agent = kNobody;
-    std::uint32_t members = 0;                 ///< below it and itself, as planned
-    std::uint32_t workers = 0;                 ///< likewise
-    std::uint64_t link = 0;                    ///< bits a second; 0 if unknown
-    std::vector<std::uint32_t> by_kind;        ///< workers for each kind of task
-    std::vector<std::uint32_t> given_by_kind;  ///< in cores
-    std::uint64_t given_cores = 0;
-    /// In cores, by priority and kind, for priorities above 0.
-    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> given_by_priority;
-    std::map<TaskName, Given> given;
-    std::set<TaskName> missed;                   ///< that it has kept too long
-    std::vector<TaskName> inherited;             ///< that it has by the order of somebody else
-    std::set<TaskName> returned;                 ///< on request, since it last had no task
-    std::map<TaskName, std::uint32_t> obsolete;  ///< of those: heartbeats that have listed them since
-    Duration had{};                              ///< work that it has been given so far
-    Duration over{};                             ///< of that, what it has no more
     bool joined = false;
-    std::uint32_t members_joined = 0;
+    bool several_roles = false;              ///< of one of its workers
+    std::uint32_t members = 0;               ///< below it and itself, as planned
+    std::uint32_t workers = 0;               ///< likewise
+    std::uint32_t idle_beats = 0;            ///< heartbeats in a row at which it had an idle worker
+    std::uint32_t load_age = 0;              ///< heartbeats since it has stated its load
+    std::shared_ptr<BranchSilence> silence;  ///< see silence_of()
+    Time other_work_seen{};                  ///< when it last had a task that is not given, overdue or recalled
+    double speed_ratio = 1;                  ///< of its fastest worker to its slowest
+    std::map<TaskName, Given> given;
     std::map<TaskName, Given> overdue;  ///< that it still has, although they wait for others or are done
     std::set<TaskName> recalled;        ///< that it has been told to drop, and may still list
-    Time other_work_seen{};             ///< when it last had a task that is not given, overdue or recalled
-    double speed_ratio = 1;             ///< of its fastest worker to its slowest
-    Time newest_settled{};              ///< the latest `at` of the tasks that it has reported
-    bool several_roles = false;         ///< of one of its workers
-    std::uint32_t idle_beats = 0;       ///< heartbeats in a row at which it had an idle worker
-    std::int64_t hidden_cores = 0;      ///< by which its load exceeds what it was given (load.hpp)
+    std::vector<TaskName> inherited;    ///< that it has by the order of somebody else
+    std::vector<TaskName> borrowed;     ///< that it has, although this manager has given them to another report
+    std::uint64_t given_cores = 0;
+    std::int64_t hidden_cores = 0;  ///< by which its load exceeds what it was given (load.hpp)
     std::vector<std::int64_t> hidden_by_kind;
-    std::vector<TaskName> borrowed;  ///< that it has, although this manager has given them to another report
-    std::uint32_t load_age = 0;      ///< heartbeats since it has stated its load
+    std::vector<std::uint32_t> by_kind;        ///< workers for each kind of task
+    std::vector<std::uint32_t> given_by_kind;  ///< in cores
+
+    std::uint64_t link = 0;  ///< bits a second; 0 if unknown
+    /// In cores, by priority and kind, for priorities above 0.
+    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> given_by_priority;
+    std::set<TaskName> missed;                   ///< that it has kept too long
+    std::set<TaskName> returned;                 ///< on request, since it last had no task
+    std::map<TaskName, std::uint32_t> obsolete;  ///< of `inherited`: heartbeats that have listed them since
+    Duration had{};                              ///< work that it has been given so far
+    Duration over{};                             ///< of that, what it has no more
+    std::uint32_t members_joined = 0;
+    Time newest_settled{};  ///< the latest `at` of the tasks that it has reported
 
     bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
     std::int64_t free_cores() const {
@@ -382,6 +386,8 @@ class Team {
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
   bool waits_at_worker(const Report& report, const Given& given) const;
   bool forgive(TaskName name);
+  /// Null without deadlines.
+  BranchSilence* silence_of(Report& report) const;
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
   void note_size(const Given& given);
   void note_call_time(const Given& given, Duration elapsed);
@@ -420,7 +426,7 @@ class Team {
   std::map<std::uint64_t, Shipment> under_way_;  ///< by transfer
   PendingOrders leaving_;
   std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
-  std::map<AgentId, Report> reports_;
+  AgentMap<Report> reports_;
   Workforce workforce_;
   std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
   AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
@@ -440,7 +446,7 @@ class Team {
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
   Overrun overrun_;
-  std::shared_ptr<BranchSilences> silences_;    ///< null without deadlines
+  bool checks_silence_ = false;                 ///< check_silence() has been called
   std::optional<Time> calls_seen_;              ///< when a subordinate last had a task with model calls
   Duration longest_{};                          ///< that a task was expected to take, or has taken
   std::uint64_t slowest_link_ = UINT64_MAX;     ///< in the team, in bits a second

@@ -104,7 +104,7 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   Report& report = known->second;
   const double factor = kTimesExpected * overrun_.mean();
   for (auto given = report.given.begin(); given != report.given.end();) {
-    const Given late = given->second;
+    const Given& late = given->second;
     Duration allowed = std::max(most, stretched(work_around(report, late), factor));
     for (std::size_t copies = overdue_copies(*late.order); copies > 0; copies--)
       allowed = stretched(allowed, kBackoffPerCopy);
@@ -117,8 +117,9 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
     report.missed.insert(given->first);
     report.overdue.emplace(given->first, late);
     if (!late.over) unsized_.insert(given->first);
+    const Given taken = late;
     given = take(view, report, given);
-    wait_again(late);
+    wait_again(taken);
   }
   return names;
 }
@@ -162,12 +163,17 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   return names;
 }
 
+BranchSilence* Team::silence_of(Report& report) const {
+  if (checks_silence_ && !report.silence) report.silence = std::make_shared<BranchSilence>();
+  return report.silence.get();
+}
+
 std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Duration most, std::uint32_t levels) {
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return std::nullopt;
-  if (!silences_) silences_ = std::make_shared<BranchSilences>();
-  const Report& report = known->second;
-  BranchSilence& silence = (*silences_)[agent];
+  checks_silence_ = true;
+  Report& report = known->second;
+  BranchSilence& silence = *silence_of(report);
   bool busy = false;
   for (const GivenTasks* tasks : {&report.given, &report.overdue})
     for (const auto& [name, given] : *tasks) {
@@ -199,7 +205,8 @@ Duration Team::loan_allowance(const HierarchyDelegate& order, std::uint64_t spee
 }
 
 void Team::note_answer(AgentId agent) {
-  if (silences_) silences_->erase(agent);
+  const auto known = reports_.find(agent);
+  if (known != reports_.end() && known->second.silence) *known->second.silence = {};
 }
 
 void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskName>& held) {
@@ -209,7 +216,7 @@ void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskN
   std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
   std::erase_if(report.recalled, [&](TaskName name) { return !std::ranges::binary_search(held, name); });
   const auto is_given = [&](TaskName name) { return report.given.contains(name); };
-  if (silences_) (*silences_)[agent].note_heartbeat(view.now, held, std::ranges::any_of(held, is_given));
+  if (checks_silence_) silence_of(report)->note_heartbeat(view.now, held, std::ranges::any_of(held, is_given));
   const auto other_work = [&](TaskName name) {
     return !report.given.contains(name) && !report.overdue.contains(name) && !report.recalled.contains(name);
   };

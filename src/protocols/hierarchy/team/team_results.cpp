@@ -106,7 +106,7 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
     HierarchyRecall recall;
     recall.epoch = given == report.given.end() ? epoch : given->second.order->epoch;
     recall.names = {name};
-    if (silences_) (*silences_)[agent].note_recall(view.now);
+    if (checks_silence_) silence_of(report)->note_recall(view.now);
     if (given != report.given.end()) take(view, report, given);
     if (!rules_.recalls) report.recalled.insert(name);
     out.send(agent, share(std::move(recall)));
@@ -122,7 +122,7 @@ void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& 
       for (auto each = tasks->lower_bound({job, 0}); each != tasks->end() && each->first.job == job; ++each)
         recall.names.push_back(each->first);
     if (recall.names.empty()) continue;
-    if (silences_) (*silences_)[agent].note_recall(view.now);
+    if (checks_silence_) silence_of(report)->note_recall(view.now);
     report.overdue.erase(report.overdue.lower_bound({job, 0}), report.overdue.lower_bound({job + 1, 0}));
     if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());
     out.send(agent, share(std::move(recall)));

@@ -129,7 +129,7 @@ void Team::replace_lost(const View& view, AgentId agent, const std::vector<TaskN
     while (listed != held.end() && *listed < name) ++listed;
     if ((listed != held.end() && *listed == name) || given.transfer > 0 || given.waits || given.at >= before) continue;
     given.resent_for += view.now - given.at;  // the deadline runs on, because the subordinate may drop its results
-    if (silences_) (*silences_)[agent].note_retransmission(view.now);
+    if (checks_silence_) silence_of(known->second)->note_retransmission(view.now);
     given.at = view.now;
     hand_over(agent, given, epoch, out);
   }
