@@ -74,6 +74,8 @@ REMOVALS = {
     "a root": Removal("team", crash("member[0..2]"), "assignment_certificate capacity role_holder"),
     "live superiors": Removal("team", crash("member[0..2]", "4s"), "tree", "completion"),
     "ended jobs": Removal("team", "agents.owner.job_owner.job.work=100Gf", "completion prediction job_finality", "tree"),
+    "layers": Removal("team", "agents.owner.job_owner.job.layers=1", "task_precedence", "completion",
+                      ("agents.owner.job_owner.job.layers=2",)),
     "stopped jobs": Removal("hurried", "agents.owner.job_owner.deadline=4s", "job_stop", "tree"),
     "a second message": Removal("stream", "agents.source.workload.requests=1",
                                 "fifo_order key_order causal_order common_order", "conservation"),

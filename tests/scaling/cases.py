@@ -295,7 +295,7 @@ add_fault("auction/selective_deadline", "auction/second_price",
 
 def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
     checks = ["tree", {"completion": {"within": "30s"}}, "assignment_certificate", "capacity", "prediction", "reorganisations",
-              "role_holder", "supervision", "job_finality"]
+              "role_holder", "supervision", "job_finality", "task_precedence"]
     return lambda size, length: world(
         [group("member", size, "hierarchy_member", hierarchy_member={"span": 5, **options}),
          group("owner", 1, "job_owner", workload=workload(2 * length, 3000),

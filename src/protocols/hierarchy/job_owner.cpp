@@ -196,7 +196,7 @@ class JobOwner final : public Protocol {
         script_job(id, recorded ? *recorded : section_, draws_.child(number), roster_, model_.get(), request);
     job.weight = weight_;
     if (deadline_) job.deadline = offers_.counts_from(number, true_time(view)) + *deadline_;
-    out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size()});
+    out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size(), .graph = graph_of_job(job)});
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));
     latest_ = std::max(latest_, id);
@@ -346,7 +346,7 @@ const bool registered =
                                                .instance = {.joins = "members"},
                                                .known_peers = true,
                                                .finite_work = true}}) &&
-    declare_promises("job_owner", {.checks = "completion, job_finality, job_stop", .timers = "retry"});
+    declare_promises("job_owner", {.checks = "completion, job_finality, job_stop, task_precedence", .timers = "retry"});
 
 }  // namespace
 }  // namespace conclave

@@ -10,6 +10,7 @@
 #include <set>
 
 #include "core/user_error.hpp"
+#include "words/hierarchy/job_graph.hpp"
 
 namespace conclave {
 
@@ -319,6 +320,23 @@ HierarchyJob script_job(std::uint64_t id, const JobSection& section, const Strea
 bool has_calls(const HierarchyJob& job) {
   const auto calls = [](const JobTask& task) { return details_of(task).calls.has_value(); };
   return std::ranges::any_of(job.tasks, calls) || std::ranges::any_of(job.later, calls);
+}
+
+std::shared_ptr<const JobGraph> graph_of_job(const HierarchyJob& job) {
+  const auto is_independent = [](const JobTask& task) { return task.after.empty(); };
+  if (job.later.empty() && std::ranges::all_of(job.tasks, is_independent)) return nullptr;
+  auto graph = std::make_shared<JobGraph>();
+  graph->tasks.reserve(job.tasks.size() + job.later.size());
+  for (const JobTask& task : job.tasks) graph->tasks.push_back({.after = task.after});
+  const bool calls_models = has_calls(job);
+  for (const JobTask& task : job.later) {
+    const TaskDetails& details = details_of(task);
+    JobGraph::Task own{task.after, details.creator, calls_models && details.origin != TaskOrigin::created};
+    // Its other inputs come from its ancestors, or from tasks for which these have waited.
+    std::erase_if(own.after, [&](std::uint32_t before) { return graph->tasks[before].creator != own.creator; });
+    graph->tasks.push_back(std::move(own));
+  }
+  return graph;
 }
 
 bool models_review_all(const HierarchyJob& job) {

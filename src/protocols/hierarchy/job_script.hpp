@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -36,6 +37,9 @@ HierarchyJob script_job(std::uint64_t id, const JobSection& section, const Strea
 
 /// True if any task of the script calls a model.
 bool has_calls(const HierarchyJob& job);
+
+/// Null if no task of the script depends on another.
+std::shared_ptr<const JobGraph> graph_of_job(const HierarchyJob& job);
 
 /// True if the job has tasks with calls, and the reviewer's model judges each of them.
 bool models_review_all(const HierarchyJob& job);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,11 +14,15 @@
 
 namespace conclave {
 
+struct JobGraph;
+
 /// An owner has submitted a job.
 struct JobSubmitted : RecordOf<JobSubmitted> {
   static constexpr std::string_view kName = "job_submitted";
   std::uint64_t job = 0;
   std::uint64_t tasks = 0;
+  /// Null if no task depends on another, or the owner does not state it. Not encoded.
+  std::shared_ptr<const JobGraph> graph{};
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("tasks", self.tasks);
