@@ -101,6 +101,7 @@ class JobOwner final : public Protocol {
         model_(options.job_model ? options.job_model->chosen.make(deployment) : nullptr),
         draws_(Stream(deployment.seed, "job").child(deployment.roster.random_key(deployment.self))) {
     const AgentRange members = deployment.roster.find(options.members)->agents;
+    path_ = deployment.estimate.between(members, members);
     for (std::uint32_t i = 0; i < std::min(options.electors, members.count); i++) electors_.push_back(members[i]);
     if (options.weight && has_fair_shares(options, deployment)) weight_ = options.weight->millionths;
   }
@@ -196,7 +197,8 @@ class JobOwner final : public Protocol {
         script_job(id, recorded ? *recorded : section_, draws_.child(number), roster_, model_.get(), request);
     job.weight = weight_;
     if (deadline_) job.deadline = offers_.counts_from(number, true_time(view)) + *deadline_;
-    out.emit(JobSubmitted{.job = job.job, .tasks = job.tasks.size(), .graph = graph_of_job(job)});
+    out.emit(JobSubmitted{
+        .job = job.job, .tasks = job.tasks.size(), .graph = graph_of_job(job), .serial_time = serial_time(job, path_)});
     if (has_calls(job)) out.emit(ResultWanted{.task = task_key(rank_, number)});
     open_[id] = share(std::move(job));
     latest_ = std::max(latest_, id);
@@ -325,6 +327,7 @@ class JobOwner final : public Protocol {
   const std::unique_ptr<JobModel> model_;
   const Stream draws_;
   std::optional<std::uint64_t> weight_;
+  PathEstimate path_;  ///< between the members
   std::vector<AgentId> electors_;
   std::map<std::uint64_t, HierarchyJobPtr> open_;
   std::map<std::uint64_t, PlannedStop> stops_;  ///< of open jobs

@@ -192,6 +192,26 @@ JobSize size_of_job(const JobSection& section) {
   return size;
 }
 
+Duration serial_time(const HierarchyJob& job, const PathEstimate& path) {
+  constexpr double kAmountMax = 1e18;
+  const auto script_task = [&](std::size_t number) -> const JobTask& {
+    return number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()];
+  };
+  const std::size_t tasks = job.tasks.size() + job.later.size();
+  double flops = 0, bytes = 0;
+  for (std::size_t number = 0; number < tasks; number++) {
+    const JobTask& task = script_task(number);
+    flops += static_cast<double>(task.actual_flops);
+    bytes += static_cast<double>(task.bytes);
+    for (const std::uint32_t before : task.after) bytes += static_cast<double>(script_task(before).bytes);
+  }
+  const ComputeSpeed speed = path.receivers.speed.flops > 0 ? path.receivers.speed : PredictionFacts().speed;
+  const Duration work = work_time(static_cast<std::uint64_t>(std::min(flops, kAmountMax)), speed.flops);
+  const Duration data = path.message({.bytes = static_cast<std::uint64_t>(std::min(bytes, kAmountMax))});
+  const MessageEstimate order{.bytes = kOrderBytes, .signatures = 1};
+  return std::min(kLongestDuration, work + data + repeated(path.round_trip(order, order), tasks));
+}
+
 PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker) {
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const MessageEstimate result{.bytes = 2 * kOrderBytes, .signatures = 1};

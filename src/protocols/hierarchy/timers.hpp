@@ -17,6 +17,9 @@ struct JobSize {
 };
 JobSize size_of_job(const JobSection& section);
 
+/// The time for all tasks of a script in turn on the slowest member, if each order, input and result crosses `path`.
+Duration serial_time(const HierarchyJob& job, const PathEstimate& path);
+
 PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker);
 
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation);

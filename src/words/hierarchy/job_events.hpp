@@ -23,6 +23,8 @@ struct JobSubmitted : RecordOf<JobSubmitted> {
   std::uint64_t tasks = 0;
   /// Null if no task depends on another, or the owner does not state it. Not encoded.
   std::shared_ptr<const JobGraph> graph{};
+  /// The time for all its tasks in turn on the slowest member, with their messages and data; 0 if unknown. Not encoded.
+  Duration serial_time{};
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("tasks", self.tasks);
