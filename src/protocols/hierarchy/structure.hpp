@@ -30,6 +30,11 @@ struct Choices<StructureKind> {
 };
 std::string_view name(StructureKind kind);
 
+/// True if all tasks go to the leaders of teams at once, and these exchange them.
+constexpr bool has_teams(StructureKind kind) {
+  return kind == StructureKind::teams || kind == StructureKind::hybrid;
+}
+
 struct Shape {
   StructureKind kind{};
   std::vector<std::uint32_t> parent;  ///< by position; the root is its own

@@ -73,8 +73,7 @@ Shape expected_shape(const MemberOptions& options, std::uint32_t members) {
 
 /// True if the root may give out all tasks at once.
 bool may_lack_window(const MemberOptions& options) {
-  return options.structure == StructureKind::teams || options.structure == StructureKind::hybrid ||
-         options.structure == StructureKind::best;
+  return has_teams(options.structure) || options.structure == StructureKind::best;
 }
 
 /// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders.

@@ -115,6 +115,16 @@ class UpperBound {
         if (may_do(node, kind)) slowest_[kind] = std::max(slowest_[kind], 1 / speed_at(node, kind));
   }
 
+  /// A worker whose window is full idles only while all these tasks travel. So each task costs it at most its round
+  /// trip over the size of the window, which counts as work at the highest speed.
+  void add_waits_for_orders() {
+    std::map<std::uint32_t, double> fastest;  // by kind
+    for (const auto& [kind, work] : work_)
+      for (const OrgNode& node : nodes_)
+        if (may_do(node, kind)) fastest[kind] = std::max(fastest[kind], speed_at(node, kind));
+    for (const JobTask& task : tasks_) work_[task.kind] += round_trip() / limits_.window * fastest[task.kind];
+  }
+
   /// All tasks in turn, each on the slowest qualified worker. It holds for any order, since some task always advances.
   double seconds_in_turn() const {
     // A task may be lent to another team. A long one is computed in pieces, each of which ends with an input.
@@ -135,10 +145,8 @@ class UpperBound {
       times.push_back(most_flops(task) * slowest_.at(task.kind));
       longest = std::max(longest, times.back());
     }
-    // With direct data, a task also waits for a request to the root, the root's to the holder, and the input.
-    const double trips = seconds(limits_.hop) * (2 * levels_ + (facts_.direct_data ? 3 : 0));
     const double window = nodes_.size() == 1 ? 0 : longest * (limits_.window - 1);
-    for (double& time : times) time += window + trips;
+    for (double& time : times) time += window + round_trip();
     return waiting() + heaviest_chain(tasks_, std::move(times)) + traffic();
   }
 
@@ -147,6 +155,8 @@ class UpperBound {
     return static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0);
   }
 
+  /// With direct data, a task also waits for a request to the root, the root's to the holder, and the input.
+  double round_trip() const { return seconds(limits_.hop) * (2 * levels_ + (facts_.direct_data ? 3 : 0)); }
   bool has_role(std::uint32_t kind) const { return kind < 32 && (held_ >> kind & 1); }
   bool may_do(const OrgNode& node, std::uint32_t kind) const {
     const bool works = node.skills != 0 && (nodes_.size() == 1 || &node != &nodes_[0]);
@@ -246,11 +256,12 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
 }
 
 Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
-                       const PredictionFacts& facts, bool planned, bool ordered) {
+                       const PredictionFacts& facts, bool planned, bool ordered, bool waits) {
   if (std::ranges::any_of(tasks, [](const JobTask& task) { return task.details.has_value(); })) return {};
   const auto works = [](const OrgNode& node) { return node.skills != 0; };
   if (nodes.size() == 1 ? !works(nodes[0]) : std::none_of(nodes.begin() + 1, nodes.end(), works)) return {};
-  const UpperBound bound(tasks, nodes, facts, planned);
+  UpperBound bound(tasks, nodes, facts, planned);
+  if (waits) bound.add_waits_for_orders();
   const double most = std::min(bound.seconds_in_turn(), ordered ? kUnlimited : bound.seconds_most());
   return whole_nanoseconds(most) + Duration(1);
 }

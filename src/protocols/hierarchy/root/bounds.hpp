@@ -15,9 +15,9 @@ Duration least_makespan(const std::vector<JobTask>& tasks, const std::function<b
                         const Profiles& profiles, const std::vector<RoleSection>& roles, const PredictionFacts& facts,
                         const std::function<double(const std::vector<double>&)>& critical_path);
 
-/// `planned` says that the workers of the tasks are fixed in advance, and `ordered` that their order is too. Zero if
-/// there is no bound.
+/// `planned` says that the workers of the tasks are fixed in advance, and `ordered` that their order is too. With
+/// `waits`, it allows for workers that wait for orders. Zero if there is no bound.
 Duration most_makespan(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes,
-                       const PredictionFacts& facts, bool planned, bool ordered);
+                       const PredictionFacts& facts, bool planned, bool ordered, bool waits = false);
 
 }  // namespace conclave

@@ -1,8 +1,10 @@
 #include "protocols/hierarchy/root/prediction.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <optional>
+#include <queue>
 #include <set>
 #include <tuple>
 
@@ -45,6 +47,28 @@ class SharedLink {
   Duration now_{};
 };
 
+/// The tasks that a worker has been given. Each keeps its place in the window until its result has reached the queue.
+class WorkerWindow {
+ public:
+  explicit WorkerWindow(std::size_t places = 1) : places_(places) {}
+
+  /// Takes a place for a task. Returns when the queue learns that it is free, or nothing if it has never been used.
+  std::optional<Time> take() {
+    if (freed_.size() < places_) return std::nullopt;
+    const Time first = freed_.top();
+    freed_.pop();
+    return first;
+  }
+  void free_at(Time time) { freed_.push(time); }
+
+  /// The sum of the worker's waits for orders if all routes are the slowest, without the effects of one on the next.
+  Duration worst_wait{};
+
+ private:
+  std::size_t places_;
+  std::priority_queue<Time, std::vector<Time>, std::greater<>> freed_;
+};
+
 class Forecast {
  public:
   Forecast(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
@@ -52,6 +76,7 @@ class Forecast {
       : tasks_(tasks),
         plan_(plan),
         facts_(facts),
+        at_team_leaders_(queue.at_team_leaders),
         rank_(urgencies.empty() ? upward_ranks(tasks, nodes, facts) : urgencies),
         successors_(tasks.size()),
         followers_(tasks.size(), kNoTask),
@@ -74,6 +99,7 @@ class Forecast {
       if (facts.direct_data) hosts_[node.holder] = node.machine != 0 ? node.machine : (std::uint64_t{1} << 32) + i;
       if (!specialist) depths_[branch[i]] = std::max(depths_[branch[i]], depth[i]);
       busy_[node.holder] = Duration::zero();
+      windows_.emplace(node.holder, std::size_t{facts.limits.window} * node.cores);
       cores_ += node.cores, speed_ += speed * node.cores, fastest_ = std::max(fastest_, speed);
     }
     for (const auto& [each, levels] : depths_) branches_.push_back(each), even_ &= levels == depths_.begin()->second;
@@ -86,6 +112,12 @@ class Forecast {
     roles_.emplace(nodes, nullptr);
     stated_order_ = stated_order;
   }
+
+  /// Lets a task start only when its order can have arrived. Otherwise run() only notes such waits.
+  void keep_windows() { keeps_windows_ = true; }
+  bool has_waits() const { return has_waits_; }
+  /// The largest WorkerWindow::worst_wait per core.
+  Duration worst_wait() const { return worst_wait_; }
 
   PerformancePredicted run() {
     for (std::uint32_t i = 0; i < tasks_.size(); i++) {
@@ -162,8 +194,27 @@ class Forecast {
     return passed;
   }
 
-  void assign(std::uint32_t task, const Workforce::Choice& chosen, Duration at) {
+  /// Gives the task a place in its worker's window, and returns when it ends.
+  Time enter_window(std::uint32_t task, const Workforce::Choice& chosen) {
+    const std::uint32_t levels = at_team_leaders_ ? 1 : depths_.at(chosen.branch);
+    const auto one_way = [&](std::uint64_t bytes) { return trip(levels, bytes) + transfer(bytes); };
+    WorkerWindow& window = windows_.at(chosen.worker);
+    Duration wait{};
+    if (const std::optional<Time> freed = window.take()) {
+      wait = *freed + one_way(facts_.direct_data ? 0 : bytes_to(task, chosen.branch)) - (chosen.done - chosen.takes);
+      const Duration detour = std::max(Duration(), facts_.limits.hop - facts_.latency - facts_.message) * 2 * levels;
+      window.worst_wait = std::min(kLongestDuration, window.worst_wait + std::max(Duration(), wait + detour));
+      worst_wait_ = std::max(worst_wait_, window.worst_wait / workforce_.cores(chosen.worker));
+      has_waits_ = has_waits_ || wait > Duration();
+    }
+    const Time done = chosen.done + (keeps_windows_ ? std::max(wait, Duration()) : Duration());
+    window.free_at(done + one_way(bytes_up(task)));
+    return done;
+  }
+
+  void assign(std::uint32_t task, Workforce::Choice chosen, Duration at) {
     const bool alone = depths_.begin()->second == 0;
+    if (!alone) chosen.done = enter_window(task, chosen);
     if (roles_) roles_->note_task(chosen.worker, role_of(task) & workforce_.kind(chosen.worker).skills, chosen.done);
     const std::uint32_t depth = depths_.at(chosen.branch);
     if (const std::uint64_t bytes = bytes_to(task, chosen.branch); !alone && !facts_.direct_data && bytes > kBulkBytes)
@@ -303,6 +354,7 @@ class Forecast {
   const std::vector<JobTask>& tasks_;
   const std::vector<AgentId>& plan_;
   const PredictionFacts facts_;
+  const bool at_team_leaders_;
   const std::vector<Duration> rank_;
   std::vector<std::vector<std::uint32_t>> successors_;
   std::vector<std::uint32_t> followers_;          ///< by task: the next one on its planned worker
@@ -329,6 +381,10 @@ class Forecast {
   std::uint64_t messages_ = 0;
   std::optional<ExpectedRoles> roles_;  ///< see keep_roles()
   StatedOrder stated_order_{};
+  std::map<AgentId, WorkerWindow> windows_;
+  bool keeps_windows_ = false;
+  bool has_waits_ = false;
+  Duration worst_wait_{};
 };
 
 /// If all workers are equally able at all roles, it does not matter which of them switch.
@@ -345,16 +401,34 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
                              const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
                              const PredictionQueue& queue) {
-  PerformancePredicted predicted = Forecast(tasks, nodes, facts, plan, urgencies, queue).run();
-  if (plan.empty() && !facts.limits.any_worker && nodes.size() > 1 && has_unequal_switching(nodes)) {
-    constexpr std::int64_t kResolution = 20;  // a difference below 5% is within the error of either forecast
+  // A difference below these shares, 5% and 2%, is within the error of either forecast.
+  constexpr std::int64_t kRoleResolution = 20, kWindowResolution = 50;
+  bool keeps_roles = false;
+  const auto refined = [&](bool in_roles, bool in_windows) {
     Forecast forecast(tasks, nodes, facts, plan, urgencies, queue);
-    forecast.keep_roles(nodes, queue.stated_order);
-    const PerformancePredicted in_roles = forecast.run();
-    if (std::chrono::abs(in_roles.makespan - predicted.makespan) > predicted.makespan / kResolution)
-      predicted = in_roles;
+    if (in_roles) forecast.keep_roles(nodes, queue.stated_order);
+    if (in_windows) forecast.keep_windows();
+    return forecast.run();
+  };
+  Forecast plain(tasks, nodes, facts, plan, urgencies, queue);
+  PerformancePredicted predicted = plain.run();
+  if (plan.empty() && !facts.limits.any_worker && nodes.size() > 1 && has_unequal_switching(nodes)) {
+    const PerformancePredicted in_roles = refined(true, false);
+    keeps_roles = std::chrono::abs(in_roles.makespan - predicted.makespan) > predicted.makespan / kRoleResolution;
+    if (keeps_roles) predicted = in_roles;
   }
-  predicted.upper = most_makespan(tasks, nodes, facts, !plan.empty(), !queue.follows.empty());
+  const Duration without_waits = predicted.makespan;
+  if (plain.has_waits())
+    if (const auto waiting = refined(keeps_roles, true);
+        waiting.makespan - without_waits > without_waits / kWindowResolution)
+      predicted = waiting;
+  const auto bound = [&](bool waits) {
+    return most_makespan(tasks, nodes, facts, !plan.empty(), !queue.follows.empty(), waits);
+  };
+  predicted.upper = bound(false);
+  // The tighter bound stands if half of its margin covers all waits for orders.
+  const Duration wait = std::max(plain.worst_wait(), predicted.makespan - without_waits);
+  if (wait > Duration() && wait > (predicted.upper - without_waits) / 2) predicted.upper = bound(true);
   predicted.other_choices = facts.limits.any_worker;
   predicted.epoch = epoch;
   predicted.job = job;

@@ -1,6 +1,7 @@
 // What an organisation is expected to make of a job, computed before it begins: its tasks go down the levels, most
 // urgent first, each to where it is done soonest, and results come up. All data pass the root; what goes out leaves one
-// after the other, what comes in shares the link. Data are not sent twice to the same branch.
+// after the other, what comes in shares the link. Data are not sent twice to the same branch. A worker has at most a
+// window of tasks, so it waits if these are shorter than the round trip of a result and the next order.
 #pragma once
 
 #include <map>
@@ -37,6 +38,7 @@ struct PredictionQueue {
   std::map<AgentId, Duration> backlog{};  ///< by worker: for which other jobs occupy it
   std::vector<std::uint32_t> follows{};   ///< by task: the one before it on its planned worker; empty if in any order
   StatedOrder stated_order{};
+  bool at_team_leaders = false;  ///< ready tasks queue there instead of at the root
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.

@@ -234,20 +234,21 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
     rules.structure = structure;
     return make_plan(root, epoch, profiles_, tasks, rules, incumbency_);
   };
-  const auto makespan_of = [&](std::vector<OrgNode> nodes) {
-    rate(nodes);
+  const auto makespan_of = [&](JobPlan plan) {
+    rate(plan.nodes);
     const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
-    const Duration makespan = expect({}, job, nodes).makespan;
+    const Duration makespan =
+        expect({}, job, plan.nodes, {}, {}, {.at_team_leaders = has_teams(plan.structure)}).makespan;
     return makespan.count() > 0 ? makespan : kLongestDuration;  // nobody works
   };
   const bool open = rules_.structure == StructureKind::best;
   JobPlan wanted = plan_as(open ? StructureKind::tree : rules_.structure);
   if (!latest_job_ || (!open && profiles_.size() > kComparedMost)) return wanted;
-  const Duration expected = makespan_of(wanted.nodes);
+  const Duration expected = makespan_of(wanted);
   std::pair quickest(expected, wanted.structure);
   for (const auto& [structure, text] : Choices<StructureKind>::kNames)
     if (structure < StructureKind::best && structure != wanted.structure)
-      quickest = std::min(quickest, std::pair(makespan_of(plan_as(structure).nodes), structure));
+      quickest = std::min(quickest, std::pair(makespan_of(plan_as(structure)), structure));
   if (open) return quickest.second == wanted.structure ? wanted : plan_as(quickest.second);
   if (quickest.first * 5 <= expected * 4) {
     StructureDesigned designed = *wanted.events.front()->as<StructureDesigned>();
@@ -418,8 +419,8 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
   std::vector<OrgNode> now = nodes;
   rate(now), rate(plan.nodes);
   const HierarchyJob& job = *jobs_.begin()->second.job;
-  const Duration as_is = expect({}, job, now).makespan;
-  const Duration anew = expect({}, job, plan.nodes).makespan;
+  const Duration as_is = expect({}, job, now, {}, {}, {.at_team_leaders = in_teams()}).makespan;
+  const Duration anew = expect({}, job, plan.nodes, {}, {}, {.at_team_leaders = has_teams(plan.structure)}).makespan;
   const Change change{as_is - anew, price_of(plan.nodes.size())};
   const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.count()) * margin.value()));
   return change.gain > change.price + least ? std::optional(change) : std::nullopt;

@@ -96,7 +96,7 @@ class RootOffice {
   /// Most that may report to one: as designed, by itself or by the root before it.
   std::uint32_t span(const std::vector<OrgNode>& nodes) const { return std::max(span_, widest(nodes)); }
   /// Whether leaders of teams exchange work.
-  bool in_teams() const { return structure_ == StructureKind::teams || structure_ == StructureKind::hybrid; }
+  bool in_teams() const { return has_teams(structure_); }
   /// Another root has designed this.
   void note_design(std::uint32_t span, bool teams) {
     span_ = span;

@@ -185,19 +185,22 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
   const TaskFilter ahead = [&](const TaskLedger& other, std::uint32_t task) {
     return &other != &ledger && precedence(other, task) >= least;
   };
-  PredictionQueue queue{.follows = worker_order(plan, job.tasks), .stated_order = timetable_->stated_order(job.job)};
+  PredictionQueue queue{.follows = worker_order(plan, job.tasks),
+                        .stated_order = timetable_->stated_order(job.job),
+                        .at_team_leaders = in_teams()};
   if (ledgers_.size() > 1) queue.backlog = backlog(nodes, progress, ahead);
   PerformancePredicted predicted = expect(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
-    const PerformancePredicted online = expect(epoch, job, nodes, {}, ledger.urgencies(), {.backlog = queue.backlog});
+    const PerformancePredicted online =
+        expect(epoch, job, nodes, {}, ledger.urgencies(), {.backlog = queue.backlog, .at_team_leaders = in_teams()});
     if (online.makespan <= predicted.makespan) predicted = online, plan.workers.clear();
   }
   if (!plan.workers.empty()) timetable_->fix(job.job, plan, queue.follows);
   add_queueing(predicted, ledger, nodes, progress, ahead);
   if (const std::optional<Duration> delay = stream_->delay({ledgers_, *timetable_, progress, nodes, facts_})) {
     constexpr double kResolution = 0.05;  // of the simulation, which leaves out the managers and their links
-    PerformancePredicted simulated = expect(epoch, job, nodes, plan.workers, ledger.urgencies(),
-                                            {.follows = queue.follows, .stated_order = queue.stated_order});
+    queue.backlog.clear();
+    PerformancePredicted simulated = expect(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
     if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
     add_queueing(simulated, ledger, nodes, progress, ahead);
     if (seconds(std::chrono::abs(simulated.makespan - predicted.makespan)) > kResolution * seconds(predicted.makespan))
