@@ -60,9 +60,20 @@ Duration cost_per_message(const PathEstimate& path) {
   return std::max(path.broadcast(kSmallMessage, 2), path.fan_in(kSmallMessage, 2)) - path.message(kSmallMessage);
 }
 
-Shape expected_shape(const MemberOptions& options, std::uint32_t members) {
+/// The longest heartbeat that derive_heartbeat() can choose; 0 if nothing limits it.
+Duration longest_heartbeat(const MemberOptions& options, const Derivation& derivation) {
+  if (derivation.given("heartbeat")) return options.heartbeat;
+  Duration longest = kLongestDuration;
+  if (derivation.given("timeout")) longest = std::min(longest, options.timeout / 4);
+  if (derivation.given("lease")) longest = std::min(longest, options.lease / 4);
+  return longest == kLongestDuration ? Duration() : std::max(longest, options.heartbeat);
+}
+
+/// A longer heartbeat lets the root choose a wider span, so this expects the span for the longest one.
+Shape expected_shape(const MemberOptions& options, std::uint32_t members, const Derivation& derivation) {
   const StructureKind kind = options.structure == StructureKind::best ? StructureKind::flat : options.structure;
-  Shape shape = design(kind, members, options.span, {options.latency, options.message_cost, options.heartbeat});
+  const ManagerCosts costs{options.latency, options.message_cost, longest_heartbeat(options, derivation)};
+  Shape shape = design(kind, members, options.span, costs);
   // Each distant site is designed separately, and is flat while its messages take less than the latency.
   if (kind == StructureKind::tree && options.span == 0 && options.message_cost > Duration()) {
     const std::int64_t flat = std::min<std::int64_t>(members - 1, options.latency / options.message_cost);
@@ -223,7 +234,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   if (group.count < 2) return;
   const PathEstimate path = deployment.estimate.between(group, group);
   derive_planning(options, path, derivation);
-  const Shape shape = expected_shape(options, group.count);
+  const Shape shape = expected_shape(options, group.count, derivation);
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   Duration burst = burst_time(options, path, largest_job(owners));
