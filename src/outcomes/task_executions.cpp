@@ -9,6 +9,7 @@
 #include "words/auction/events.hpp"
 #include "words/execution_note.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -80,9 +81,9 @@ void TaskExecutions::on_task_event(const Event& event) {
   };
   dispatch<TaskStarted, TaskFinished, TaskPreempted, TaskResumed>(
       *event.record, Overload{on_started, on_finished, on_preempted, on_resumed});
-  dispatch<JobAccepted, JobStopped>(*event.record,
-                                    [&](const auto& job) { jobs_ended_.try_emplace(job.job, event.time); });
-  if (const auto* stopped = event.record->as<JobStopped>()) jobs_stopped_.insert(stopped->job);
+  dispatch<JobAccepted, JobStopped, JobAbandoned>(
+      *event.record, [&](const auto& job) { jobs_ended_.try_emplace(job.job, event.time); });
+  dispatch<JobStopped, JobAbandoned>(*event.record, [&](const auto& job) { jobs_stopped_.insert(job.job); });
 }
 
 void TaskExecutions::on_contract_event(const Event& event) {

@@ -25,6 +25,7 @@
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
 #include "words/hierarchy/events.hpp"
+#include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -84,7 +85,7 @@ class Prediction final : public Checker {
   bool reads_record(const RecordType& kind) const override {
     return jobs_.reads_record(kind) || CallTime::reads_record(kind) ||
            is_kind_among<TaskStarted, TaskResumed, TaskFinished, TaskPreempted, TaskStopped, TaskCreated, TaskSettled,
-                         JobStarted, JobFinished, PerformancePredicted, EstimateExceeded>(kind);
+                         JobStarted, JobFinished, PerformancePredicted, EstimateExceeded, JobAbandoned>(kind);
   }
 
   void observe(const Event& event) override {
@@ -97,6 +98,7 @@ class Prediction final : public Checker {
       known_.insert(said->job);
     if (!roster_.truthful(event.agent) || violation_) return;
     unforeseen_.observe(event);
+    if (const auto* abandoned = event.record->as<JobAbandoned>()) abandoned_.insert(abandoned->job);
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
     dispatch<TaskFinished, TaskPreempted, TaskStopped>(*event.record, [&](const auto&) { workers_.end_task(event); });
     dispatch<PerformancePredicted, TaskStarted, JobStarted, JobFinished>(
@@ -148,6 +150,7 @@ class Prediction final : public Checker {
   }
 
   void on_finished(const Event& event, const JobFinished& job) {
+    if (abandoned_.erase(job.job) > 0) return;  // its makespan says nothing about its prediction
     finished_++;
     const auto said = first_.find(job.job);
     if (said == first_.end()) return;
@@ -195,6 +198,7 @@ class Prediction final : public Checker {
   UnforeseenTime unforeseen_;
   std::set<std::uint64_t> known_;
   std::set<std::uint64_t> begun_;
+  std::set<std::uint64_t> abandoned_;
   std::uint64_t finished_ = 0;
   std::int64_t worst_ = 0;
   Violation violation_;

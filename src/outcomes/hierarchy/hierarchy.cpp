@@ -137,9 +137,10 @@ bool is_at_work(const RoleAssigned& role) {
 /// The options of the members that decide who does what, and how failures are handled.
 OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
   OrderedJson out = OrderedJson::object();
-  for (const char* key : {"structure", "span", "scheduler", "job_order", "job_limit", "assignment", "fallback",
-                          "window", "data", "speculate", "electors", "election", "lease", "heartbeat", "detector",
-                          "timeout", "task_timeout", "supervision"}) {
+  for (const char* key :
+       {"structure", "span",    "scheduler",    "job_order",   "job_limit", "assignment", "fallback",
+        "window",    "data",    "speculate",    "electors",    "election",  "lease",      "heartbeat",
+        "detector",  "timeout", "task_timeout", "supervision", "staffing",  "on_failure", "worker_loss_limit"}) {
     const Value* value = options ? options->find(key) : nullptr;
     if (value && value->is_scalar()) out[key] = value->text;
     if (value && value->is_map() && !value->entries.empty())
@@ -244,11 +245,12 @@ class HierarchyOutcome final : public Outcome,
     out["designs"] = designs_;
     out["role_changes"] = role_changes_;
     job_changes_.add_to(out);
+    progress_.policies().add_to(out);
     out["places_taken"] = joins_;
     out["places_shared_ns"] = places_.shared(end.at).count();
     out["stale_refused"] = stale_;
     add_care(out);
-    out["waste"] = waste_.value(designed_ ? unplaced().size() : 0, totals);
+    out["waste"] = waste_.value(wasted_members(), totals);
     out["load_distribution"] = load(end, totals);
     out["definitions"] = {
         {"latency_ns", "from the offer of a job to its report, also for a job that has failed"},
@@ -276,8 +278,9 @@ class HierarchyOutcome final : public Outcome,
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
     figures.add_key(job_changes_.summary());
     figures.add_key(progress_.deadline_summary(end.at));
+    progress_.policies().add_figures(figures, jobs.offered);
     const Job& first = jobs_.begin()->second;
-    if (first.predicted && first.makespan)
+    if (first.predicted && first.makespan && !progress_.policies().is_abandoned(jobs_.begin()->first))
       figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
                                   rounded(*first.makespan), prediction_text(first)));
     figures.add_key(moves_text());
@@ -288,7 +291,7 @@ class HierarchyOutcome final : public Outcome,
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
     if (role_changes_ > 0) figures.add_key(counted(role_changes_, "role change"));
-    waste_.add_figures(figures, designed_ ? unplaced().size() : 0, executions_.totals(end));
+    waste_.add_figures(figures, wasted_members(), executions_.totals(end));
     return figures;
   }
 
@@ -517,6 +520,12 @@ class HierarchyOutcome final : public Outcome,
     for (const auto& [agent, profile] : members_)
       if ((!roles_.contains(agent) || placeless_.contains(agent)) && !off_.contains(agent)) agents.push_back(agent);
     return agents;
+  }
+
+  /// Spares are unplaced on purpose.
+  std::uint64_t wasted_members() const {
+    if (!designed_) return 0;
+    return std::ranges::count_if(unplaced(), [&](AgentId member) { return !progress_.policies().is_spare(member); });
   }
 
   /// Whether the member is alive and in the tree, as far as it knows.

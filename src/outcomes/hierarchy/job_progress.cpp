@@ -22,6 +22,7 @@ JobProgress::JobProgress(const RunFacts& facts)
       estimate_(facts.estimate),
       connectivity_(connectivity_of(facts)),
       work_(facts),
+      policies_(facts, timeline()),
       task_account_({.name = "job_tasks",
                      .definition = "a task of a job, counted once, started by its first execution and ended when a "
                                    "root settles it",
@@ -31,6 +32,7 @@ JobProgress::JobProgress(const RunFacts& facts)
 void JobProgress::observe(const Event& event) {
   work_.observe(event);
   if (event.kind != EventKind::emitted) return;
+  policies_.observe(event);
   note_job_event(event);
   note_organisation_event(event);
 }
@@ -296,6 +298,10 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
       {kCreationLimitReached,
        "failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
        "or more tasks on average may never end"},
+      {kJobAbandoned, "were stopped because another task of their job had failed (`on_failure`)"},
+      {kWorkerLossLimitReached,
+       fmt::format("failed because they had lost too many workers; {} (`worker_loss_limit`, `timeout`)",
+                   policies_.lost_workers_text())},
       {kPredecessorFailed, "failed because a predecessor had failed"}};
   for (const auto& [reason, tasks] : failures_) {
     const auto known = texts.find(reason);
@@ -378,7 +384,7 @@ void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::strin
     causes.push_back(fmt::format("{} of {} concerned members that were up (`timeout`, `heartbeat`)", live_suspects_,
                                  counted(suspicions_, "suspicion")));
   const auto outside = std::count_if(placed_.begin(), placed_.end(), [&](const auto& member) {
-    return !member.second && timeline().live(member.first, end.at);
+    return !member.second && !policies_.is_spare(member.first) && timeline().live(member.first, end.at);
   });
   if (designed_ && outside > 0)
     causes.push_back(fmt::format("{} of {} members were up but outside the tree at the end", outside, placed_.size()));

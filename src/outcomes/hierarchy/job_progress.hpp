@@ -11,6 +11,7 @@
 #include "observe/connectivity.hpp"
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
+#include "outcomes/hierarchy/policy_effects.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/task_events.hpp"
@@ -27,6 +28,7 @@ class JobProgress {
 
   const FaultTimeline& timeline() const { return work_->timeline(); }
   const WorkAccount& jobs() const { return work_->account(); }
+  const PolicyEffects& policies() const { return policies_; }
   const WorkAccount& tasks() const { return task_account_; }
   /// From the workload's request until the owner has the result.
   std::optional<Duration> latency(std::uint64_t job) const;
@@ -89,6 +91,7 @@ class JobProgress {
   const NetworkEstimate& estimate_;
   const Connectivity* connectivity_;  ///< may be null
   WorkView<JobWork> work_;
+  PolicyEffects policies_;
   std::map<std::uint64_t, Job> jobs_;
   std::map<std::string, std::uint64_t> failures_;  ///< by reason
   std::map<std::string, std::string> vacancies_;   ///< by role that has had no holder: the reason

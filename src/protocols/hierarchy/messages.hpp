@@ -220,6 +220,16 @@ struct HierarchyBeat : RecordOf<HierarchyBeat> {
 
 enum class LossReason : std::uint8_t { silent, slow, lied };
 
+/// The tasks that a worker was running when its manager lost it.
+struct LostTasks {
+  std::uint64_t incident = 0;  ///< The manager's number for that loss, which tells a repeated notice from a new one.
+  std::vector<TaskName> names;
+  static void fields(auto& self, auto& field) {
+    field("incident", self.incident);
+    field("names", self.names);
+  }
+};
+
 /// Manager upwards, to the root: one of those who report to me is gone, or should go.
 struct HierarchyLoss : RecordOf<HierarchyLoss> {
   static constexpr std::string_view kName = "hierarchy_loss";
@@ -227,8 +237,10 @@ struct HierarchyLoss : RecordOf<HierarchyLoss> {
   AgentId manager = kNobody;
   AgentId gone = kNobody;
   LossReason reason{};
+  std::optional<LostTasks> running{};  ///< only with `worker_loss_limit`
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
+    optional_part(field, "running", self.running);
     field("manager", self.manager);
     field("gone", self.gone);
     field("reason", self.reason);

@@ -109,5 +109,7 @@ inline constexpr std::string_view kBudgetExhausted = "a budget does not cover it
 inline constexpr const char* kRoleVacant = "nobody holds its role";
 inline constexpr const char* kRetriesExhausted = "given up by those in charge";
 inline constexpr const char* kPredecessorFailed = "what it needs has failed";
+inline constexpr const char* kJobAbandoned = "another task of its job has failed";
+inline constexpr const char* kWorkerLossLimitReached = "it has lost too many workers";
 
 }  // namespace conclave

@@ -184,6 +184,39 @@ def contractors(draft: Draft) -> Case:
                         2 * stop_at * 20 * count * 400 + tasks * 100_000)
 
 
+def with_policies(draft: Draft) -> Case:
+    """The root staffs for a loose deadline. Some jobs have a failing task, and a crash costs at most one further job."""
+    count, jobs, gap = draft.random.choice([8, 16]), 6, 4
+    stops, limit = draft.random.random() < 0.7, draft.random.choice([1, 2])
+    options = {"structure": draft.random.choice(["flat", "tree", "deep", "teams", "best"]), "worker_loss_limit": limit,
+               "staffing": draft.random.choice(["fewest", "fewest", "all"]), "on_failure": "stop_job" if stops else "continue"}
+    draft.features |= {"policies"}
+    draft.add_group("member", count, ["hierarchy_member"], hierarchy_member=options)
+    deadline = 6 + 200 * draft.network.delay
+    job = {"tasks": 12, "layers": draft.random.choice([1, 2]), "work": "1Gf"}
+    for name, requests, written in ("sound", jobs, job), ("failing", 1, {**job, "fails": "100%", "attempts": 1}):
+        draft.add_group(name, 1, ["job_owner"], job_owner={"job": written, "deadline": duration(deadline), "expire": False},
+                        workload={"requests": requests, "start": duration(START), "every": duration(gap)})
+    crashed = add_fault(draft, count, gap * (jobs - 2))
+
+    def oracle(outcome: Json) -> Iterator[str]:
+        result = outcome["hierarchy"]
+        ends = result["job_ends"]
+        yield from expect(ends["completed"] + ends["failed"], jobs + 1, "jobs ended")
+        if ends["failed"] not in (1, 1 + bool(crashed and limit == 1)):
+            yield f"{ends['failed']} jobs failed"
+        yield from expect(result.get("jobs_stopped_by_failure", 0), ends["failed"] * stops, "jobs stopped")
+        if not crashed and not result.get("staffing", {"unmet_choices": 1})["unmet_choices"]:
+            yield from expect(result["deadlines"]["met"], jobs, "deadlines met")
+        yield from losses(result, 12 * jobs)
+
+    stop_at = START + gap * jobs + 3 * deadline + 30
+    checks = ["tree", "role_holder", "job_finality", "capacity", "completion", *["job_stop"] * stops]
+    return draft.finish(f"policies in a {options['structure']} of {count} members", stop_at, checks, oracle,
+                        2 * stop_at * 20 * count * 400 + jobs * 12 * 20_000)
+
+
 def generate(draft: Draft) -> Case:
     draft.network = dataclasses.replace(draft.network, file=None)
-    return contractors(draft) if draft.random.random() < 0.15 else own_workers(draft)
+    kind = draft.random.random()
+    return contractors(draft) if kind < 0.15 else with_policies(draft) if kind > 0.85 else own_workers(draft)

@@ -128,6 +128,10 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
 /// Takes back the tasks of a failed or accused subordinate, and reports the loss. The supervision strategy decides
 /// whether the tasks of other subordinates restart too.
 void HierarchyMember::lose_report(const View& view, AgentId report, LossReason reason, Outbox& out) {
+  std::vector<TaskName> running;
+  // A worker that had already missed a heartbeat when an order left was not lost to that task.
+  if (options_.worker_loss_limit && reason == LossReason::silent)
+    running = team_.running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
   team_.exclude(report);
   const Supervision::Response response = supervision_.lost(view.now, report, rooted());
   for (const AgentId each : response.stop) {
@@ -141,12 +145,29 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
     out.send(each, share(std::move(recall)));
   }
   supervision_.ended(report);
+  if (!running.empty()) blame_tasks(view, report, {response.incident, std::move(running)}, out);
   if (response.escalate) {
     give_up(view, response.incident, out);
   } else {
     out.set_timer({.name = kBackoff, .id = response.incident}, response.backoff);
   }
   tell_loss(view, report, reason, out);
+}
+
+/// Has the root count a lost worker against its tasks. Another manager returns these tasks after its notice, so that
+/// they reach no further worker before the root has decided.
+void HierarchyMember::blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out) {
+  if (rooted()) {
+    office_.count_lost_worker(view, known_, {view.self, worker}, running, team_, out);
+    close_jobs(view, out);
+    return;
+  }
+  lost_tasks_[worker] = running;
+  tell_loss(view, worker, LossReason::silent, out);
+  const auto is_blamed = [&](const HierarchyDelegate& order) {
+    return std::ranges::count(running.names, order.name) > 0;
+  };
+  give_back(view, team_.take_waiting(is_blamed, running.names.size()), out);
 }
 
 void HierarchyMember::resume(const View& view, std::uint64_t incident, Outbox& out) {
@@ -170,6 +191,7 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
   loss.manager = view.self;
   loss.gone = gone;
   loss.reason = reason;
+  if (lost_tasks_.contains(gone)) loss.running = lost_tasks_.at(gone);
   if (place_.manager() != kNobody) return out.send(place_.manager(), share(std::move(loss)));
   if (rooted()) remove(view, gone, view.self, reason, out);
 }
@@ -184,6 +206,10 @@ void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLos
   const std::uint32_t gone = place_of(place_.nodes(), loss.gone);
   if (gone == place_.nodes().size() || gone == 0 || place_.nodes()[place_.nodes()[gone].parent].holder != loss.manager)
     return;
+  if (loss.running) {
+    office_.count_lost_worker(view, known_, {loss.manager, loss.gone}, *loss.running, team_, out);
+    close_jobs(view, out);
+  }
   remove(view, loss.gone, loss.manager, loss.reason, out);
 }
 

@@ -7,6 +7,7 @@
 // - For a new job, the root redesigns if the gain exceeds the cost of the hand-over, at most once per `calm`.
 // - If a role is vacant, the root redesigns if that fills it.
 // - After a failure, a return or a cancellation, the root divides the roles by the remaining work if that pays.
+// - With `staffing: fewest`, the root adds spares if the open jobs would otherwise miss their deadlines.
 // - If a manager is overloaded, the root halves the span.
 //
 // Every change begins an epoch. The electors get a copy of the organisation, in case one of them has to take over.
@@ -104,6 +105,8 @@ void HierarchyMember::found(const View& view, Outbox& out) {
                          .about = *staffing_.waiting().begin(),
                          .forced = true});
     staffing_.clear_waiting();
+  } else {
+    office_.choose_staff(view, {}, team_, out);
   }
   enact(view, office_.found(view, known_, out), out);
 }
@@ -138,12 +141,13 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
     enact(view, std::move(nodes), out);
   }
   found(view, out);  // schedules the redesign if newcomers still wait
+  if (rooted() && place_.ready()) add_spares(view, out);
 }
 
 /// Returns `nodes` with a place for the agent, if a role suits it and a team has room. An agent that lacks only room
 /// goes on the waiting list.
 std::vector<OrgNode> HierarchyMember::with_newcomer(std::vector<OrgNode> nodes, AgentId agent) {
-  const std::uint32_t skills = office_.skills_for(agent, office_.full_roles(nodes));
+  const std::uint32_t skills = office_.is_spare(agent) ? 0 : office_.skills_for(agent, office_.full_roles(nodes));
   if (skills == 0) {
     staffing_.set_waiting(agent, false);
     return nodes;
@@ -180,8 +184,21 @@ void HierarchyMember::reconsider(const View& view, Outbox& out) {
   enact(view, office_.found(view, known_, out), out);
 }
 
+/// Redesigns with more members if the deadlines need them. Returns true if it does.
+bool HierarchyMember::add_spares(const View& view, Outbox& out) {
+  if (!office_.choose_staff(view, place_.nodes(), team_, out)) return false;
+  known_.revision++;
+  out.emit(Reorganised{.epoch = known_, .reason = "a deadline needs more members", .about = kNobody, .forced = true});
+  std::vector<OrgNode> nodes = office_.found(view, known_, out);
+  for (const OrgNode& node : nodes) staffing_.accept(node.holder);
+  staffing_.clear_waiting();
+  enact(view, std::move(nodes), out);
+  return true;
+}
+
 /// Reassigns roles before jobs begin, because they may need a vacant role or another mix of roles than earlier jobs.
 void HierarchyMember::refill_roles(const View& view, Outbox& out) {
+  if (add_spares(view, out)) return;
   if (office_.can_refill(view.self, place_.nodes()))
     return reorganise(view, place_.nodes(), "a job needs a vacant role", kNobody, out);
   const auto change =

@@ -46,6 +46,7 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
       office_.settle(view, known_, *done, team_, out);
     }
     close_jobs(view, out);
+    if (options_.staffing == StaffingPolicy::fewest) call_roll(view, out);  // finds the spares that are alive
   }
   neighbours_changed(view, out);
 }

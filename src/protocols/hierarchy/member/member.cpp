@@ -111,6 +111,9 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       root_(succession_.electors().front()),
       staffing_(options.calm) {
   office_.limit_jobs(options.job_limit);
+  office_.set_policy({.keeps_spares = options.staffing == StaffingPolicy::fewest,
+                      .stops_failed_jobs = options.on_failure == FailurePolicy::stop_job,
+                      .worker_loss_limit = options.worker_loss_limit});
   if (options.switch_roles) labour_.switch_among(options.roles);
   if (options.single_computation) labour_.use_single_computations();
 }
@@ -128,6 +131,8 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
   if (!derivation.given("speculate") && sells_work(deployment.estimate, deployment.group)) options.speculate = false;
   // Calls are usually late because of a rate limit. A copy would wait for the same limit, and be paid for as well.
   if (!derivation.given("speculate") && options.caller) options.speculate = false;
+  // A task that has crashed its worker is late, and each copy would crash another before the loss is counted.
+  if (!derivation.given("speculate") && options.worker_loss_limit) options.speculate = false;
   derive_timers(options, deployment, derivation);
   if (options.caller) note_capped_backoff(*options.caller, derivation);
   options.electors = std::min(options.electors, deployment.group.agents.count);  // the default may be too many

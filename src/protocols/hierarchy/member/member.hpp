@@ -67,6 +67,7 @@ class HierarchyMember final : public Protocol {
   std::vector<OrgNode> with_newcomer(std::vector<OrgNode> nodes, AgentId agent);
   void reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about, Outbox& out);
   void reconsider(const View& view, Outbox& out);
+  bool add_spares(const View& view, Outbox& out);
   void refill_roles(const View& view, Outbox& out);
   void review_roles(const View& view, Outbox& out);
   void divide_roles(const View& view, const RootOffice::Change& change, Outbox& out);
@@ -116,6 +117,7 @@ class HierarchyMember final : public Protocol {
   void send_result(AgentId to, const ResultPtr& result, Outbox& out);
   void give_back(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
   void on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out);
+  void recall_job(const View& view, std::uint64_t job, Outbox& out);
   bool close_jobs(const View& view, Outbox& out);
   std::vector<TaskName> held() const;
   Team new_team() const;
@@ -151,6 +153,7 @@ class HierarchyMember final : public Protocol {
   void on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   void suspect(const View& view, AgentId agent, Outbox& out);
   void lose_report(const View& view, AgentId report, LossReason reason, Outbox& out);
+  void blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out);
   void resume(const View& view, std::uint64_t incident, Outbox& out);
   void give_up(const View& view, std::uint64_t incident, Outbox& out);
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
@@ -232,6 +235,7 @@ class HierarchyMember final : public Protocol {
   Discipline discipline_;
   HeartbeatLog heartbeats_;
   SendQueue send_queue_;
+  AgentMap<LostTasks> lost_tasks_;  ///< by subordinate, for repeated notices of its loss
 
   // State that only electors use.
   Succession succession_;

@@ -18,6 +18,9 @@ void add_plan(Params<MemberOptions>& table) {
   table.add("structure", &O::structure, "shape of the organisation")
       .add("span", &O::span, "subordinates per manager; 0 chooses the best for `latency` and `message_cost`",
            {.most = 1'000'000})
+      .add("staffing", &O::staffing,
+           "use all members, which is the default, or the fewest whose predicted makespan meets the owners' "
+           "`deadline`; the others are spares")
       .add("scheduler", &O::scheduler,
            "decides the order of tasks and their workers; by default `adaptive`, and `heft` for `structure: heft`")
       .add("rebalance", &O::rebalance,
@@ -37,8 +40,8 @@ void add_plan(Params<MemberOptions>& table) {
       .only_if("all_cores is true")
       .add("memory", &O::memory, "memory that each member has for the tasks that it runs at once; unlimited by default")
       .add("speculate", &O::speculate,
-           "give a late task to a second worker as well; false by default with a `caller`, and inside the layer "
-           "`auctioned`")
+           "give a late task to a second worker as well; false by default with a `caller` or a `worker_loss_limit`, "
+           "and inside the layer `auctioned`")
       .add("speculate_after", &O::speculate_after,
            "copy a task only once it is this late. By default there is no such wait, unless the derived `lease` "
            "allows for a queue of results at the root")
@@ -123,6 +126,13 @@ void add_care(Params<MemberOptions>& table) {
       .add("pace", &O::pace,
            "hold back retransmissions, heartbeats and reorganisations while the member's link is congested; false "
            "allows retry storms")
+      .add("on_failure", &O::on_failure,
+           "once a task has failed for good, the job's other tasks go on, which is the default, or the job fails at "
+           "once")
+      .add("worker_loss_limit", &O::worker_loss_limit,
+           "a task fails once this many workers have fallen silent while they ran it. Unlimited by default",
+           {.least = 1})
+      .only_if("heartbeat is not 0s")
       .add("supervision", &O::supervision, "which subordinates' work is restarted when one subordinate is lost")
       .add("restarts", &O::restarts,
            "incidents that a manager tolerates within `period` before it escalates. By default 3, or half of its "
@@ -243,6 +253,37 @@ std::unique_ptr<Scheduler> make_scheduler(const MemberOptions& options, const De
 
 namespace {
 
+/// Why the root cannot predict a makespan for each number of members; empty if it can.
+std::string staffing_obstacle(const MemberOptions& options, const Deployment& deployment) {
+  if (sells_work(deployment.estimate, deployment.group)) return "the layer `auctioned` leaves the work to contractors";
+  const std::string_view scheduler =
+      options.scheduler ? options.scheduler->chosen.name : default_scheduler(name(options.structure));
+  if (scheduler == "adaptive" || scheduler == "earliest_finish") return {};
+  return fmt::format("the scheduler `{}` may place tasks otherwise than the prediction assumes", scheduler);
+}
+
+void check_staffing(const MemberOptions& options, const Deployment& deployment, const Value& written,
+                    Diagnostics& diagnostics) {
+  if (options.staffing != StaffingPolicy::fewest) return;
+  const auto at = written.find("staffing") ? written.find("staffing")->at : written.at;
+  if (const std::string obstacle = staffing_obstacle(options, deployment); !obstacle.empty())
+    diagnostics.error(at, fmt::format("`staffing: fewest` relies on predictions, but {}", obstacle),
+                      "expected `staffing: all`, or own workers under `adaptive` or `earliest_finish`");
+  bool has_owner = false;
+  for (const Group& group : deployment.roster.groups()) {
+    const Value* owner = deployment.estimate.options(group.name, "job_owner");
+    if (option_in<std::string>(owner, "members") != deployment.group.name) continue;
+    has_owner = true;
+    if (!is_given(*owner, "deadline"))
+      diagnostics.error(at,
+                        fmt::format("`staffing: fewest` needs a deadline, and the jobs of `{}` have none", group.name),
+                        "expected `deadline` among the options of its `job_owner`");
+  }
+  if (!has_owner)
+    diagnostics.error(at, "`staffing: fewest` needs a deadline, and no `job_owner` submits jobs to this group",
+                      "expected a group that runs `job_owner` with a `deadline`");
+}
+
 void check_combinations(const MemberOptions& options, const Deployment& deployment, const Value& written,
                         Diagnostics& diagnostics) {
   const auto at = [&](std::string_view key) { return written.find(key) ? written.find(key)->at : written.at; };
@@ -290,6 +331,7 @@ void check_member(const MemberOptions& options, const Deployment& deployment, co
   };
   const std::uint32_t members = deployment.group.agents.count;
   check_combinations(options, deployment, written, diagnostics);
+  check_staffing(options, deployment, written, diagnostics);
   if (options.electors > members && written.find("electors"))
     complain("electors", fmt::format("{} electors in a group of {}", options.electors, members));
   if (options.roles.size() > 31) complain("roles", "more than 31 roles");

@@ -35,6 +35,21 @@ struct Choices<DataPath> {
                                                                      {DataPath::direct, "direct"}};
 };
 
+enum class StaffingPolicy { all, fewest };
+template <>
+struct Choices<StaffingPolicy> {
+  static constexpr std::pair<StaffingPolicy, std::string_view> kNames[] = {{StaffingPolicy::all, "all"},
+                                                                           {StaffingPolicy::fewest, "fewest"}};
+};
+
+/// What becomes of a job once one of its tasks has failed for good.
+enum class FailurePolicy { continue_job, stop_job };
+template <>
+struct Choices<FailurePolicy> {
+  static constexpr std::pair<FailurePolicy, std::string_view> kNames[] = {{FailurePolicy::continue_job, "continue"},
+                                                                          {FailurePolicy::stop_job, "stop_job"}};
+};
+
 struct MemberOptions {
   StructureKind structure = StructureKind::tree;
   std::uint32_t span = 0;
@@ -89,6 +104,9 @@ struct MemberOptions {
   std::optional<bool> demote_managers{};  ///< optional, so that earlier editions keep their resolved scenario
   std::optional<bool> rebalance{};        ///< likewise; true if empty
   std::optional<Duration> speculate_after{};
+  std::optional<StaffingPolicy> staffing{};
+  std::optional<FailurePolicy> on_failure{};
+  std::optional<std::uint32_t> worker_loss_limit{};
   static const ParamTable& params();
 };
 

@@ -132,7 +132,8 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
   team_.reset(view, place_.nodes(), kept);
-  chartered_.erase_if([&](AgentId report) { return !team_.has(report); });
+  const auto has_left = [&](AgentId report) { return !team_.has(report); };
+  chartered_.erase_if(has_left), lost_tasks_.erase_if(has_left);
   // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
   team_.set_window(teams_ && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
   // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be

@@ -175,13 +175,18 @@ void HierarchyMember::give_back(const View& view, const std::vector<OrderPtr>& o
   }
 }
 
-/// Cancels a job for its owner. A lost recall is sent again, because heartbeats still list the closed job's tasks.
-void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out) {
-  if (!leads_ || job >> 32 != index(from) || office_.tell_again(from, job, known_, out)) return;
+/// A lost recall is sent again, because heartbeats still list the closed job's tasks.
+void HierarchyMember::recall_job(const View& view, std::uint64_t job, Outbox& out) {
   team_.recall_job(view, job, known_, out);
   std::vector<TaskName> own = labour_.held();
   std::erase_if(own, [&](TaskName name) { return name.job != job; });
   labour_.drop(view, own, out);
+}
+
+/// Cancels a job for its owner.
+void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out) {
+  if (!leads_ || job >> 32 != index(from) || office_.tell_again(from, job, known_, out)) return;
+  recall_job(view, job, out);
   office_.end_without_result(known_, from, job, false, out);
   close_jobs(view, out);
   staffing_.request_review(office_.open_jobs());
@@ -193,6 +198,7 @@ void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t jo
 bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   const std::vector<ReportPtr> finished = office_.take_finished();
   for (const ReportPtr& report : finished) {
+    if (office_.is_abandoned(*report)) recall_job(view, report->job, out);
     office_.note_closed(report);
     staffing_.note_job_end();
     team_.forget(view, report->job);

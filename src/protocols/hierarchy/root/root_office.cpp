@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
@@ -13,6 +14,7 @@
 #include "protocols/hierarchy/root/stream_forecast.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/bound_events.hpp"
+#include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -74,6 +76,8 @@ void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
   Profiles kept;
   for (const OrgNode& node : nodes) kept.insert(profiles_.extract(node.holder));
   profiles_ = std::move(kept);
+  staff_.clear();
+  for (const OrgNode& node : nodes) staff_.insert(node.holder);
 }
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
@@ -93,6 +97,7 @@ void RootOffice::note_closed(const ReportPtr& report) {
   ledgers_.erase(job), timetable_->forget(job);
   analysed_.erase(job);
   const TaskName first{job, 0}, end{job + 1, 0};
+  lost_workers_.erase(lost_workers_.lower_bound(first), lost_workers_.lower_bound(end));
   holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
   repeated_.erase(repeated_.lower_bound(first), repeated_.lower_bound(end));
   parked_.erase(parked_.lower_bound(first), parked_.lower_bound(end));
@@ -182,8 +187,8 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
 }
 
 /// The work for which roles are designed, as one graph. It includes the tasks that jobs will create. Between jobs it is
-/// the latest job.
-std::vector<JobTask> RootOffice::remaining_tasks() const {
+/// the latest job. Jobs with a deadline after `due_by` are left out, and so is the work that `progress` shows as done.
+std::vector<JobTask> RootOffice::remaining_tasks(Time due_by, const TaskProgress& progress) const {
   if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
   const auto add = [&](const HierarchyJob& job, const TaskLedger* ledger) {
@@ -194,11 +199,15 @@ std::vector<JobTask> RootOffice::remaining_tasks() const {
       JobTask& task =
           all.emplace_back(number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()]);
       if (ledger && ledger->settled(number)) task.flops = 0;
+      if (const auto given = progress.find({job.job, number}); given != progress.end())
+        task.flops = static_cast<std::uint64_t>(static_cast<double>(task.flops) * given->second.share_left);
       for (std::uint32_t& before : task.after) before = before < number ? indices[before] : kNoTask;
       if (std::erase(task.after, kNoTask) > 0) task.takes.clear();
     }
   };
-  for (const auto& [id, offer] : jobs_) add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
+  for (const auto& [id, offer] : jobs_)
+    if (offer.job->deadline.value_or(kNever) <= due_by)
+      add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
   if (all.empty()) add(*latest_job_, nullptr);
   return all;
 }
@@ -229,10 +238,12 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   const std::vector<JobTask> tasks = remaining_tasks();
+  const Profiles staff = policy_.keeps_spares ? profiles_of_staff() : Profiles();
+  const Profiles& members = policy_.keeps_spares ? staff : profiles_;
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
-    return make_plan(root, epoch, profiles_, tasks, rules, incumbency_);
+    return make_plan(root, epoch, members, tasks, rules, incumbency_);
   };
   const auto makespan_of = [&](JobPlan plan) {
     rate(plan.nodes);
@@ -243,7 +254,7 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   };
   const bool open = rules_.structure == StructureKind::best;
   JobPlan wanted = plan_as(open ? StructureKind::tree : rules_.structure);
-  if (!latest_job_ || (!open && profiles_.size() > kComparedMost)) return wanted;
+  if (!latest_job_ || (!open && members.size() > kComparedMost)) return wanted;
   const Duration expected = makespan_of(wanted);
   std::pair quickest(expected, wanted.structure);
   for (const auto& [structure, text] : Choices<StructureKind>::kNames)
@@ -267,6 +278,8 @@ std::vector<OrgNode> RootOffice::found(const View& view, Epoch epoch, Outbox& ou
   far_ = std::move(plan.far);
   limits_throughput_ = plan.limits_throughput;
   for (RecordPtr& event : plan.events) out.put(Emit{std::move(event)});
+  for (const auto& [member, profile] : profiles_)
+    if (is_spare(member)) out.emit(MemberDeclined{.member = member});
   planned_ = true;
   span_ = widest(plan.nodes);
   return std::move(plan.nodes);
@@ -485,7 +498,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 void RootOffice::forget_progress() {
   ledgers_.clear(), timetable_->clear();
   for (auto& [id, offer] : jobs_) offer.early.clear();
-  failures_.clear();
+  failures_.clear(), lost_workers_.clear();
   holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
   finished_.clear();
 }
@@ -523,7 +536,11 @@ void RootOffice::begin_job(const View& view, Epoch epoch, Offer& offer, const st
 
 /// Gives the tasks that are ready to the team; those that nobody can do end here.
 void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out) {
-  for (auto ready = timetable_->take_ready(ledger); !ready.empty(); ready = timetable_->take_ready(ledger))
+  const auto take_ready = [&] {
+    abandon_if_failed(epoch, ledger, out);
+    return timetable_->take_ready(ledger);
+  };
+  for (auto ready = take_ready(); !ready.empty(); ready = take_ready())
     for (const std::uint32_t task : ready) {
       if (!uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
         enqueue(view, epoch, ledger, task, team, out);
@@ -533,6 +550,31 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
       say_settled(epoch, ledger, settled, out);
     }
   if (ledger.over()) close(view, epoch, ledger, out);
+}
+
+/// Successors fail first, so that they are not counted as the failures of their predecessors.
+void RootOffice::abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out) {
+  if (!policy_.stops_failed_jobs || ledger.failed().empty()) return;
+  for (auto task = static_cast<std::uint32_t>(ledger.job().tasks.size()); task-- > 0;)
+    say_settled(epoch, ledger, ledger.settle(task, false, 0, kJobAbandoned), out);
+  CONCLAVE_ASSERT(ledger.over());
+}
+
+void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<AgentId, AgentId> manager_and_worker,
+                                   const LostTasks& running, Team& team, Outbox& out) {
+  for (const TaskName name : running.names) {
+    const auto known = ledgers_.find(name.job);
+    if (!policy_.worker_loss_limit || known == ledgers_.end()) continue;
+    TaskLedger& ledger = known->second;
+    if (!ledger.exists(name.task) || ledger.settled(name.task)) continue;
+    auto& losses = lost_workers_[name];
+    if (!losses.emplace(manager_and_worker, running.incident).second) continue;
+    out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = manager_and_worker.second});
+    if (losses.size() < *policy_.worker_loss_limit) continue;
+    team.recall(view, name, out, epoch);
+    say_settled(epoch, ledger, ledger.settle(name.task, false, 0, kWorkerLossLimitReached), out);
+    release(view, epoch, ledger, team, out);
+  }
 }
 
 /// Of a task's result: the bytes that come up to the root. With direct data, the root needs only what it forwards to
@@ -685,6 +727,7 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
   report.failed = ledger.failed();
   report.sum = ledger.sum();
   if (has_calls(ledger.job())) report.calls = ledger.calls_report();
+  if (is_abandoned(report)) out.emit(JobAbandoned{.job = job});
   out.emit(JobFinished{.epoch = epoch,
                        .job = job,
                        .completed = ledger.completed(),
@@ -694,7 +737,8 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
     return ledger.exists(task) && !std::ranges::binary_search(report.failed, task);
   };
   const auto chain = [&](const std::vector<double>& times) { return ledger.critical_path(times); };
-  if (!report.calls)  // their durations depend on the organisation, so they give no bound for other ones
+  // The durations of calls depend on the organisation, so they give no bound for other ones.
+  if (!report.calls && !is_abandoned(report))
     out.emit(MakespanBounded{
         .job = job, .lower = least_makespan(ledger.job().tasks, completed, declared_, rules_.roles, facts_, chain)});
   finished_.push_back(share(std::move(report)));

@@ -41,7 +41,7 @@ class RootOffice {
   /// What has been seen of it counts more than what it claims.
   void note_profile(AgentId agent, Profile profile);
   /// The agent is gone: no plan counts on it until it says again what it can do.
-  void forget(AgentId agent) { profiles_.erase(agent); }
+  void forget(AgentId agent) { profiles_.erase(agent), staff_.erase(agent); }
   bool has_profile(AgentId agent) const { return profiles_.contains(agent); }
   /// Forgets the profiles of all agents that have no place in these nodes.
   void forget_all_but(const std::vector<OrgNode>& nodes);
@@ -51,6 +51,21 @@ class RootOffice {
   void note_closed(const ReportPtr& report);
   /// Jobs that would begin beyond this number of open ones are refused.
   void limit_jobs(std::optional<std::uint32_t> most) { job_limit_ = most; }
+  struct Policy {
+    bool keeps_spares = false;       ///< Designs use only the members that choose_staff() has chosen.
+    bool stops_failed_jobs = false;  ///< The first failed task makes all open tasks of its job fail.
+    std::optional<std::uint32_t> worker_loss_limit{};
+  };
+  void set_policy(const Policy& policy) { policy_ = policy; }
+  /// True if the job has ended at its first failure, so that its other tasks must be recalled.
+  bool is_abandoned(const HierarchyReport& report) const { return policy_.stops_failed_jobs && !report.failed.empty(); }
+  /// Counts a manager's lost worker against each of its tasks, and fails those that reach `worker_loss_limit`.
+  void count_lost_worker(const View& view, Epoch epoch, std::pair<AgentId, AgentId> manager_and_worker,
+                         const LostTasks& running, Team& team, Outbox& out);
+  /// Chooses the holders of `nodes`, and the fewest spares with which the open jobs are predicted to meet their
+  /// deadlines. Returns true if the next design will have more members than `nodes`.
+  bool choose_staff(const View& view, const std::vector<OrgNode>& nodes, const Team& team, Outbox& out);
+  bool is_spare(AgentId agent) const { return policy_.keeps_spares && !staff_.contains(agent); }
   /// Tells the owner that its job is refused or cancelled. The report is among those of take_finished().
   void end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out);
   /// Tells the owner again, if that is a job that is over. False if it is not.
@@ -147,7 +162,8 @@ class RootOffice {
   };
   void begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
                  Outbox& out);
-  std::vector<JobTask> remaining_tasks() const;
+  using TaskProgress = std::map<TaskName, Team::Progress>;
+  std::vector<JobTask> remaining_tasks(Time due_by = kNever, const TaskProgress& progress = {}) const;
   bool needs_role(const TaskLedger* ledger, std::uint32_t task) const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
@@ -159,7 +175,6 @@ class RootOffice {
 
   // root_office_scheduling.cpp
   using TaskFilter = std::function<bool(const TaskLedger&, std::uint32_t)>;
-  using TaskProgress = std::map<TaskName, Team::Progress>;
   using Precedence = std::tuple<std::uint32_t, std::uint64_t, Duration>;  ///< a higher one goes first
   Precedence precedence(const TaskLedger& ledger, std::uint32_t task) const;
   Precedence least_precedence(const TaskLedger& ledger) const;
@@ -172,6 +187,10 @@ class RootOffice {
   Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
   void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                     const TaskProgress& progress, const TaskFilter& is_ahead) const;
+
+  // root_office_staffing.cpp
+  class StaffSearch;
+  Profiles profiles_of_staff() const;
 
   // Vacant roles.
   std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
@@ -191,6 +210,7 @@ class RootOffice {
   void put_to_work(std::vector<OrgNode>& nodes) const;
   void cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out);
   void release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out);
+  void abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out);
   void close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out);
   void enqueue(const View& view, Epoch epoch, const TaskLedger& ledger, std::uint32_t task, Team& team,
                Outbox& out) const;
@@ -207,6 +227,8 @@ class RootOffice {
   std::unique_ptr<StreamForecast> stream_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;
+  Policy policy_;
+  std::set<AgentId> staff_;  ///< the members that are no spares
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
@@ -235,6 +257,8 @@ class RootOffice {
   std::map<AgentId, std::uint32_t> done_;
   Time done_since_;
   std::map<TaskName, std::uint32_t> failures_;
+  /// By task: the manager, the worker and the incident of each loss.
+  std::map<TaskName, std::set<std::pair<std::pair<AgentId, AgentId>, std::uint64_t>>> lost_workers_;
   std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
   std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost
   std::set<TaskName> parked_;            ///< recalled because an input is lost

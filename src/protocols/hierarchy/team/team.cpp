@@ -238,6 +238,17 @@ void Team::count_given(Report& report, const HierarchyDelegate& order, bool more
   if (order.task.kind < kKinds) count(counted(report.given_by_kind, order.task.kind));
 }
 
+std::vector<TaskName> Team::running_tasks(AgentId worker, Time given_by) const {
+  std::vector<TaskName> names;
+  const Report& report = reports_.at(worker);
+  if (report.members > 1) return names;
+  for (const auto& [name, given] : report.given) {
+    const bool is_there = !given.waits && given.transfer == 0 && given.at <= given_by;
+    if (is_there && !given.finished && !given.over && !waits_at_worker(report, given)) names.push_back(name);
+  }
+  return names;
+}
+
 std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint64_t incident) {
   std::vector<TaskName> names;
   const auto known = reports_.find(agent);

@@ -115,6 +115,9 @@ class Team {
   /// Transfers have ended with the host, and so have pauses.
   void restart(const View& view);
 
+  /// The tasks that a worker is expected to be running, among those that it was given by `given_by`. None for a
+  /// manager.
+  std::vector<TaskName> running_tasks(AgentId worker, Time given_by) const;
   /// Takes back all that a report has been given: it waits again, but for `incident` to be over.
   std::vector<TaskName> take_back(const View& view, AgentId report, std::uint64_t incident);
   void end_pause(std::uint64_t incident);

@@ -1,0 +1,273 @@
+// With `staffing: fewest`, the root uses the fewest members with which the open jobs are predicted to meet their
+// deadlines. The spares are ordered by their use for the open work, so each number of members has one design.
+//
+// The makespan need not fall with each further member, because some become managers. So the search tries the sizes one
+// by one from the least that has the computing power. Only far above that does it take longer steps, and then bisects.
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "core/assert.hpp"
+#include "core/clock.hpp"
+#include "protocols/hierarchy/root/root_office.hpp"
+#include "words/hierarchy/policy_events.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Orders the spares. The next one is the fastest for the class of tasks with the most work per power so far.
+class SpareOrder {
+ public:
+  /// Borrows all its arguments. The order begins with `staff`, whose first member is the root.
+  SpareOrder(const std::vector<AgentId>& staff, const Profiles& profiles, const std::vector<JobTask>& tasks,
+             const PlanningRules& rules, ComputeSpeed default_speed)
+      : profiles_(profiles), rules_(rules), default_speed_(default_speed) {
+    std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, TaskClass> by_needs;
+    for (const JobTask& task : tasks) {
+      const TaskDetails& needs = details_of(task);
+      by_needs.try_emplace({task.kind, needs.cores, needs.memory}, TaskClass{&task}).first->second.flops +=
+          static_cast<double>(task.flops) + 1;
+    }
+    for (const auto& [needs, each] : by_needs) classes_.push_back(each);
+    for (const auto& [member, profile] : profiles) spares_.push_back(member);
+    for (const AgentId member : staff) append(member, member == staff.front() ? nullptr : neediest_class(member));
+  }
+
+  /// Requires a position below the number of profiles.
+  AgentId at(std::size_t position) {
+    CONCLAVE_ASSERT(position < profiles_.size());
+    while (order_.size() <= position) append_best_spare();
+    return order_[position];
+  }
+
+  /// Operations per second of a fully able member on this one's host.
+  double host_power(AgentId member) const {
+    const Machine& machine = profiles_.at(member).machine;
+    return static_cast<double>(machine.speed > 0 ? machine.speed : default_speed_.flops) * cores_of(machine);
+  }
+
+ private:
+  struct TaskClass {
+    const JobTask* example;
+    double flops = 0;
+    double power = 0;
+  };
+
+  std::uint32_t cores_of(const Machine& machine) const { return rules_.all_cores ? std::max(1U, machine.cores) : 1; }
+
+  /// Zero if the member cannot do such tasks.
+  double power_for(const TaskClass& tasks, AgentId member) const {
+    const Profile& profile = profiles_.at(member);
+    const std::uint32_t kind = tasks.example->kind;
+    if (!details_of(*tasks.example).fits(member, cores_of(profile.machine), profile.machine.memory)) return 0;
+    if (kind >= rules_.roles.size()) return host_power(member);
+    if (!may_hold(profile, rules_.roles, kind)) return 0;
+    const double pace = static_cast<double>(profile.abilities[kind + 1]) / rules_.roles[kind].needs;
+    return host_power(member) * std::clamp(pace, 0.01, 1.0);
+  }
+
+  static bool has_less_need(const TaskClass& one, const TaskClass& other) {
+    return one.flops * other.power < other.flops * one.power;
+  }
+
+  /// Among those that the member can do; null if there is none.
+  TaskClass* neediest_class(AgentId member) {
+    TaskClass* neediest = nullptr;
+    for (TaskClass& each : classes_)
+      if (power_for(each, member) > 0 && (!neediest || has_less_need(*neediest, each))) neediest = &each;
+    return neediest;
+  }
+
+  void append(AgentId member, TaskClass* tasks) {
+    if (tasks) tasks->power += power_for(*tasks, member);
+    order_.push_back(member);
+    std::erase(spares_, member);
+  }
+
+  /// Spares that can do no task come last, as managers.
+  void append_best_spare() {
+    while (!classes_.empty()) {
+      const auto neediest = std::ranges::max_element(classes_, has_less_need);
+      const AgentId best = std::ranges::max(spares_, {}, [&](AgentId spare) { return power_for(*neediest, spare); });
+      if (power_for(*neediest, best) > 0) return append(best, &*neediest);
+      classes_.erase(neediest);
+    }
+    append(spares_.front(), nullptr);
+  }
+
+  const Profiles& profiles_;
+  const PlanningRules& rules_;
+  const ComputeSpeed default_speed_;
+  std::vector<TaskClass> classes_;
+  std::vector<AgentId> order_;
+  std::vector<AgentId> spares_;  ///< These are not in `order_` yet.
+};
+
+}  // namespace
+
+class RootOffice::StaffSearch {
+ public:
+  struct Trial {
+    Duration makespan = kLongestDuration;  ///< for all open work
+    bool meets_deadlines = false;
+  };
+
+  /// Requires an open job. The first of `staff` is the root.
+  StaffSearch(const RootOffice& office, const View& view, const std::vector<AgentId>& staff, const Team& team)
+      : office_(office),
+        root_(view.self),
+        tasks_(office.remaining_tasks()),
+        order_(staff, office.profiles_, tasks_, office.rules_, office.facts_.speed) {
+    std::map<Time, std::uint64_t> jobs;  // by deadline
+    for (const auto& [id, offer] : office.jobs_) jobs.emplace(offer.job->deadline.value_or(kNever), id);
+    last_job_ = jobs.rbegin()->second;
+    // The earliest deadline must hold for its own job, and the latest for all the work.
+    const TaskProgress progress = team.progress(view.now);
+    for (const Time due : std::set{jobs.begin()->first, jobs.rbegin()->first}) {
+      Goal& goal = goals_.emplace_back();
+      goal.work.tasks = office.remaining_tasks(due, progress);
+      goal.time_left = due == kNever ? Duration() : due - true_time(view) - office.facts_.latency;
+    }
+  }
+
+  std::uint64_t last_job() const { return last_job_; }
+  AgentId member_at(std::size_t position) { return order_.at(position); }
+
+  /// `delay` passes before the work can go on.
+  Trial try_nodes(std::vector<OrgNode> nodes, bool in_teams, Duration delay) {
+    office_.put_to_work(nodes);
+    office_.rate(nodes);
+    Trial trial{.meets_deadlines = leaves_no_avoidable_vacancy(nodes)};
+    for (const Goal& goal : goals_) {
+      trial.makespan = office_.expect({}, goal.work, nodes, {}, {}, {.at_team_leaders = in_teams}).makespan;
+      trial.meets_deadlines = trial.meets_deadlines && delay + trial.makespan <= goal.time_left;
+    }
+    return trial;
+  }
+
+  /// The least size from `least` on that meets the deadlines, or else that of all members.
+  std::pair<std::size_t, Trial> find_size(std::size_t least) {
+    constexpr std::size_t kSingleSteps = 16;
+    const std::size_t all = office_.profiles_.size();
+    std::size_t size = std::max(least, least_size_by_power()), missed = size - 1;
+    Trial found = try_size(size);
+    for (std::size_t tries = 1, step = 1; !found.meets_deadlines && size < all; tries++) {
+      if (tries > kSingleSteps) step *= 2;
+      missed = std::exchange(size, std::min(all, size + step));
+      found = try_size(size);
+    }
+    while (found.meets_deadlines && size - missed > 1) {
+      const std::size_t middle = missed + (size - missed) / 2;
+      const Trial trial = try_size(middle);
+      (trial.meets_deadlines ? size : missed) = middle;
+      if (trial.meets_deadlines) found = trial;
+    }
+    return {size, found};
+  }
+
+ private:
+  struct Goal {
+    HierarchyJob work;
+    Duration time_left{};
+  };
+  /// The roles without a holder, the holders that are missing to reach `fewest`, and the needs that no worker meets.
+  using Shortfall = std::pair<std::pair<std::uint32_t, std::uint32_t>, std::size_t>;
+
+  std::size_t least_size_by_power() {
+    double needed = 0;
+    for (const Goal& goal : goals_) {
+      double flops = 0;
+      for (const JobTask& task : goal.work.tasks)
+        if (details_of(task).follows_speed()) flops += static_cast<double>(task.flops);
+      needed = std::max(needed, flops / seconds(std::max(goal.time_left, Duration(1))));
+    }
+    std::size_t size = 1;
+    for (double power = order_.host_power(root_); power < needed && size < office_.profiles_.size(); size++)
+      power += order_.host_power(order_.at(size));
+    return size;
+  }
+
+  std::vector<OrgNode> design_for(const Profiles& members, StructureKind structure) const {
+    PlanningRules rules = office_.rules_;
+    rules.structure = structure;
+    return make_plan(root_, {}, members, tasks_, rules, office_.incumbency_).nodes;
+  }
+
+  /// With `structure: best`, the quickest structure counts.
+  Trial try_size(std::size_t size) {
+    Profiles members;
+    for (std::size_t i = 0; i < size; i++) members.insert(*office_.profiles_.find(order_.at(i)));
+    const StructureKind wanted = office_.rules_.structure;
+    Trial best;
+    for (const auto& [structure, text] : Choices<StructureKind>::kNames) {
+      if (wanted == StructureKind::best ? structure >= StructureKind::best : structure != wanted) continue;
+      const std::vector<OrgNode> nodes = design_for(members, structure);
+      Duration delay = office_.price_of(size);
+      for (std::size_t at = nodes.size() - 1; at != 0; at = nodes[at].parent) delay += 2 * office_.facts_.latency;
+      if (const Trial trial = try_nodes(nodes, has_teams(structure), delay); trial.makespan < best.makespan)
+        best = trial;
+    }
+    return best;
+  }
+
+  Shortfall shortfall_of(const std::vector<OrgNode>& nodes) const {
+    return {office_.vacancies(nodes, office_.needed_kinds()),
+            unmet_needs(tasks_, nodes, office_.profiles_, office_.rules_).size()};
+  }
+
+  /// A design must not save members at the price of a fallback.
+  bool leaves_no_avoidable_vacancy(const std::vector<OrgNode>& nodes) {
+    const Shortfall own = shortfall_of(nodes);
+    if (own == Shortfall()) return true;
+    if (!unavoidable_) unavoidable_ = shortfall_of(design_for(office_.profiles_, StructureKind::flat));
+    return own <= *unavoidable_;
+  }
+
+  const RootOffice& office_;
+  const AgentId root_;
+  const std::vector<JobTask> tasks_;
+  SpareOrder order_;
+  std::vector<Goal> goals_;  ///< The last one has all open work.
+  std::uint64_t last_job_ = 0;
+  std::optional<Shortfall> unavoidable_;
+};
+
+Profiles RootOffice::profiles_of_staff() const {
+  Profiles staff;
+  for (const auto& entry : profiles_)
+    if (staff_.contains(entry.first)) staff.insert(staff.end(), entry);
+  return staff;
+}
+
+bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& nodes, const Team& team, Outbox& out) {
+  if (!policy_.keeps_spares) return false;
+  CONCLAVE_ASSERT(nodes.empty() || nodes[0].holder == view.self);
+  std::vector<AgentId> present{view.self};
+  for (std::size_t i = 1; i < nodes.size(); i++) present.push_back(nodes[i].holder);
+  staff_ = {present.begin(), present.end()};
+  if (jobs_.empty() || nodes.size() >= profiles_.size()) return false;
+  StaffSearch search(*this, view, present, team);
+  if (!nodes.empty() && search.try_nodes(nodes, in_teams(), {}).meets_deadlines) return false;
+  const auto [size, trial] = search.find_size(nodes.size() + 1);
+  for (std::size_t i = 0; i < size; i++) staff_.insert(search.member_at(i));
+  const std::size_t placed = choose_plan(view.self, {}).nodes.size();
+  if (placed <= nodes.size()) {  // no role is open to the spares
+    staff_ = {present.begin(), present.end()};
+    return false;
+  }
+  out.emit(StaffChosen{.job = search.last_job(),
+                       .members = static_cast<std::uint32_t>(placed),
+                       .available = static_cast<std::uint32_t>(profiles_.size()),
+                       .makespan = trial.makespan,
+                       .meets_deadline = trial.meets_deadlines});
+  return true;
+}
+
+}  // namespace conclave

@@ -1,0 +1,227 @@
+"""A hierarchy is staffed for its deadline, and can give up on a task or a job."""
+
+import json
+import unittest
+
+from allocation_support import AllocationTest, computing_s, latency_s, short_hierarchy
+from support import CHECK_FAILED, OK, USAGE
+
+ONE_JOB = {"requests": 1}
+STOP = {"on_failure": "stop_job"}
+SIXTY = {"tasks": 60, "work": "1Gf"}
+SIXTEEN = {"tasks": 16, "work": "10Gf"}
+DOOMED = {"graph": [{"work": "10Gf", "fails": "100%", "attempts": 2}, *[{"work": "100Gf"}] * 3]}
+
+
+def crash(agents, at):
+    return {"behaviour": "crash", "agents": agents, "at": at}
+
+
+def poison(agents, task=0, wait="1s"):
+    return {"behaviour": "crash", "agents": agents,
+            "after": {"kinds": ["task_started"], "when": {"fields": {"task": task}}, "wait": wait}}
+
+
+def outcome(report):
+    return report["outcome"]["hierarchy"]
+
+
+def check(report, name):
+    return next(each for each in report["checks"] if each["name"] == name)
+
+
+def with_idle_electors(workers, options):
+    """The three electors cannot work, so the root can be replaced whatever happens to the workers."""
+    profiles = [{"first": 0, "count": 3, "abilities": [80, 0]}, {"first": 3, "count": workers, "abilities": [80, 80]}]
+    return {"roles": [{"skill": "work"}], "profiles": profiles, **options}
+
+
+class PolicyTest(AllocationTest):
+    def console(self, document, code=OK):
+        return self.expect(code, self.conclave("run", self.write("a.yaml", json.dumps(document)), "--cause-runs=0")).stdout
+
+
+class Staffing(PolicyTest):
+    def staffed(self, deadline="11s", members=21, job=SIXTY, options=None, workload=ONE_JOB, **sections):
+        document = short_hierarchy(members, {"structure": "flat", "staffing": "fewest", **(options or {})}, job, workload, **sections)
+        document["agents"][1]["job_owner"].update({"deadline": deadline} if deadline else {})
+        return document
+
+    def test_six_workers_do_sixty_tasks_in_ten_seconds(self):
+        report = self.run_document(self.staffed(), "--strict")
+        result = outcome(report)
+        self.assertEqual((6, 14, 0), (result["load_distribution"]["workers"], len(result["unassigned_agents"]),
+                                      result["waste"]["unplaced_members"]))
+        self.assertAlmostEqual(10, latency_s(report), delta=0.1)
+        self.assertIn("7 of 21 members used (10 s predicted) for a deadline of 11 s", self.console(self.staffed()))
+
+    def test_the_size_follows_the_deadline(self):
+        for deadline, members in ("61s", 1), ("31s", 3), ("12.2s", 6), ("12s", 7), ("3.2s", 21):
+            with self.subTest(deadline):
+                result = outcome(self.run_document(self.staffed(deadline)))
+                self.assertEqual((members, 1), (result["staffing"]["members_most"], result["deadlines"]["met"]))
+
+    def test_one_member_less_misses_the_deadline_in_every_structure(self):
+        for options in {"structure": "tree", "span": 3}, {"structure": "deep"}, {"structure": "teams"}, {"structure": "best"}:
+            with self.subTest(options):
+                result = outcome(self.run_document(self.staffed(options=options)))
+                self.assertEqual(1, result["deadlines"]["met"])
+                smaller = short_hierarchy(result["staffing"]["members"] - 1, options, SIXTY, ONE_JOB)
+                self.assertGreater(latency_s(self.run_document(smaller)), 11)
+
+    def test_it_finds_the_specialist_and_the_fast_members(self):
+        options = {"roles": [{"skill": "a", "least": 10}, {"skill": "b"}],
+                   "profiles": [{"first": 0, "count": 18, "abilities": [80, 20, 0]},
+                                {"first": 18, "count": 2, "abilities": [80, 80, 0]}, {"first": 20, "abilities": [80, 0, 80]}]}
+        job = {"graph": [*[{"skill": "a", "work": "1Gf"}] * 20, {"skill": "b", "work": "10Mf"}]}
+        result = outcome(self.run_document(self.staffed(job=job, options=options)))
+        self.assertEqual({f"member[{rank}]" for rank in (0, 18, 19, 20)}, {each["agent"] for each in result["assignments"]})
+
+    def test_if_no_size_suffices_it_uses_all_and_says_so(self):
+        document = self.staffed("2s")
+        document["agents"][1]["job_owner"]["expire"] = False
+        self.assertIn("no size meets the deadline of 2 s: 21 of 21 members used", self.console(document))
+
+    def test_spares_replace_a_worker_and_the_root(self):
+        restart = {"behaviour": "crash_recover", "agents": "member[0]", "at": "3s", "until": "5s", "state": "kept"}
+        for fault in crash("member[4]", "3s"), crash("member[leader]", "3s"), restart:
+            with self.subTest(fault):
+                result = outcome(self.run_document(self.staffed(faults=[fault])))
+                self.assertEqual(1, result["deadlines"]["met"])
+                self.assertIn(result["staffing"]["members_most"], range(7, 11))
+
+    def test_a_later_job_gets_spares_only_if_it_needs_them(self):
+        for every, is_larger in ("11s", False), ("2s", True):
+            with self.subTest(every):
+                result = outcome(self.run_document(self.staffed(workload={"requests": 2, "every": every})))
+                self.assertEqual((2, is_larger), (result["deadlines"]["met"], result["staffing"]["members_most"] > 7))
+
+    def test_unsound_combinations_are_refused_with_the_reason(self):
+        for document, reason in ((self.staffed(None), "needs a deadline"),
+                                 (self.staffed(options={"scheduler": "least_loaded"}), "relies on predictions"),
+                                 (self.staffed(options={"structure": "heft"}), "relies on predictions")):
+            self.assertIn(reason, self.expect(USAGE, self.conclave("run", self.write("a.yaml", json.dumps(document)))).stderr)
+
+
+class StoppedJobs(PolicyTest):
+    def doomed(self, options, members=5, **sections):
+        """A short job after the doomed one shows that the hierarchy serves."""
+        document = short_hierarchy(members, {"structure": "flat", **options}, DOOMED, ONE_JOB, **sections)
+        document["agents"].append({"group": "other", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 1, "work": "1Mf"}},
+                                   "workload": {"requests": 1, "start": "40s"}})
+        return document
+
+    def test_the_job_ends_with_its_failed_task(self):
+        for options, seconds, computing in ({}, 100, 320), (STOP, 20, 80), ({**STOP, "structure": "heft"}, 20, 80):
+            with self.subTest(options):
+                report = self.run_document(self.doomed(options))
+                self.assertAlmostEqual(seconds, outcome(report)["jobs"][0]["latency_ns"] / 1e9, delta=0.1)
+                self.assertAlmostEqual(computing, computing_s(report), delta=0.1)
+        self.assertEqual(("holds", 1), (check(report, "job_stop")["kind"], outcome(report)["job_ends"]["failed"]))
+
+    def test_the_recall_reaches_every_structure_despite_losses(self):
+        loss = {"link": "loss", "probability": "100%", "kinds": ["hierarchy_recall"], "until": "20.5s"}
+        for structure in "deep", "teams", "hybrid":
+            with self.subTest(structure):
+                self.assertLess(computing_s(self.run_document(self.doomed({**STOP, "structure": structure}, 15, faults=[loss]))), 86)
+
+    def test_the_same_jobs_complete_with_fewer_executions(self):
+        job, stream = {"tasks": 10, "work": "1Gf", "fails": "10%", "attempts": 1}, {"requests": 300, "every": "11s"}
+        plain, stopping = (self.run_document(short_hierarchy(1, {"heartbeat": "0s", **options}, job, stream))
+                           for options in ({}, STOP))
+        self.assertEqual(outcome(plain)["job_ends"], outcome(stopping)["job_ends"])
+        self.assertAlmostEqual(0.349, outcome(stopping)["job_ends"]["completed"] / 300, delta=0.08)
+        self.assertAlmostEqual(10, computing_s(plain) / 300, delta=0.01)
+        self.assertAlmostEqual(6.513, computing_s(stopping) / 300, delta=0.6)  # three standard errors
+
+    def test_it_ends_soon_after_the_crash_of_a_worker_or_the_root(self):
+        for agents in "member[6]", "member[leader]":
+            with self.subTest(agents):
+                document = self.doomed({**STOP, "scheduler": "earliest_finish"}, 7, faults=[crash(agents, "5s")])
+                result = outcome(self.run_document(document))
+                self.assertEqual(1, result["jobs_stopped_by_failure"])
+                self.assertLess(result["jobs"][0]["latency_ns"], 27e9)
+
+    def test_a_dead_hierarchy_does_not_pass_by_failing_every_job_at_once(self):
+        options = {**STOP, "fallback": "report", "roles": [{"skill": "a"}, {"skill": "b"}],
+                   "profiles": [{"first": 0, "count": 5, "abilities": [80, 80, 0]}, {"first": 5, "abilities": [80, 0, 80]}]}
+        job = {"graph": [{"skill": "a"}, {"skill": "b", "after": [0]}, {"skill": "a", "after": [1]}]}
+        document = short_hierarchy(6, options, job, {"requests": 12, "every": "1s"})
+        self.run_document(document)
+        for at, completed in ("0s", 0), ("3500ms", 4):
+            with self.subTest(at):
+                report = self.run_document({**document, "faults": [crash("member[5]", at)]}, code=CHECK_FAILED)
+                self.assertEqual(("fail", completed), (check(report, "completion")["verdict"],
+                                                       check(report, "completion")["cases"]["held"]))
+
+    def test_a_result_that_races_the_recall_does_not_count(self):
+        document = self.doomed(STOP, platform={"star": {"latency": "20ms"}})
+        document["agents"][1]["job_owner"]["job"] = {"graph": [{"work": "1Gf", "fails": "100%", "attempts": 1}, {"work": "1020Mf"}]}
+        result = outcome(self.run_document(document))
+        self.assertEqual(["finished"] * 3, [each["end"] for each in result["executions"]])
+        self.assertEqual((0, 2), (result["jobs"][0]["completed"], result["jobs"][0]["failed"]))
+
+    def test_a_new_root_does_not_begin_the_stopped_job_again(self):
+        for lost in ["hierarchy_closed", "hierarchy_recall"], ["hierarchy_closed", "hierarchy_recall", "hierarchy_report"]:
+            with self.subTest(lost):
+                faults = [{"link": "loss", "probability": "100%", "kinds": lost, "senders": "member[0]", "until": "21s"},
+                          crash("member[0]", "20.1s")]
+                report = self.run_document(self.doomed(with_idle_electors(4, STOP), 7, faults=faults))
+                result = outcome(report)
+                self.assertEqual((1, 1), (result["leaders_elected"], result["jobs_stopped_by_failure"]))
+                self.assertEqual(0, result["waste"]["repeated_executions"])
+                self.assertLess(computing_s(report), 86)
+
+    def test_a_stop_does_not_look_like_a_lower_latency(self):
+        self.assertEqual(1, self.run_document(self.doomed(STOP))["performance"]["latency_ns"]["count"])
+        printed = self.console(self.doomed(STOP))
+        self.assertIn("1 of 2 jobs (50%) stopped at a failure, which the latencies leave out", printed)
+        self.assertIn("3 executions for stopped jobs", printed)
+        self.assertNotIn("job took", printed)
+
+
+class LostWorkers(PolicyTest):
+    def poisoned(self, options, workers=8, faults=(), job=SIXTEEN, **keys):
+        options = with_idle_electors(workers, {"structure": "flat", "worker_loss_limit": 3, **options})
+        return short_hierarchy(workers + 3, options, job, ONE_JOB, faults=[poison(f"member[3..{workers + 2}]", **keys), *faults])
+
+    def ends(self, document):
+        """The workers that have crashed in a task, and the tasks that have failed and completed."""
+        result = outcome(self.run_document(document))
+        crashed = {each["member"] for each in result["executions"] if each["end"] == "crashed"}
+        return len(crashed), result["jobs"][0]["failed"], result["jobs"][0]["completed"]
+
+    def test_three_workers_crash_and_the_tasks_that_waited_are_not_blamed(self):
+        for options in {"window": 1}, {"window": 2}, {"window": 4}, {"supervision": "one_for_all"}:
+            with self.subTest(options):
+                self.assertEqual((3, 1, 15), self.ends(self.poisoned(options)))
+        self.assertEqual((1, 1, 15), self.ends(self.poisoned({"worker_loss_limit": 1})))
+
+    def test_managers_report_the_losses_to_a_distant_root(self):
+        for options in {"structure": "tree", "span": 4}, {"structure": "teams"}:
+            with self.subTest(options):
+                document = {**self.poisoned(options, 14), "platform": {"star": {"latency": "30ms"}}}
+                self.assertEqual((3, 1, 15), self.ends(document))
+
+    def test_the_branch_of_a_lost_manager_is_not_blamed(self):
+        document = short_hierarchy(13, {"span": 3, "worker_loss_limit": 1}, SIXTEEN, ONE_JOB)
+        managers = [each["agent"] for each in outcome(self.run_document(document))["assignments"] if "manager" in each["role"]]
+        result = outcome(self.run_document({**document, "faults": [crash(managers[0], "3s")]}))
+        self.assertEqual((16, True), (result["jobs"][0]["completed"], result["reorganisations"] > 0))
+
+    def test_another_crash_counts_only_against_its_own_task(self):
+        self.assertEqual((4, 1, 15), self.ends(self.poisoned({}, faults=[crash("member[10]", "500ms")])))
+
+    def test_a_new_root_counts_from_zero(self):
+        self.assertEqual((4, 1, 15), self.ends(self.poisoned({}, faults=[crash("member[0]", "3s")])))
+
+    def test_the_cause_counts_the_lost_workers_that_were_up(self):
+        cut = {"link": "partition", "between": ["member[4]", "member[0..3]"], "from": "1s", "until": "3s"}
+        for fault, up in (cut, 1), (crash("member[4]", "1s"), 0):
+            document = short_hierarchy(5, {"worker_loss_limit": 1}, {"tasks": 4, "work": "5Gf"}, ONE_JOB, faults=[fault],
+                                       checks=[{"completion": {"failed_most": 0}}])
+            self.assertIn(f"{up} of 1 lost worker were up", self.console(document, CHECK_FAILED))
+
+
+if __name__ == "__main__":
+    unittest.main()
