@@ -140,7 +140,7 @@ class TaskPrecedence final : public Checker {
   }
 
  private:
-  struct Start {
+  struct TaskStart {
     std::uint64_t job;
     std::uint32_t task;
     AgentId worker;
@@ -163,14 +163,14 @@ class TaskPrecedence final : public Checker {
     if (settled.completed) note_start({settled.job, settled.task, worker, event}, task);
   }
 
-  void note_start(const Start& start, GraphProgress::Task& task) {
+  void note_start(const TaskStart& start, GraphProgress::Task& task) {
     if (is_byzantine(start.worker) || std::exchange(task.is_started, true)) return;
     if (jobs_.at(start.job).has_dependency(start.task)) starts_.push_back(start);
   }
 
   /// The events of one instant are ordered by agent and not by cause, so a start is judged after its instant.
   void judge_starts() {
-    for (const Start& start : std::exchange(starts_, {})) {
+    for (const TaskStart& start : std::exchange(starts_, {})) {
       const std::optional<std::uint32_t> missing = jobs_.at(start.job).missing_before(start.task);
       if (!missing || has_byzantine_manager_) {
         (missing ? cases_.excused : cases_.held)++;
@@ -185,7 +185,7 @@ class TaskPrecedence final : public Checker {
 
   const Roster& roster_;
   std::map<std::uint64_t, GraphProgress> jobs_;  ///< The open jobs that have dependencies.
-  std::vector<Start> starts_;                    ///< The starts of the latest instant.
+  std::vector<TaskStart> starts_;                ///< The starts of the latest instant.
   bool has_byzantine_manager_ = false;
   CaseCounts cases_;
   Violation violation_;

@@ -525,7 +525,8 @@ class HierarchyOutcome final : public Outcome,
   /// Spares are unplaced on purpose.
   std::uint64_t wasted_members() const {
     if (!designed_) return 0;
-    return std::ranges::count_if(unplaced(), [&](AgentId member) { return !progress_.policies().is_spare(member); });
+    const auto is_wasted = [&](AgentId member) { return !progress_.policies().is_spare(member); };
+    return static_cast<std::uint64_t>(std::ranges::count_if(unplaced(), is_wasted));
   }
 
   /// Whether the member is alive and in the tree, as far as it knows.

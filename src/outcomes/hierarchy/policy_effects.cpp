@@ -78,7 +78,7 @@ void PolicyEffects::add_figures(SummaryFigures& figures, std::uint64_t offered_j
     figures.add_key(first.meets_deadline
                         ? fmt::format("{} for a deadline of {}", used, rounded(first_deadline_))
                         : fmt::format("no size meets the deadline of {}: {}", rounded(first_deadline_), used));
-    const bool is_unmet_later = unmet_choices_ > (first.meets_deadline ? 0 : 1);
+    const bool is_unmet_later = unmet_choices_ > (first.meets_deadline ? 0U : 1U);
     if (members_most_ > first.members || is_unmet_later)
       figures.add_key(fmt::format("later up to {}{}", counted(members_most_, "member"),
                                   is_unmet_later ? ", when no size met a deadline" : ""));

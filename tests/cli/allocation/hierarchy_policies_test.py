@@ -43,7 +43,8 @@ class PolicyTest(AllocationTest):
 
 class Staffing(PolicyTest):
     def staffed(self, deadline="11s", members=21, job=SIXTY, options=None, workload=ONE_JOB, **sections):
-        document = short_hierarchy(members, {"structure": "flat", "staffing": "fewest", **(options or {})}, job, workload, **sections)
+        options = {"structure": "flat", "staffing": "fewest", **(options or {})}
+        document = short_hierarchy(members, options, job, workload, **sections)
         document["agents"][1]["job_owner"].update({"deadline": deadline} if deadline else {})
         return document
 
@@ -123,7 +124,8 @@ class StoppedJobs(PolicyTest):
         loss = {"link": "loss", "probability": "100%", "kinds": ["hierarchy_recall"], "until": "20.5s"}
         for structure in "deep", "teams", "hybrid":
             with self.subTest(structure):
-                self.assertLess(computing_s(self.run_document(self.doomed({**STOP, "structure": structure}, 15, faults=[loss]))), 86)
+                document = self.doomed({**STOP, "structure": structure}, 15, faults=[loss])
+                self.assertLess(computing_s(self.run_document(document)), 86)
 
     def test_the_same_jobs_complete_with_fewer_executions(self):
         job, stream = {"tasks": 10, "work": "1Gf", "fails": "10%", "attempts": 1}, {"requests": 300, "every": "11s"}

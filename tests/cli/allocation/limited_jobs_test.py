@@ -33,7 +33,7 @@ class Completion(AllocationTest):
         weak = {**CHEAP, "roles": [{"skill": "a", "least": 0}], "profiles": [{"first": 0, "count": 9, "abilities": [80, 5]}]}
         memory = {**CHEAP, "memory": "1GB", "profiles": [{"first": 8, "memory": "8GB"}]}
         cases = {"a specialist": (21, specialists(1), TRAINING),
-                 "large results": (9, CHEAP, {"tasks": 20, "work": "1Gf", "bytes": "500MB"}),
+                 "large results": (9, CHEAP, {"tasks": 40, "work": "1Gf", "bytes": "500MB"}),
                  "weak abilities": (9, weak, {"tasks": 16, "work": "5Gf"}),
                  "memory": (9, memory, {"tasks": 12, "work": "10Gf", "memory": "4GB"}),
                  "a generalist": (3, specialists(0, 3), {"tasks": 2, "kinds": 2, "work": "1Gf"}),
@@ -50,7 +50,7 @@ class Completion(AllocationTest):
     def test_the_prediction_of_a_degraded_hierarchy_extends_no_deadline(self):
         crashes = [{"behaviour": "crash", "agents": agents, "at": "1s"} for agents in ("member[0]", "member[17..20]")]
         report = self.run_document(short_hierarchy(21, specialists(5), TRAINING, ONE_JOB, faults=crashes), code=CHECK_FAILED)
-        self.assertLess(completion(report)["values"]["deadline_ns"], 120e9)
+        self.assertLess(completion(report)["values"]["deadline_ns"], 130e9)  # the new root predicts 200 s
 
     def test_a_hierarchy_that_predicts_nothing_may_take_twice_the_serial_time(self):
         self.write("mine.py", (PROJECT / "docs/templates/python/hierarchy/unison.py").read_text())

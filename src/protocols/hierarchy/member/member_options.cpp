@@ -274,7 +274,7 @@ void check_staffing(const MemberOptions& options, const Deployment& deployment, 
     const Value* owner = deployment.estimate.options(group.name, "job_owner");
     if (option_in<std::string>(owner, "members") != deployment.group.name) continue;
     has_owner = true;
-    if (!is_given(*owner, "deadline"))
+    if (!option_in<Duration>(owner, "deadline"))
       diagnostics.error(at,
                         fmt::format("`staffing: fewest` needs a deadline, and the jobs of `{}` have none", group.name),
                         "expected `deadline` among the options of its `job_owner`");

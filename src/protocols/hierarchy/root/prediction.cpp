@@ -214,7 +214,7 @@ class Forecast {
 
   void assign(std::uint32_t task, Workforce::Choice chosen, Duration at) {
     const bool alone = depths_.begin()->second == 0;
-    if (!alone) chosen.done = enter_window(task, chosen);
+    if (!alone && facts_.limits.hop > Duration()) chosen.done = enter_window(task, chosen);
     if (roles_) roles_->note_task(chosen.worker, role_of(task) & workforce_.kind(chosen.worker).skills, chosen.done);
     const std::uint32_t depth = depths_.at(chosen.branch);
     if (const std::uint64_t bytes = bytes_to(task, chosen.branch); !alone && !facts_.direct_data && bytes > kBulkBytes)

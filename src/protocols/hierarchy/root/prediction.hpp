@@ -15,7 +15,7 @@ namespace conclave {
 
 /// The worst case of the deployment, for the upper bound on a makespan.
 struct PredictionLimits {
-  Duration hop{};          ///< of an order or a result between any two members, without its data
+  Duration hop{};          ///< of an order or a result between any two members, without its data; 0 ignores windows
   Duration message{};      ///< for which one of them occupies a manager
   Bandwidth bandwidth{0};  ///< of the slowest link between members; 0 if unknown
   std::uint32_t window = 1;
