@@ -20,3 +20,4 @@ faults:
   - behaviour: crash
     agents: "member[1..20]"
     after: { kinds: [task_started], when: { fields: { task_name: poison } }, wait: 500ms }
+expect: { warnings: [incomplete_work] }

@@ -12,4 +12,4 @@ agents:
     job_owner: { job: { tasks: 6, layers: 2, work: 100Mf, fails: 5%, attempts: 1 }, deadline: 500ms, expire: false }
     workload: { requests: 6, every: 500ms }
 explore: { schedules: 9000, crashes: { member: 1 }, lost_state: [member] }
-expect: { verdict: pass }
+expect: { verdict: pass, warnings: [incomplete_work] }

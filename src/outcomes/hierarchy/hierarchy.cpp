@@ -30,11 +30,13 @@
 #include "outcomes/hierarchy/job_progress.hpp"
 #include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
+#include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/cores_note.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/move_note.hpp"
 #include "words/hierarchy/role_events.hpp"
+#include "words/hierarchy/stop_events.hpp"
 
 namespace conclave {
 namespace {
@@ -166,6 +168,18 @@ class HierarchyOutcome final : public Outcome,
 
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
+  }
+  /// This covers the members that observe() passes events to.
+  bool reads_record(const RecordType& kind) const override {
+    return UnfundedTasks::reads_record(kind) ||
+           is_kind_among<AbilityObserved, AssignmentCertified, AttemptFailed, CoresNote, ElectionCalled, Escalated,
+                         FallbackExecuted, FaultInjected, JobAbandoned, JobAccepted, JobDue, JobFinished, JobStarted,
+                         JobStopped, JobSubmitted, LeaderElected, MakespanBounded, MemberAccused, MemberDeclined,
+                         MemberJoined, PerformancePredicted, PlaceLeft, ProfileDeclared, Reorganised, ResultLost,
+                         RoleAssigned, RoleChanged, RoleUnassigned, StaffChosen, StaleRefused, StructureDesigned,
+                         StructureReady, Suspected, TaskAnalysed, TaskCreated, TaskFinished, TaskLostWorker,
+                         TaskMoveNote, TaskPreempted, TaskResumed, TaskSettled, TaskStarted, TaskUnplaceable,
+                         WorkTaken>(kind);
   }
 
   void observe(const Event& event) override {

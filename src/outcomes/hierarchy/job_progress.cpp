@@ -298,9 +298,9 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
       {kCreationLimitReached,
        "failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
        "or more tasks on average may never end"},
-      {kJobAbandoned, "were stopped because another task of their job had failed (`on_failure`)"},
+      {kJobAbandoned, "were stopped because another task of the same job had failed (`on_failure`)"},
       {kWorkerLossLimitReached,
-       fmt::format("failed because they had lost too many workers; {} (`worker_loss_limit`, `timeout`)",
+       fmt::format("failed after the loss of too many workers; {} (`worker_loss_limit`, `timeout`)",
                    policies_.lost_workers_text())},
       {kPredecessorFailed, "failed because a predecessor had failed"}};
   for (const auto& [reason, tasks] : failures_) {

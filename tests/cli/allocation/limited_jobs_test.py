@@ -24,8 +24,8 @@ def first_job(report):
     return job["predicted"]["makespan"] / 1e9, job["predicted"].get("upper", 0) / 1e9, job["measured"]["makespan_ns"] / 1e9
 
 
-def completion(report):
-    return next(each for each in report["checks"] if each["name"] == "completion")
+def deadline_s(report):
+    return next(each for each in report["checks"] if each["name"] == "completion")["values"]["deadline_ns"] / 1e9
 
 
 class Completion(AllocationTest):
@@ -45,12 +45,12 @@ class Completion(AllocationTest):
     def test_a_stuck_specialist_fails_at_twice_the_prediction(self):
         fault = {"behaviour": "claim_and_idle", "agents": "member[20]"}
         report = self.run_document(short_hierarchy(21, specialists(1), TRAINING, ONE_JOB, faults=[fault]), code=CHECK_FAILED)
-        self.assertIn("has not ended by 400.0", completion(report)["detail"])
+        self.assertAlmostEqual(440, deadline_s(report), delta=1)  # with 40 s for the timers
 
     def test_the_prediction_of_a_degraded_hierarchy_extends_no_deadline(self):
         crashes = [{"behaviour": "crash", "agents": agents, "at": "1s"} for agents in ("member[0]", "member[17..20]")]
         report = self.run_document(short_hierarchy(21, specialists(5), TRAINING, ONE_JOB, faults=crashes), code=CHECK_FAILED)
-        self.assertLess(completion(report)["values"]["deadline_ns"], 130e9)  # the new root predicts 200 s
+        self.assertLess(deadline_s(report), 130)  # the new root predicts 200 s
 
     def test_a_hierarchy_that_predicts_nothing_may_take_twice_the_serial_time(self):
         self.write("mine.py", (PROJECT / "docs/templates/python/hierarchy/unison.py").read_text())
@@ -60,7 +60,7 @@ class Completion(AllocationTest):
         self.assertAlmostEqual(100, latency_s(self.run_document(document)), delta=0.1)
         crash = {"behaviour": "crash", "agents": "member[1]", "at": "15s"}
         report = self.run_document({**document, "faults": [crash]}, code=CHECK_FAILED)
-        self.assertIn("has not ended by 200.0", completion(report)["detail"])
+        self.assertAlmostEqual(220, deadline_s(report), delta=1)  # with 20 s for the timers
 
 
 class RoundTrips(AllocationTest):

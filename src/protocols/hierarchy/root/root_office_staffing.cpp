@@ -15,6 +15,7 @@
 
 #include "core/assert.hpp"
 #include "core/clock.hpp"
+#include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "words/hierarchy/policy_events.hpp"
 
@@ -133,6 +134,9 @@ class RootOffice::StaffSearch {
     for (const Time due : std::set{jobs.begin()->first, jobs.rbegin()->first}) {
       Goal& goal = goals_.emplace_back();
       goal.work.tasks = office.remaining_tasks(due, progress);
+      const std::vector<JobTask> whole = office.remaining_tasks(due);
+      for (std::size_t task = 0; task < whole.size(); task++)
+        if (goal.work.tasks[task].flops < whole[task].flops) goal.running.push_back(task);
       goal.time_left = due == kNever ? Duration() : due - true_time(view) - office.facts_.latency;
     }
   }
@@ -146,7 +150,9 @@ class RootOffice::StaffSearch {
     office_.rate(nodes);
     Trial trial{.meets_deadlines = leaves_no_avoidable_vacancy(nodes)};
     for (const Goal& goal : goals_) {
-      trial.makespan = office_.expect({}, goal.work, nodes, {}, {}, {.at_team_leaders = in_teams}).makespan;
+      std::vector<Duration> urgencies = upward_ranks(goal.work.tasks, nodes, office_.facts_);
+      for (const std::size_t task : goal.running) urgencies[task] = kLongestDuration;
+      trial.makespan = office_.expect({}, goal.work, nodes, {}, urgencies, {.at_team_leaders = in_teams}).makespan;
       trial.meets_deadlines = trial.meets_deadlines && delay + trial.makespan <= goal.time_left;
     }
     return trial;
@@ -175,6 +181,7 @@ class RootOffice::StaffSearch {
  private:
   struct Goal {
     HierarchyJob work;
+    std::vector<std::size_t> running;  ///< These tasks keep their workers, so they go first.
     Duration time_left{};
   };
   /// The roles without a holder, the holders that are missing to reach `fewest`, and the needs that no worker meets.
