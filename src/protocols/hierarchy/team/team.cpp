@@ -8,12 +8,21 @@
 
 namespace conclave {
 
-void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
-  AgentMap<Report> before = std::exchange(reports_, {});
+namespace {
+
+/// The subordinates of the first node, in ascending order.
+std::set<AgentId> heads_of_branches(const std::vector<OrgNode>& nodes) {
   std::set<AgentId> heads;
   for (std::size_t i = 1; i < nodes.size(); i++)
     if (nodes[i].parent == 0) heads.insert(nodes[i].holder);
-  for (const AgentId head : heads) reports_[head].agent = head;
+  return heads;
+}
+
+}  // namespace
+
+void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
+  AgentMap<Report> before = std::exchange(reports_, {});
+  for (const AgentId head : heads_of_branches(nodes)) reports_[head].agent = head;
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
