@@ -60,9 +60,20 @@ Duration cost_per_message(const PathEstimate& path) {
   return std::max(path.broadcast(kSmallMessage, 2), path.fan_in(kSmallMessage, 2)) - path.message(kSmallMessage);
 }
 
-Shape expected_shape(const MemberOptions& options, std::uint32_t members) {
+/// The longest heartbeat that derive_heartbeat() can choose; 0 if nothing limits it.
+Duration longest_heartbeat(const MemberOptions& options, const Derivation& derivation) {
+  if (derivation.given("heartbeat")) return options.heartbeat;
+  Duration longest = kLongestDuration;
+  if (derivation.given("timeout")) longest = std::min(longest, options.timeout / 4);
+  if (derivation.given("lease")) longest = std::min(longest, options.lease / 4);
+  return longest == kLongestDuration ? Duration() : std::max(longest, options.heartbeat);
+}
+
+/// A longer heartbeat lets the root choose a wider span, so this expects the span for the longest one.
+Shape expected_shape(const MemberOptions& options, std::uint32_t members, const Derivation& derivation) {
   const StructureKind kind = options.structure == StructureKind::best ? StructureKind::flat : options.structure;
-  Shape shape = design(kind, members, options.span, {options.latency, options.message_cost, options.heartbeat});
+  const ManagerCosts costs{options.latency, options.message_cost, longest_heartbeat(options, derivation)};
+  Shape shape = design(kind, members, options.span, costs);
   // Each distant site is designed separately, and is flat while its messages take less than the latency.
   if (kind == StructureKind::tree && options.span == 0 && options.message_cost > Duration()) {
     const std::int64_t flat = std::min<std::int64_t>(members - 1, options.latency / options.message_cost);
@@ -73,8 +84,7 @@ Shape expected_shape(const MemberOptions& options, std::uint32_t members) {
 
 /// True if the root may give out all tasks at once.
 bool may_lack_window(const MemberOptions& options) {
-  return options.structure == StructureKind::teams || options.structure == StructureKind::hybrid ||
-         options.structure == StructureKind::best;
+  return has_teams(options.structure) || options.structure == StructureKind::best;
 }
 
 /// The longest time that a message waits at the root's link: behind a job, a new organisation and the first orders.
@@ -192,6 +202,26 @@ JobSize size_of_job(const JobSection& section) {
   return size;
 }
 
+Duration serial_time(const HierarchyJob& job, const PathEstimate& path) {
+  constexpr double kAmountMax = 1e18;
+  const auto script_task = [&](std::size_t number) -> const JobTask& {
+    return number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()];
+  };
+  const std::size_t tasks = job.tasks.size() + job.later.size();
+  double flops = 0, bytes = 0;
+  for (std::size_t number = 0; number < tasks; number++) {
+    const JobTask& task = script_task(number);
+    flops += static_cast<double>(task.actual_flops);
+    bytes += static_cast<double>(task.bytes);
+    for (const std::uint32_t before : task.after) bytes += static_cast<double>(script_task(before).bytes);
+  }
+  const ComputeSpeed speed = path.receivers.speed.flops > 0 ? path.receivers.speed : PredictionFacts().speed;
+  const Duration work = work_time(static_cast<std::uint64_t>(std::min(flops, kAmountMax)), speed.flops);
+  const Duration data = path.message({.bytes = static_cast<std::uint64_t>(std::min(bytes, kAmountMax))});
+  const MessageEstimate order{.bytes = kOrderBytes, .signatures = 1};
+  return std::min(kLongestDuration, work + data + repeated(path.round_trip(order, order), tasks));
+}
+
 PredictionLimits prediction_limits(const MemberOptions& options, const Deployment& deployment, bool any_worker) {
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const MessageEstimate result{.bytes = 2 * kOrderBytes, .signatures = 1};
@@ -204,7 +234,7 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   if (group.count < 2) return;
   const PathEstimate path = deployment.estimate.between(group, group);
   derive_planning(options, path, derivation);
-  const Shape shape = expected_shape(options, group.count);
+  const Shape shape = expected_shape(options, group.count, derivation);
   const Duration round_trip = path.round_trip(kSmallMessage, kSmallMessage);
   const std::vector<OwnerLoad> owners = owner_loads(deployment);
   Duration burst = burst_time(options, path, largest_job(owners));
