@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
-#include "core/math_policy.hpp"
+#include "run/math_policy.hpp"
 
 namespace conclave {
 

@@ -11,9 +11,9 @@
 #include <set>
 
 #include "core/json.hpp"
-#include "core/math_policy.hpp"
 #include "core/quantity.hpp"
 #include "core/units.hpp"
+#include "run/math_policy.hpp"
 #include "sweep/statistics/point_statistics.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 

@@ -5,8 +5,8 @@
 #include <cmath>
 
 #include "core/assert.hpp"
-#include "core/math_policy.hpp"
 #include "core/percentile.hpp"
+#include "run/math_policy.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 
 namespace conclave {

@@ -4,7 +4,7 @@
 #include <boost/math/distributions/students_t.hpp>
 #include <cmath>
 
-#include "core/math_policy.hpp"
+#include "run/math_policy.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {

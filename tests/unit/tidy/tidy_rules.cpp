@@ -57,7 +57,7 @@ const std::map<std::string, std::set<std::string>> kLibraries{{"simgrid", {"engi
                                                               {"sodium.h", {"core"}},
                                                               {"duktape.h", {"report"}},
                                                               {"xxhash.h", {"core"}},
-                                                              {"boost", {"regression", "scenario", "sweep"}}};
+                                                              {"boost", {"regression", "run", "scenario", "sweep"}}};
 
 /// The folder under src, or an empty string. The families' folders in `observe` form one module.
 std::string module_of(const std::string& path) {
