@@ -27,6 +27,10 @@ class CodedConsistency final : public Checker {
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
 
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || is_kind_among<CodedDelivered, CodedRejected, CodedDispersed>(kind);
+  }
+
   void observe(const Event& event) override {
     if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
     dispatch<CodedDelivered, CodedRejected, CodedDispersed>(

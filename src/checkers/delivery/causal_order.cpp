@@ -48,6 +48,10 @@ class CausalOrder final : public DeliveryChecker {
           fmt::format("expected at most {}: it keeps a clock of so many entries for each message", kAgentsMax));
   }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<MessageSubmitted, MessageReceived, FaultInjected>(kind);
+  }
+
   void observe(const Event& event) override {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       if (judges(event.agent)) on_submitted(event, *submitted);

@@ -25,6 +25,8 @@ class CommonOrder final : public DeliveryChecker {
   };
   CommonOrder(const Options& options, const RunFacts& facts) : DeliveryChecker(options, facts) {}
 
+  bool reads_record(const RecordType& kind) const override { return is_kind_among<MessageReceived>(kind); }
+
   void observe(const Event& event) override {
     const auto* received = event.record->as<MessageReceived>();
     if (!received || !judges(event.agent) || !judges(received->message.author)) return;

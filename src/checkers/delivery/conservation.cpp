@@ -71,6 +71,11 @@ class Conservation final : public DeliveryChecker {
 
   EventKinds interests() const override { return work_->interests() | dropped_.interests(); }
 
+  bool reads_record(const RecordType& kind) const override {
+    return work_.reads_record(kind) || losses_.reads_record(kind) ||
+           is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, FaultInjected>(kind);
+  }
+
   void observe(const Event& event) override {
     work_.observe(event);
     if (event.kind != EventKind::emitted) return dropped_.observe(event);

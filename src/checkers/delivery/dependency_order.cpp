@@ -25,6 +25,10 @@ class DependencyOrder final : public DeliveryChecker {
   DependencyOrder(const Options& options, const RunFacts& facts)
       : DeliveryChecker(options, facts), scope_(facts, {"dependencies"}), rule_(facts, DeliveryOrder::dag) {}
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<MessageSubmitted, MessageReceived, MessageSettled>(kind);
+  }
+
   void observe(const Event& event) override {
     if (!judges(event.agent)) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {

@@ -58,6 +58,10 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand, public Own
     }
   }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<MessageSubmitted, MessageReceived, MessageSettled>(kind);
+  }
+
   void observe(const Event& event) override {
     if (!judges(event.agent)) return;
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {

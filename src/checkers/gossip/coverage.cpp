@@ -90,6 +90,11 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   EventKinds interests() const override { return work_->interests() | GossipActivity::kInterests; }
 
+  bool reads_record(const RecordType& kind) const override {
+    return work_.reads_record(kind) || FaultTimeline::reads_record(kind) ||
+           is_kind_among<GossipReceived, GossipPublished>(kind);
+  }
+
   void observe(const Event& event) override {
     cuts_.observe(event);
     if (event.kind == EventKind::emitted && (event.record->as<GossipReceived>() || event.record->as<GossipPublished>()))

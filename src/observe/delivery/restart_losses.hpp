@@ -30,7 +30,12 @@ class RestartLosses {
   /// False if no group is durable.
   bool applies() const { return applies_; }
 
-  /// Takes every emitted event, after the work has seen it.
+  bool reads_record(const RecordType& kind) const {
+    return applies_ && is_kind_among<MessageAccepted, MessageAtRisk, MessageReceived, MessageSettled, FaultInjected,
+                                     HandlerStarted, HandlerReturned>(kind);
+  }
+
+  /// Takes the emitted events with those records, after the work has seen them.
   void observe(const Event& event) {
     if (!applies_) return;
     const Record& record = *event.record;

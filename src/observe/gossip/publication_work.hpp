@@ -18,6 +18,9 @@ class PublicationWork final : public Observer {
   explicit PublicationWork(const RunFacts& facts);
 
   EventKinds interests() const override { return OfferLog::kInterests; }
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || is_kind_among<GossipPublished, GossipReceived, GossipDuplicate>(kind);
+  }
   void observe(const Event& event) override {
     if (event.kind != EventKind::requested) receipts_.observe(event);
     offers_.observe(event);

@@ -16,6 +16,9 @@ class OperationWork final : public EventWork {
   explicit OperationWork(const RunFacts& facts);
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || is_kind_among<OperationBegun, OperationEnded>(kind);
+  }
   void observe(const Event& event) override;
 
   const WorkAccount& account() const override { return account_; }

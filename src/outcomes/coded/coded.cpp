@@ -40,6 +40,10 @@ class CodedOutcome final : public Outcome {
 
   EventKinds interests() const override { return {EventKind::emitted, EventKind::sent}; }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<CodedDiscarded, CodedDelivered, CodedRejected, CodedDispersed, CodedLimitReached>(kind);
+  }
+
   void observe(const Event& event) override {
     if (event.kind == EventKind::sent) return on_sent(event);
     reach_.observe(event);

@@ -109,6 +109,13 @@ class DeliveryOutcome final : public Outcome {
   EventKinds interests() const override { return work_->interests(); }
   std::vector<const WorkAccount*> work_accounts() const override { return {&work_->account()}; }
 
+  bool reads_record(const RecordType& kind) const override {
+    return work_.reads_record(kind) || restarts_.reads_record(kind) || DeliveryCauses::reads_record(kind) ||
+           is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, Retransmitted, MessageAsked, DeadLettered,
+                         SequenceViolation, DeliveryRefused, MessageHeld, MessagesDrained, GapSkipped, BufferLevel>(
+               kind);
+  }
+
   void observe(const Event& event) override {
     work_.observe(event);
     if (event.kind != EventKind::emitted) return;

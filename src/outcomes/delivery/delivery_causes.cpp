@@ -95,6 +95,11 @@ void DeliveryCauses::on_gap(AgentId receiver, const GapSkipped& gap) {
   skipped_.emplace(starts_again ? "their receiver had restarted without state (`state`)" : explained(gap.reason));
 }
 
+bool DeliveryCauses::reads_record(const RecordType& kind) {
+  return is_kind_among<Retransmitted, MessageHeld, MessagesDrained, MessagesDiscarded, SequenceViolation, DeadLettered,
+                       GapSkipped, ViewEntered, DeliveryRefused>(kind);
+}
+
 void DeliveryCauses::observe(const Event& event) {
   if (!roster_->truthful(event.agent)) return;
   const Record& record = *event.record;

@@ -24,7 +24,8 @@ class DeliveryCauses {
   void submitted(AgentId author, std::uint64_t copies) { agents_[index(author)].copies += copies; }
   /// The author has been told that a copy was given up.
   void given_up(AgentId author, const MessageSettled& settled);
-  /// Takes any emitted event.
+  static bool reads_record(const RecordType& kind);
+  /// Takes any emitted event, and needs those with such a record.
   void observe(const Event& event);
   /// One clause for each kind of evidence; see Outcome::causes().
   std::vector<std::string> clauses(Time end) const;

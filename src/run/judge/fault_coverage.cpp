@@ -120,6 +120,10 @@ Advisories FaultCoverage::unknown_phases() const {
   return found;
 }
 
+bool FaultCoverage::reads_record(const RecordType& kind) const {
+  return is_kind_among<FaultInjected>(kind);
+}
+
 void FaultCoverage::observe(const Event& event) {
   if (event.kind == EventKind::sent) {
     for (const Record* part = event.record.get(); part; part = part->enclosed())

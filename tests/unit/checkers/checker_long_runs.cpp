@@ -2,9 +2,11 @@
 
 #include <doctest/doctest.h>
 
+#include <map>
 #include <string>
 
 #include "core/catalog.hpp"
+#include "core/random.hpp"
 #include "observe/delivery/copy_book.hpp"
 #include "words/auction/events.hpp"
 #include "words/consensus/events.hpp"
@@ -160,6 +162,34 @@ TEST_CASE_TEMPLATE("long runs: a book finds and lists the copies of all kinds of
   });
   CHECK(found == expected.size());
   CHECK(listed == expected);
+}
+
+TEST_CASE_TEMPLATE("long runs: the lists of many authors and lives equal plain vectors", Row, std::uint64_t, double) {
+  using Name = std::pair<AgentId, std::uint64_t>;
+  for (const std::uint32_t authors : {1u, 7u, 2000u}) {
+    Random random(Stream(authors, "author lists"));
+    AuthorLists<Row> lists;
+    std::map<Name, std::vector<Row>> model, listed;
+    for (std::uint64_t step = 0; step < 40'000; step++) {
+      const AgentId author = agent(random.below(4) == 0 ? 0 : random.below(authors));
+      const std::uint64_t life = random.below(100) == 0 ? random.below(3) : step / 15'000;
+      std::vector<Row>& rows = model[{author, life}];
+      rows.push_back(static_cast<Row>(step));
+      lists.push_back(author, life, rows.back());
+      const std::uint64_t position = rows.size() - 1 - random.below(std::min<std::size_t>(rows.size(), 100));
+      REQUIRE(lists.get(author, life, position) == rows[position]);
+      *lists.find(author, life, position) = ++rows[position];
+      REQUIRE(lists.find(author, life, rows.size()) == nullptr);
+    }
+    lists.each_list([&](AgentId author, std::uint64_t life) {
+      lists.each_row(author, life, [&](std::uint64_t position, const Row& row) {
+        REQUIRE(position == listed[{author, life}].size());
+        listed[{author, life}].push_back(row);
+      });
+    });
+    CHECK(listed == model);
+    CHECK(lists.size(agent(authors), 0) == 0);
+  }
 }
 
 }  // namespace conclave
