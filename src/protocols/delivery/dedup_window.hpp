@@ -91,8 +91,8 @@ class DedupWindow {
   }
 
   std::uint32_t size_;
-  std::uint64_t low_ = 0;
   std::uint32_t ahead_ = 0;
+  std::uint64_t low_ = 0;
   std::vector<std::uint64_t> words_;
 };
 
