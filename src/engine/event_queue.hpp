@@ -1,6 +1,7 @@
 // The global queue of the exact executor: what happens next, ordered by content and never by the order of insertion.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <vector>
 
@@ -69,15 +70,15 @@ class EventQueue {
     if (heap_.size() > 1) rise(entry);
   }
 
-  void pop() {
-    if (heap_.size() == 1) return heap_.clear();
+  /// Returns a position for moved_up().
+  std::size_t pop() {
     const QueueEntry last = heap_.back();
     heap_.pop_back();
-    replace_top(last);
+    return heap_.empty() ? 0 : replace_top(last);
   }
 
-  /// Puts `entry` in the place of the next one: cheaper than pop and push.
-  void replace_top(const QueueEntry& entry) {
+  /// Puts `entry` in the place of the next one: cheaper than pop and push. Returns a position for moved_up().
+  std::size_t replace_top(const QueueEntry& entry) {
     const std::size_t size = heap_.size();
     std::size_t hole = 0;
     for (;;) {
@@ -92,6 +93,24 @@ class EventQueue {
       hole = least;
     }
     heap_[hole] = entry;
+    return hole;
+  }
+
+  /// The entry that the last removal has moved into each of the first four levels of the heap; null for a level that it
+  /// has left unchanged. One in level 0 is next, and those of the other levels come after about 4, 20 and 80 others.
+  /// Requires !empty(), and the result of that removal.
+  std::array<const QueueEntry*, 4> moved_up(std::size_t position) const {
+    std::array<const QueueEntry*, 4> moved{};
+    constexpr std::array<std::size_t, 5> kFirstOfLevel{0, 1, 5, 21, 85};
+    static_assert(kChildren == 4);
+    while (position >= kFirstOfLevel.back()) position = (position - 1) / kChildren;
+#pragma GCC unroll 4
+    for (std::size_t level = moved.size(); level-- > 0;) {
+      if (position < kFirstOfLevel[level]) continue;
+      moved[level] = &heap_[position];
+      position = (position - 1) / kChildren;
+    }
+    return moved;
   }
 
  private:

@@ -55,6 +55,28 @@ TEST_CASE("pops come in content order") {
   }
 }
 
+TEST_CASE("an entry moves up through each of the first levels before it is popped") {
+  constexpr std::uint32_t kEntries = 2000, kInFirstLevels = 85;
+  Random random(Stream(2, "queue"));
+  EventQueue queue;
+  for (std::uint32_t slot = 0; slot < kEntries; slot++) {
+    QueueEntry entry = draw(random);
+    entry.number = 0;  // many keys are equal
+    entry.slot = slot;
+    queue.push(entry);
+  }
+  std::vector<std::vector<std::size_t>> levels(kEntries);
+  std::uint32_t announced = 0;
+  for (std::uint32_t popped = 0; popped < kEntries / 2; popped++) {
+    announced += levels[queue.top().slot] == std::vector<std::size_t>{3, 2, 1, 0};
+    const auto moved = queue.moved_up(queue.pop());
+    REQUIRE(moved[0] == &queue.top());
+    for (std::size_t level = 0; level < moved.size(); level++)
+      if (moved[level]) levels[moved[level]->slot].push_back(level);
+  }
+  CHECK(announced >= kEntries / 2 - 2 * kInFirstLevels);  // all but those that began there, and a few last leaves
+}
+
 TEST_CASE("an entry is 32 bytes: two to a cache line") {
   CHECK(sizeof(QueueEntry) == 32);
 }
