@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <limits>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -50,11 +51,19 @@ struct Target {
   bool met(double value) const { return sense == Sense::at_least ? value >= limit : value <= limit; }
 };
 
+/// A regression guard that does not depend on the machine's speed: a count of instructions against the recorded one.
+struct InstructionGuard {
+  enum class Scope { event_loop, command };
+  Scope scope;
+  std::function<Measurement()> run;  ///< under Valgrind, which is about 50 times slower
+};
+
 struct Row {
   std::string title;
   std::string counts;       ///< what `work` counts, in the plural
   std::vector<Case> cases;  ///< the simulator first, then what it is compared with
-  std::vector<Target> targets;
+  std::vector<Target> targets{};
+  std::optional<InstructionGuard> instructions{};
   int repeats = 5;
   double alike = 0;  ///< by what part the cases may differ in work, where chance has a say
   double enough_seconds = std::numeric_limits<double>::infinity();  ///< no further turn begins after that

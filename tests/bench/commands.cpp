@@ -38,12 +38,11 @@ Row report_row(std::string_view title, const std::string& scenario, const std::v
           .repeats = 3};
 }
 
-Measurement search_schedules() {
-  constexpr int kSchedules = 5000;
+Measurement search_schedules(int schedules) {
   const std::string scenario = CONCLAVE_SOURCE_DIR "/scenarios/consensus/pbft_4.yaml";
   Measurement measured = cpu_time_of({CONCLAVE_PROGRAM, "explore", scenario, "--requests", "1", "--schedules",
-                                      std::to_string(kSchedules), "--jobs", "1"});
-  measured.work = kSchedules;
+                                      std::to_string(schedules), "--jobs", "1"});
+  measured.work = schedules;
   return measured;
 }
 
@@ -69,6 +68,8 @@ Case replayed_jobs_case(std::string name, std::string_view table) {
 }  // namespace
 
 std::vector<Row> command_rows() {
+  constexpr auto kCommand = InstructionGuard::Scope::command;
+  const Case short_job = default_run_case("conclave", "short_job");
   return {report_row("hotstuff: 100 replicas", "hotstuff_100"),
           report_row("hierarchy: 500 members", "job_stream"),
           report_row("auction: 100 bidders", "steady_auction"),
@@ -77,13 +78,13 @@ std::vector<Row> command_rows() {
           report_row("python: five replicas", "three_phases_python"),
           {.title = "search: four PBFT replicas",
            .counts = "schedules",
-           .cases = {{"conclave", search_schedules}},
-           .targets = {as_guard(within_milliseconds(6000))},
+           .cases = {{"conclave", [] { return search_schedules(5000); }}},
+           .instructions = InstructionGuard{kCommand, [] { return search_schedules(100); }},
            .repeats = 3},
           {.title = "hierarchy/short_job: 1000 members",
            .counts = "runs",
-           .cases = {default_run_case("conclave", "short_job")},
-           .targets = {as_guard(within_milliseconds(300))}},
+           .cases = {short_job},
+           .instructions = InstructionGuard{kCommand, short_job.run}},
           {.title = "hierarchy/wide_jobs: 4096 cores each",
            .counts = "runs",
            .cases = {replayed_jobs_case("conclave", "wide_jobs"), replayed_jobs_case("one core each", "narrow_jobs")},

@@ -69,11 +69,18 @@ Measurement decide(const Contender& contender, std::uint32_t replicas) {
   return {played.loop_seconds, 1};
 }
 
+/// Instead of a limit: the row has no goal, and only guards its instructions.
+constexpr double kNoGoal = 0;
+
 Row one_decision(const Contender& contender, std::uint32_t replicas, double limit_ms) {
-  return {.title = fmt::format("one {} decision, n = {}, crypto modelled", contender.name, replicas),
+  Row row{.title = fmt::format("one {} decision, n = {}, crypto modelled", contender.name, replicas),
           .counts = "decisions",
-          .cases = {{"conclave", [=] { return decide(contender, replicas); }}},
-          .targets = {within_milliseconds(limit_ms)}};
+          .cases = {{"conclave", [=] { return decide(contender, replicas); }}}};
+  if (limit_ms == kNoGoal)
+    row.instructions = {InstructionGuard::Scope::event_loop, row.cases.front().run};
+  else
+    row.targets = {within_milliseconds(limit_ms)};
+  return row;
 }
 
 /// For n = 4, 32, 128 and 1 000. Where everyone votes before everyone the limits are PBFT's.
@@ -141,7 +148,7 @@ std::vector<Row> consensus_rows() {
   const Contender bracha{"Bracha", "stack: [bracha], bracha: { origins: 1 }, workload: { requests: 1 }", "",
                          "[reliable_broadcast]"};
   const std::vector<std::pair<Contender, std::array<double, 4>>> contenders{
-      {hotstuff, {0.7, 1.0, 2.5, 18.0}},
+      {hotstuff, {kNoGoal, kNoGoal, kNoGoal, kNoGoal}},
       {tendermint, kAllToAll},
       {simplex, {1.0, 2.0, 10.0, 400.0}},
       {raft, kThroughTheLeader},

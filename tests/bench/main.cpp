@@ -16,6 +16,7 @@
 
 #include "bench/bench.hpp"
 #include "bench/beside.hpp"
+#include "bench/instructions.hpp"
 #include "bench/process.hpp"
 #include "core/median.hpp"
 #include "engine/cores.hpp"
@@ -133,6 +134,13 @@ int measure_here(const std::string& title, const std::string& name) {
   return 1;
 }
 
+/// Runs what the row's InstructionGuard counts.
+int run_counted(const std::string& title) {
+  for (const Row& row : all_rows())
+    if (row.title == title && row.instructions) return row.instructions->run().work > 0 ? 0 : 1;
+  return 1;
+}
+
 /// By case. They take turns.
 std::vector<Samples> measure(const Row& row) {
   std::vector<Samples> samples(row.cases.size());
@@ -215,10 +223,13 @@ void print_row(const Row& row, const std::vector<Samples>& samples, const Median
                             : fmt::format("{}: {}", row.cases[target.against].name, describe(medians[target.against]));
     const std::string subject = first ? row.title + amount : target.ours == 0 ? "" : "  " + row.cases[target.ours].name;
     const bool met = target.met(figure);
+    const char* const verdict = target.guard ? (met ? "guard holds" : "regressed") : (met ? "met" : "not met");
+    const std::string limit =
+        fmt::format("{} {} {}", target.sense == Target::Sense::at_least ? "≥" : "≤", target.limit, target.unit);
+    const bool has_limit = !std::isnan(target.limit);
     print_line(subject, subject.empty() ? "" : describe(medians[target.ours]), other,
-               fmt::format("{} {}", rounded(figure), target.unit),
-               fmt::format("{} {} {}", target.sense == Target::Sense::at_least ? "≥" : "≤", target.limit, target.unit),
-               target.guard ? (met ? "guard holds" : "regressed") : (met ? "met" : "not met"));
+               fmt::format("{} {}", rounded(figure), target.unit), has_limit ? limit : "",
+               has_limit ? verdict : "no record");
   }
 }
 
@@ -336,12 +347,15 @@ bool measure_rows(const std::vector<Row>& rows, nlohmann::ordered_json& json) {
   print_head();
   bool complete = true;
   double calibration = calibrate();
-  for (const Row& row : rows) {
+  for (Row row : rows) {
     try {
+      const double instructions = row.instructions ? count_instructions(row) : 0;
+      if (row.instructions) row.targets.push_back(instruction_target(row, instructions));
       const std::vector<Samples> samples = measure(row);
       const Medians medians = medians_of(samples);
       print_row(row, samples, medians);
       json.push_back(json_of(row, samples, medians));
+      if (row.instructions) json.back()["instructions"] = instructions;
       const double before = std::exchange(calibration, calibrate());
       json.back()["calibration_s"] = (before + calibration) / 2;
     } catch (const std::runtime_error& error) {
@@ -382,6 +396,7 @@ int main(int argc, char** argv) {
       if (arguments.size() > 3) case_state().program = arguments[3];
       return measure_here(arguments[1], arguments[2]);
     }
+    if (arguments.size() == 2 && arguments[0] == "--count") return run_counted(arguments[1]);
     if (arguments.size() == 1 && arguments[0] == "--calibrate") {
       fmt::print("{}\n", calibration_seconds());
       return 0;

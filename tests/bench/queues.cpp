@@ -38,7 +38,8 @@ Row unicast() {
   return {.title = fmt::format("unicast request-reply, n = {}", kAgents),
           .counts = "messages",
           .cases = cases,
-          .targets = {as_guard(times_faster(1, 0.4))}};
+          .instructions = InstructionGuard{InstructionGuard::Scope::event_loop,
+                                           [] { return requests_and_replies(kQuestions / 20); }}};
 }
 
 Row timers() {

@@ -1,7 +1,7 @@
 """The record of speed measurements that the manual quotes.
 
 Its keys are the titles of the rows of conclave_bench. A row has the release that was measured, the number of runs, and the
-medians of its cases. docs/reference/benchmarks.md explains `calibrated` and `events`.
+medians of its cases. docs/reference/benchmarks.md explains `calibrated`, `events` and `instructions`.
 """
 
 import json
@@ -44,6 +44,8 @@ def take_benchmark(rows: Rows, measured: list[dict[str, Any]]) -> None:
         if missing := [name for name in rows.get(new["work"], {}).get("cases", ()) if name not in cases]:
             raise RecordError(f"`{new['work']}` has no case `{missing[0]}`, only {list(cases)}; ns-3's cases need libns3-dev")
         rows[new["work"]] = {"release": current_release(), "runs": len(new["cases"][0]["all_s"]), "cases": cases}
+        if "instructions" in new:
+            rows[new["work"]]["instructions"] = int(new["instructions"])
 
 
 def save(rows: Rows) -> None:

@@ -40,6 +40,10 @@ class Record(unittest.TestCase):
         self.assertIn("| 0.1.0 |\n", tcp(self.rows))
         self.assertIn("| 4.5 × |\n", tcp({title: row | {"release": current_release()} for title, row in self.rows.items()}))
 
+    def test_count_of_a_guard_is_recorded_as_its_next_reference(self):
+        take_benchmark(self.rows, [measured("new", {"a": 3}) | {"instructions": 123456789.0}])
+        self.assertEqual("123456789", json.dumps(self.rows["new"]["instructions"]))
+
     def test_row_with_a_missing_case_is_rejected(self):
         with self.assertRaisesRegex(RecordError, "has no case `without TCP`"):
             take_benchmark(self.rows, [measured(WAKU, {"conclave": 9})])
