@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 
+#include "checkers/order_checker.hpp"
 #include "core/catalog.hpp"
 #include "core/random.hpp"
 #include "observe/delivery/copy_book.hpp"
@@ -162,6 +163,26 @@ TEST_CASE_TEMPLATE("long runs: a book finds and lists the copies of all kinds of
   });
   CHECK(found == expected.size());
   CHECK(listed == expected);
+}
+
+TEST_CASE("long runs: a user's order checker compares the messages of its own lanes") {
+  struct OrderByContent final : OrderChecker {
+    explicit OrderByContent(const RunFacts& facts) : OrderChecker("content", {}, facts) {}
+    std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.content == 0 ? 0 : 1; }
+  };
+  const auto holds_if_swapped = [](std::uint64_t first, std::uint64_t second) {
+    LongRun run("fifo_order");
+    run.checker = std::make_unique<OrderByContent>(
+        RunFacts{.roster = run.roster, .seed = 1, .heal_at = kStartOfRun, .stop_at = kNever});
+    for (std::uint64_t number = 1; number <= kLongRunUnits; number++)
+      run.tell(0, MessageSubmitted{.number = number, .to = {agent(1), 1, {}}, .content = number % 100 == 0});
+    for (const std::uint64_t number : {second, first}) run.tell(1, MessageReceived{.message = {agent(0), 0, number}});
+    return run.verdict().holds;
+  };
+  CHECK(holds_if_swapped(1, 100));
+  CHECK(holds_if_swapped(100, 101));
+  CHECK_FALSE(holds_if_swapped(1, 101));
+  CHECK_FALSE(holds_if_swapped(100, 200));
 }
 
 TEST_CASE_TEMPLATE("long runs: the lists of many authors and lives equal plain vectors", Row, std::uint64_t, double) {
