@@ -219,7 +219,7 @@ test-times: ## record the times of the last test runs in tests/times/seconds.txt
 
 bench: TARGET := --target conclave_bench conclave_unison_consensus
 bench: build ## measure speed and memory (ROWS=realistic/ selects rows by title); writes build/bench.json
-	$(call install,python3-simpy3)
+	$(call install,python3-simpy3 valgrind)
 	@$(BUILD)/tests/conclave_bench --json $(BUILD)/bench.json $(ROWS)
 ifeq ($(ROWS),)
 	@/usr/bin/python3 tests/bench/python/compare.py $(BUILD)/conclave $(BUILD)/tests/installed/conclave_unison_consensus

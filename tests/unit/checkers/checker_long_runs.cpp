@@ -2,9 +2,12 @@
 
 #include <doctest/doctest.h>
 
+#include <map>
 #include <string>
 
+#include "checkers/order_checker.hpp"
 #include "core/catalog.hpp"
+#include "core/random.hpp"
 #include "observe/delivery/copy_book.hpp"
 #include "words/auction/events.hpp"
 #include "words/consensus/events.hpp"
@@ -160,6 +163,54 @@ TEST_CASE_TEMPLATE("long runs: a book finds and lists the copies of all kinds of
   });
   CHECK(found == expected.size());
   CHECK(listed == expected);
+}
+
+TEST_CASE("long runs: a user's order checker compares the messages of its own lanes") {
+  struct OrderByContent final : OrderChecker {
+    explicit OrderByContent(const RunFacts& facts) : OrderChecker("content", {}, facts) {}
+    std::uint32_t lane_of(const MessageSubmitted& message) const override { return message.content == 0 ? 0 : 1; }
+  };
+  const auto holds_if_swapped = [](std::uint64_t first, std::uint64_t second) {
+    LongRun run("fifo_order");
+    run.checker = std::make_unique<OrderByContent>(
+        RunFacts{.roster = run.roster, .seed = 1, .heal_at = kStartOfRun, .stop_at = kNever});
+    for (std::uint64_t number = 1; number <= kLongRunUnits; number++)
+      run.tell(0, MessageSubmitted{.number = number, .to = {agent(1), 1, {}}, .content = number % 100 == 0});
+    for (const std::uint64_t number : {second, first}) run.tell(1, MessageReceived{.message = {agent(0), 0, number}});
+    return run.verdict().holds;
+  };
+  CHECK(holds_if_swapped(1, 100));
+  CHECK(holds_if_swapped(100, 101));
+  CHECK_FALSE(holds_if_swapped(1, 101));
+  CHECK_FALSE(holds_if_swapped(100, 200));
+}
+
+TEST_CASE_TEMPLATE("long runs: the lists of many authors and lives equal plain vectors", Row, std::uint64_t, double) {
+  using Name = std::pair<AgentId, std::uint64_t>;
+  for (const std::uint32_t authors : {1u, 7u, 2000u}) {
+    Random random(Stream(authors, "author lists"));
+    AuthorLists<Row> lists;
+    std::map<Name, std::vector<Row>> model, listed;
+    for (std::uint64_t step = 0; step < 40'000; step++) {
+      const AgentId author = agent(random.below(4) == 0 ? 0 : random.below(authors));
+      const std::uint64_t life = random.below(100) == 0 ? random.below(3) : step / 15'000;
+      std::vector<Row>& rows = model[{author, life}];
+      rows.push_back(static_cast<Row>(step));
+      lists.push_back(author, life, rows.back());
+      const std::uint64_t position = rows.size() - 1 - random.below(std::min<std::size_t>(rows.size(), 100));
+      REQUIRE(lists.get(author, life, position) == rows[position]);
+      *lists.find(author, life, position) = ++rows[position];
+      REQUIRE(lists.find(author, life, rows.size()) == nullptr);
+    }
+    lists.each_list([&](AgentId author, std::uint64_t life) {
+      lists.each_row(author, life, [&](std::uint64_t position, const Row& row) {
+        REQUIRE(position == listed[{author, life}].size());
+        listed[{author, life}].push_back(row);
+      });
+    });
+    CHECK(listed == model);
+    CHECK(lists.size(agent(authors), 0) == 0);
+  }
 }
 
 }  // namespace conclave
