@@ -51,6 +51,10 @@ class Forensics final : public Checker {
     return {EventKind::emitted, EventKind::sent, EventKind::delivered, EventKind::dropped};
   }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<Decided, FaultInjected>(kind) || changes_.reads_record(kind);
+  }
+
   void observe(const Event& event) override {
     changes_.observe(event);
     if (!case_ || !case_->replicas().contains(event.agent)) return;

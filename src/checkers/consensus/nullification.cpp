@@ -28,6 +28,8 @@ class NullifiedViews final : public Checker {
  public:
   NullifiedViews(const NoOptions&, const RunFacts& facts) : roster_(facts.roster) {}
 
+  bool reads_record(const RecordType& kind) const override { return is_kind_among<ViewsSkipped, Certified>(kind); }
+
   void observe(const Event& event) override {
     if (violation_ || !roster_.truthful(event.agent)) return;
     if (const auto* skipped = event.record->as<ViewsSkipped>()) {

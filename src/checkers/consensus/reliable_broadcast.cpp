@@ -59,6 +59,10 @@ class ReliableBroadcast final : public Checker {
 
   EventKinds interests() const override { return offers_->interests(); }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<BroadcastStarted, BroadcastDelivered>(kind) || offers_.reads_record(kind);
+  }
+
   void observe(const Event& event) override {
     offers_.observe(event);
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;

@@ -10,6 +10,7 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
+#include "core/fault_events.hpp"
 #include "core/packed_table.hpp"
 #include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
@@ -52,9 +53,12 @@ class RequestHistory final : public Observer {
   explicit RequestHistory(const RunFacts& facts) : scope_(facts.roster), replicas_(facts.roster) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<RequestIssued, Executed, RequestCompleted, FaultInjected>(kind);
+  }
   void observe(const Event& event) override;
 
-  /// The number of events so far, which orders those of one instant.
+  /// A count of events that grows with each issue, execution and completion. It orders those of one instant.
   std::uint64_t observed() const { return observed_; }
   /// One for each result, in the order in which they happened.
   std::vector<Execution> executions(const Name& request) const;

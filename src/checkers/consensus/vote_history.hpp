@@ -11,6 +11,7 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
+#include "core/fault_events.hpp"
 #include "core/packed_table.hpp"
 #include "core/quorum.hpp"
 #include "observe/consensus/short_digest.hpp"
@@ -37,6 +38,9 @@ class VoteHistory final : public Observer {
   explicit VoteHistory(const RunFacts& facts) : roster_(facts.roster) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<Proposed, Voted, Certified, FaultInjected>(kind);
+  }
   void observe(const Event& event) override;
 
   Novelty latest_vote() const { return latest_vote_; }

@@ -20,6 +20,9 @@ class BroadcastOffers final : public Observer {
   }
 
   EventKinds interests() const override { return OfferLog::kInterests; }
+  bool reads_record(const RecordType& kind) const override {
+    return FaultTimeline::reads_record(kind) || is_kind_among<BroadcastStarted>(kind);
+  }
   void observe(const Event& event) override {
     timeline_.observe(event);
     if (!is_origin(event.agent)) return;

@@ -45,6 +45,8 @@ class MemberChanges final : public Observer {
   explicit MemberChanges(const RunFacts& facts);
 
   EventKinds interests() const override { return groups_.empty() ? EventKinds{} : FaultTimeline::kInterests; }
+  /// Any record can be the last event of a replica.
+  bool reads_record(const RecordType&) const override { return !groups_.empty(); }
   void observe(const Event& event) override;
 
   /// Change k of a group has the number k, and the group's position in the roster as its part.

@@ -22,6 +22,7 @@ class RequestWork final : public Observer {
   explicit RequestWork(const RunFacts& facts);
 
   EventKinds interests() const override { return RequestLedger::kInterests; }
+  bool reads_record(const RecordType& kind) const override;
   void observe(const Event& event) override;
 
   const WorkAccount& account() const { return account_; }

@@ -40,6 +40,10 @@ class BroadcastOutcome final : public Outcome {
   EventKinds interests() const override { return OfferLog::kInterests; }
   std::vector<const WorkAccount*> work_accounts() const override { return {&account_}; }
 
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<BroadcastStarted, BroadcastDelivered, BroadcastRefused>(kind) || offers_.reads_record(kind);
+  }
+
   void observe(const Event& event) override {
     offers_.observe(event);
     if (event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;

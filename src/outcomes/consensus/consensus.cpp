@@ -28,6 +28,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/disk_events.hpp"
 #include "core/join_text.hpp"
 #include "core/packed_table.hpp"
 #include "core/percentile.hpp"
@@ -78,6 +79,14 @@ class ConsensusOutcome final : public StreamedOutcome {
     return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
            (timers_.needs_timer_events() ? EventKinds{EventKind::timer} : EventKinds{});
   }
+
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<RequestIssued, Proposed, Voted, Certified, Decided, Executed, RequestCompleted>(kind) ||
+           is_kind_among<ProposalRefused, PhaseTimedOut, ViewEntered, Checkpointed, Accused, DagLeaderDecided>(kind) ||
+           is_kind_among<FaultInjected, DiskRecovered>(kind) || workload_.reads_record(kind) ||
+           changes_.reads_record(kind);
+  }
+  bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::dropped) retries_.note_drop(event);

@@ -21,10 +21,6 @@ OrderedJson summary_or_null(const DurationSummary& summary) {
 
 }  // namespace
 
-void RequestSummary::observe(const Event& event) {
-  work_.observe(event);
-}
-
 std::string_view RequestSummary::bundled_work() const {
   std::set<const Group*> groups;
   work_->completed().each([&](std::uint64_t, const Completed& request) {

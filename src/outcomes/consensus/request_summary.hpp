@@ -18,7 +18,8 @@ class RequestSummary {
   explicit RequestSummary(const RunFacts& facts) : roster_(facts.roster), work_(facts) {}
 
   /// Takes the events of RequestLedger::kInterests.
-  void observe(const Event& event);
+  void observe(const Event& event) { work_.observe(event); }
+  bool reads_record(const RecordType& kind) const { return work_.reads_record(kind); }
 
   const FaultTimeline& timeline() const { return work_->timeline(); }
   const WorkAccount& account() const { return work_->account(); }

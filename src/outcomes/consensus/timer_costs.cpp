@@ -58,6 +58,11 @@ bool TimerCosts::needs_timer_events() const {
   return std::ranges::any_of(groups_, [](const auto& entry) { return !entry.second.retry.option.empty(); });
 }
 
+bool TimerCosts::has_retry_timer(AgentId id) const {
+  const auto costs = groups_.find(roster_.group_of(id).agents.first);
+  return costs != groups_.end() && !costs->second.retry.option.empty();
+}
+
 void TimerCosts::observe(const Event& event) {
   if (event.kind == EventKind::dropped) {
     const auto reason = static_cast<DropReason>(event.amount);

@@ -33,6 +33,7 @@ class TimerCosts {
 
   /// False if no group has a timer that it could count, so that timer events need not be built.
   bool needs_timer_events() const;
+  bool has_retry_timer(AgentId id) const;
   /// Takes the `timer`, `dropped` and `emitted` events of all agents.
   void observe(const Event& event);
   /// Whether any request is open from now on.
