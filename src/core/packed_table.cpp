@@ -7,6 +7,8 @@
 #include <iterator>
 #include <span>
 
+#include "core/assert.hpp"
+
 namespace conclave {
 
 namespace {
@@ -22,11 +24,14 @@ std::uint64_t load_word(const std::byte* at) {
 
 class BitWriter {
  public:
+  /// Requires room for all words, and one more.
+  explicit BitWriter(std::uint64_t* words) : first_(words), next_(words) {}
+
   /// Requires that the value fits the width.
   void put(std::uint64_t value, unsigned width) {
     last_ |= value << used_;
     if (used_ + width >= 64) {
-      words_.push_back(last_);
+      *next_++ = last_;
       last_ = used_ == 0 ? 0 : value >> (64 - used_);
     }
     used_ = (used_ + width) % 64;
@@ -37,13 +42,14 @@ class BitWriter {
     put(value, width);
   }
   std::vector<std::byte> finish() {
-    words_.push_back(last_);
-    const auto bytes = std::as_bytes(std::span(words_));
+    *next_++ = last_;
+    const auto bytes = std::as_bytes(std::span(first_, next_));
     return {bytes.begin(), bytes.end()};
   }
 
  private:
-  std::vector<std::uint64_t> words_;
+  std::uint64_t* first_;
+  std::uint64_t* next_;
   std::uint64_t last_ = 0;
   unsigned used_ = 0;  ///< bits of last_
 };
@@ -82,8 +88,10 @@ struct ColumnLine {
   }
   static ColumnLine below(std::span<const std::uint64_t> values, std::uint64_t slope) {
     std::int64_t lowest = 0, highest = 0;
-    for (std::size_t i = 0; i < values.size(); i++) {
-      const auto offset = static_cast<std::int64_t>(values[i] - values[0] - slope * i);
+    std::uint64_t on_line = values[0];
+#pragma GCC unroll 4
+    for (const std::uint64_t value : values) {
+      const auto offset = static_cast<std::int64_t>(value - std::exchange(on_line, on_line + slope));
       lowest = std::min(lowest, offset);
       highest = std::max(highest, offset);
     }
@@ -92,9 +100,10 @@ struct ColumnLine {
   }
   /// A level line, or one that rises from the first value to the last. Requires a value.
   static ColumnLine fit(std::span<const std::uint64_t> values) {
-    const ColumnLine level = below(values, 0);
-    if (level.width == 0 || values.back() <= values.front()) return level;
+    if (values.back() <= values.front()) return below(values, 0);
     const ColumnLine rising = below(values, (values.back() - values.front()) / (values.size() - 1));
+    if (rising.width == 0) return rising;
+    const ColumnLine level = below(values, 0);
     return rising.width < level.width ? rising : level;
   }
 };
@@ -102,11 +111,21 @@ struct ColumnLine {
 }  // namespace
 
 const PackedRows::Page* PackedRows::page_at(std::uint64_t number) const {
+  if (number == recent_.number) return recent_.page;
   if (pages_.empty()) return nullptr;
   const auto& [last_number, last] = *std::prev(pages_.end());
   if (number >= last_number) return number == last_number ? &last : nullptr;
   const auto found = pages_.find(number);
   return found == pages_.end() ? nullptr : &found->second;
+}
+
+/// Returns the page's rows. Requires a plain page.
+std::byte* PackedRows::use(std::uint64_t number, Page& page) {
+  CONCLAVE_ASSERT(!page.packed);
+  page.used = true;
+  recent_.number = number;
+  recent_.page = &page;
+  return recent_.rows = page.bytes.data();
 }
 
 std::pair<std::byte*, bool> PackedRows::insert(std::uint64_t key) {
@@ -118,21 +137,19 @@ std::pair<std::byte*, bool> PackedRows::insert(std::uint64_t key) {
     plain_.push_back(number);
   }
   if (page->packed) unpack(number, *page);
-  page->used = true;
   const bool fresh = (page->present >> at & 1) == 0;
   page->present |= std::uint64_t{1} << at;
   size_ += fresh;
   if (page->bytes.size() <= at * row_bytes())
     page->bytes.resize((size_ > kPageRows ? kPageRows : std::bit_ceil(at + 1)) * row_bytes());
-  return {page->bytes.data() + at * row_bytes(), fresh};
+  return {use(number, *page) + at * row_bytes(), fresh};
 }
 
 std::byte* PackedRows::find(std::uint64_t key) {
   auto* const page = const_cast<Page*>(page_at(key / kPageRows));
   if (!page || (page->present >> key % kPageRows & 1) == 0) return nullptr;
   if (page->packed) unpack(key / kPageRows, *page);
-  page->used = true;
-  return page->bytes.data() + key % kPageRows * row_bytes();
+  return use(key / kPageRows, *page) + key % kPageRows * row_bytes();
 }
 
 bool PackedRows::read(std::uint64_t key, std::byte* out) const {
@@ -177,12 +194,19 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
 }
 
 void PackedRows::pack(Page& page) const {
-  BitWriter bits;
+  std::vector<std::uint64_t> words(columns_ * (kPageRows + 3) + 1);  // a line takes less than three words
+  BitWriter bits(words.data());
   std::array<std::uint64_t, kPageRows> values{};
-  for (std::size_t offset = 0; offset < row_bytes(); offset += 8) {
+  const std::size_t stride = row_bytes();
+  for (std::size_t offset = 0; offset < stride; offset += 8) {
     std::size_t rows = 0;
-    for (std::uint64_t left = page.present; left != 0; left &= left - 1)
-      values[rows++] = load_word(&page.bytes[static_cast<std::size_t>(std::countr_zero(left)) * row_bytes() + offset]);
+    const std::byte* const column = page.bytes.data() + offset;
+    if (page.present == ~std::uint64_t{0})
+#pragma GCC unroll 8
+      for (; rows < kPageRows; rows++) values[rows] = load_word(column + rows * stride);
+    else
+      for (std::uint64_t left = page.present; left != 0; left &= left - 1)
+        values[rows++] = load_word(column + static_cast<std::size_t>(std::countr_zero(left)) * stride);
     const ColumnLine line = ColumnLine::fit({values.data(), rows});
     bits.put(line.width, kWidthBits);
     bits.put_sized(line.base);
@@ -204,6 +228,7 @@ void PackedRows::unpack(std::uint64_t number, Page& page) {
 }
 
 void PackedRows::sweep() {
+  recent_ = {};
   std::erase_if(plain_, [this](std::uint64_t number) {
     Page& page = pages_.at(number);
     if (!std::exchange(page.used, false)) pack(page);
@@ -214,6 +239,7 @@ void PackedRows::sweep() {
 }
 
 void PackedRows::pack_all() {
+  recent_ = {};
   for (const std::uint64_t number : std::exchange(plain_, {})) pack(pages_.at(number));
 }
 

@@ -16,7 +16,10 @@ class AgentTable {
  public:
   explicit AgentTable(const Roster& roster) : dense_agents_(dense_agents_of(roster)), dense_(dense_agents_.count) {}
 
-  Value& operator[](AgentId id) { return dense_agents_.contains(id) ? dense_[dense_agents_.rank(id)] : others_[id]; }
+  [[gnu::always_inline]] Value& operator[](AgentId id) {
+    const std::uint32_t rank = index(id) - index(dense_agents_.first);
+    return rank < dense_agents_.count ? dense_[rank] : others_[id];
+  }
   const Value& operator[](AgentId id) const {
     if (dense_agents_.contains(id)) return dense_[dense_agents_.rank(id)];
     const auto found = others_.find(id);

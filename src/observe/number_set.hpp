@@ -11,6 +11,8 @@ class NumberSet {
  public:
   /// False if it was there already.
   bool insert(std::uint64_t number) {
+    if (!ranges_.empty() && number > 0)
+      if (std::uint64_t& highest = (--ranges_.end())->second; highest == number - 1) return highest = number, true;
     const auto next = ranges_.upper_bound(number);
     auto range = next == ranges_.begin() ? ranges_.end() : std::prev(next);
     if (range != ranges_.end() && range->second >= number) return false;

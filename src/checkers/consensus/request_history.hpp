@@ -46,6 +46,8 @@ class RequestHistory final : public Observer {
     std::uint64_t order;
     ShortDigest result;
     Issue issue;
+    std::uint64_t is_first;      ///< No completion of the request precedes it.
+    std::uint64_t was_executed;  ///< The request's first execution precedes it, and has this result.
 
     Name name() const { return {at.place().agent, request}; }
   };

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
 #include <vector>
 
 #include "core/component.hpp"
@@ -14,7 +15,7 @@ namespace conclave {
 
 class SafetyScope {
  public:
-  explicit SafetyScope(const Roster& roster) : roster_(roster), only_omits_(roster.size()) {
+  explicit SafetyScope(const Roster& roster) : roster_(roster), agents_(roster.size()), only_omits_(agents_) {
     for (const Group& group : roster.groups())
       for (const AgentId id : group.agents) {
         const auto faults = roster.planned_faults(id);
@@ -22,8 +23,8 @@ class SafetyScope {
       }
   }
 
-  bool covers(AgentId id) const {
-    return roster_.truthful(id) || (index(id) < roster_.size() && only_omits_[index(id)]);
+  [[gnu::always_inline]] bool covers(AgentId id) const {
+    return index(id) < agents_ && (roster_.fault_class(id) != FaultClass::byzantine || only_omits_[index(id)]);
   }
 
   /// True if the agent is Byzantine and may do more than drop or delay messages.
@@ -43,6 +44,7 @@ class SafetyScope {
   }
 
   const Roster& roster_;
+  std::uint32_t agents_;
   std::vector<bool> only_omits_;  ///< by agent
 };
 

@@ -2,6 +2,7 @@
 // history through a WorkView.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -15,6 +16,7 @@
 #include "core/packed_table.hpp"
 #include "core/quorum.hpp"
 #include "observe/consensus/short_digest.hpp"
+#include "observe/group_table.hpp"
 #include "observe/number_set.hpp"
 #include "observe/packed_place.hpp"
 #include "words/consensus/events.hpp"
@@ -74,6 +76,9 @@ class VoteHistory final : public Observer {
   struct GroupVotes {
     Phase proposals;
     std::map<std::string, Phase> phases;
+    std::array<std::pair<const std::string, Phase>*, 8> recent{};  ///< A cache of them, by the lengths of their names.
+
+    Phase& phase(const std::string& name);
   };
 
   /// A statement has a bit for each member, and one more for all voters beyond the group.
@@ -88,7 +93,7 @@ class VoteHistory final : public Observer {
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::map<AgentId, GroupVotes> groups_;  ///< by their first replicas
+  GroupTable<GroupVotes> groups_{roster_};
   Novelty latest_vote_ = Novelty::first;
 };
 

@@ -37,6 +37,8 @@ class RequestWork final : public Observer {
   /// A closed loop always has requests in flight. They are open work only if it has stalled.
   bool is_in_running_loop(const WorkUnit& unit, Time end) const;
   bool submits(AgentId id) const;
+  void each_completed(const WorkAccount::Visit& visit) const;
+  void each_open(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
   RequestLedger clients_;

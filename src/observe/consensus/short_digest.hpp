@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <bit>
 #include <cstdint>
 #include <cstring>
 #include <string>
@@ -11,18 +12,19 @@
 
 namespace conclave {
 
-inline std::uint64_t digest_hash(const Digest& digest) {
-  return hash64({reinterpret_cast<const char*>(digest.bytes.data()), digest.bytes.size()});
+[[gnu::flatten]] inline std::uint64_t digest_hash(const Digest& digest) {
+  const auto words = std::bit_cast<std::array<std::uint64_t, 4>>(digest.bytes);
+  return chain({}, words[0], words[1], words[2], words[3]).low;
 }
 
 /// The bytes that messages show, and the hash of all.
 class ShortDigest {
  public:
-  explicit ShortDigest(const Digest& digest) : hash_(digest_hash(digest)) {
+  [[gnu::always_inline]] explicit ShortDigest(const Digest& digest) : hash_(digest_hash(digest)) {
     std::memcpy(shown_.data(), digest.bytes.data(), shown_.size());
   }
 
-  bool operator==(const ShortDigest&) const = default;
+  [[gnu::always_inline]] bool operator==(const ShortDigest& other) const { return hash_ == other.hash_; }
   /// Digests that differ in their shown bytes keep their order.
   bool operator<(const ShortDigest& other) const {
     return shown_ != other.shown_ ? shown_ < other.shown_ : hash_ < other.hash_;

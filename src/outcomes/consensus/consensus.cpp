@@ -38,6 +38,7 @@
 #include "core/units.hpp"
 #include "core/wording.hpp"
 #include "observe/consensus/short_digest.hpp"
+#include "observe/group_table.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/consensus/change_results.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
@@ -83,7 +84,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   bool reads_record(const RecordType& kind) const override {
     return is_kind_among<RequestIssued, Proposed, Voted, Certified, Decided, Executed, RequestCompleted>(kind) ||
            is_kind_among<ProposalRefused, PhaseTimedOut, ViewEntered, Checkpointed, Accused, DagLeaderDecided>(kind) ||
-           is_kind_among<FaultInjected, DiskRecovered>(kind) || workload_.reads_record(kind) ||
+           is_kind_among<DiskRecovered>(kind) || TimerCosts::reads_record(kind) || workload_.reads_record(kind) ||
            changes_.reads_record(kind);
   }
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
@@ -98,21 +99,22 @@ class ConsensusOutcome final : public StreamedOutcome {
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
       requests_.issue(event, *issued);
+      timers_.set_open(!requests_.open().empty(), event.time);
     } else if (const auto* proposed = record.as<Proposed>()) {
       on_proposed(event, *proposed);
     } else if (const auto* completed = record.as<RequestCompleted>()) {
       if (const auto ordering = requests_.complete({event.agent, completed->request}))
         retries_.add(event.agent, {ordering->from, event.time}, ordering->until);
+      timers_.set_open(!requests_.open().empty(), event.time);
     } else if (roster_.truthful(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
     }
-    timers_.set_open(!requests_.open().empty(), event.time);
-    timers_.observe(event);
+    if (TimerCosts::reads_record(*record.type)) timers_.observe(event);
   }
 
   bool empty() const override {
-    return requests_.issued() == 0 && figures_.empty() && changes_->account().count(kNever).offered == 0;
+    return requests_.issued() == 0 && rounds_total_ == 0 && changes_->account().count(kNever).offered == 0;
   }
 
   void write(const RunEnd& end, JsonSink& sink) const override {
@@ -324,22 +326,21 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (Round* round = find_listed(slot_of(event.agent, sequence))) change(*round);
   }
 
-  Round* find_listed(const Slot& slot) {
-    if (listed_.empty() || slot > last_listed_) return nullptr;
+  [[gnu::always_inline]] Round* find_listed(const Slot& slot) {
+    if (slot.first == last_listed_.first && slot.second > last_listed_.second) return nullptr;
     const auto round = listed_.find(slot);
     return round == listed_.end() ? nullptr : &round->second;
   }
 
-  Slot slot_of(AgentId replica, std::uint64_t sequence) const {
-    return {roster_.group_of(replica).agents.first, sequence};
-  }
+  Slot slot_of(AgentId replica, std::uint64_t sequence) { return {groups_.of(replica).group->agents.first, sequence}; }
 
   /// Makes the round if it is new. It has details while it is among the first ones, in the order of the slots.
   std::pair<Figures&, Round*> round_of(const Event& event, std::uint64_t sequence) {
     const Slot slot = slot_of(event.agent, sequence);
-    const auto [figures, fresh] =
-        figures_[slot.first].insert(sequence, {event.time, event.time, event.time, event.time});
-    if (fresh) {
+    PackedTable<Figures>& rounds = groups_.of(event.agent).value;
+    Figures* figures = rounds.find(sequence);
+    if (!figures) {
+      figures = rounds.insert(sequence, {event.time, event.time, event.time, event.time}).first;
       rounds_total_++;
       const bool full = listed_.size() == result_detail().entries_most("rounds", kRoundsListed);
       if (full && slot < last_listed_) listed_.erase(last_listed_);
@@ -443,7 +444,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   void add_excess_faults(SummaryFigures& figures, Time end) const {
     for (const Group& group : roster_.groups()) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-      if (!protocol || !figures_.contains(group.agents.first)) continue;
+      const auto rounds = groups_.entries().find(group.agents.first);
+      if (!protocol || rounds == groups_.entries().end() || rounds->second.value.empty()) continue;
       for (const ConfigurationPeriod& members : changes_->periods(group)) {
         if (members.window.until != kNever) continue;
         const std::uint64_t borne = diagnosis_.tolerated(group, members);
@@ -462,8 +464,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   DurationSummary round_latency(bool with_requests) const {
     std::vector<Duration> latencies;
     latencies.reserve(rounds_decided_);
-    for (const auto& [group, rounds] : figures_)
-      rounds.each([&](std::uint64_t, const Figures& round) {
+    for (const auto& [group, rounds] : groups_.entries())
+      rounds.value.each([&](std::uint64_t, const Figures& round) {
         const bool began = !round.skipped && (round.proposed || round.requested);
         if (round.reached && began && (round.requests > 0 || !with_requests)) latencies.push_back(round.latency());
       });
@@ -486,7 +488,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   OrderedJson round_json(const Slot& slot, const Round& round, Time end) const {
     const auto& [first, sequence] = slot;
     const Group& group = roster_.group_of(first);
-    const Figures figures = *figures_.at(first).get(sequence);
+    const Figures figures = *groups_.entries().at(first).value.get(sequence);
     OrderedJson all{{"round_id", sequence}, {"group", group.name}};
     if (round.proposal) {
       all["proposal"] = round.proposal->digest.text();
@@ -597,8 +599,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   TwinProposals twins_;
   LeaderSlots leaders_;
   IssuedRequests requests_;
-  std::map<Digest, std::string> refused_;            ///< requests that replicas would not keep, and the first reason
-  std::map<AgentId, PackedTable<Figures>> figures_;  ///< by the first agent of the group, and slot
+  std::map<Digest, std::string> refused_;             ///< requests that replicas would not keep, and the first reason
+  GroupTable<PackedTable<Figures>> groups_{roster_};  ///< by slot
   std::map<Slot, Round> listed_;
   Slot last_listed_;
   std::uint64_t rounds_total_ = 0, rounds_decided_ = 0, rounds_split_ = 0;

@@ -5,20 +5,21 @@
 namespace conclave {
 
 /// Never 0. It only has to tell apart the requests that one client has signed under one number.
-std::uint64_t IssuedRequests::tag_of(const Digest& digest) {
-  return digest_hash(digest) >> 32 | 1;
+std::uint64_t IssuedRequests::tag_of(std::uint64_t hash) {
+  return hash >> 32 | 1;
 }
 
 void IssuedRequests::issue(const Event& event, const RequestIssued& issued) {
   const Name name{event.agent, issued.request};
   const auto [row, fresh] = rows_[event.agent].insert(issued.request, {event.time});
   issued_ += fresh;
-  if (row->digest_tag == tag_of(issued.digest)) return;
-  unsettled_.try_emplace(issued.digest, Unsettled{name, event.time, issued.read_only});
+  const std::uint64_t hash = digest_hash(issued.digest);
+  if (row->digest_tag == tag_of(hash)) return;
+  unsettled_.try_emplace(hash, Unsettled{name, event.time, issued.read_only});
   if (row->completed) return;
   const Digest before = std::exchange(open_.try_emplace(name, issued.digest).first->second, issued.digest);
   if (before == issued.digest) return;
-  const auto replaced = unsettled_.find(before);  // a read is issued again if it has to be ordered
+  const auto replaced = unsettled_.find(digest_hash(before));  // a read is issued again if it has to be ordered
   if (replaced != unsettled_.end() && replaced->second.read_only) unsettled_.erase(replaced);
 }
 
@@ -29,7 +30,7 @@ std::optional<TimeWindow> IssuedRequests::complete(const Name& name) {
   completed_ += !row->completed;  // a client can complete a request again after a restart from disk
   row->completed = 1;
   const auto open = open_.extract(name);
-  const auto request = open ? unsettled_.find(open.mapped()) : unsettled_.end();
+  const auto request = open ? unsettled_.find(digest_hash(open.mapped())) : unsettled_.end();
   if (request == unsettled_.end()) return std::nullopt;
   request->second.completed = true;
   const Unsettled known = request->second;
@@ -38,7 +39,8 @@ std::optional<TimeWindow> IssuedRequests::complete(const Name& name) {
 }
 
 std::optional<Time> IssuedRequests::execute(const Executed& executed, Time now) {
-  if (const auto request = unsettled_.find(executed.request_digest); request != unsettled_.end()) {
+  const std::uint64_t hash = digest_hash(executed.request_digest);
+  if (const auto request = unsettled_.find(hash); request != unsettled_.end()) {
     const Time issued = request->second.issued;
     request->second.executed = request->second.executed.value_or(now);
     settle_if_done(request);
@@ -46,20 +48,20 @@ std::optional<Time> IssuedRequests::execute(const Executed& executed, Time now) 
   }
   const auto client = rows_.find(executed.client);
   const auto row = client == rows_.end() ? std::nullopt : client->second.get(executed.request);
-  return row && row->digest_tag == tag_of(executed.request_digest) ? std::optional(row->issued) : std::nullopt;
+  return row && row->digest_tag == tag_of(hash) ? std::optional(row->issued) : std::nullopt;
 }
 
 bool IssuedRequests::executed(const Digest& digest) const {
-  const auto request = unsettled_.find(digest);
+  const auto request = unsettled_.find(digest_hash(digest));
   return request != unsettled_.end() && request->second.executed.has_value();
 }
 
 void IssuedRequests::settle_if_done(ByDigest::iterator request) {
-  const auto& [digest, known] = *request;
+  const auto& [hash, known] = *request;
   if (!known.completed || (!known.executed && !known.read_only)) return;
   Row& row = *rows_.at(known.name.first).find(known.name.second);
   row.issued = known.issued;
-  row.digest_tag = tag_of(digest);
+  row.digest_tag = tag_of(hash);
   unsettled_.erase(request);
 }
 

@@ -38,7 +38,7 @@ class IssuedRequests {
     std::optional<Time> executed{};  ///< for the first time
     bool completed = false;
   };
-  using ByDigest = std::map<Digest, Unsettled>;
+  using ByDigest = std::map<std::uint64_t, Unsettled>;  ///< The keys are the hashes of the digests.
   /// Enough to recognise a settled request, if replicas that have lost their state execute it in another slot.
   struct Row {
     Time issued;
@@ -46,7 +46,7 @@ class IssuedRequests {
     std::uint64_t completed = 0;
   };
 
-  static std::uint64_t tag_of(const Digest& digest);
+  static std::uint64_t tag_of(std::uint64_t hash);
   void settle_if_done(ByDigest::iterator request);
 
   ByDigest unsettled_;

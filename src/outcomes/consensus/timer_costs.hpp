@@ -18,9 +18,11 @@
 #include "core/advisory.hpp"
 #include "core/checker.hpp"
 #include "core/event.hpp"
+#include "core/fault_events.hpp"
 #include "core/time_window.hpp"
 #include "core/traits.hpp"
 #include "observe/agent_table.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 
@@ -34,7 +36,10 @@ class TimerCosts {
   /// False if no group has a timer that it could count, so that timer events need not be built.
   bool needs_timer_events() const;
   bool has_retry_timer(AgentId id) const;
-  /// Takes the `timer`, `dropped` and `emitted` events of all agents.
+  static bool reads_record(const RecordType& kind) {
+    return is_kind_among<Proposed, Executed, RequestCompleted, PhaseTimedOut, FaultInjected>(kind);
+  }
+  /// Takes the `timer` and `dropped` events of all agents, and the records that it reads.
   void observe(const Event& event);
   /// Whether any request is open from now on.
   void set_open(bool open, Time now);
