@@ -7,14 +7,15 @@
 namespace conclave {
 
 void ServedRequests::add(AgentId id, std::uint64_t number) {
-  if (index(id) >= numbers_.size()) numbers_.resize(index(id) + std::size_t{1});
-  std::vector<bool>& numbers = numbers_[index(id)];
+  if (index(id) >= all_.size()) all_.resize(index(id) + std::size_t{1});
+  auto& [numbers, prefix] = all_[index(id)];
   while (numbers.size() < number) numbers.push_back(false);
   numbers[number - 1] = true;
+  while (prefix < numbers.size() && numbers[prefix]) prefix++;
 }
 
 bool ServedRequests::contains(AgentId id, std::uint64_t number) const {
-  return index(id) < numbers_.size() && number <= numbers_[index(id)].size() && numbers_[index(id)][number - 1];
+  return index(id) < all_.size() && number <= all_[index(id)].numbers.size() && all_[index(id)].numbers[number - 1];
 }
 
 void OfferLog::observe(const Event& event) {
@@ -62,8 +63,9 @@ Time OfferLog::offered(AgentId id, std::uint64_t number) const {
 void OfferLog::each_unserved(AgentId id, const ServedRequests& served, std::uint64_t size, Time end,
                              const WorkAccount::Visit& visit) const {
   if (size == 0) return;
-  std::uint64_t number = 1;
-  for (const std::uint64_t seen = has(id, 1) ? workloads_[id]->taken_up.size() : 0; number <= seen; number++)
+  const std::uint64_t seen = has(id, 1) ? workloads_[id]->taken_up.size() : 0;
+  std::uint64_t number = std::min(served.first_unserved(id), seen + 1);
+  for (; number <= seen; number++)
     if (!served.contains(id, number))
       visit({.owner = id,
              .number = number,

@@ -19,9 +19,15 @@ class ServedRequests {
   /// Requires a number that OfferLog::has().
   void add(AgentId id, std::uint64_t number);
   bool contains(AgentId id, std::uint64_t number) const;
+  std::uint64_t first_unserved(AgentId id) const { return index(id) < all_.size() ? all_[index(id)].prefix + 1 : 1; }
 
  private:
-  std::vector<std::vector<bool>> numbers_;  ///< by agent
+  struct Served {
+    std::vector<bool> numbers;
+    std::uint64_t prefix = 0;  ///< All requests up to this number are served.
+  };
+
+  std::vector<Served> all_;  ///< by agent
 };
 
 class OfferLog {
