@@ -273,8 +273,7 @@ void Raft::execute(const View& view, const RaftLog::Slot& slot, Outbox& out) {
   Answered& answered = answered_[request.session()];
   if (request.number <= answered.executed) return;  // two leaders have given it a place
   // The state is the history of what was executed: equal results mean equal histories.
-  state_ = Digest::of(std::string(state_.bytes.begin(), state_.bytes.end()) +
-                      std::string(slot.digest.bytes.begin(), slot.digest.bytes.end()));
+  state_ = request.history_after(state_);
   answered = {.executed = request.number, .result = state_, .subject = request.subject};
   out.emit(Executed{.sequence = executed_,
                     .client = request.client,
