@@ -23,6 +23,8 @@ struct PendingInputs {
   /// stays down or follows a profile.
   std::optional<Time> platform_changes;
   std::uint64_t events = 0;  ///< the number of events so far
+  /// The arrival of the oldest input that waits for a busy agent; kNever if there is none. Paused agents do not count.
+  Time waiting_since = kNever;
 };
 
 /// The point at which an EndRule has found that the run may end.

@@ -109,6 +109,8 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
       until = std::max({until, now, *due});
     if (agent.running && (is_busy(agent, now) || std::max(agent.sent_until(), agent.downlink.free_at()) >= now))
       pending.busy.push_back(agent.id);
+    if (!agent.inbox.empty() && (!agent.process || agent.process->state() == Process::State::up))
+      pending.waiting_since = std::min(pending.waiting_since, agent.inbox.front().since);
   }
   if (pending.messages) {
     const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};

@@ -34,6 +34,12 @@ class WaitingBroadcasts {
 
   /// Copies the first broadcasts. Requires that as many wait as `first` has room for.
   void peek(AgentId at, std::span<PendingArrival> first) const { queues_[agents_.rank(at)]->peek(first); }
+  /// Requires that a broadcast waits.
+  Time first_arrival(AgentId at) const {
+    PendingArrival first;
+    peek(at, {&first, 1});
+    return first.at;
+  }
 
   /// Removes the first `count` broadcasts and returns the last of them. Requires that as many wait, at least one.
   PendingArrival take(AgentId at, std::size_t count) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <set>
 
 #include "core/packed_table.hpp"
@@ -26,7 +27,7 @@ class RequestWork final : public Observer {
   void observe(const Event& event) override;
 
   const WorkAccount& account() const { return account_; }
-  /// The account's units, and also those that a closed loop has in flight at the end.
+  /// The account's units, none of which is marked as in flight.
   void each(Time end, const WorkAccount::Visit& visit) const;
   /// In the order of time.
   const PackedTable<Completed>& completed() const { return completed_; }
@@ -34,18 +35,28 @@ class RequestWork final : public Observer {
   const FaultTimeline& timeline() const { return clients_.timeline(); }
 
  private:
-  /// A closed loop always has requests in flight. They are open work only if it has stalled.
+  struct Loop {
+    std::uint64_t unoffered = 0;  ///< The requests that its workload may still offer.
+    Time offers_end = kNever;     ///< The end of its `duration`.
+    Time last_completion = kStartOfRun;
+  };
+
+  /// A closed loop always has requests in flight. At `stop_at` they are open work only if it has stalled.
   bool is_in_running_loop(const WorkUnit& unit, Time end) const;
+  /// See WorkKind::loops_run_until.
+  Time loops_run_until(Time end) const;
   bool submits(AgentId id) const;
   void each_completed(const WorkAccount::Visit& visit) const;
   void each_open(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
+  const Time stop_at_;
   RequestLedger clients_;
   OfferLog offers_;
   ServedRequests served_;
   /// The first agents of the groups whose own code submits requests, and whose workload no other kind of work counts.
   std::set<AgentId> submitting_groups_;
+  std::map<AgentId, Loop> loops_;  ///< The closed loops without a declared period, by the first agent of their group.
   PackedTable<Completed> completed_;
   Duration worst_{};
   WorkAccount account_;

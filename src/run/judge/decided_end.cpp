@@ -91,6 +91,9 @@ Time DecidedEnd::next_look(Time now) const {
 Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInputs& pending) {
   const auto needs_time = [](const TimeDemand* demand) { return demand->needs_time(Time(kNoStopAt)); };
   Time end = survey.last_end + catch_up_;
+  // Copies of finished work, such as retransmissions, can still wait for a slow receiver.
+  if (end <= now && pending.waiting_since <= now - catch_up_) last_backlog_ = now;
+  if (last_backlog_ >= end) end = std::min(last_backlog_ + catch_up_, survey.last_end + bound_);
   if (survey.due || (end <= now && std::ranges::any_of(demands_, needs_time)))
     end = end_of_wait(survey, now);
   else if (end <= now && pending.activities)
@@ -119,7 +122,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
                                (planned->second == UINT64_MAX || account.count(now).offered <= planned->second);
   // The peer of other work is a worker, which another can replace.
   const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
-  account.each(now, [&](const WorkUnit& unit) {
+  account.each_with_in_flight(now, [&](const WorkUnit& unit) {
     if (needs_peer && unit.state != WorkState::completed && is_down_for_good(unit.peer, now)) return;
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
@@ -128,7 +131,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
       if (unit.state == WorkState::completed) survey.last_completion = std::max(survey.last_completion, unit.ended);
       return;
     }
-    if (!is_planned && unit.offered > planned_until_ + bound_) return;
+    if (!is_planned && (unit.in_flight || unit.offered > planned_until_ + bound_)) return;
     Time due = work_deadline(unit, bound_, heal_at_, faults_, unit.peer);
     if (due == kNever) due = kStartOfRun;  // another agent may still complete it
     survey.due = std::max(survey.due.value_or(due), due);

@@ -3,8 +3,9 @@
 //   - until a catch-up time, or `stop_after_work`, after the last unit of work has ended; or
 //   - if a unit stays open, until it is overdue and no other unit has ended for the longest liveness bound.
 //
-// It also waits for the checkers' own deadlines, and for the delayed effects of faults. Once a liveness check has
-// failed, only completed units prolong the run, because a dead system can go on failing its units for hours.
+// It also waits for the checkers' own deadlines, for the delayed effects of faults, and up to one bound for a backlog
+// in an inbox. Once a liveness check has failed, only completed units prolong the run, because a dead system can go on
+// failing its units for hours.
 //
 // The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
 // number of times. The checkers conclude at that time, as with `stop_after_work`.
@@ -106,6 +107,7 @@ class DecidedEnd final : public EndRule {
   EventCount next_survey_;
   EventCount last_activity_;  ///< the last look that found new events
   Time last_busy_{};          ///< the last look that found a computation, a transfer or a movement
+  Time last_backlog_{};       ///< The last look at which a message had waited in an inbox for the catch-up time.
   Time next_review_{};        ///< when is_lost() is next asked
   Time extended_at_{};
   Time extended_until_{};

@@ -47,6 +47,25 @@ class DerivedEnd(CliTest):
             self.assertEqual(stated["fingerprint"], derived["fingerprint"])
         self.assertGreater(self.simulate(agents, derived_waits="worst_case")["stopped_at_ns"], derived["stopped_at_ns"])
 
+    def test_it_waits_for_the_copies_in_an_inbox(self):
+        stack = ["at_least_once", "traffic"]
+        sender = {"group": "sender", "stack": stack, "at_least_once": {"timeout": "5s", "factor": 1},
+                  "traffic": {"to": "member", "burst": 10}, "workload": {"requests": 1}}
+        agents = members("at_least_once traffic", 1, sender, handling="4s")
+        stated = self.simulate(agents, stop_at="1000s")
+        self.assertGreater(stated["metrics"]["messages_delivered"], 90)
+        for executor in "exact", "windowed":
+            self.assertEqual(stated["fingerprint"], self.simulate(agents, executor=executor)["fingerprint"])
+
+    def test_it_waits_for_a_lost_copy_of_another_family_after_a_slow_one(self):
+        layer = {"exactly_once": {"timeout": "40s"}}
+        client = {"group": "client", "stack": ["exactly_once", "witness", "consensus_client"], **layer,
+                  "workload": {"requests": 12, "every": "5s"}}
+        agents = members("exactly_once witness pbft", 4, client, **layer)
+        cuts = [{"link": "partition", "between": ["member[3]", "client"], "at": at, "lasts": "1s"} for at in ("0s", "55s")]
+        derived, stated = (self.simulate(agents, *cuts, **end)["work"] for end in ({}, {"stop_at": "5min"}))
+        self.assertEqual(stated, derived)
+
     def test_it_waits_for_pending_suspicions(self):
         for edition in 3, 4:
             derived, late = (self.simulate(members("swim", 20), {**SPLIT, "lasts": "5s"}, code=CHECK_FAILED, edition=edition,
