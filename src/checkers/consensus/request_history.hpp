@@ -10,6 +10,7 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
+#include "core/fault_events.hpp"
 #include "core/packed_table.hpp"
 #include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
@@ -45,6 +46,8 @@ class RequestHistory final : public Observer {
     std::uint64_t order;
     ShortDigest result;
     Issue issue;
+    std::uint64_t is_first;      ///< No completion of the request precedes it.
+    std::uint64_t was_executed;  ///< The request's first execution precedes it, and has this result.
 
     Name name() const { return {at.place().agent, request}; }
   };
@@ -52,9 +55,12 @@ class RequestHistory final : public Observer {
   explicit RequestHistory(const RunFacts& facts) : scope_(facts.roster), replicas_(facts.roster) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<RequestIssued, Executed, RequestCompleted, FaultInjected>(kind);
+  }
   void observe(const Event& event) override;
 
-  /// The number of events so far, which orders those of one instant.
+  /// A count of events that grows with each issue, execution and completion. It orders those of one instant.
   std::uint64_t observed() const { return observed_; }
   /// One for each result, in the order in which they happened.
   std::vector<Execution> executions(const Name& request) const;

@@ -2,6 +2,7 @@
 // history through a WorkView.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -11,9 +12,11 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
+#include "core/fault_events.hpp"
 #include "core/packed_table.hpp"
 #include "core/quorum.hpp"
 #include "observe/consensus/short_digest.hpp"
+#include "observe/group_table.hpp"
 #include "observe/number_set.hpp"
 #include "observe/packed_place.hpp"
 #include "words/consensus/events.hpp"
@@ -37,6 +40,9 @@ class VoteHistory final : public Observer {
   explicit VoteHistory(const RunFacts& facts) : roster_(facts.roster) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<Proposed, Voted, Certified, FaultInjected>(kind);
+  }
   void observe(const Event& event) override;
 
   Novelty latest_vote() const { return latest_vote_; }
@@ -70,6 +76,9 @@ class VoteHistory final : public Observer {
   struct GroupVotes {
     Phase proposals;
     std::map<std::string, Phase> phases;
+    std::array<std::pair<const std::string, Phase>*, 8> recent{};  ///< A cache of them, by the lengths of their names.
+
+    Phase& phase(const std::string& name);
   };
 
   /// A statement has a bit for each member, and one more for all voters beyond the group.
@@ -84,7 +93,7 @@ class VoteHistory final : public Observer {
 
   const Roster& roster_;
   const SafetyScope scope_{roster_};
-  std::map<AgentId, GroupVotes> groups_;  ///< by their first replicas
+  GroupTable<GroupVotes> groups_{roster_};
   Novelty latest_vote_ = Novelty::first;
 };
 
