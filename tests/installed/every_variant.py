@@ -1,5 +1,6 @@
 """every_variant.py PREFIX [PATH...]: builds every copy that `new variant` accepts, and compares it with its original.
 
+Each copy must pass its searches, and get the verdicts of its original in their scenarios, also with a restart.
 PREFIX is an installed Conclave. The paths are below src/protocols; by default all folders and source files are tried.
 """
 
@@ -11,11 +12,14 @@ import subprocess
 import sys
 import tempfile
 
+import yaml
+
 from variants import QUICK_BUILD
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 PROTOCOLS = SOURCE / "src/protocols"
 REFUSED = 2
+SCHEDULES = 300  # The copies are not optimised, and there are many.
 # For the originals without a search scenario.
 OTHER_SCENARIOS = {"gossip": "scenarios/gallery/pull.yaml", "coded": "docs/templates/starters/coded.yaml",
                    "gossipsub": "scenarios/gossipsub/tendermint.yaml"}
@@ -43,7 +47,39 @@ def judgement(project, scenario):
             [each["kind"] for each in report["advisories"]])
 
 
+def with_restart(scenario):
+    """The last agent of the first group loses its state while the workload runs."""
+    content = yaml.safe_load(scenario)
+    group = content["agents"][0]
+    restart = {"behaviour": "crash_recover", "agents": f"{group['group']}[{group.get('count', 1) - 1}]", "at": "70ms",
+               "lasts": "10ms", "state": "lost"}
+    return f"--set=faults={json.dumps([restart])}"
+
+
+def restart_verdicts(project, scenario):
+    """Not every protocol tolerates the restart. The counts are left out, because a name can change the times of a run."""
+    (project / "s.yaml").write_text(scenario)
+    done = subprocess.run(["build/study_conclave", "run", "s.yaml", with_restart(scenario), "--json", "--no-trace",
+                           "--cause-runs=0", "--out=out"], cwd=project, text=True, capture_output=True)
+    assert done.returncode in (0, 1), scenario + done.stderr
+    return [(check["name"], check["state"]) for check in json.loads(done.stdout)["checks"]]
+
+
+def search_differences(project, name, original, names):
+    for file in sorted((project / "scenarios" / name).glob("*.yaml")):
+        scenario = re.sub(r"schedules: (\d+)", lambda stated: f"schedules: {min(int(stated[1]), SCHEDULES)}", file.read_text())
+        expected, found = restart_verdicts(project, renamed(scenario, names)), restart_verdicts(project, scenario)
+        if found != expected:
+            yield f"{original} with {with_restart(scenario)}:\n{scenario}expected {expected}\nfound {found}"
+        (project / file.name).write_text(scenario)
+        done = subprocess.run(["build/study_conclave", "test", file.name, "--jobs", os.environ.get("JOBS", "1")], cwd=project,
+                              text=True, capture_output=True)
+        if done.returncode != 0:
+            yield f"{original}:\n{done.stdout}{done.stderr}"
+
+
 def differences(project, name, original, names):
+    yield from search_differences(project, name, original, names)
     scenarios = [file.read_text() for file in sorted((project / "scenarios" / name).glob("*.yaml"))]
     if original.name in OTHER_SCENARIOS:
         scenarios.append(renamed((SOURCE / OTHER_SCENARIOS[original.name]).read_text(), {old: new for new, old in names.items()}))

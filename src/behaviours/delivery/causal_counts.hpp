@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "core/record.hpp"
+#include "words/delivery/ordering_facts.hpp"
 
 namespace conclave {
 
@@ -26,9 +27,7 @@ struct CausalCountsEditor : FieldEditor {
     value += by;
     changes++;
   }
-  bool enters(const Record& inside) override {
-    return inside.type->name == "causal_envelope" || inside.type->name == "causal_compact_envelope";
-  }
+  bool enters(const Record& inside) override { return ordering_facts(inside).has_causal_counts; }
 
  private:
   AgentId to_ = kNobody;

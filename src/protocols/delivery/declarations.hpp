@@ -29,6 +29,7 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
     field("first", self.first);
     field("below", self.below);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
 class Declarations {

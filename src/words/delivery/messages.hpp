@@ -10,6 +10,7 @@
 #include "core/memo.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
+#include "words/delivery/ordering_facts.hpp"
 
 namespace conclave {
 
@@ -94,6 +95,10 @@ struct SequencedEnvelope : RecordOf<SequencedEnvelope> {
     field("sequence", self.sequence);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const {
+    facts.is_ordered = true;
+    facts.place = {epoch, lane, sequence, sequence - 1, {}};
+  }
 };
 
 /// A negative acknowledgement: the receiver lacks the numbers from `first` to `last`.
@@ -124,6 +129,7 @@ struct SequencedSkip : RecordOf<SequencedSkip> {
     field("first", self.first);
     field("below", self.below);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
 // The following records pass between the layers of one agent, as messages to itself. They never cross the network, and

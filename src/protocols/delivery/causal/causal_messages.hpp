@@ -7,6 +7,7 @@
 #include "core/memo.hpp"
 #include "core/record.hpp"
 #include "protocols/delivery/causal/causal_counts.hpp"
+#include "words/delivery/ordering_facts.hpp"
 
 namespace conclave {
 
@@ -23,6 +24,7 @@ struct CausalEnvelope : RecordOf<CausalEnvelope> {
     field("sent", self.sent);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_ordered = facts.has_causal_counts = true; }
   /// That of its counts; asked by each receiver, answered once.
   std::uint64_t shape() const {
     return shape_memo.get([this] { return shape_of(sent); });
@@ -55,6 +57,10 @@ struct CausalCompactEnvelope : RecordOf<CausalCompactEnvelope> {
     field("permit", self.permit);
     field("unconfirmed", self.unconfirmed);
     field("body", self.body);
+  }
+  void describe_ordering(OrderingFacts& facts) const {
+    facts.is_ordered = facts.has_causal_counts = true;
+    facts.needs_confirmation = receivers == 1;
   }
   std::uint64_t shape() const {
     return shape_memo.get([this] { return shape_of(sent); });
@@ -139,6 +145,7 @@ struct CausalGone : RecordOf<CausalGone> {
     field("first", self.first);
     field("below", self.below);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
 /// Others wait for this number of a stream of the receiver of this question: has it lost its memory?

@@ -46,6 +46,12 @@ struct ConversationEnvelope : RecordOf<ConversationEnvelope> {
     field("order", self.order);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const {
+    const OrderingFacts inner = body ? ordering_facts(*body) : OrderingFacts();
+    facts.is_ordered = true;
+    facts.needs_confirmation = inner.needs_confirmation;
+    facts.is_declaration = inner.is_declaration;
+  }
 };
 
 /// Stands inside of a layer for whoever is inside of all: it says what it is told to, and keeps what it hears.

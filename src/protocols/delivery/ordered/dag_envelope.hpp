@@ -7,6 +7,7 @@
 
 #include "core/record.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
+#include "words/delivery/ordering_facts.hpp"
 
 namespace conclave {
 
@@ -23,6 +24,10 @@ struct DagEnvelope : RecordOf<DagEnvelope> {
     field("all_up_to", self.all_up_to);
     field("requires", self.requires_before);
     field("body", self.body);
+  }
+  void describe_ordering(OrderingFacts& facts) const {
+    facts.is_ordered = true;
+    facts.place = {epoch, 0, sequence, all_up_to, requires_before};
   }
 
   /// One of `numbers` that this message requires, or 0 if it requires none of them.

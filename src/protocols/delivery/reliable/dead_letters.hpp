@@ -2,6 +2,7 @@
 // skips gaps, because later messages must then never be delivered.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -9,9 +10,8 @@
 #include <vector>
 
 #include "protocols/delivery/gone_numbers.hpp"
-#include "protocols/delivery/ordered/dag_envelope.hpp"
 #include "protocols/delivery/positions.hpp"
-#include "words/delivery/messages.hpp"
+#include "words/delivery/ordering_facts.hpp"
 
 namespace conclave {
 
@@ -19,23 +19,20 @@ class DeadLetters {
  public:
   /// The gap that this message leaves if it is given up; nothing if it has no place in an order.
   static std::optional<StoredRange> gap_of(AgentId to, const Record& body) {
-    if (const auto* ordered = body.as<SequencedEnvelope>())
-      return StoredRange{StoredSet::dead, to, ordered->lane, ordered->epoch, ordered->sequence, ordered->sequence + 1};
-    if (const auto* ordered = body.as<DagEnvelope>())
-      return StoredRange{StoredSet::dead, to, 0, ordered->epoch, ordered->sequence, ordered->sequence + 1};
-    return std::nullopt;
+    const OrderingFacts::Place place = ordering_facts(body).place;
+    if (place.sequence == 0) return std::nullopt;
+    return StoredRange{StoredSet::dead, to, place.lane, place.epoch, place.sequence, place.sequence + 1};
   }
 
   void add(const StoredRange& gap) { gaps_[{gap.peer, gap.lane}].add(gap.first, gap.below); }
 
   /// True if the message is ordered directly after a gap. Indirect dependants follow once this one is a gap too.
   bool block(AgentId to, const Record& body) const {
-    const auto* sequenced = body.as<SequencedEnvelope>();
-    const auto lane = gaps_.find({to, sequenced ? sequenced->lane : 0});
-    if (lane == gaps_.end()) return false;
-    if (sequenced) return lane->second.lowest() < sequenced->sequence;
-    const auto* dependent = body.as<DagEnvelope>();
-    return dependent && dependent->required_among(lane->second) != 0;
+    const OrderingFacts::Place place = ordering_facts(body).place;
+    const auto lane = gaps_.find({to, place.lane});
+    if (place.sequence == 0 || lane == gaps_.end()) return false;
+    const auto is_dead = [&lane](std::uint64_t number) { return lane->second.contains(number); };
+    return lane->second.lowest() <= place.requires_up_to || std::ranges::any_of(place.requires_also, is_dead);
   }
 
   /// Appends a DeliveryGap for each gap of this receiver.

@@ -53,6 +53,7 @@ struct SequencerRequest : RecordOf<SequencerRequest> {
     field("to", self.to);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_ordered = true; }
 };
 
 /// To an author: what became of the copy for one receiver.
@@ -70,6 +71,7 @@ struct SequencerReceipt : RecordOf<SequencerReceipt> {
     field("attempts", self.attempts);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
 struct OrderedEnvelope : RecordOf<OrderedEnvelope> {
@@ -88,6 +90,7 @@ struct OrderedEnvelope : RecordOf<OrderedEnvelope> {
     field("number", self.number);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_ordered = true; }
 };
 using OrderedPtr = std::shared_ptr<const OrderedEnvelope>;
 
