@@ -55,7 +55,7 @@ Removal = collections.namedtuple("Removal", "system change checkers unaffected s
 SILENCE = "faults=[{link: loss, probability: 100%}]"
 REMOVALS = {
     "a second decision": Removal("raft", "agents.replica.count=1", "agreement", "progress integrity"),
-    "executions": Removal("pbft", lose("commit"), "validity integrity total_order forensics", "certificates"),
+    "executions": Removal("pbft", lose("commit"), "validity integrity total_order forensics catch_up", "certificates"),
     "replies": Removal("pbft", lose("reply"), "belief progress deadlock", "agreement"),
     "acknowledged writes": Removal("raft", crash("replica[1..2]"), "durability"),
     "votes": Removal("pbft", crash("client"), "certificates"),
@@ -79,7 +79,7 @@ REMOVALS = {
                                 "fifo_order key_order causal_order common_order", "conservation"),
     "dependencies": Removal("stream", "agents.source.traffic.requires=0%", "dependency_order", "fifo_order"),
     "confirmations": Removal("stream", "agents.source.exactly_once.confirm=false", "sender_belief", "conservation"),
-    "deliveries": Removal("stream", SILENCE, "delivery_integrity no_duplication conservation", "bounded_buffers"),
+    "deliveries": Removal("stream", SILENCE, "delivery_integrity no_duplication conservation delivery_recovery", "bounded_buffers"),
     "receivers": Removal("coded", crash("peer[1..6]"), "coverage"),
     "fragments": Removal("coded", SILENCE, "coded_consistency"),
     "a failure": Removal("swim", "faults=[]", "failure_detection", "membership_accuracy", (crash("member[0]"), "stop_at=60s")),

@@ -118,7 +118,7 @@ def with_change(make: Callable[[int, int], dict]) -> Callable[[int, int], dict]:
 
 def consensus(protocol: str, requests: int, **options: object) -> Callable[[int, int], dict]:
     checks = ["agreement", "validity", "integrity", "total_order", "certificates", "accountability", "belief", "progress",
-              "deadlock", "durability"] + ([] if protocol == "raft" else ["forensics"])
+              "deadlock", "durability", "catch_up"] + ([] if protocol == "raft" else ["forensics"])
     checks += ["nullification"] if protocol == "simplex" else []
     return lambda size, length: world(
         [group("replica", size, protocol, **{protocol: options}),
@@ -209,7 +209,8 @@ def delivery(layers: list[str], checks: list, requests: int, **traffic: object) 
 RELIABLE = ["no_duplication", "sender_belief", {"conservation": {"within": "9s"}}]
 CASES["delivery/at_most_once"] = Case(delivery(["at_most_once"], ["no_duplication"], 500), (20, 160))
 CASES["delivery/at_least_once"] = Case(delivery(["at_least_once"], RELIABLE[1:], 200), (20, 160))
-CASES["delivery/fifo"] = Case(delivery(["exactly_once", "fifo"], [*RELIABLE, "fifo_order"], 200), (20, 160), (5, 8))
+CASES["delivery/fifo"] = Case(
+    delivery(["exactly_once", "fifo"], [*RELIABLE, "fifo_order", "delivery_recovery"], 200), (20, 160), (5, 8))
 CASES["delivery/fifo_alone"] = Case(delivery(["fifo"], ["no_duplication", "fifo_order"], 20, pattern="all"), (15, 45), (5, 15))
 CASES["delivery/per_key"] = Case(delivery(["exactly_once", "per_key"], [*RELIABLE, "key_order"], 200, keys=8), (20, 160), (5, 8))
 CASES["delivery/dag"] = Case(

@@ -9,5 +9,6 @@ agents:
     at_least_once: { timeout: 50ms, deadline: 5s, confirm: true, window: 4, buffer: 16 }
     traffic: { burst: 3 }
     workload: { requests: 12, every: 20ms }
+checks: [delivery_recovery]
 explore: { schedules: 50000 }
 expect: { verdict: pass }

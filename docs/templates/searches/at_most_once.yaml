@@ -9,5 +9,6 @@ agents:
     at_most_once: { window: 4 }
     traffic: { burst: 3 }
     workload: { requests: 12, every: 20ms }
+checks: [delivery_recovery]
 explore: { schedules: 100000, lost_state: [peer] }
 expect: { verdict: pass }

@@ -9,6 +9,6 @@ agents:
     causal: { algorithm: hybrid, dependencies: 2 }
     traffic: { pattern: random, burst: 2, answers: 60%, generations: 4 }
     workload: { requests: 8, every: 20ms }
-checks: [{ conservation: { complete: true } }]
+checks: [{ conservation: { complete: true } }, delivery_recovery]
 explore: { schedules: 35000, lost_state: [peer] }
 expect: { verdict: pass }

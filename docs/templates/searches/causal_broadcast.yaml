@@ -10,5 +10,6 @@ agents:
     causal: { algorithm: matrix, buffer: 4 }
     traffic: { pattern: all, answers: 40%, generations: 3 }
     workload: { requests: 8, every: 20ms }
+checks: [delivery_recovery]
 explore: { schedules: 40000 }
 expect: { verdict: pass }

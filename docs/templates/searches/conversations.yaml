@@ -9,6 +9,6 @@ agents:
     conversations: { orders: ["strict", "causal", "per_key", "dependencies"] }
     traffic: { pattern: random, burst: 8, "conversations": 4, keys: 3, requires: 50%, answers: 30% }
     workload: { requests: 4, every: 20ms }
-checks: [{ conservation: { complete: true } }]
+checks: [{ conservation: { complete: true } }, delivery_recovery]
 explore: { schedules: 25000, lost_state: [peer] }
 expect: { verdict: pass }

@@ -10,5 +10,6 @@ agents:
     dag: { buffer: 3, history: 3 }
     traffic: { burst: 4, requires: 70% }
     workload: { requests: 12, every: 20ms }
+checks: [delivery_recovery]
 explore: { schedules: 40000, lost_state: [peer] }
 expect: { verdict: pass }

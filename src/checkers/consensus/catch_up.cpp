@@ -1,0 +1,147 @@
+// Catching up: every live replica reaches the slots that other honest replicas have decided. `progress` cannot show
+// that, because a client needs only some of the replicas.
+//
+// A replica that is behind has one target at a time: the group's highest slot when it fell behind, or when it reached
+// its previous target. So the state does not grow with the log, and a group that decides without end can be checked.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <vector>
+
+#include "checkers/violation.hpp"
+#include "core/assert.hpp"
+#include "core/checker.hpp"
+#include "core/component.hpp"
+#include "core/run_end.hpp"
+#include "core/units.hpp"
+#include "core/wording.hpp"
+#include "observe/fault_timeline.hpp"
+#include "words/consensus/events.hpp"
+
+namespace conclave {
+namespace {
+
+class ReplicaCatchUp final : public Checker, public TimeDemand {
+ public:
+  struct Options {
+    Duration within = std::chrono::seconds(5);
+    static const ParamTable& params() {
+      static const auto table = Params<Options>().add(
+          "within", &Options::within,
+          "time for which a replica may lack a decided slot when the run ends; it restarts at `heal_at` and after the "
+          "replica's downtime",
+          {.least = Duration(1)});
+      return table;
+    }
+  };
+  ReplicaCatchUp(const Options& options, const RunFacts& facts)
+      : roster_(facts.roster),
+        heal_at_(facts.heal_at),
+        within_(options.within),
+        timeline_(facts),
+        replicas_(facts.roster.size()) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
+  bool reads_record(const RecordType& kind) const override {
+    return is_kind_among<Decided, Checkpointed>(kind) || FaultTimeline::reads_record(kind);
+  }
+
+  void observe(const Event& event) override {
+    if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
+    if (const auto* decided = event.record->as<Decided>()) advance({decided->sequence, event});
+    if (const auto* snapshot = event.record->as<Checkpointed>()) advance({snapshot->sequence, event});
+  }
+
+  bool needs_time(Time stop_at) const override {
+    for (const AgentId id : AgentRange{agent(0), roster_.size()})
+      if (replicas_[index(id)].is_behind() && !is_excused(id, stop_at)) return true;
+    return false;
+  }
+
+  Verdict conclude(const RunEnd& end) override {
+    CaseCounts cases;
+    for (const AgentId id : AgentRange{agent(0), roster_.size()})
+      if (replicas_[index(id)].target.slot > 0) judge(id, end, cases);
+    const std::uint64_t judged = cases.held + cases.violated;
+    if (violation_) return with_cases(violation_.verdict(judged), cases);
+    if (judged == 0) return with_cases({true, "no live replica had a slot of another one to catch up with", 0}, cases);
+    return with_cases({true, counted(cases.held, "replica") + " caught up with the decided slots", judged}, cases);
+  }
+
+ private:
+  struct Milestone {
+    std::uint64_t slot = 0;
+    EventPlace event;
+  };
+  struct Replica {
+    std::uint64_t reached = 0;  ///< The highest slot that it has decided, or restored from a snapshot.
+    Milestone target;           ///< Its slot is 0 until another replica has been ahead.
+    Milestone highest;          ///< The group's highest slot. Only the entry of its first member holds it.
+    bool has_met_target = false;
+    bool is_behind() const { return reached < target.slot; }
+  };
+
+  void advance(const Milestone& step) {
+    const AgentRange group = roster_.group_of(step.event.agent).agents;
+    Milestone& highest = replicas_[index(group.first)].highest;
+    Replica& replica = replicas_[index(step.event.agent)];
+    const bool was_behind = replica.is_behind();
+    replica.reached = std::max(replica.reached, step.slot);
+    replica.has_met_target = replica.has_met_target || (was_behind && !replica.is_behind());
+    const auto aim = [&highest](Replica& each) {
+      if (!each.is_behind() && each.reached < highest.slot) each.target = highest;
+    };
+    if (step.slot > highest.slot) {
+      highest = step;
+      for (const AgentId id : group) aim(replicas_[index(id)]);
+    }
+    aim(replica);
+    CONCLAVE_ASSERT(replica.is_behind() == (replica.reached < highest.slot));
+  }
+
+  /// If members change, a replica need not be one at the end. One that has lost its state counts as faulty.
+  bool is_excused(AgentId id, Time end) const {
+    return !timeline_.live(id, end - Duration(1)) || timeline_.lost_state(id, {}) || roster_.group_of(id).plan;
+  }
+
+  void judge(AgentId id, const RunEnd& end, CaseCounts& cases) {
+    const Replica& replica = replicas_[index(id)];
+    if (replica.is_behind() && is_excused(id, end.at)) return void(cases.excused++);
+    if (!replica.is_behind()) return void(cases.held++);
+    const auto& [slot, decision] = replica.target;
+    const Time due = std::max({decision.time, heal_at_, timeline_.up_since(id, end.at - Duration(1))}) + within_;
+    if (due > end.at || end.interrupted) {
+      (replica.has_met_target ? cases.held : cases.undecided)++;
+      if (!replica.has_met_target) cases.decided_at = std::max(cases.decided_at, due);
+      return;
+    }
+    cases.violated++;
+    violation_.note(
+        fmt::format("{} never got beyond slot {}, although {} reached slot {} at {:.6f} s", roster_.name(id),
+                    replica.reached, roster_.name(decision.agent), slot, seconds(decision.time)),
+        {{id}, {}, {decision}});
+  }
+
+  const Roster& roster_;
+  const Time heal_at_;
+  const Duration within_;
+  FaultTimeline timeline_;
+  std::vector<Replica> replicas_;  ///< Indexed by agent.
+  Violation violation_;
+};
+
+const bool registered = CheckerCatalog::add<ReplicaCatchUp>(
+    {.name = "catch_up",
+     .family = "consensus",
+     .summary = "every live replica reaches the last slot that an honest replica has decided",
+     .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
+              "`decided` or `checkpointed`. It is excused if it is down at the end, has lost its state, or belongs to "
+              "a group whose members change.",
+     .traits = {.checker = {.property = PropertyKind::liveness},
+                .idle_when_silent = true,
+                .instance = {.part = JudgedPart::group}}});
+
+}  // namespace
+}  // namespace conclave
