@@ -75,6 +75,24 @@ faults:
   - { link: partition, between: ["peer[0]", "peer[1]"], from: 9s, until: 20s }
 """
 
+    EARLY_DECLARATIONS = """\
+edition: 4
+platform: { star: { latency: 5ms } }
+agents:
+  - group: sender
+    stack: [exactly_once, per_key, traffic]
+    exactly_once: { attempts: 3, window: 4, buffer: 8 }
+    traffic: { to: receiver, burst: 3, keys: 2 }
+    workload: { requests: 9, every: 2500ms, profile: [{ for: 19s }, { for: 20s, factor: 0 }] }
+  - { group: receiver, stack: [exactly_once, per_key, traffic], per_key: { buffer: 2 } }
+faults: [{ behaviour: crash_recover, agents: receiver, at: 1ms, lasts: 19s, state: lost }]
+checks: [{ delivery_recovery: { recovery: 10s } }]
+stop_at: 60s
+"""
+
+    def test_a_receiver_without_memory_accepts_declarations_before_any_message(self):
+        self.run_json(self.write("s.yaml", self.EARLY_DECLARATIONS))
+
     def test_a_dead_letter_does_not_block_a_full_ordering_buffer(self):
         self.assertEqual(0, self.run_json(self.write("s.yaml", self.DEAD_LETTER))["work"]["messages"]["open"])
 
