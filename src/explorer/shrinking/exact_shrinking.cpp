@@ -19,11 +19,14 @@ namespace {
 
 /// In the unit of FaultTrials::cost().
 constexpr std::uint64_t kShrinkCostMax = 6000;
-/// A search gives up on a list that stays this long, because another counterexample is cheaper.
+/// Random faults stay as they are if more named ones than this would replace them.
 constexpr std::size_t kLongListEntries = 100;
+/// A search gives up on a list that is still that long after this cost, because another counterexample is cheaper.
 constexpr std::uint64_t kLongListCostMax = 1000;
 /// Random faults are replaced by at most so many messages.
 constexpr std::size_t kNamedCopiesMax = 4096;
+/// A search names fewer, because each trial compares each message with each of them.
+constexpr std::size_t kSearchNamedCopiesMax = 512;
 /// Any other link fault is replaced by single messages if it affects no more.
 constexpr std::size_t kFewCopies = 32;
 /// The cost after which replacements end without a success: for each step that they could save, at most, and in all.
@@ -193,10 +196,8 @@ class ExactShrinker {
   }
 
  private:
-  bool spent() const {
-    const bool replaceable = trials_.in_search() && best_.faults.size() > kLongListEntries;
-    return trials_.cost() >= (replaceable ? kLongListCostMax : kShrinkCostMax);
-  }
+  bool spent() const { return trials_.cost() >= kShrinkCostMax; }
+  std::size_t named_copies_max() const { return trials_.in_search() ? kSearchNamedCopiesMax : kNamedCopiesMax; }
   bool fails(const FaultCase& tried) { return !spent() && trials_.fails_alike(tried); }
 
   bool adopt(FaultList faults, FaultCase& target) {
@@ -235,7 +236,9 @@ class ExactShrinker {
     const auto stays = [&](std::size_t entry) { return entry < kept || is_pin(all[entry]); };
     Positions removable = all_positions(all.size());
     std::erase_if(removable, stays);
+    const std::uint64_t patience = trials_.in_search() ? trials_.cost() + kLongListCostMax : kShrinkCostMax;
     minimise(removable, [&](const Positions& rest) {
+      if (target.faults.size() > kLongListEntries && trials_.cost() >= patience) return false;
       FaultList faults;
       for (std::size_t i = 0; i < all.size() && !spent(); i++)
         if (stays(i) || std::ranges::binary_search(rest, i)) faults.push_back(all[i]);
@@ -382,11 +385,22 @@ class ExactShrinker {
     if (random.empty()) return;
     const std::vector<AffectedCopy> copies = affected_copies(*log, random);
     // Whatever happens to later messages, the execution up to them stays the same. So a short prefix often fails.
-    for (std::size_t count = kFewCopies; count <= kNamedCopiesMax; count *= 2) {
+    for (std::size_t count = kFewCopies; count <= named_copies_max(); count *= 2) {
       const auto end = copies.begin() + static_cast<std::ptrdiff_t>(std::min(count, copies.size()));
       const FaultList named = name_messages(*log, roster_, {copies.begin(), end}, Naming::by_meaning);
-      if (adopt(with_replaced(faults, faults.size(), 0, named), best_)) return remove_needless(best_, faults.size());
+      if (FaultCase exact{{}, best_.seed}; adopt(with_replaced(faults, faults.size(), 0, named), exact))
+        return adopt_if_short(std::move(exact), faults.size());
       if (end == copies.end()) return;
+    }
+  }
+
+  /// Minimises all entries of a failing case but the first `kept`, and adopts it unless it stays long.
+  void adopt_if_short(FaultCase failing, std::size_t kept) {
+    remove_needless(failing, kept);
+    if (failing.faults.size() - kept <= kLongListEntries) {
+      best_ = std::move(failing);
+    } else {
+      trials_.fails_alike(best_);  // The trials' judgement must be that of the best case.
     }
   }
 
@@ -403,7 +417,7 @@ class ExactShrinker {
       if (copies.size() <= kFewCopies && replace_by_named(i, name_messages(*log, roster_, copies, Naming::by_meaning)))
         continue;
       // A range of ordinals is no better than a fault that lasts from the start.
-      if (duration_at(best_.faults[i], "from") > Duration::zero() && copies.size() <= kNamedCopiesMax)
+      if (duration_at(best_.faults[i], "from") > Duration::zero() && copies.size() <= named_copies_max())
         replace_by_named(i, merge_named(name_messages(*log, roster_, copies, Naming::by_kind)));
     }
   }
