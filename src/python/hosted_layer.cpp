@@ -1,5 +1,6 @@
 // Layers and behaviours in Python. Both intercept messages. A behaviour sees only those that its options select, and
-// reports each one that it does not pass on unchanged as an injected fault.
+// reports each one that it does not pass on unchanged as an injected fault. Until it has done so, it also reports the
+// messages that it adds. Later ones may be those that it has held back.
 
 #include "core/behaviour.hpp"
 #include "core/message_parts.hpp"
@@ -65,8 +66,9 @@ class HostedLayer final : public Behaviour {
       if (!handler || !strikes(view, *message->body)) return forward(view, input, out);
       Interception call(*this, view, out, message->body, nullptr);
       call.run([&](const Object& self) { handler(self, message->from, call.message()); });
-      if (faulty_ && !call.unchanged()) inject(out, "intercepted", message->body->type->name, message->from);
-      return;
+      if (!faulty_ || call.unchanged()) return call.report_additions();
+      has_intercepted_ = true;
+      return inject(out, "intercepted", message->body->type->name, message->from);
     }
     if (!faulty_) count_hook(instance_.configuration().component, input);
     if (std::holds_alternative<Start>(input)) call_hook(view, out, entry.start);
@@ -83,18 +85,21 @@ class HostedLayer final : public Behaviour {
     const std::size_t effects_before = out.effects().size();
     Interception call(*this, view, out, message->body, &wanted);
     call.run([&](const Object& self) { hook(self, receivers, call.message()); });
-    if (faulty_ && (!call.unchanged() || out.effects().size() != effects_before + 1))
-      inject(out, "intercepted", *message);
+    if (!faulty_ || (call.unchanged() && out.effects().size() == effects_before + 1)) return;
+    has_intercepted_ = true;
+    inject(out, "intercepted", *message);
   }
 
   void on_timer(const View& outer, TimerKey key, Outbox& out) override {
     std::optional<WholeMessages> streams;
     const View& view = stream_kinds_.empty() ? outer : streams.emplace(*this, outer, out).view();
-    Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) {
+    Interception call(*this, view, out, nullptr, nullptr);
+    call.run([&](const Object& self) {
       progress_.note_step(view);
       if (!faulty_) count_input(instance_.configuration().component, kTimerHook);
       instance_.entry().timer(self, key.name, key.id);
     });
+    call.report_additions();
   }
 
  private:
@@ -112,6 +117,7 @@ class HostedLayer final : public Behaviour {
     Interception(HostedLayer& layer, const View& view, Outbox& out, RecordPtr body, const Effect* effect)
         : layer_(layer),
           effect_(effect),
+          examined_(out.effects().size()),
           context_{.random = &layer.draws(),
                    .roster = &view.roster,
                    .self = view.self,
@@ -128,11 +134,18 @@ class HostedLayer final : public Behaviour {
     }
     const Object& message() { return context_.input.object = to_python(context_.input.record); }
     bool unchanged() const { return passed_ == 1 && !altered_; }
+    /// Call it after run(), unless the call is for an outgoing message.
+    void report_additions() {
+      note_additions();
+      if (added_ && !layer_.has_intercepted_) layer_.inject(*context_.out, "added", added_->name);
+    }
 
     void deliver(AgentId from, const RecordPtr& body) override {
       if (effect_) throw UserError("deliver() is not possible in on_send(): use forward(), or set a timer");
       note(body);
+      note_additions();
       layer_.forward(*context_.view, Message{from, body}, *context_.out);
+      examined_ = context_.out->effects().size();
     }
     void forward(RecordPtr body) override {
       if (!effect_) throw UserError("forward() is only possible in on_send(): use deliver() or send()");
@@ -150,20 +163,32 @@ class HostedLayer final : public Behaviour {
       altered_ = altered_ || body != context_.input.record;
     }
 
+    void note_additions() {
+      for (; layer_.faulty_ && !added_ && examined_ < context_.out->effects().size(); examined_++)
+        if (const auto message = outgoing(*context_.view, context_.out->effects()[examined_]))
+          added_ = message->body->type;
+    }
+
     HostedLayer& layer_;
     const Effect* effect_;
+    std::size_t examined_;               ///< Earlier effects are the protocol's, or are known not to be messages.
+    const RecordType* added_ = nullptr;  ///< The kind of the first message that the behaviour itself has sent.
     Context context_;
     std::uint32_t passed_ = 0;
     bool altered_ = false;
   };
 
   void call_hook(const View& view, Outbox& out, const Object& hook) {
-    if (hook) Interception(*this, view, out, nullptr, nullptr).run([&](const Object& self) { hook(self); });
+    if (!hook) return;
+    Interception call(*this, view, out, nullptr, nullptr);
+    call.run([&](const Object& self) { hook(self); });
+    call.report_additions();
   }
 
   Instance instance_;
   ProgressGuard progress_;
   const bool faulty_;
+  bool has_intercepted_ = false;
   const std::vector<std::string> stream_kinds_;  ///< of the whole messages for which it has methods
 };
 
