@@ -12,6 +12,7 @@ COMMANDS, SWEEP = re.findall(r"(?s)```(?:sh|yaml)\n(.*?)```", GUIDE)[:2]
 # Announcements carry the name of their mechanism, so only a name of the same length gives the same times.
 UNCHANGED = {"mint": "consensus/tendermint", "queued": "delivery/ordered/fifo.cpp",
              "second_offer": "auction/mechanisms/second_price.cpp", "dive": "membership"}
+ASSERTION = "CONCLAVE_ASSERT(!item || item->conversation == 0);"
 # Without optimisation, and as one unit for each copy, a build takes a fraction of the time.
 QUICK_BUILD = """
 target_compile_options(study_conclave PRIVATE -O0)
@@ -49,6 +50,8 @@ def create(program, project):
     commands += [f"conclave new variant {name} --of ../conclave/src/protocols/{path}" for name, path in UNCHANGED.items()]
     subprocess.run(["sh", "-ec", "\n".join(commands)], cwd=project, check=True, stdout=subprocess.DEVNULL,
                    env=os.environ | {"PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}"})
+    fifo = project / "variants/queued/fifo.cpp"
+    fifo.write_text('#include "core/assert.hpp"\n' + fifo.read_text().replace("return item ?", f"{ASSERTION}\n    return item ?"))
 
 
 def compare(test, program, project):
@@ -70,6 +73,11 @@ def compare(test, program, project):
             test.assertEqual(results(scenario, original), results(scenario, copy))
     test.assertIn(("agreement", "fail"), [check[:2] for check in results(TWO_FACED, "hasty", code=1)["checks"]])
     test.assertIn("certificates", output("test", "scenarios/hasty/tendermint.yaml", "--jobs=1", code=1))
+    (project / "s.yaml").write_text("edition: 4\nagents: [{ group: peer, count: 2, stack: [queued, traffic], "
+                                    "traffic: { conversations: 2 }, workload: { requests: 2 } }]")
+    asserted = subprocess.run([program, "run", "s.yaml"], cwd=project, text=True, capture_output=True).stderr
+    test.assertIn("variants/queued/fifo.cpp", asserted)
+    test.assertNotIn("bug in Conclave", asserted)
     (project / "sweep.yaml").write_text(SWEEP)
     test.assertIn("certificates", output("sweep", "run", "sweep.yaml", "--jobs=1"))
     rows = csv.DictReader(output("sweep", "export", "sweep.yaml", "--wide").splitlines())
