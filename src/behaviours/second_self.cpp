@@ -5,7 +5,9 @@
 //        └─ except `misses` ► twin ───────────► the receivers in `tells`, in place of the first instance
 //
 // In the outgoing messages, `alters` changes one field and signs again, `withholds` drops selected copies, and
-// `repeats` sends them twice.
+// `repeats` sends them twice. The receivers in `sends_both` get a message from each instance, and only the twin's is
+// altered. With `imitates`, the agent signs the messages of others as its own and sends them, as a follower that
+// proposes does.
 //
 // With `first_side` and `second_side`, each of those agents deals with one instance only. Several such Byzantine agents
 // then talk instance to instance, so that each side sees a consistent group.
@@ -22,6 +24,7 @@
 #include "behaviours/two_instances.hpp"
 #include "core/field_transplant.hpp"
 #include "core/message_parts.hpp"
+#include "core/own_statement.hpp"
 #include "words/field_leaves.hpp"
 
 namespace conclave {
@@ -107,6 +110,8 @@ class SecondSelf final : public TwoInstances {
     std::vector<Alteration> alters;
     std::vector<Part> withholds;
     std::optional<std::vector<Part>> repeats;  ///< optional, so that a resolved scenario without it keeps its hash
+    std::optional<std::vector<Part>> sends_both;
+    std::optional<std::vector<Part>> imitates;
     std::vector<std::string> first_side;
     std::vector<std::string> second_side;
     static const ParamTable& params() {
@@ -119,6 +124,11 @@ class SecondSelf final : public TwoInstances {
               .add("alters", &Options::alters, "messages in which one field is altered")
               .add("withholds", &Options::withholds, "messages that neither instance sends")
               .add("repeats", &Options::repeats, "messages that are sent twice; `[{}]` selects all")
+              .add("sends_both", &Options::sends_both,
+                   "messages that come from both instances; `alters` then applies only to the second one's")
+              .add("imitates", &Options::imitates,
+                   "received messages that it signs as its own and sends to `agents`, or else to its group; `alters` "
+                   "applies to them")
               .add("first_side", &Options::first_side, "agents that exchange messages with the first instance only")
               .add("second_side", &Options::second_side,
                    "agents that exchange messages with the second instance only; with this option, each instance "
@@ -134,6 +144,8 @@ class SecondSelf final : public TwoInstances {
         altered_(scopes({options.alters.begin(), options.alters.end()}, deployment.roster)),
         withheld_(scopes(options.withholds, deployment.roster)),
         repeated_(scopes(options.repeats.value_or(std::vector<Part>()), deployment.roster)),
+        doubled_(scopes(options.sends_both.value_or(std::vector<Part>()), deployment.roster)),
+        imitated_(scopes(options.imitates.value_or(std::vector<Part>()), deployment.roster)),
         first_side_(named_agents(options.first_side, deployment.roster)),
         second_side_(named_agents(options.second_side, deployment.roster)),
         roster_(deployment.roster) {}
@@ -152,9 +164,12 @@ class SecondSelf final : public TwoInstances {
     }
     const std::vector<Part> altered(options.alters.begin(), options.alters.end());
     const std::vector<Part> twice = options.repeats.value_or(std::vector<Part>());
+    const std::vector<Part> doubled = options.sends_both.value_or(std::vector<Part>());
+    const std::vector<Part> imitated = options.imitates.value_or(std::vector<Part>());
     for (const auto& [key, parts] :
          {std::pair("misses", &options.misses), std::pair("tells", &options.tells), std::pair("alters", &altered),
-          std::pair("withholds", &options.withholds), std::pair("repeats", &twice)}) {
+          std::pair("withholds", &options.withholds), std::pair("repeats", &twice), std::pair("sends_both", &doubled),
+          std::pair("imitates", &imitated)}) {
       const Value* list = written.is_map() ? written.find(key) : nullptr;
       for (std::size_t i = 0; i < parts->size(); i++) {
         const Value* agents = list && list->is_list() && i < list->items.size() && list->items[i].is_map()
@@ -219,10 +234,35 @@ class SecondSelf final : public TwoInstances {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     const auto* message = std::get_if<Message>(&input);
     const auto* wrapped = message ? message->body->as<Collusion>() : nullptr;
-    if (!wrapped || !wrapped->body || !has_started() || !has_twin(message->from))
-      return TwoInstances::on_input(view, input, out);
+    if (!wrapped || !wrapped->body || !has_started() || !has_twin(message->from)) {
+      TwoInstances::on_input(view, input, out);
+      if (message && !imitated_.empty()) imitate(view, *message, out);
+      return;
+    }
     const Message inner{message->from, wrapped->body};
     wrapped->face == 0 ? give_first(view, inner, out) : give_second(view, inner, out);
+  }
+
+  /// Sends a received message as the agent's own. Agents with twins are not imitated, or two would never stop.
+  void imitate(const View& view, const Message& message, Outbox& out) {
+    if (!acts(view) || has_twin(message.from)) return;
+    std::vector<AgentId> receivers;
+    for (Scope& scope : imitated_)
+      for (const AgentId to : AgentRange{conclave::agent(0), roster_.size()})
+        if (to != view.self && (!scope.agents.empty() || view.peers.contains(to)) && scope.covers(to, *message.body))
+          receivers.push_back(to);
+    if (receivers.empty()) return;
+    std::ranges::sort(receivers);
+    receivers.erase(std::unique(receivers.begin(), receivers.end()), receivers.end());
+    struct Rename final : StatementEditor {
+      Rename(AgentId author, AgentId imitator) : from(author), to(imitator) {}
+      void agent(std::string_view, AgentId& value) override { value = value == from ? to : value; }
+      const AgentId from, to;
+    } rename(message.from, view.self);
+    inject(out, "imitated", message.body->type->name, receivers.front(), receivers.size());
+    Outbox own;
+    own.multicast(std::move(receivers), restated(message.from, view.crypto, *message.body, rename));
+    for (const Effect& effect : own.effects()) alter(view, effect, out);
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
@@ -247,7 +287,8 @@ class SecondSelf final : public TwoInstances {
       // The twin of an accomplice must hear what its side hears.
       const AgentId hearer = colludes && stepping() == Instance::second ? second_side_.front() : to;
       std::uint64_t chosen = 0;
-      for (std::size_t i = 0; i < alterations_.size() && acts(view); i++)
+      const bool stays_true = stepping() == Instance::first && covered(view, doubled_, to, *message->body);
+      for (std::size_t i = 0; i < alterations_.size() && acts(view) && !stays_true; i++)
         if (altered_[i].covers(hearer, *message->body)) chosen |= std::uint64_t{1} << i;
       told[{chosen, colludes}].push_back(to);
     });
@@ -412,7 +453,8 @@ class SecondSelf final : public TwoInstances {
   }
   bool speaks(const View& view, Instance instance, AgentId to, const Record& message) override {
     if (const std::optional<Instance> side = side_of(view, to)) return side == instance;
-    return is_accomplice(view, to) || covered(view, tells_, to, message) == (instance == Instance::second);
+    return is_accomplice(view, to) || covered(view, doubled_, to, message) ||
+           covered(view, tells_, to, message) == (instance == Instance::second);
   }
 
   std::vector<Scope> misses_;
@@ -421,6 +463,8 @@ class SecondSelf final : public TwoInstances {
   std::vector<Scope> altered_;  ///< by alteration: the messages that it applies to
   std::vector<Scope> withheld_;
   std::vector<Scope> repeated_;
+  std::vector<Scope> doubled_;
+  std::vector<Scope> imitated_;
   const std::vector<AgentId> first_side_;
   const std::vector<AgentId> second_side_;
   const Roster& roster_;

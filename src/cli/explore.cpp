@@ -296,6 +296,7 @@ void add_stated_faults(AdversaryOptions stated, AdversaryOptions& flags) {
   if (!flags.byzantine) flags.byzantine = stated.byzantine;
   if (!flags.links) flags.links = stated.links;
   if (flags.group.empty()) flags.group = stated.group;
+  if (flags.correct.empty()) flags.correct = stated.correct;
   if (flags.without.empty()) flags.without = stated.without;
   if (flags.without_generators.empty()) flags.without_generators = stated.without_generators;
 }
@@ -382,6 +383,10 @@ void add_explore(const Command& app) {
       .changes("--crashes", command->faults.crashes,
                "let a group lose up to N members for good (default: f if its protocol declares a quorum, else 0)")
       .of("GROUP=N");
+  explore
+      .changes("--correct", command->faults.correct,
+               "never make these agents Byzantine or crash them for good, as a fixed leader needs")
+      .of("AGENTS");
   explore
       .changes("--lost-state", command->faults.lost_state,
                "let the restarts of a group lose their memory (default: if its protocol declares `loses_memory`)")

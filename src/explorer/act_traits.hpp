@@ -41,6 +41,8 @@ enum class DeviationAct : std::uint8_t {
   kill_at_write,  ///< a `kill` directly after its `nth` change to its files, which is expected at `at`
   segment,        ///< the writes of `others` to their streams arrive in several segments
   repeat,         ///< the Byzantine agent sends `others` each message twice
+  send_both,      ///< it sends `others` the messages of both its instances
+  imitate,        ///< it signs the messages that it receives as its own, and sends them to `others`
 };
 
 /// What an act affects. This decides which fields of a Deviation it uses, and how a scenario writes it.
@@ -95,6 +97,8 @@ inline constexpr auto kActTraits = std::to_array<ActTraits>({
     {DeviationAct::kill_at_write, ActScope::stop, SearchedFault::kills_at_writes, "process_kill"},
     {DeviationAct::segment, ActScope::stream, SearchedFault::short_reads, "small_segments", ActTraits::kNeedsStreams},
     {DeviationAct::repeat, ActScope::byzantine, SearchedFault::byzantine, "repeats"},
+    {DeviationAct::send_both, ActScope::byzantine, SearchedFault::byzantine, "sends_both"},
+    {DeviationAct::imitate, ActScope::byzantine, SearchedFault::byzantine, "imitates"},
 });
 
 static_assert(

@@ -17,6 +17,7 @@
 #include "core/user_error.hpp"
 #include "core/wording.hpp"
 #include "scenario/groups/instances.hpp"
+#include "scenario/groups/selection.hpp"
 
 namespace conclave {
 
@@ -202,6 +203,19 @@ const GroupSection& named_group(const Scenario& scenario, const std::string& nam
       fmt::format("{}: {} has no group `{}`\n      = {}", flag, scenario.file.string(), name, suggestion(name, names)));
 }
 
+/// The agents of `--correct`.
+AgentSet correct_agents(const Scenario& scenario, const AdversaryOptions& options) {
+  AgentSet agents = 0;
+  for (const std::string& selection : options.correct) {
+    Diagnostics found;
+    for (const AgentRange range : select_agents(Value::scalar(selection), scenario.roster, found))
+      agents |= set_of(range);
+    if (!found.empty())
+      throw UserError(fmt::format("--correct: {}\n      = {}", found.all().front().message, found.all().front().hint));
+  }
+  return agents;
+}
+
 /// The values of `--crashes`, by group.
 std::map<std::string, std::uint32_t> stated_crashes(const Scenario& scenario, const AdversaryOptions& options) {
   std::map<std::string, std::uint32_t> stated;
@@ -230,6 +244,7 @@ std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const Adversary
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
     CrashBudget budget{group, set_of(group.agents) & crash_candidates(scenario) & ~hosts_down};
+    budget.candidates &= ~correct_agents(scenario, options);
     if (const auto count = stated.find(group.name); count != stated.end()) {
       budget.members = count->second;
     } else if (declares_quorum(section) && group.plan) {
@@ -321,6 +336,8 @@ Adversary bounds_of(const Scenario& scenario, const GroupSection& group, const A
   adversary.heal_at = Time(scenario.heal_at);
   adversary.layered = !group.layers.empty();
   count_faulty(scenario, hosts_down, adversary);
+  const AgentSet correct = correct_agents(scenario, options);
+  std::erase_if(adversary.candidates, [correct](AgentId id) { return (correct & only(id)) != 0; });
   const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
                                  static_cast<std::uint32_t>(adversary.candidates.size()));
@@ -351,7 +368,8 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   if (adversary.allows(clock_faults)) adversary.with_clock = with_clock;
   exclude({pauses, long_outages}, timely, "timely links");
   exclude({permanent_crashes}, adversary.crashes.empty(),
-          !options.crashes.empty() ? "--crashes allows none of the agents that are left"
+          !options.crashes.empty()   ? "--crashes allows none of the agents that are left"
+          : !options.correct.empty() ? "f and --correct leave no room"
           : std::ranges::any_of(scenario.groups, declares_quorum)
               ? "f leaves no room; remove lasting faults, or see --crashes GROUP=N"
               : "no group declares a quorum; allow them with --crashes GROUP=N");
@@ -363,6 +381,7 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
   exclude({lost_state}, (without_memory & adversary.restartable) == 0, "every such agent is Byzantine");
   if (adversary.allows(lost_state)) adversary.loses_memory = without_memory;
   exclude({restarts}, (adversary.restartable & ~adversary.loses_memory) == 0, "every restart loses the memory");
+  exclude({byzantine}, adversary.candidates.empty() && !options.correct.empty(), "--correct leaves no agent");
   exclude({byzantine},
           adversary.byzantine == 0 && !options.byzantine && adversary.faulty > 0 && adversary.f > 0U &&
               !tolerates_only_crashes(adversary.group),

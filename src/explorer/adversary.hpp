@@ -24,6 +24,7 @@ struct AdversaryOptions {
 
   std::vector<std::string> crashes;       ///< each is `GROUP=N`
   std::vector<std::string> lost_state{};  ///< groups whose restarts lose their memory
+  std::vector<std::string> correct{};     ///< agents that are never Byzantine and never crash for good
   bool leaves_out(SearchedFault fault) const;
 };
 

@@ -41,7 +41,7 @@ SearchName name_of_search(const ExplorationOptions& request, const Scenario& sce
         "{} {} {} {} {} {}", write_yaml(scenario.resolved), static_cast<int>(adversary.links), request.method, attacked,
         join_text(adversary.excluded, ","), join_text(adversary.without_generators, ","));
     return hash128(settings + join_text(request.faults.crashes, ",") + join_text(request.faults.lost_state, ",") +
-                   scenario.python_hash)
+                   join_text(request.faults.correct, ",") + scenario.python_hash)
         .text();
   };
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash_for(groups), hash_for(adversary.group.name)};
@@ -360,7 +360,8 @@ std::optional<ExplorationOptions> stated_exploration(const std::string& file, co
                           .byzantine = section->byzantine,
                           .without = section->without,
                           .without_generators = section->without_generator,
-                          .lost_state = section->lost_state};
+                          .lost_state = section->lost_state,
+                          .correct = section->correct};
   if (section->reliable) faults.links = LinkAssumption::reliable;
   if (section->lossy) faults.links = LinkAssumption::lossy;
   for (const auto& [group, count] : section->crashes.counts)

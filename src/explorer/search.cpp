@@ -56,8 +56,9 @@ constexpr std::array<DirectedJob, 3> kDirectedJobs{
     {{SearchMethod::splits, 5, 48}, {SearchMethod::writes, 1, 48}, {SearchMethod::segments, 1, 2}}};
 /// The last jobs of a generation are one with repeated messages, and in the first generation one with random faults
 /// under the sustained workload. Only that workload fills windows and buffers, and a short search reaches no walk.
-constexpr std::size_t kLastJobs = 2;
-constexpr std::uint64_t kRepeatSchedules = 24, kFirstSustainedSchedules = 12;
+/// A job of simple attacks follows while any remain.
+constexpr std::size_t kLastJobs = 3;
+constexpr std::uint64_t kRepeatSchedules = 24, kFirstSustainedSchedules = 12, kAttackSchedules = 48;
 constexpr std::size_t kJobsMax = kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs + kDirectedJobs.size() + kLastJobs;
 
 /// Which of each 8 jobs try single deviations, while any remain.
@@ -102,7 +103,7 @@ class Search {
         corpus_(state_) {
     // A position in the list for another number of instances would skip deviations that were never tried.
     const std::uint64_t instances = 1 + context.adversary.others.size();
-    if (std::exchange(state_.instances, instances) != instances) state_.next_single = 0;
+    if (std::exchange(state_.instances, instances) != instances) state_.next_single = state_.next_attack = 0;
   }
 
   SearchResult run() {
@@ -127,6 +128,7 @@ class Search {
       return;
     }
     singles_ = results.front().singles;
+    state_.attacks = results.front().attacks;
     state_.all_single = state_.next_single >= singles_;
     if (state_.schedules == 0) return merge_result(job, std::move(results.front()));
     result_.found = std::move(results.front().failing);
@@ -134,7 +136,8 @@ class Search {
 
   bool finished() const {
     return result_.found || result_.crash || state_.schedules >= options_.schedules ||
-           (options_.method == SearchMethod::single && state_.all_single);
+           (options_.method == SearchMethod::single && state_.all_single) ||
+           (options_.method == SearchMethod::attacks && state_.next_attack >= state_.attacks);
   }
 
   bool over() const { return finished() || control_.should_stop(); }
@@ -183,6 +186,7 @@ class Search {
     const bool early = state_.generation < kEarlyGenerations || !state_.all_single;
     const std::span<const SearchMethod> methods =
         portfolio(early, options_.has_views, context_.adversary.byzantine > 0);
+    if (chosen == SearchMethod::attacks) return {attack_job()};
     if (is_directed(chosen)) return {directed_job(chosen, parents * kChildren, draws)};
     std::vector<SearchJob> jobs;
     std::uint64_t next_single = state_.next_single;
@@ -243,6 +247,14 @@ class Search {
                       .workload = SearchWorkload::sustained,
                       .schedules = kFirstSustainedSchedules * state_.instances,
                       .draws = draws.child(jobs.size())});
+    if (state_.next_attack < state_.attacks) jobs.push_back(attack_job());
+  }
+
+  /// Continues the list of simple attacks. Requires that some remain.
+  SearchJob attack_job() const {
+    return {.method = SearchMethod::attacks,
+            .schedules = std::min(kAttackSchedules * state_.instances, state_.attacks - state_.next_attack),
+            .first_single = state_.next_attack};
   }
 
   bool can_use(SearchMethod method) const {
@@ -361,6 +373,7 @@ class Search {
       if (job.first_single == state_.next_single) state_.next_single += seen.executions;
       state_.all_single = state_.next_single >= singles_;
     }
+    if (job.method == SearchMethod::attacks) state_.next_attack += seen.executions;
     if (seen.executions > 0) state_.note_workload(job.workload);
     // No method varies schedules of the sustained workload, so these would only take features from schedules that it
     // varies.

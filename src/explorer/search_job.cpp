@@ -10,6 +10,7 @@
 #include "explorer/generation/generators.hpp"
 #include "explorer/generation/lasting_faults.hpp"
 #include "explorer/generation/sampler.hpp"
+#include "explorer/generation/simple_attacks.hpp"
 #include "explorer/generation/walk.hpp"
 #include "explorer/instance_parts.hpp"
 
@@ -48,6 +49,7 @@ class JobRun {
     try {
       switch (job_.method) {
         case SearchMethod::single: try_singles(); break;
+        case SearchMethod::attacks: try_attacks(); break;
         case SearchMethod::walk: try_walks(); break;
         case SearchMethod::writes: try_listed_kills(); [[fallthrough]];
         default: try_children();
@@ -106,10 +108,26 @@ class JobRun {
     const Execution baseline = run_parent({});
     const std::vector<Deviation> all = singles_in_turn(baseline, variant_.quick.roster, targets_, runner_.hop());
     result_.singles = all.size();
+    if (job_.schedules == 0) result_.attacks = attacks_on(baseline).size();
     if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
     for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
       Generated single{{all[i]}, {}};
       try_out(single);
+    }
+  }
+
+  std::vector<Schedule> attacks_on(const Execution& baseline) const {
+    std::vector<Schedule> all;
+    for (const Adversary& target : targets_)
+      for (Schedule& attack : simple_attacks(baseline, variant_.quick.roster, target)) all.push_back(std::move(attack));
+    return all;
+  }
+
+  void try_attacks() {
+    std::vector<Schedule> all = attacks_on(run_parent({}));
+    for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
+      Generated attack{std::move(all[i]), {}};
+      try_out(attack);
     }
   }
 

@@ -35,6 +35,7 @@ enum class SearchMethod {
   writes,
   segments,
   repeats,
+  attacks,
   varied_or_by_view
 };
 
@@ -46,7 +47,7 @@ struct SearchJob {
   SearchMethod method = SearchMethod::single;
   SearchWorkload workload = SearchWorkload::concurrent;
   std::uint64_t schedules = 0;
-  std::uint64_t first_single = 0;
+  std::uint64_t first_single = 0;  ///< the position in the list of single deviations, or of simple attacks
   /// Indices into SearchState::entries; if empty, the parent is the empty schedule.
   std::vector<std::size_t> parents{};
   Stream draws{};
@@ -58,6 +59,7 @@ struct SearchJobResult {
   std::uint64_t executions = 0;
   std::uint64_t cut = 0;      ///< executions that reached kExecutionEventsMax
   std::uint64_t singles = 0;  ///< the number of all schedules with one deviation; set by a `single` job
+  std::uint64_t attacks = 0;  ///< the number of all simple attacks; set by the job of the empty schedule
   std::array<std::uint64_t, kSituations> situations{};
   BySearchedFault<std::uint64_t> tried{};
   Duration longest_outage{};  ///< see SearchState
@@ -69,8 +71,8 @@ struct SearchJobResult {
   SeenAdvisories advisories;
   ReachedTally reached;
   auto members() {
-    return std::tie(executions, cut, singles, situations, tried, longest_outage, stopped, examined, failing, novel,
-                    hits, advisories, reached);
+    return std::tie(executions, cut, singles, attacks, situations, tried, longest_outage, stopped, examined, failing,
+                    novel, hits, advisories, reached);
   }
 };
 
@@ -121,7 +123,7 @@ constexpr bool has_lasting_faults(SearchMethod method) {
 /// True for the methods that aim at one kind of bug. They have no effect on the schedules of the other methods.
 constexpr bool is_directed(SearchMethod method) {
   return method == SearchMethod::splits || method == SearchMethod::writes || method == SearchMethod::segments ||
-         method == SearchMethod::repeats;
+         method == SearchMethod::repeats || method == SearchMethod::attacks;
 }
 
 constexpr bool feeds_corpus(SearchMethod method) {
@@ -133,6 +135,7 @@ constexpr std::optional<SearchedFault> fault_needed_by(SearchMethod method) {
   switch (method) {
     case SearchMethod::crashes: return SearchedFault::permanent_crashes;
     case SearchMethod::outages: return SearchedFault::long_outages;
+    case SearchMethod::attacks:
     case SearchMethod::repeats:
     case SearchMethod::splits: return SearchedFault::byzantine;
     case SearchMethod::writes: return SearchedFault::kills_at_writes;

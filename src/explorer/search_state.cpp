@@ -112,6 +112,7 @@ std::string write_state(const SearchState& state, const SearchName& search) {
                              {"directed", state.directed},
                              {"largest_workload", index(state.largest_workload)},
                              {"next_single", state.next_single},
+                             {"next_attack", state.next_attack},
                              {"all_single", state.all_single},
                              {"tried", state.tried},
                              {"hits", state.hits},
@@ -147,6 +148,7 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
   }
   state.instances = json.value("instances", std::uint64_t{1});
   state.directed = json.value("directed", std::uint64_t{0});
+  state.next_attack = json.value("next_attack", std::uint64_t{0});
   // A state without this key shows its workloads only in its corpus.
   state.note_workload(static_cast<SearchWorkload>(json.value("largest_workload", std::uint8_t{0})));
   for (const SearchState::Entry& entry : state.entries) state.note_workload(entry.workload);

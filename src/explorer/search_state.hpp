@@ -38,8 +38,10 @@ struct SearchState {
   std::map<StateFeature, std::uint64_t> hits{};         ///< executions that reached each feature
   Duration longest_outage{};                            ///< the longest outage whose execution was checked to its end
   ReachedTally reached{};
-  std::uint64_t instances = 1;  ///< the number of attacked instances, on which the list of single deviations depends
-  std::uint64_t directed = 0;   ///< schedules of the directed methods, which `situations` and `hits` leave out
+  std::uint64_t instances = 1;    ///< the number of attacked instances, on which the list of single deviations depends
+  std::uint64_t directed = 0;     ///< schedules of the directed methods, which `situations` and `hits` leave out
+  std::uint64_t attacks = 0;      ///< the length of the list of simple attacks; each call counts it again
+  std::uint64_t next_attack = 0;  ///< the next position in that list
   /// Of the workloads that have run, the one with the most requests: `concurrent`, `paced` or `sustained`.
   SearchWorkload largest_workload = SearchWorkload::concurrent;
 

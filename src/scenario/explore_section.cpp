@@ -4,6 +4,7 @@
 
 #include "core/wording.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/groups/selection.hpp"
 
 namespace conclave {
 
@@ -47,6 +48,7 @@ void check_searched_groups(const ExploreSection& section, const Value& written, 
   for (const Group& group : roster.groups()) names.push_back(group.name);
   for (const char* key : {"group", "crashes", "lost_state"})
     check_searched_names(written.find(key), "group", names, diagnostics);
+  if (!section.correct.empty()) select_agents(*written.find("correct"), roster, diagnostics);
   for (const auto& [name, count] : section.crashes.counts)
     if (const Group* group = roster.find(name); group && count > group->agents.count)
       diagnostics.error(place_of(*written.find("crashes"), name),
@@ -69,6 +71,8 @@ const ParamTable& ExploreSection::params() {
           .add("crashes", &ExploreSection::crashes,
                "members that each group may lose for good, as in `{ worker: 1 }`; by default f if its protocol "
                "declares a quorum")
+          .add("correct", &ExploreSection::correct,
+               "agents that are never Byzantine and never crash for good, such as a fixed leader")
           .add("lost_state", &ExploreSection::lost_state, "groups whose restarts lose their memory")
           .add("reliable", &ExploreSection::reliable, "delay messages instead of dropping them")
           .add("lossy", &ExploreSection::lossy, "drop messages even if the protocol assumes reliable or timely links")

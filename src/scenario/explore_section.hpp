@@ -26,7 +26,7 @@ inline constexpr auto kSearchedFaults = std::to_array<std::string_view>(
 /// In the order of SearchMethod.
 inline constexpr auto kSearchMethods =
     std::to_array<std::string_view>({"all", "single", "varied", "by_view", "twins", "timed", "random", "walk",
-                                     "crashes", "outages", "splits", "writes", "segments", "repeats"});
+                                     "crashes", "outages", "splits", "writes", "segments", "repeats", "attacks"});
 /// In the order of the table in explorer/generation/generators.cpp.
 inline constexpr auto kSearchGenerators =
     std::to_array<std::string_view>({"noise",         "fault_sequence",   "race",
@@ -52,6 +52,7 @@ struct ExploreSection {
   std::optional<std::string> group;
   std::optional<std::uint32_t> byzantine;
   CountsByGroup crashes;
+  std::vector<std::string> correct;
   std::vector<std::string> lost_state;
   bool reliable = false;
   bool lossy = false;

@@ -420,6 +420,7 @@ OF_COMPONENT = {
     "second_self": [with_fault(content, "second_self", "replica[0..2]", **options) for content, options in (
         (PLAIN, {"misses": [{"agents": ["client[0]"]}], "tells": [{"agents": ["replica[3]"]}]}),
         (PLAIN, {"alters": [{**VOTES, "field": "sequence"}]}), (PLAIN, {"withholds": [VOTES]}), (PLAIN, {"repeats": [VOTES]}),
+        (PLAIN, {"sends_both": [VOTES]}), (PLAIN, {"imitates": [VOTES]}),
         ({**PLAIN, "agents": [{**each, "stack": ["exactly_once", *each["stack"]]} for each in PLAIN["agents"]]},
          {"alters": [{**VOTES, "field": "sequence"}]}))],
     "jitter": [consensus(faults=[{"link": "jitter", "mean": "1ms", "distribution": law}]) for law in ("uniform", "normal",
@@ -437,6 +438,7 @@ OF_COMPONENT = {
     "reliable_broadcast": [scenario([group("peer", 4, "bracha", 2)]),
                            with_check(scenario([group("peer", 4, "bracha", 2)], star=NARROW), "reliable_broadcast",
                                       within="200ms")],
+    "catch_up": [consensus(faults=[{"link": "loss", "receivers": "replica[3]", "from": "50ms"}])],
     "certificates": [consensus("raft", count=5), consensus(count=7), consensus("hotstuff", count=6)],
     **{check: [with_fault(with_twin(delivery(f"exactly_once {layer}", options={"exactly_once": {"confirm": True}},
                                              traffic={"pattern": "all", "requires": "50%"}, count=4), "peer"),
@@ -448,7 +450,7 @@ OF_COMPONENT = {
                delivery("exactly_once sequencer", [REORDER], {"exactly_once": {"confirm": True}}, {"pattern": "all"})]
        for check, layer in (("causal_order", "causal"), ("common_order", "sequencer"), ("conservation", "fifo"),
                             ("dependency_order", "dag"), ("fifo_order", "fifo"), ("key_order", "per_key"),
-                            ("no_duplication", "fifo"), ("sender_belief", "fifo"))},
+                            ("no_duplication", "fifo"), ("sender_belief", "fifo"), ("delivery_recovery", "fifo"))},
     "ignore_context": [with_fault(consensus(options={"context": {"payload_max": {"bytes": "1B"}}}),
                                   "ignore_context", "replica[0]")],
     "epoch_rollback": [delivery("exactly_once", [AMNESIA])],

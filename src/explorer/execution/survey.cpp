@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/estimate.hpp"
+#include "core/field_editor.hpp"
 #include "core/file_changes.hpp"
 #include "core/join_text.hpp"
 #include "core/member_plan.hpp"
@@ -28,6 +29,15 @@ constexpr double kSurveyGraceSeconds = 2;
 /// From this many schedules on, a single distinct execution is suspicious.
 constexpr std::uint64_t kManySchedules = 1000;
 
+/// True if other numbers in the message would put it into another view.
+bool has_variable_view(const Record& message) {
+  struct RaiseAll final : FieldEditor {
+    void number(std::string_view, std::uint64_t& value) override { value++; }
+    bool enters(const Record&) override { return true; }
+  } raise;
+  return message.type->edit(message, raise)->meaning().view != message.meaning().view;
+}
+
 class SurveyObserver final : public Observer {
  public:
   explicit SurveyObserver(const Roster& roster) : timeline(roster), started(roster.size(), kNever) {}
@@ -50,6 +60,8 @@ class SurveyObserver final : public Observer {
     // Acknowledgements come from delivery layers, whatever the protocol inside declares.
     survey.declares_meaning |= meaning.role != MessageRole::none && meaning.role != MessageRole::acknowledgement;
     survey.has_views |= meaning.view.has_value();
+    if (meaning.view && !survey.can_change_views)
+      survey.can_change_views = has_variable_view(protocol_message(*event.record));
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
     if (!first_view) first_view = meaning.view;
     later_view = later_view || *meaning.view > *first_view;
@@ -176,6 +188,10 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
                           [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
   if (adversary.allows(SearchedFault::kills_at_writes))
     all.emplace_back("lost_writes", "the files of applications keep unsynced writes");
+  if (adversary.allows(SearchedFault::byzantine) && state.next_attack == 0)
+    all.emplace_back("simple_attacks", state.attacks > 0 || state.schedules == 0
+                                           ? "too few schedules"
+                                           : "no message of the attacked group declares a role");
   if (adversary.has_one_client)
     all.emplace_back("competing_clients", "only one agent has a workload; give its group `count: 2`");
   all.emplace_back("corrupted_messages", "only from `faults` or `swarm`");
@@ -239,7 +255,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
     warnings.push_back(fmt::format("no fault outlasts a timer of {}, because faults end at {}; set a later `heal_at`",
                                    rounded(adversary.timeouts.back()), rounded(scenario.heal_at)));
   const auto reached = [&](CoverageGoal goal) { return result.state.situations[static_cast<std::size_t>(goal)] > 0; };
-  const bool changes_views = survey.has_views && !replica_traits(adversary.group).every_replica_proposes;
+  const bool changes_views = survey.can_change_views && !replica_traits(adversary.group).every_replica_proposes;
   if (adversary.f && !survey.declares_meaning) {
     warnings.emplace_back("no message declares its `Meaning`, so the search cannot aim at views, slots or phases");
   } else if (adversary.f && changes_views && !reached(CoverageGoal::view_change) &&

@@ -31,6 +31,7 @@ struct Survey {
   bool fails = false;
   bool declares_meaning = false;       ///< some message has a role
   bool has_views = false;              ///< some message belongs to a view
+  bool can_change_views = false;       ///< some message takes its view from a field, so that it is no constant
   bool rotates_views = false;          ///< views advance without a timeout, so a later view shows no view change
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
   std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
@@ -40,8 +41,8 @@ struct Survey {
   RelayGraph relays{};
   std::optional<Duration> suspects_after;  ///< the shortest value of an option that this trait names
   auto members() {
-    return std::tie(sends, relays, suspects_after, fails, declares_meaning, has_views, rotates_views, hosts_down,
-                    vacuous, warnings, with_streams, with_writes);
+    return std::tie(sends, relays, suspects_after, fails, declares_meaning, has_views, can_change_views, rotates_views,
+                    hosts_down, vacuous, warnings, with_streams, with_writes);
   }
 };
 

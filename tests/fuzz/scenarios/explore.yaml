@@ -9,6 +9,7 @@ explore:
   group: replica
   byzantine: 0
   crashes: { replica: 1, client: 1 }
+  correct: ["replica[0]"]
   lost_state: [client]
   reliable: false
   lossy: true
