@@ -118,7 +118,7 @@ def with_change(make: Callable[[int, int], dict]) -> Callable[[int, int], dict]:
 
 def consensus(protocol: str, requests: int, **options: object) -> Callable[[int, int], dict]:
     checks = ["agreement", "validity", "integrity", "total_order", "certificates", "accountability", "belief", "progress",
-              "deadlock", "durability", "catch_up"] + ([] if protocol == "raft" else ["forensics"])
+              "deadlock", "durability"] + (["catch_up"] if protocol == "raft" else ["forensics"])
     checks += ["nullification"] if protocol == "simplex" else []
     return lambda size, length: world(
         [group("replica", size, protocol, **{protocol: options}),
