@@ -158,7 +158,7 @@ void print_python_steps(const std::string& name) {
       "{0}/ holds a working protocol with scenarios and tests\n\n"
       "  cd {0}\n"
       "  {1} run scenarios/{0}.yaml\n"
-      "  python3 -m pytest\n\n"
+      "  {1} test\n\n"
       "{0}.py is the file to edit. Its docstring describes the protocol and its limits.\n",
       name, program_name());
 }

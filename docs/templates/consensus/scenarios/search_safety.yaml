@@ -7,5 +7,5 @@ agents:
   - { group: client, count: 2, stack: [consensus_client], workload: { requests: 6, every: 100ms } }
 promised_checks: false
 checks: [agreement, validity, integrity, total_order, certificates, belief]
-explore: { schedules: 1000 }
+explore: { schedules: 2000 }
 expect: { verdict: pass }

@@ -10,5 +10,5 @@ agents:
     workload: { requests: 3, every: 500ms }
   - { group: bidder, count: 3, stack: [bidder], bidder: { capacity: 2 } }
 checks: [auction_deletion, auction_permutation, auction_dominance]
-explore: { schedules: 300 }
+explore: { schedules: 2000 }
 expect: { verdict: pass }

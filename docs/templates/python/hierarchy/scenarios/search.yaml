@@ -12,5 +12,5 @@ agents:
     workload: { requests: 3, every: 100ms }
 stop_at: 10s
 checks: [completion]
-explore: { schedules: 300, without: [restarts] }
+explore: { schedules: 2000, without: [restarts] }
 expect: { verdict: pass }
