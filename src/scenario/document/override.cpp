@@ -104,6 +104,8 @@ Value* walk(Value& from, const Step& step, Location at, Diagnostics& diagnostics
   }
   if (from.is_list()) return find_group(from, step.key, at, diagnostics);
   if (from.kind == Value::Kind::null) from = Value::map(at);
+  // A bare name is short for `{ NAME: {} }`.
+  if (from.is_scalar() && from.text == step.key) from = Value::map(from.at);
   if (!from.is_map()) {
     diagnostics.error(at, fmt::format("`{}` leads nowhere: there is {}", step.key, from.describe()));
     return nullptr;

@@ -61,6 +61,13 @@ class Criteria(CliTest):
                 written = self.market(f"criteria: {meant}")
                 self.assertEqual((written["fingerprint"], written["notes"]), (changed["fingerprint"], changed["notes"]))
 
+    def test_a_path_reaches_the_options_of_a_bare_name(self):
+        changed = self.market("scoring: topsis", "--set", "agents.buyer.auctioneer.scoring.topsis.distance=manhattan")
+        self.assertEqual(self.market("scoring: { topsis: { distance: manhattan } }")["fingerprint"], changed["fingerprint"])
+        other = self.conclave("validate", self.write("s.yaml", MARKET % ("", "scoring: min_max", "")),
+                              "--set", "agents.buyer.auctioneer.scoring.topsis.distance=manhattan")
+        self.assertIn("there is `min_max`", self.expect(USAGE, other).stderr)
+
     def test_a_listed_completion_with_its_unit_has_one_second_if_the_bids_fit(self):
         listed = "criteria: [{ of: cost, unit: EUR, most: 100, weight: 1 }, { of: completion, %s weight: 1 }]"
         bidder = "members: [{ cost: 20, speed: 100Mf }, { cost: 30, speed: 1Gf }, { cost: 90, speed: 1Gf }]"
