@@ -6,6 +6,9 @@
 //   paid         the first award of a task promises what the mechanism makes of the prices that arrived
 //   honoured     a payment is what the latest award of the task to that bidder has promised
 //
+// A Byzantine auctioneer's books can differ from its messages, so the awards and payments that it sends to truthful
+// bidders must agree with each other and with the books.
+//
 // What the auctioneer expects of a bidder beyond its price is its own opinion, and taken from its books. Bids count
 // inside the envelopes of any layer. A bid that a layer holds back or rejects, or that reaches an auctioneer that is
 // down, counts from when the auctioneer takes it. An auction that stops waiting for silent bidders has that time as its
@@ -15,13 +18,18 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 
 #include "checkers/auction/open_auctions.hpp"
 #include "checkers/auction_replay.hpp"
+#include "core/component.hpp"
+#include "core/delay_effects.hpp"
 #include "core/join_text.hpp"
+#include "core/raw_bytes.hpp"
 #include "core/wording.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bidding_shortened.hpp"
@@ -33,21 +41,155 @@
 namespace conclave {
 namespace {
 
+/// A payment that differs from its award.
+struct WrongPayment {
+  EventPlace said;
+  BidderPaid paid;
+  std::optional<EventPlace> award;  ///< Absent if the bidder had no award of the task.
+  Millionths promised = 0;
+  bool is_sent = true;
+};
+
+/// The awards and payments that Byzantine auctioneers send to truthful bidders.
+///
+/// A payment that has not left may be waiting in a layer, or be lost to a benign fault. So it counts as withheld only
+/// if a Byzantine behaviour has acted on it.
+class SentPayments {
+ public:
+  explicit SentPayments(const Roster& roster) : roster_(roster) {}
+
+  static bool reads_record(const RecordType& kind) {
+    return is_kind_among<TaskAwarded, BidderPaid, FaultInjected>(kind);
+  }
+
+  void observe(const Event& event) {
+    if (!event.record || roster_.truthful(event.agent)) return;
+    if (event.kind == EventKind::sent) return on_sent(event);
+    if (event.kind != EventKind::emitted) return;
+    if (const auto* awarded = event.record->as<TaskAwarded>(); awarded && roster_.truthful(awarded->bidder))
+      contracts_[{event.agent, awarded->auction, awarded->task}][awarded->bidder] = {
+          .attempt = awarded->attempt, .booked_award = {event, awarded->payment}};
+    if (const auto* paid = event.record->as<BidderPaid>()) on_paid(event, *paid);
+    if (const auto* fault = event.record->as<FaultInjected>()) on_fault(event, *fault);
+  }
+
+  /// Leaves out the payments that are already wrong in the books.
+  std::vector<WrongPayment> wrong_payments(const FaultTimeline& faults, Time end) const {
+    std::vector<WrongPayment> wrong;
+    for (const auto& [name, by_bidder] : contracts_) {
+      const auto& [auctioneer, auction, task] = name;
+      for (const auto& [bidder, contract] : by_bidder) {
+        if (contract.booked_payment && contract.booked_payment->amount != contract.booked_award.amount) continue;
+        Sum award = contract.sent_award.value_or(contract.booked_award);
+        BidderPaid paid{.auction = auction, .task = task, .bidder = bidder};
+        if (contract.sent_payment) {
+          paid.amount = contract.sent_payment->amount;
+          if (paid.amount == award.amount) award = contract.booked_award;
+          if (paid.amount != award.amount) wrong.push_back({contract.sent_payment->at, paid, award.at, award.amount});
+        } else if (contract.is_withheld(faults, bidder, end)) {
+          wrong.push_back({*contract.struck, paid, award.at, award.amount, false});
+        }
+      }
+    }
+    return wrong;
+  }
+
+ private:
+  /// The time that a layer gets to send a payment again.
+  static constexpr Duration kRetransmissionWait = std::chrono::seconds(1);
+
+  struct Sum {
+    EventPlace at;
+    Millionths amount = 0;
+  };
+  struct Contract {
+    std::uint32_t attempt = 0;
+    Sum booked_award;
+    std::optional<Sum> sent_award{};
+    std::optional<Sum> booked_payment{};
+    std::optional<Sum> sent_payment{};
+    std::optional<EventPlace> struck{};  ///< When a Byzantine behaviour acted on the payment or on its step.
+    bool is_dropped = false;             ///< The behaviour dropped the payment itself, so no layer has a copy.
+    bool is_excused = false;             ///< A delay or a benign fault acted in the step of the payment.
+
+    bool is_withheld(const FaultTimeline& faults, AgentId bidder, Time end) const {
+      if (!struck || is_dropped) return is_dropped;
+      const TimeWindow since{struck->time, end};
+      return !is_excused && end - struck->time >= kRetransmissionWait && !faults.was_down(struck->agent, since) &&
+             !faults.was_down(bidder, since);
+    }
+  };
+  using TaskName = std::tuple<AgentId, std::uint64_t, std::uint64_t>;  ///< The auctioneer, the auction and the task.
+
+  void on_sent(const Event& event) {
+    const RecordPtr message = read_message(event.record);
+    if (!message) return;
+    const Record* content = &message->innermost();
+    if (const auto* proven = content->as<CommittedMessage>(); proven && proven->message)
+      content = &proven->message->innermost();
+    const auto each_contract = [&](const auto& body, const auto& visit) {
+      const auto task = contracts_.find({event.agent, body.auction, body.task});
+      if (task == contracts_.end()) return;
+      // An envelope may travel through other agents.
+      for (auto& [bidder, contract] : task->second)
+        if (event.peer == bidder || event.peer == kNobody || content != message.get()) visit(contract);
+    };
+    if (const auto* award = content->as<Award>())
+      each_contract(*award, [&](Contract& contract) {
+        if (!contract.sent_award && contract.attempt == award->attempt) contract.sent_award = {event, award->payment};
+      });
+    if (const auto* payment = content->as<ContractPayment>())
+      each_contract(*payment, [&](Contract& contract) {
+        if (contract.booked_payment && !contract.sent_payment) contract.sent_payment = {event, payment->amount};
+      });
+  }
+
+  void on_paid(const Event& event, const BidderPaid& paid) {
+    const auto task = contracts_.find({event.agent, paid.auction, paid.task});
+    if (task == contracts_.end() || !task->second.contains(paid.bidder)) return;
+    task->second.at(paid.bidder).booked_payment = {event, paid.amount};
+    last_paid_[{event.agent, paid.bidder}] = task->first;
+  }
+
+  void on_fault(const Event& event, const FaultInjected& fault) {
+    const auto last = last_paid_.find({event.agent, fault.peer});
+    if (last == last_paid_.end()) return;
+    Contract& contract = contracts_.at(last->second).at(fault.peer);
+    if (!contract.booked_payment || contract.is_dropped) return;
+    const bool is_same_step = event.time == contract.booked_payment->at.time;
+    if (fault_class_of(fault.behaviour) != FaultClass::byzantine || only_delays(fault.what)) {
+      contract.is_excused |= is_same_step;
+      return;
+    }
+    // The record of a fault names only the outermost envelope.
+    const bool names_payment = fault.message == ContractPayment::kName;
+    const auto& traits = traits_of(BehaviourKind::kName, fault.behaviour).fault;
+    contract.is_dropped = names_payment && traits.only_omits;
+    if (contract.is_dropped || (is_same_step && (names_payment || traits.only_omits || traits.alters_fields)))
+      contract.struck = event;
+  }
+
+  const Roster& roster_;
+  std::map<TaskName, std::map<AgentId, Contract>> contracts_;  ///< The inner key is the bidder.
+  std::map<std::pair<AgentId, AgentId>, TaskName> last_paid_;  ///< The key is the auctioneer and the bidder.
+};
+
 class AuctionTrust final : public Checker {
  public:
-  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts) {}
+  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts), sent_(roster_) {}
 
   EventKinds interests() const override {
     return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};
   }
 
   bool reads_record(const RecordType& kind) const override {
-    return FaultTimeline::reads_record(kind) || open_.reads_record(kind) ||
+    return FaultTimeline::reads_record(kind) || open_.reads_record(kind) || SentPayments::reads_record(kind) ||
            is_kind_among<BiddingShortened, PricesAgreed, BidPlaced, BidTaken, BidderPaid>(kind) ||
            is_kind_among<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(kind);
   }
 
   void observe(const Event& event) override {
+    sent_.observe(event);
     if (event.kind == EventKind::sent) return on_sent(event);
     if (event.kind == EventKind::delivered) return on_delivered(event);
     // Other records must not settle an auction, or its evidence would depend on the routing.
@@ -69,9 +211,10 @@ class AuctionTrust final : public Checker {
     while (!ended_.empty() && ended_.begin()->first < event.time) settle(ended_.extract(ended_.begin()).value().second);
   }
 
-  Verdict conclude(const RunEnd&) override {
+  Verdict conclude(const RunEnd& run_end) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     for (const WrongPayment& payment : wrong_payments_) report(payment);
+    for (const WrongPayment& payment : sent_.wrong_payments(faults_, run_end.at)) report(payment);
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       for (const auto& [auctioneer, harm] : harms_) verdict.detail += "; in all, " + text_of(auctioneer, harm);
@@ -97,12 +240,6 @@ class AuctionTrust final : public Checker {
     std::uint64_t payments = 0;  ///< that differ from their awards
     Millionths withheld = 0;     ///< from the rightful winners, by those awards and payments
     std::set<AgentId> bidders;
-  };
-
-  struct WrongPayment {
-    EventPlace said;
-    BidderPaid paid;
-    std::optional<AuctionBook::Award> promise;  ///< Absent if the bidder had no award of the task.
   };
 
   std::string text_of(AgentId auctioneer, const Harm& harm) const {
@@ -178,28 +315,29 @@ class AuctionTrust final : public Checker {
   /// Only the auctions of truthful auctioneers are forgotten, and auction_payments examines their later payments.
   void on_paid(const Event& event, const BidderPaid& paid) {
     if (open_.is_forgotten({event.agent, paid.auction})) return;
-    std::optional<AuctionBook::Award> promise;
+    WrongPayment payment{event, paid, std::nullopt};
     if (const auto* auction = open_.find({event.agent, paid.auction}); auction && auction->awarded.contains(paid.task))
       for (const AuctionBook::Award& each : auction->awarded.at(paid.task))
-        if (each.award->bidder == paid.bidder) promise = each;
-    if (!promise || promise->award->payment != paid.amount) wrong_payments_.push_back({event, paid, promise});
+        if (each.award->bidder == paid.bidder) payment = {event, paid, each.said, each.award->payment};
+    if (!payment.award || payment.promised != paid.amount) wrong_payments_.push_back(payment);
   }
 
   void report(const WrongPayment& payment) {
-    const auto& [said, paid, promise] = payment;
+    const auto& [said, paid, award, promised, is_sent] = payment;
     Harm& harm = harms_[said.agent];
     harm.payments++;
     harm.bidders.insert(paid.bidder);
     Subject about{{said.agent, paid.bidder}, {{"auction", paid.auction}, {"task", paid.task}}, {said}};
     std::string objection = "who had no award of it";
-    if (promise) {
-      harm.withheld += promise->award->payment - paid.amount;
-      about.events.insert(about.events.begin(), promise->said);
-      objection = fmt::format("but the award said {}", units(promise->award->payment));
+    if (award) {
+      harm.withheld += promised - paid.amount;
+      about.events.insert(about.events.begin(), *award);
+      objection = fmt::format("but the award said {}", units(promised));
     }
     violation_.judging({said.agent, paid.auction});
-    fail(fmt::format("at {:.6f} s {} paid {} to {} for task {}, {}", seconds(said.time), roster_.name(said.agent),
-                     units(paid.amount), roster_.name(paid.bidder), paid.task, objection),
+    const std::string deed = is_sent ? fmt::format("paid {}", units(paid.amount)) : "sent no payment";
+    fail(fmt::format("at {:.6f} s {} {} to {} for task {}, {}", seconds(said.time), roster_.name(said.agent), deed,
+                     roster_.name(paid.bidder), paid.task, objection),
          std::move(about));
   }
 
@@ -288,6 +426,7 @@ class AuctionTrust final : public Checker {
 
   const Roster& roster_;
   FaultTimeline faults_;
+  SentPayments sent_;
   OpenAuctions open_;
   std::map<AuctionName, std::set<AgentId>> declined_;
   std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline

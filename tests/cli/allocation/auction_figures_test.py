@@ -1,8 +1,9 @@
 """An auctioneer that underpays fails, and the figures of a market do not mislead."""
 
+import re
 import unittest
 
-from support import CHECK_FAILED, CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 MARKET = """\
 edition: 4
@@ -15,6 +16,7 @@ agents:
 faults: [%s]
 """
 CRASH = '{ behaviour: crash, agents: "bidder[2]", at: 0s }'
+PAYMENTS = "agents: buyer, kinds: [contract_payment]"
 
 
 class AuctionFigures(CliTest):
@@ -39,6 +41,43 @@ class AuctionFigures(CliTest):
 
     def test_a_byzantine_auctioneer_that_pays_as_awarded_passes(self):
         self.assertIn("10 awards paid by the rule", self.trust("first_price", "kinds: [contract_payment]"))
+
+    def sent(self, *faults, layers="", code=OK):
+        """The detail of `auction_trust`. Every fault must have acted."""
+        scenario = MARKET % ("mechanism: second_price", "requests: 4, every: 2s",
+                             "count: 2, bidder: { members: [{ cost: 10 }, { cost: 20 }] }",
+                             ", ".join(f"{{ {fault} }}" for fault in faults))
+        scenario = scenario.replace("stack: [", f"stack: [{layers}") + "checks: [auction_trust]\nstop_at: 10s\n"
+        result = self.run_json(self.write("s.yaml", scenario), "--trace", "--out=out", "--cause-runs=0", code=code)
+        trace = (self.folder / "out/trace.jsonl").read_text()
+        for name in re.findall(r"behaviour: (\w+)", scenario):
+            self.assertTrue(f'"behaviour":"{name}"' in trace, name)
+        return next(check for check in result["checks"] if check["name"] == "auction_trust")["detail"]
+
+    def test_a_payment_that_is_booked_but_not_sent_fails(self):
+        for layers in ("", "fifo, ", "exactly_once, "):
+            with self.subTest(layers):
+                detail = self.sent(f"behaviour: withhold, {PAYMENTS}", layers=layers, code=CHECK_FAILED)
+                self.assertIn("sent no payment to bidder[0] for task 1, but the award said 20", detail)
+
+    def test_the_amounts_that_are_sent_must_agree_with_each_other_and_with_the_books(self):
+        for fields, amounts in (("payment", r"20 .* said 20\.000001"), ("amount", r"20\.000001 .* said 20;"),
+                                ("payment, amount", r"20\.000001 .* said 20;")):
+            for layers in ("", "exactly_once, "):
+                with self.subTest(fields, layers=layers):
+                    fault = f"behaviour: equivocate, agents: buyer, fields: [{fields}], share: 100%"
+                    self.assertRegex(self.sent(fault, layers=layers, code=CHECK_FAILED), f"paid {amounts}")
+
+    def test_a_payment_that_is_lost_or_late_is_not_withheld(self):
+        byzantine = "behaviour: replay, agents: buyer, probability: 100%"
+        late = f"behaviour: delay, {PAYMENTS}, by: 1min"
+        for layers, *faults in (("", byzantine, "link: loss, probability: 100%, kinds: [contract_payment]"),
+                                ("", byzantine, f"behaviour: isolate, {PAYMENTS}"),
+                                ("", byzantine, late),
+                                ("", late, "behaviour: crash, agents: buyer, at: 5s"),
+                                ("exactly_once, ", f"behaviour: withhold, {PAYMENTS}, until: 1500ms")):
+            with self.subTest(faults):
+                self.assertIn("paid by the rule", self.sent(*faults, layers=layers))
 
     def test_calls_that_only_a_silent_bidder_causes_are_noted(self):
         for options, fault, is_noted in (("", CRASH, True), ("", "", False), ("busy_wait: 1h", CRASH, False),
