@@ -43,29 +43,49 @@ Amount least_known(Amount a, Amount b) {
 /// A shorter period of loss ends within a few timeouts, so it is no reason to configure the whole run for it.
 constexpr Duration kPeakLossLengthLeast = std::chrono::seconds(10);
 
-/// The share of the pairs of different agents whose link the fault covers.
-double share_of_pairs(const LinkScope& scope, AgentRange senders, AgentRange receivers) {
-  std::map<std::uint32_t, double> senders_by_mask, receivers_by_mask;
-  double covered = 0, pairs = static_cast<double>(senders.count) * receivers.count;
-  for (const AgentId id : receivers) receivers_by_mask[scope.directions_to(id)]++;
+/// A rate of loss on the links of a scope.
+using ScopedLoss = std::pair<const LinkScope*, double>;
+/// The number of pairs of different agents with each rate of loss, the highest rate first.
+using PairsByLoss = std::map<double, double, std::greater<>>;
+
+PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers) {
+  using Masks = std::vector<std::uint32_t>;  // an agent's directions in each scope
+  const auto masks = [&](AgentId id, bool sends) {
+    Masks all;
+    for (const auto& [scope, rate] : losses)
+      all.push_back(sends ? scope->directions_from(id) : scope->directions_to(id));
+    return all;
+  };
+  const auto rate_between = [&](const Masks& from, const Masks& to) {
+    double rate = 0;
+    for (std::size_t each = 0; each < losses.size(); each++)
+      if ((from[each] & to[each]) != 0) rate += (1 - rate) * losses[each].second;
+    return rate;
+  };
+  PairsByLoss pairs;
+  std::map<Masks, double> senders_by_masks, receivers_by_masks;
+  for (const AgentId id : receivers) receivers_by_masks[masks(id, false)]++;
   for (const AgentId id : senders) {
-    senders_by_mask[scope.directions_from(id)]++;
-    if (!receivers.contains(id)) continue;
-    pairs--;
-    if (scope.covers_link(id, id)) covered--;
+    senders_by_masks[masks(id, true)]++;
+    if (receivers.contains(id)) pairs[rate_between(masks(id, true), masks(id, false))]--;
   }
-  for (const auto& [from, sending] : senders_by_mask)
-    for (const auto& [to, receiving] : receivers_by_mask)
-      if ((from & to) != 0) covered += sending * receiving;
-  return pairs > 0 ? covered / pairs : 0;
+  for (const auto& [from, sending] : senders_by_masks)
+    for (const auto& [to, receiving] : receivers_by_masks) pairs[rate_between(from, to)] += sending * receiving;
+  std::erase_if(pairs, [](const auto& each) { return each.second == 0; });
+  return pairs;
 }
 
-/// The highest loss rate that a quorum cannot avoid by leaving out a third of the agents, whose links are 5/9 of all.
-double unavoidable_loss(const std::map<double, double, std::greater<>>& shares_by_rate) {
-  double covered = 0;
-  for (const auto& [rate, share] : shares_by_rate) {
-    covered += share;
-    if (9 * covered > 5) return rate;
+/// The mean rate, but at most the highest that a quorum cannot avoid by leaving out a third of the agents, whose links
+/// are 5/9 of all.
+double unavoidable_loss(const PairsByLoss& pairs) {
+  double all = 0, lost = 0, covered = 0;
+  for (const auto& [rate, count] : pairs) {
+    all += count;
+    lost += rate * count;
+  }
+  for (const auto& [rate, count] : pairs) {
+    covered += count;
+    if (9 * covered > 5 * all) return count == all ? rate : std::min(rate, lost / all);
   }
   return 0;
 }
@@ -198,28 +218,26 @@ bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
 }
 
 /// Each fault counts by the share of the pairs that it covers, and a graph's edges as seen from the first sender.
-/// Loss that a quorum can avoid is only a peak, so that it does not limit the throughput of the other links.
+/// Loss that a quorum can avoid does not count, so that it does not limit the throughput of the other links.
 PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) const {
   double peak = mean_edge_loss(scenario_, placed_[index(senders.first)],
                                std::span(placed_).subspan(index(receivers.first), receivers.count));
   double arrives = 1;
   if (scenario_.heal_at == Duration::zero() || lasts_through_offers(kStartOfRun, Time(scenario_.heal_at)))
     arrives -= peak;
-  double partial = 0;  // the mean rate of the lasting faults that cover only some pairs
-  std::map<double, double, std::greater<>> shares_by_rate;
+  std::vector<ScopedLoss> partial;  // the lasting faults that cover only some pairs
   for (const auto& [fault, rate, scope] : losses_) {
-    const double share = fault->directions.empty() ? 1 : share_of_pairs(scope, senders, receivers);
-    if (fault->until - fault->from >= kPeakLossLengthLeast) peak = std::max(peak, rate * share);
-    if (!lasts_through_offers(fault->from, fault->until)) continue;
-    if (share == 1) {
+    const PairsByLoss pairs =
+        fault->directions.empty() ? PairsByLoss{{rate, 1}} : pairs_by_loss({{&scope, rate}}, senders, receivers);
+    if (fault->until - fault->from >= kPeakLossLengthLeast) peak = std::max(peak, unavoidable_loss(pairs));
+    if (!lasts_through_offers(fault->from, fault->until) || !pairs.contains(rate)) continue;
+    if (pairs.size() == 1)
       arrives *= 1 - rate;
-    } else {
-      partial += (1 - partial) * rate * share;
-      shares_by_rate[rate] += share;
-    }
+    else
+      partial.emplace_back(&scope, rate);
   }
-  return {.lasting = 1 - arrives * (1 - std::min(partial, unavoidable_loss(shares_by_rate))),
-          .peak = std::max(peak, 1 - arrives * (1 - partial))};
+  if (!partial.empty()) arrives *= 1 - unavoidable_loss(pairs_by_loss(partial, senders, receivers));
+  return {.lasting = 1 - arrives, .peak = std::max(peak, 1 - arrives)};
 }
 
 const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const {
