@@ -317,12 +317,7 @@ std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration
 
 /// The part of a proposal that TCP sends in slow start, which ends when the copies fill the leader's link, or 0 if the
 /// initial window holds it. A derived `batch_bytes` allows for the link's time, but not for these round trips.
-///
-/// A leader that rotates begins each turn in slow start, and the heartbeats of one that only collects votes wait behind
-/// its entries. Other proposers keep their connections warm, and their timers cover the first proposal.
 std::uint64_t bytes_in_slow_start(const Deployment& deployment, const Group& replicas, std::uint64_t bytes) {
-  const ReplicaTraits& traits = replica_traits(replicas);
-  if (traits.every_replica_proposes || (!traits.rotates_leader && traits.votes != VotePattern::to_leader)) return 0;
   const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
   const std::uint64_t copies = std::max<std::uint32_t>(peers.receivers.count, 2) - 1;
   const std::uint64_t part = std::min(bytes, bytes_within(peers.bandwidth, repeated(peers.worst, 4)) / copies);
@@ -330,6 +325,12 @@ std::uint64_t bytes_in_slow_start(const Deployment& deployment, const Group& rep
 }
 
 }  // namespace
+
+ClientLoad ClientLoad::in_slow_start() const {
+  ClientLoad load = *this;
+  load.direct_bytes = std::max(direct_bytes, slow_start_bytes);
+  return load;
+}
 
 MessageEstimate ClientLoad::batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const {
   const std::uint64_t fitting = bytes_max ? std::max<std::uint64_t>(bytes_max->bytes / request_bytes, 1) : 1;
@@ -386,8 +387,8 @@ ClientLoad client_load(const Deployment& deployment, const Group& replicas) {
   if (const ReplicaTraits& traits = replica_traits(replicas);
       !traits.every_replica_proposes && traits.votes != VotePattern::to_leader)
     load.bulk = bulk_estimate(deployment.estimate, replicas);
-  load.direct_bytes =
-      std::max(load.bulk ? load.bulk->least_bytes : 0, bytes_in_slow_start(deployment, replicas, closed_bytes));
+  if (load.bulk) load.direct_bytes = load.bulk->least_bytes;
+  load.slow_start_bytes = bytes_in_slow_start(deployment, replicas, closed_bytes);
   return load;
 }
 
@@ -395,7 +396,7 @@ ClientLoad load_for_timers(const Deployment& deployment, const Derivation& deriv
   ClientLoad load = client_load(deployment, deployment.group);
   if (!derivation.given(replica_traits(deployment.group).leader_timeout)) return load;
   load.burst = load.queue;
-  load.direct_bytes = 0;
+  load.direct_bytes = load.slow_start_bytes = 0;
   return load;
 }
 
@@ -539,6 +540,13 @@ Duration ViewBatches::leader_timeout(Duration start, Duration untimed) const {
       usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
   const Duration smaller = repeated(start + view_time_(batch_of(kViewsPerDrainingBatch * arrivals)) - untimed, 2);
   return std::min(smaller, std::max({usual, warm + warm / 3, cold + cold / 16}));
+}
+
+void ViewBatches::allow_for_slow_start(Duration timeout, Duration start, Duration untimed) {
+  const ClientLoad cold = load_.in_slow_start();
+  const Duration view = view_time_(cold.batch(requests_max_, bytes_max_)) - untimed;
+  if (view > std::max(timeout, rounded_up(leader_timeout(start, untimed))))
+    *this = ViewBatches(cold, requests_max_, bytes_max_, view_time_, concurrent_);
 }
 
 MessageEstimate ViewBatches::batch_of(double arrivals) const {

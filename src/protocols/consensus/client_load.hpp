@@ -27,7 +27,7 @@ struct ClientLoad {
   std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
   std::uint64_t per_round = 0;           ///< requests of open loops that batch() makes room for; see ViewBatches
   std::optional<BulkEstimate> bulk{};    ///< if a layer relays the leader's large proposals
-  std::uint64_t direct_bytes = 0;        ///< Timers let a proposal grow to this size, for relays and for slow start.
+  std::uint64_t direct_bytes = 0;        ///< up to which the timers must then let a proposal grow to be relayed
   bool open_loop = false;                ///< some requests arrive whether or not earlier ones have completed
   std::uint64_t closed_sessions = 0;     ///< the part of `sessions` that belongs to no open loop
   /// The share of the busiest link, processor or disk that open loops take while their mean rate is highest. It is
@@ -36,7 +36,10 @@ struct ClientLoad {
   double arrivals_per_s = 0;            ///< of open loops, reduced in proportion if `utilisation` is limited
   std::uint64_t arrival_bytes = 0;      ///< their mean size
   Duration latency_under_open_loops{};  ///< of a request without faults
+  std::uint64_t slow_start_bytes = 0;   ///< The part of a batch with all closed loops that TCP sends in slow start.
 
+  /// The same load, but batch() includes `slow_start_bytes`.
+  ClientLoad in_slow_start() const;
   /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request or
   /// `per_round` of them, because the limit is then derived from the timers and not the other way round.
   MessageEstimate batch(std::uint64_t requests_max, const std::optional<ByteCount>& bytes_max) const;
@@ -66,6 +69,10 @@ class ViewBatches {
   MessageEstimate least() const;
   /// The leader's timeout for views that begin `start` late, and of which it does not cover the last part `untimed`.
   Duration leader_timeout(Duration start, Duration untimed = {}) const;
+
+  /// Enlarges the batches to the requests of all sessions if such a view outlasts both `timeout` and leader_timeout()
+  /// in TCP's slow start, in which a leader that rotates begins each turn.
+  void allow_for_slow_start(Duration timeout, Duration start, Duration untimed = {});
 
   /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`. Under an open loop it
   /// is at least three usual batches, up to a full one, and the size for the protocol's plain default of `time`. Only

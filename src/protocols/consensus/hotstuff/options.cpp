@@ -83,11 +83,12 @@ void HotStuff::derive(Options& options, const Deployment& deployment, Derivation
   PathEstimate warm = peers;
   if (load.open_loop && options.reign > 1) warm.initial_window = 0;
   const auto first_view = [&](MessageEstimate batch) { return proposal(batch, peers) + voting; };
-  const ViewBatches batches(load, options.batch, options.batch_bytes,
-                            [&](MessageEstimate batch) { return proposal(batch, warm) + voting; });
+  ViewBatches batches(load, options.batch, options.batch_bytes,
+                      [&](MessageEstimate batch) { return proposal(batch, warm) + voting; });
   // A view starts when the request arrives, or while the timeouts of the view before are still being processed.
   const Duration timeouts = without_latency(peers).all_to_all({.bytes = 2 * certificate_bytes, .signatures = 2});
   const Duration start = std::max(load.request_broadcast + load.burst, timeouts);
+  batches.allow_for_slow_start(options.timeout, start);
   const Duration least = proposal(load.batch(options.batch, options.batch_bytes), peers) + std::max(voting, start);
   const Duration needed = with_derived_batch(least, load, options.batch_bytes);
 

@@ -86,11 +86,12 @@ void derive_raft_limits(Raft::Options& options, const Deployment& deployment, co
   options.appends_in_flight = static_cast<std::uint32_t>(std::max(appends, for_stated_window));
 }
 
-/// The time that TCP's slow start adds to a message; 0 without TCP.
-Duration slow_start_time(const PathEstimate& peers, MessageEstimate sent) {
+/// The time for which an append holds up the heartbeats behind it on cold connections; 0 unless slow start delays it.
+Duration append_in_slow_start(const PathEstimate& peers, MessageEstimate batch) {
   PathEstimate warm = peers;
-  if (warm.initial_window > 0) warm.initial_window = segments_for(sent.bytes);
-  return peers.message(sent) - warm.message(sent);
+  if (warm.initial_window > 0) warm.initial_window = segments_for(batch.bytes);
+  const Duration delay = peers.message(batch) - warm.message(batch);
+  return delay > Duration::zero() ? delay + without_latency(peers).broadcast(batch) : Duration::zero();
 }
 
 /// The heartbeats of an overloaded leader wait behind its requests, and another leader would fare no better.
@@ -213,8 +214,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   // The candidate and the voter each sync once. A follower's reply waits for at most two syncs as well.
   const Duration sync = options.fsync == RaftFsync::always ? peers.receivers.sync : Duration::zero();
   const Duration election = peers.broadcast(kControl) + peers.fan_in(kControl) + repeated(sync, 2);
-  const MessageEstimate batch = load.batch(options.entries_per_append, options.batch_bytes);
-  const Duration append = local.broadcast(batch) + load.burst +
+  const Duration append = local.broadcast(load.batch(options.entries_per_append, options.batch_bytes)) + load.burst +
                           (options.leader_sync == RaftLeaderSync::before_send ? sync : Duration::zero());
   const bool slow_heartbeat = !derivation.given("heartbeat") || options.heartbeat >= options.election_timeout;
   const Duration idle =
@@ -224,10 +224,13 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration sending = std::max(idle, options.heartbeat + repeated(append, 3) + tick);
   // No backoff corrects this timer, and under TCP heartbeats wait for lost entries, which can be lost twice.
   // They also wait while a layer stalls, and behind an append in slow start.
-  const Duration slow_start = slow_start_time(peers, batch);
-  const Duration held =
-      std::max({load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall, slow_start});
-  const Duration wanted = std::max(sending, options.heartbeat + append + held + overload_wait(options, deployment));
+  const Duration repairs = std::max(load.open_loop ? repeated(peers.repair(), 3) : Duration::zero(), peers.stall);
+  const Duration warm = std::max(sending, options.heartbeat + append + repairs + overload_wait(options, deployment));
+  const Duration cold =
+      append_in_slow_start(peers, load.in_slow_start().batch(options.entries_per_append, options.batch_bytes));
+  const bool is_for_slow_start =
+      !derivation.given("election_timeout") && cold > std::max(options.election_timeout, rounded_up(warm));
+  const Duration wanted = is_for_slow_start ? options.heartbeat + load.burst + cold : warm;
 
   // A voter hears from the new leader one round trip after its vote. The random spread does not help: it can be zero.
   const Duration silence = derivation.given("heartbeat") ? options.heartbeat + append : append + append / 2;
@@ -244,7 +247,6 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
                       repeated(typical_request, rivals > 0 ? std::max(rivals, 4U) : 0) / 2,
                       "with less, many replicas become candidates at once and split the vote");
   const Duration first = std::max({plain_timeout, rounded_up(idle), options.election_spread});
-  const bool is_for_slow_start = slow_start > peers.stall && wanted > sending && !derivation.given("election_timeout");
   if ((load.open_loop || is_for_slow_start) && !options.first_election_timeout && first < options.election_timeout)
     options.first_election_timeout = first;
   // A split vote costs a whole timeout, so a timeout that is raised keeps Raft's range of [T, 2T].

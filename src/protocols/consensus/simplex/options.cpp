@@ -84,9 +84,10 @@ void Simplex::derive(Options& options, const Deployment& deployment, Derivation&
     block.signatures += certificate.signatures;
     return overlap + load.proposing(peers, block) + peers.all_to_all(vote) + repeated(peers.senders.sync, 2);
   };
-  const ViewBatches batches(load, options.batch, options.batch_bytes, view);
+  ViewBatches batches(load, options.batch, options.batch_bytes, view);
   // The leader can be the last to receive the request, or the certificate that begins the view.
   const Duration start = std::max(load.request_broadcast + load.burst, peers.message(certificate));
+  batches.allow_for_slow_start(options.timeout, start);
   const Duration needed =
       with_derived_batch(view(load.batch(options.batch, options.batch_bytes)), load, options.batch_bytes);
 

@@ -94,10 +94,11 @@ void Tendermint::derive(Options& options, const Deployment& deployment, Derivati
   const auto proposal = [&](MessageEstimate batch) { return peers.senders.sync + load.proposing(peers, batch); };
   const Duration votes = peers.senders.sync + peers.all_to_all({.bytes = 120, .signatures = 1});
   const Duration rest_of_height = repeated(votes, 2) + options.timeout_commit;
-  const ViewBatches batches(load, options.batch, options.batch_bytes,
-                            [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
+  ViewBatches batches(load, options.batch, options.batch_bytes,
+                      [&](MessageEstimate batch) { return proposal(batch) + rest_of_height; });
   // A replica's timers start with the request, which the proposer may be the last to receive.
   const Duration start = load.request_broadcast + load.burst;
+  batches.allow_for_slow_start(options.timeout, start, rest_of_height);
   const Duration phase = std::max(batches.leader_timeout(start, rest_of_height) / 2, votes);
 
   const Duration voting_timeout = std::max(options.timeout, rounded_up(repeated(votes, 2)));
