@@ -92,6 +92,24 @@ class BusyRaft(ConsensusTest):
                 self.assertGreater(result["consensus"]["highest_view"], 1)
                 self.assertLess(slowest(result), 1.5)
 
+    @staticmethod
+    def slowed(by, *faults, **sections):
+        slow = {"behaviour": "slow", "agents": "replica[0]", "by": by, "from": "1s"}
+        return group("raft", 3, {"rate": "100/s", "duration": "4s"}, replica={"raft": {"first_leader": 0}},
+                     platform={"star": {"latency": "1ms"}}, faults=[slow, *faults], **sections)
+
+    def test_a_slow_leader_whose_appends_satisfy_its_followers_steps_down(self):
+        for by, crypto in ("20ms", {"verify": "2ms"}), ("30ms", {"sign": "1ms", "verify": "2ms"}), ("10ms", {}):
+            with self.subTest(by):
+                self.assertLess(slowest(self.simulate(self.slowed(by, crypto=crypto))), 3)
+
+    def test_a_slow_leader_that_the_quorum_needs_does_not_step_down(self):
+        crash = {"behaviour": "crash", "agents": "replica[2]", "at": "500ms"}
+        for faults in [], [crash]:
+            content = self.slowed("8ms", *faults, crypto={"verify": "2ms"})
+            self.run_json(self.write("s.yaml", json.dumps(content)), "--trace", "--out", "out")
+            self.assertEqual(not faults, '"phase":"heartbeat"' in (self.folder / "out/trace.jsonl").read_text())
+
     def test_the_cause_names_only_the_leader_that_was_slow(self):
         for by, name in ("30ms", "replica[2]"), ("1h", "the leader"):  # a step that outlasts the run leaves no event
             with self.subTest(by):
@@ -120,6 +138,17 @@ class ClosedLoopOverTcp(ConsensusTest):
             with self.subTest(protocol):
                 self.assertEqual(first_view, self.simulate(self.loop(protocol, 40))["consensus"]["highest_view"])
         self.assertNotIn("simplex_nullify", self.simulate(self.loop("simplex", 40))["sent"])
+
+    def test_a_timeout_that_covers_slow_start_stays(self):
+        for protocol, sessions in ("tendermint", 20), ("simplex", 10), ("hotstuff", 10), ("raft", 10):
+            with self.subTest(protocol):
+                timeouts = []
+                for network in {"transport": "tcp"}, {"transport": "tcp", "initial_window": 1000}:
+                    content = self.loop(protocol, sessions, network=network)
+                    content["agents"][1]["workload"] = {"requests": sessions, "payload": "1kB"}
+                    self.complete(content)
+                    timeouts.append(self.recorded("election_timeout" if protocol == "raft" else "timeout"))
+                self.assertEqual(*timeouts)
 
     def test_only_slow_start_lengthens_the_timeout(self):
         def timeout(sessions, **sections):
@@ -162,20 +191,20 @@ class LossyTcp(ConsensusTest):
         self.assertEqual(self.batch_bytes(network={}), self.batch_bytes(network={}, faults=[LOSS]))
 
     def test_loss_counts_by_the_share_of_the_pairs(self):
-        everywhere, plain = self.batch_bytes(faults=[LOSS]), self.batch_bytes()
+        everywhere = self.batch_bytes(faults=[LOSS])
         regions = [f"host:{name}-*" for name in ("us-east-1", "eu-north-1", "ap-southeast-2", "us-west-1", "ap-northeast-1")]
         for faults in ([LOSS | {"between": regions}], [LOSS | {"senders": "replica[0..5]"}],
                        [LOSS | {"senders": f"replica[{rank}]"} for rank in range(6)]):
             with self.subTest(faults):
                 self.assertTrue(everywhere < self.batch_bytes(faults=faults) < 1.2 * everywhere)
-        self.assertLess(self.batch_bytes(faults=[LOSS | {"agents": "replica[6]"}]), plain)
 
-    def test_loss_that_a_quorum_avoids_leaves_the_batch_that_the_load_needs(self):
-        few, most = ([LOSS | {"agents": agents}] for agents in ("replica[0..1]", "replica[0..2]"))
-        needed = self.batch_bytes("100kB", faults=[LOSS | {"from": "200ms"}])
-        self.assertEqual(needed, self.batch_bytes("100kB", faults=few))
-        self.assertEqual(needed, self.batch_bytes("100kB", faults=[*few, LOSS | {"probability": "0.0000001%"}]))
-        self.assertLess(self.batch_bytes("100kB", faults=most), needed)
+    def test_loss_that_a_quorum_avoids_does_not_limit_the_batch(self):
+        few, most = (LOSS | {"agents": agents} for agents in ("replica[0..1]", "replica[0..2]"))
+        plain = self.batch_bytes()
+        for faults in [few], [few | {"from": "200ms"}], [few, LOSS | {"agents": "replica[0]"}]:
+            with self.subTest(faults):
+                self.assertEqual(plain, self.batch_bytes(faults=faults))
+        self.assertLess(self.batch_bytes(faults=[most]), plain / 10)
 
     def test_loss_in_a_part_of_the_run_leaves_the_batch_that_the_rest_needs(self):
         lasting, late, plain = (self.batch_bytes("100kB", faults=each) for each in ([LOSS], [LOSS | {"from": "200ms"}], []))

@@ -88,6 +88,10 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
   steps_since_heartbeat_++;
   if (is_heartbeat_overdue(view)) on_heartbeat(view, out);
   if (role_ == Role::leader) note_work(view, input, log_.last_index() - last_index, executed_ - executed);
+  if (is_too_slow(view)) {
+    out.emit(PhaseTimedOut{.phase = "heartbeat", .view = term_});
+    follow(view, term_, out);
+  }
   if (plan_) advance_plan(view, out);
   // Only committed entries are executed, and only executed entries are discarded.
   CONCLAVE_ASSERT(log_.base() <= executed_ && executed_ <= commit_);

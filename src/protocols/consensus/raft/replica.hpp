@@ -163,6 +163,8 @@ class Raft final : public Protocol {
   void await_heartbeat(const View& view, Outbox& out);
   void note_work(const View& view, const Input& input, std::uint64_t appended, std::uint64_t executed);
   bool is_heartbeat_overdue(const View& view) const;
+  void note_append(const View& view);
+  bool is_too_slow(const View& view) const;
   void on_heartbeat(const View& view, Outbox& out);
   void replicate(const View& view, bool heartbeat, Outbox& out);
   std::uint32_t entries_from(std::uint64_t next) const;
@@ -271,6 +273,8 @@ class Raft final : public Protocol {
   Time heartbeat_due_{};                               ///< a leader's
   std::uint64_t steps_since_heartbeat_ = 0;            ///< a leader's
   Duration work_since_due_{};                          ///< The leader's steps since `heartbeat_due_`, at `costs_`.
+  Time appended_at_{};                                 ///< When the leader last sent an append.
+  std::uint64_t silent_term_ = 0;                      ///< In this term it sent none for so long that all timed out.
   bool has_led_ = false;                               ///< clients may still take this replica for the leader
   VoteSet votes_;                                      ///< for this replica's candidacy
   std::vector<RaftFollower> followers_;                ///< by rank; a leader's

@@ -93,7 +93,31 @@ bool Raft::is_heartbeat_overdue(const View& view) const {
          delay <= work_since_due_ + work_since_due_ / 4 && steps_since_heartbeat_ >= 2 * followers_.size();
 }
 
+/// Silence counts from the latest heartbeat at most, so that none from before the election does.
+void Raft::note_append(const View& view) {
+  const Time before = std::max(std::exchange(appended_at_, view.now), heartbeat_due_ - options_.heartbeat);
+  if (view.now - before > options_.election_timeout + options_.election_spread) silent_term_ = term_;
+}
+
+/// Under load the appends of a slow leader satisfy its followers, however long its queue grows. So it steps down if its
+/// work is far from accounting for the wait of its timer, and the followers that answer are a quorum without it.
+/// After a long silence it need not, because they have begun an election.
+bool Raft::is_too_slow(const View& view) const {
+  constexpr std::uint64_t kTimeoutsMax = 3;  // A shorter queue is not worth an election.
+  if (role_ != Role::leader || !pacing_.paced() || view.now <= heartbeat_due_) return false;
+  const Duration timeout = options_.election_timeout + options_.election_spread;
+  if (silent_term_ == term_ || view.now - appended_at_ > timeout) return false;
+  const Duration work = work_since_due_ + repeated(costs_.sign + costs_.verify, layers_ * steps_since_heartbeat_);
+  if (view.now - heartbeat_due_ <= repeated(work, 2) + repeated(timeout, kTimeoutsMax)) return false;
+  VoteSet answering;
+  for (const AgentId id : view.peers)
+    if (id != view.self && followers_[view.peers.rank(id)].heard > heartbeat_due_)
+      answering.add(view.peers.rank(id), n_);
+  return is_quorum(answering);
+}
+
 void Raft::on_heartbeat(const View& view, Outbox& out) {
+  note_append(view);
   await_heartbeat(view, out);
   await_change(view, out);
   renew_leadership(view, out);
@@ -119,6 +143,7 @@ void Raft::replicate(const View& view, bool heartbeat, Outbox& out) {
     const std::uint32_t count = entries_for(follower, congested);
     receivers[{count > 0 ? follower.take_turn(log_, count) : follower.next, count}].push_back(id);
   }
+  if (!receivers.empty()) note_append(view);
   for (auto& [slice, agents] : receivers) out.multicast(std::move(agents), append_from(slice.first, slice.second));
 }
 
@@ -185,6 +210,7 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
   if (pacing_.paced() && view.backlog_to(from) > backlog_limit() / 2) return;
   if (follower.next <= log_.base() || !follower.wants_more(log_, window_of(follower))) return;
   const std::uint32_t count = entries_from(follower.next);
+  note_append(view);
   out.send(from, append_from(follower.take_turn(log_, count), count));
 }
 
