@@ -226,7 +226,14 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const MessageEstimate result{.bytes = 2 * kOrderBytes, .signatures = 1};
   const Duration each = std::max(path.broadcast(result, 2), path.fan_in(result, 2)) - path.message(result);
-  return {path.message(result), each, path.bandwidth, options.window, options.lead_needs, any_worker};
+  return {.hop = path.message(result),
+          .message = each,
+          .bandwidth = path.bandwidth,
+          .window = options.window,
+          .lead_needs = options.lead_needs,
+          .any_worker = any_worker,
+          .handling = path.receivers.handling,
+          .heartbeat = options.heartbeat};
 }
 
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {

@@ -70,6 +70,16 @@ class Staffing(PolicyTest):
                 smaller = short_hierarchy(result["staffing"]["members"] - 1, options, SIXTY, ONE_JOB)
                 self.assertGreater(latency_s(self.run_document(smaller)), 11)
 
+    def test_the_size_allows_for_the_handling_of_inputs(self):
+        """One member needs 0.4 s for the tasks, and 0.2 s for handling their ends."""
+        for deadline, is_alone in ("500ms", False), ("650ms", False), ("750ms", True):
+            with self.subTest(deadline):
+                document = self.staffed(deadline, 9, {"tasks": 100, "work": "4Mf"})
+                document["agents"][0]["handling"] = "2ms"
+                result = outcome(self.run_document(document))
+                self.assertEqual((1, is_alone), (result["deadlines"]["met"], result["staffing"]["members_most"] == 1))
+                self.assertLess(result["staffing"]["members_most"], 9)
+
     def test_it_finds_the_specialist_and_the_fast_members(self):
         options = {"roles": [{"skill": "a", "least": 10}, {"skill": "b"}],
                    "profiles": [{"first": 0, "count": 18, "abilities": [80, 20, 0]},
@@ -155,6 +165,25 @@ class StoppedJobs(PolicyTest):
                 report = self.run_document({**document, "faults": [crash("member[5]", at)]}, code=CHECK_FAILED)
                 self.assertEqual(("fail", completed), (check(report, "completion")["verdict"],
                                                        check(report, "completion")["cases"]["held"]))
+
+    def test_a_dead_hierarchy_does_not_pass_by_failing_its_backlog_at_once(self):
+        options = {**STOP, "fallback": "report", "roles": [{"skill": "a"}, {"skill": "b"}],
+                   "profiles": [{"first": 0, "count": 6, "abilities": [80, 80, 0]}, {"first": 6, "abilities": [80, 0, 80]}]}
+        # With the second job, earlier jobs still complete after the later ones were stopped.
+        for work, at in ("100Mf", "500ms"), ("1Gf", "650ms"):
+            with self.subTest(work):
+                job = {"graph": [{"skill": "a", "work": work}, {"skill": "b", "work": "100Mf"}]}
+                document = short_hierarchy(7, options, job, {"requests": 20, "every": "10ms"})
+                report = self.run_document({**document, "faults": [crash("member[6]", at)]}, code=CHECK_FAILED)
+                self.assertIn("no waiting work has completed since", check(report, "completion")["detail"])
+                self.assertGreater(check(report, "completion")["cases"]["held"], 0)
+                self.run_document({**document, "faults": [crash("member[5]", at)]})
+
+    def test_a_backlog_may_end_with_ordinary_failures_after_a_crash(self):
+        document = short_hierarchy(7, STOP, {"tasks": 1, "work": "100Mf"}, ONE_JOB, faults=[crash("member[6]", "300ms")])
+        document["agents"].append({"group": "other", "stack": ["job_owner"], "workload": {"requests": 4, "every": "10ms"},
+                                   "job_owner": {"job": {"tasks": 1, "work": "600Mf", "fails": "100%", "attempts": 1}}})
+        self.assertEqual(4, outcome(self.run_document(document))["jobs_stopped_by_failure"])
 
     def test_a_result_that_races_the_recall_does_not_count(self):
         document = self.doomed(STOP, platform={"star": {"latency": "20ms"}})

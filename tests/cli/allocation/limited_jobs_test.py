@@ -89,6 +89,16 @@ class RoundTrips(AllocationTest):
 
 
 class BusyRoot(AllocationTest):
+    def test_the_prediction_includes_the_handling_of_inputs(self):
+        """The root, a member without workers, the workers and the managers limit these jobs in turn."""
+        for members, options, work in (9, {}, "1Mf"), (1, {}, "4Mf"), (3, {}, "10Mf"), (7, {"span": 2}, "1Mf"):
+            with self.subTest(members=members):
+                document = short_hierarchy(members, options, {"tasks": 200, "work": work}, ONE_JOB)
+                document["agents"][0]["handling"] = "2ms"
+                predicted, upper, measured = first_job(self.run_document(document))
+                self.assertAlmostEqual(1, predicted / measured, delta=0.15)
+                self.assertLessEqual(measured, upper)
+
     def test_a_derived_span_works_as_well_as_the_same_stated_span(self):
         def outcome(members, handling, options):
             document = short_hierarchy(members, options, {"tasks": 100, "work": "1Gf"}, ONE_JOB)

@@ -69,6 +69,66 @@ class WorkerWindow {
   std::priority_queue<Time, std::vector<Time>, std::greater<>> freed_;
 };
 
+/// The time that members need for their inputs, which heartbeats stretch. By default it is zero.
+class HandlingCosts {
+ public:
+  HandlingCosts() = default;
+  /// The root hands `queued` of the `tasks` to its team leaders at once. A margin allows for the inputs that queue at
+  /// a member although it is not the busiest, and does not rely on an overloaded manager reducing its span.
+  HandlingCosts(const std::vector<OrgNode>& nodes, const PredictionLimits& limits, std::size_t tasks,
+                std::size_t queued, bool with_margin)
+      : limits_(limits), heartbeat_load_most_(with_margin ? 0.9 : 0.4) {
+    if (with_margin) limits_.handling += limits.handling / 4;
+    std::vector<std::uint32_t> subordinates(nodes.size());
+    std::vector<double> power(nodes.size());  // of the workers in a node's branch
+    for (std::size_t i = nodes.size() - 1; i > 0; i--) {
+      if (nodes[i].skills != 0) power[i] += static_cast<double>(nodes[i].speed + 1) * nodes[i].cores;
+      power[nodes[i].parent] += power[i];
+      subordinates[nodes[i].parent]++;
+    }
+    Duration busiest{};  // manager, for one message of each task in its branch
+    for (std::size_t i = 1; i < nodes.size(); i++)
+      if (subordinates[i] > 0 && power[i] > 0)
+        busiest = std::max(busiest, scaled_time(input(subordinates[i]), power[i] / power[0]));
+    // The root takes in each result. A manager takes in the order too.
+    const double inputs = 2 - static_cast<double>(queued) / static_cast<double>(std::max<std::size_t>(1, tasks));
+    per_task_ = std::max(input(subordinates[0]), scaled_time(busiest, inputs));
+    intake_ = busiest * static_cast<std::int64_t>(queued);
+  }
+
+  /// The time for which the queued orders keep team leaders from their first results.
+  Duration intake() const { return intake_; }
+  /// For an idle member.
+  Duration per_input() const { return limits_.handling; }
+  /// The least time between two tasks that leave the root.
+  Duration per_task() const { return per_task_; }
+
+  /// For how long a core idles because of a task. The worker handles the end of each piece of the computation. That
+  /// end can find it busy with an order, and all its cores share one queue of inputs.
+  Duration pause(Duration task, std::uint32_t cores, bool gets_orders) const {
+    constexpr std::int64_t kTaskPiecesMost = 16;
+    if (limits_.handling == Duration()) return {};
+    const Duration each = input(0), order = gets_orders ? each : Duration();
+    const Duration ends = each * std::min(kTaskPiecesMost, 1 + (task - Duration(1)) / std::chrono::seconds(1));
+    const Duration collision = scaled_time(order, seconds(each) / seconds(std::max(task, each)));
+    return std::max(ends + collision, (ends + order) * cores - task);
+  }
+
+ private:
+  /// In each period, a member handles its subordinates' heartbeats, its timer, and its manager's or the electors'.
+  Duration input(std::uint32_t subordinates) const {
+    if (limits_.heartbeat == Duration()) return limits_.handling;
+    const double load = seconds(limits_.handling) * (subordinates + 3) / seconds(limits_.heartbeat);
+    return scaled_time(limits_.handling, 1 / (1 - std::min(load, heartbeat_load_most_)));
+  }
+  static Duration scaled_time(Duration time, double by) { return std::chrono::duration_cast<Duration>(time * by); }
+
+  PredictionLimits limits_;
+  double heartbeat_load_most_ = 0;  ///< as a share of a member's time
+  Duration per_task_{};
+  Duration intake_{};
+};
+
 class Forecast {
  public:
   Forecast(const std::vector<JobTask>& tasks, const std::vector<OrgNode>& nodes, const PredictionFacts& facts,
@@ -116,6 +176,13 @@ class Forecast {
   /// Lets a task start only when its order can have arrived. Otherwise run() only notes such waits.
   void keep_windows() { keeps_windows_ = true; }
   bool has_waits() const { return has_waits_; }
+  /// Lets members take their time for each input. Otherwise only the root does, by the planned cost of a message.
+  void keep_handling(const std::vector<OrgNode>& nodes, bool with_margin) {
+    const auto ready = std::ranges::count_if(tasks_, [](const JobTask& task) { return task.after.empty(); });
+    const std::size_t queued = at_team_leaders_ ? static_cast<std::size_t>(ready) : 0;
+    handling_ = {nodes, facts_.limits, tasks_.size(), queued, with_margin};
+  }
+  Duration shortest_task() const { return shortest_task_; }
   /// The largest WorkerWindow::worst_wait per core.
   Duration worst_wait() const { return worst_wait_; }
 
@@ -162,7 +229,9 @@ class Forecast {
     const bool alone = depths_.begin()->second == 0;
     for (std::uint32_t given = kNoTask; given != task;) {
       // The root sends one message, and takes in one.
-      const Duration sent = alone ? at : root_free_ = std::max(root_free_, at) + facts_.message * 2;
+      if (given_++ == facts_.limits.window * cores_) root_free_ = std::max(root_free_, handling_.intake());
+      const Duration cost = std::max(facts_.message * 2, handling_.per_task());
+      const Duration sent = alone ? at : root_free_ = std::max(root_free_, at) + cost;
       Workforce::Choice chosen = choose(task, sent);
       given = roles_ ? take_in_role(task, sent, chosen) : task;
       assign(given, chosen, sent);
@@ -208,7 +277,7 @@ class Forecast {
       has_waits_ = has_waits_ || wait > Duration();
     }
     const Time done = chosen.done + (keeps_windows_ ? std::max(wait, Duration()) : Duration());
-    window.free_at(done + one_way(bytes_up(task)));
+    window.free_at(done + one_way(bytes_up(task)) + handling_.per_input());
     return done;
   }
 
@@ -221,7 +290,11 @@ class Forecast {
       link_out_free_ = std::max(link_out_free_, at) + transfer(bytes);
     for (const std::uint32_t before : tasks_[task].after) holders_[before].insert(chosen.branch);
     holders_[task].insert(chosen.branch);
-    workforce_.book(chosen.worker, chosen.done, chosen.slots);
+    const Duration pause = handling_.pause(chosen.takes, workforce_.cores(chosen.worker), !alone);
+    workforce_.book(chosen.worker, chosen.done + pause, chosen.slots);
+    // The way up includes the handling of the last piece, but a root without workers has none.
+    chosen.done += alone ? pause : pause - handling_.per_input();
+    shortest_task_ = std::min(shortest_task_, chosen.takes);
     if (facts_.direct_data) made_on_[task] = hosts_.at(chosen.worker);
     busy_[chosen.worker] += chosen.takes;
     messages_ += 2 * depth;
@@ -232,7 +305,9 @@ class Forecast {
   /// A task for which only the root is qualified.
   void begin_at_root(std::uint32_t task, Duration at) {
     const Time arrival = Time() + at + (facts_.direct_data ? transfer(bytes_to(task, 0)) : Duration());
-    const Workforce::Choice chosen = working_root_.of(root_, work_of(task, true), arrival);
+    Workforce::Choice chosen = working_root_.of(root_, work_of(task, true), arrival);
+    chosen.done += handling_.pause(chosen.takes, working_root_.cores(root_), false);
+    shortest_task_ = std::min(shortest_task_, chosen.takes);
     working_root_.book(root_, chosen.done, chosen.slots);
     holders_[task].insert(0);
     busy_[root_] += chosen.takes;
@@ -330,7 +405,8 @@ class Forecast {
   Duration transfer(std::uint64_t bytes) const { return transfer_time(bytes, facts_.bandwidth); }
   /// Between the root and so many levels below it, without the root's own link.
   Duration trip(std::uint32_t depth, std::uint64_t bytes) const {
-    return (facts_.latency + facts_.message) * depth + transfer(bytes) * (depth > 0 ? depth - 1 : 0);
+    const Duration hop = facts_.latency + std::max(facts_.message, handling_.per_input());
+    return hop * depth + transfer(bytes) * (depth > 0 ? depth - 1 : 0);
   }
 
   PerformancePredicted summary() const {
@@ -374,6 +450,7 @@ class Forecast {
   std::uint64_t speed_ = 0;           ///< of all workers together
   std::uint64_t fastest_ = 0;
   std::int64_t cores_ = 0;
+  std::int64_t given_ = 0;  ///< tasks that have left the root
   Duration root_free_{};
   Duration link_out_free_{};
   SharedLink link_in_;
@@ -385,6 +462,8 @@ class Forecast {
   bool keeps_windows_ = false;
   bool has_waits_ = false;
   Duration worst_wait_{};
+  HandlingCosts handling_;  ///< see keep_handling()
+  Duration shortest_task_ = kLongestDuration;
 };
 
 /// If all workers are equally able at all roles, it does not matter which of them switch.
@@ -404,10 +483,11 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
   // A difference below these shares, 5% and 2%, is within the error of either forecast.
   constexpr std::int64_t kRoleResolution = 20, kWindowResolution = 50;
   bool keeps_roles = false;
-  const auto refined = [&](bool in_roles, bool in_windows) {
+  const auto refined = [&](bool in_roles, bool in_windows, bool with_handling = false) {
     Forecast forecast(tasks, nodes, facts, plan, urgencies, queue);
     if (in_roles) forecast.keep_roles(nodes, queue.stated_order);
     if (in_windows) forecast.keep_windows();
+    if (with_handling) forecast.keep_handling(nodes, queue.has_deadline);
     return forecast.run();
   };
   Forecast plain(tasks, nodes, facts, plan, urgencies, queue);
@@ -429,6 +509,15 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
   // The tighter bound stands if half of its margin covers all waits for orders.
   const Duration wait = std::max(plain.worst_wait(), predicted.makespan - without_waits);
   if (wait > Duration() && wait > (predicted.upper - without_waits) / 2) predicted.upper = bound(true);
+  // The planned cost of a message can cover the handling at the managers. At a worker, it counts beside short tasks.
+  const Duration handling = facts.limits.handling;
+  if (handling > Duration() && (queue.has_deadline || handling > facts.message ||
+                                handling * (2 * kWindowResolution) > plain.shortest_task())) {
+    PerformancePredicted handled = refined(keeps_roles, true, true);
+    const Duration delay = handled.makespan - predicted.makespan;
+    if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + delay);
+    if (delay > (queue.has_deadline ? Duration() : predicted.makespan / kWindowResolution)) predicted = handled;
+  }
   predicted.other_choices = facts.limits.any_worker;
   predicted.epoch = epoch;
   predicted.job = job;

@@ -1,7 +1,8 @@
 // What an organisation is expected to make of a job, computed before it begins: its tasks go down the levels, most
 // urgent first, each to where it is done soonest, and results come up. All data pass the root; what goes out leaves one
 // after the other, what comes in shares the link. Data are not sent twice to the same branch. A worker has at most a
-// window of tasks, so it waits if these are shorter than the round trip of a result and the next order.
+// window of tasks, so it waits if these are shorter than the round trip of a result and the next order. It also waits
+// while it, its managers and the root handle their inputs.
 #pragma once
 
 #include <map>
@@ -21,6 +22,8 @@ struct PredictionLimits {
   std::uint32_t window = 1;
   std::uint32_t lead_needs = 0;
   bool any_worker = false;  ///< the scheduler need not choose the worker that finishes first
+  Duration handling{};      ///< of each input of a member
+  Duration heartbeat{};     ///< 0 if members send none
 };
 
 struct PredictionFacts {
@@ -39,6 +42,7 @@ struct PredictionQueue {
   std::vector<std::uint32_t> follows{};   ///< by task: the one before it on its planned worker; empty if in any order
   StatedOrder stated_order{};
   bool at_team_leaders = false;  ///< ready tasks queue there instead of at the root
+  bool has_deadline = false;     ///< even the waits for handling count that are too short to change a prediction
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.

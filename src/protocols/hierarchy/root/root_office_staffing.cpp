@@ -131,13 +131,15 @@ class RootOffice::StaffSearch {
     last_job_ = jobs.rbegin()->second;
     // The earliest deadline must hold for its own job, and the latest for all the work.
     const TaskProgress progress = team.progress(view.now);
+    // The root handles the present input and the last result, and then its report travels.
+    const Duration margin = 2 * office.facts_.limits.handling + office.facts_.latency;
     for (const Time due : std::set{jobs.begin()->first, jobs.rbegin()->first}) {
       Goal& goal = goals_.emplace_back();
       goal.work.tasks = office.remaining_tasks(due, progress);
       const std::vector<JobTask> whole = office.remaining_tasks(due);
       for (std::size_t task = 0; task < whole.size(); task++)
         if (goal.work.tasks[task].flops < whole[task].flops) goal.running.push_back(task);
-      goal.time_left = due == kNever ? Duration() : due - true_time(view) - office.facts_.latency;
+      goal.time_left = due == kNever ? Duration() : due - true_time(view) - margin;
     }
   }
 
@@ -152,7 +154,8 @@ class RootOffice::StaffSearch {
     for (const Goal& goal : goals_) {
       std::vector<Duration> urgencies = upward_ranks(goal.work.tasks, nodes, office_.facts_);
       for (const std::size_t task : goal.running) urgencies[task] = kLongestDuration;
-      trial.makespan = office_.expect({}, goal.work, nodes, {}, urgencies, {.at_team_leaders = in_teams}).makespan;
+      const PredictionQueue queue{.at_team_leaders = in_teams, .has_deadline = true};
+      trial.makespan = office_.expect({}, goal.work, nodes, {}, urgencies, queue).makespan;
       trial.meets_deadlines = trial.meets_deadlines && delay + trial.makespan <= goal.time_left;
     }
     return trial;
@@ -216,12 +219,21 @@ class RootOffice::StaffSearch {
     for (const auto& [structure, text] : Choices<StructureKind>::kNames) {
       if (wanted == StructureKind::best ? structure >= StructureKind::best : structure != wanted) continue;
       const std::vector<OrgNode> nodes = design_for(members, structure);
-      Duration delay = office_.price_of(size);
-      for (std::size_t at = nodes.size() - 1; at != 0; at = nodes[at].parent) delay += 2 * office_.facts_.latency;
+      const Duration delay = office_.price_of(size) + forming_time(nodes);
       if (const Trial trial = try_nodes(nodes, has_teams(structure), delay); trial.makespan < best.makespan)
         best = trial;
     }
     return best;
+  }
+
+  /// Charters go down the levels, and each manager handles the answers of all its subordinates.
+  Duration forming_time(const std::vector<OrgNode>& nodes) const {
+    std::vector<std::int64_t> inputs(nodes.size(), 1);
+    for (std::size_t i = 1; i < nodes.size(); i++) inputs[nodes[i].parent]++;
+    const Duration level = 2 * office_.facts_.latency + office_.facts_.limits.handling * std::ranges::max(inputs);
+    Duration time{};
+    for (std::size_t at = nodes.size() - 1; at != 0; at = nodes[at].parent) time += level;
+    return time;
   }
 
   Shortfall shortfall_of(const std::vector<OrgNode>& nodes) const {
