@@ -66,6 +66,12 @@ class ClosedLoop(CliTest):
                 figures = self.loop(workload, halt, "stop_at=30s", code=CHECK_FAILED)["performance"]
                 self.assertAlmostEqual(figures["completed"] / seconds, figures["completed_per_s"], delta=0.05)
 
+    def test_a_halt_counts_until_the_clients_crash(self):
+        halt = ("faults=[{link: partition, between: [replica, client], at: 1100ms, until: 10s},"
+                " {behaviour: crash, agents: client, at: 9s}]")
+        figures = self.loop("requests: 999", halt)["performance"]
+        self.assertAlmostEqual(figures["completed"] / 8, figures["completed_per_s"], delta=0.05)
+
     def test_only_stop_at_leaves_the_requests_of_a_running_loop_out(self):
         self.assertEqual(0, self.loop("duration: 1h", "stop_at=1100ms")["work"]["requests"]["open"])
         faults = ("faults=[{behaviour: crash_recover, agents: replica, at: 1010ms, lasts: 20s, state: kept},"
