@@ -34,6 +34,13 @@ class AuctionFigures(CliTest):
         self.assertIn("paid 10 to bidder[0] for task 1, but the award said 20", detail)
         self.assertIn("made 10 payments not as awarded and withheld 100", detail)
 
+    def test_bids_are_listed_that_a_twin_scores_after_the_other_has_closed_the_auction(self):
+        result = self.market("", "requests: 8, every: 20ms", "count: 5, bidder: { capacity: 4 }",
+                             "{ behaviour: twins, agents: buyer }, { link: reorder, probability: 40%, spread: 50ms }",
+                             code=CHECK_FAILED)
+        auctions = result["outcome"]["auction"]["auctions"]
+        self.assertEqual([], [auction["shortened"] for auction in auctions if "shortened" in auction])
+
     def test_a_low_award_that_is_paid_in_full_withholds_nothing(self):
         detail = self.trust("second_price", "kinds: [award]", code=CHECK_FAILED)
         self.assertIn("made 10 awards against the rule", detail)
