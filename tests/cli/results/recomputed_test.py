@@ -133,6 +133,8 @@ class Recomputed(CliTest):
         self.assertAlmostEqual(expected["done"] * 1e9 / (stop - start), series["done_per_s"])
         stop = max(stop, recount.active_until(units, self.trace.end))
         borders = [*range(after, stop, every), stop]
+        if all(unit.state != "open" for unit in units):
+            stop = borders[-1] = borders[-2] + every  # the last step of finished work has its full length
         self.assertEqual(len(borders) - 1, len(series["steps"]))
         for step, since, until in zip(series["steps"], borders, borders[1:]):
             expected = recount.interval(units, since, until, after, since == after, until == stop)
