@@ -300,7 +300,7 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
        "or more tasks on average may never end"},
       {kJobAbandoned, "were stopped because another task of the same job had failed (`on_failure`)"},
       {kWorkerLossLimitReached,
-       fmt::format("failed after the loss of too many workers; {} (`worker_loss_limit`, `timeout`)",
+       fmt::format("failed after losing too many workers; {} (`worker_loss_limit`, `timeout`)",
                    policies_.lost_workers_text())},
       {kPredecessorFailed, "failed because a predecessor had failed"}};
   for (const auto& [reason, tasks] : failures_) {

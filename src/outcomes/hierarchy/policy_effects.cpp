@@ -56,7 +56,7 @@ void PolicyEffects::follow_losses(const Event& event) {
 }
 
 std::string PolicyEffects::lost_workers_text() const {
-  return fmt::format("lost workers that were up: {} of {}", losses_of_failed_.up, losses_of_failed_.all);
+  return fmt::format("{} of {} were up", losses_of_failed_.up, losses_of_failed_.all);
 }
 
 void PolicyEffects::add_to(OrderedJson& outcome) const {

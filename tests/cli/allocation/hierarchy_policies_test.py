@@ -251,7 +251,7 @@ class LostWorkers(PolicyTest):
         for fault, up in (cut, 1), (crash("member[4]", "1s"), 0):
             document = short_hierarchy(5, {"worker_loss_limit": 1}, {"tasks": 4, "work": "5Gf"}, ONE_JOB, faults=[fault],
                                        checks=[{"completion": {"failed_most": 0}}])
-            self.assertIn(f"lost workers that were up: {up} of 1", self.console(document, CHECK_FAILED))
+            self.assertIn(f"too many workers; {up} of 1 were up", self.console(document, CHECK_FAILED))
 
 
 if __name__ == "__main__":
