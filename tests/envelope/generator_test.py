@@ -79,7 +79,7 @@ class GeneratorTest(unittest.TestCase):
                                       if component not in ("gossip_peer", "model_provider")])
                 options = re.sub(r'"tick": "\w+"', "", options)  # it selects etcd's timers, whose lengths are still derived
                 options = re.sub(r'"caller": \{"timeout": "\w+"', "", options)  # a setting of the client library, never derived
-                options = re.sub(r'"(due|earliest|busy_wait)": "\w+"', "", options)  # requirements of the tasks
+                options = re.sub(r'"(due|deadline|earliest|busy_wait)": "\w+"', "", options)  # requirements of the work
                 self.assertIsNone(re.search(r'"[0-9.]+ ?(ns|us|ms|s|min|h)"', options), case.name)
 
     def test_a_name_reproduces_its_scenario(self) -> None:
