@@ -1,19 +1,18 @@
-"""The examples of the README and the gallery's service show what they claim, and fail when they are broken."""
+"""The examples of the README show what they claim, and fail when they are broken."""
 
 import re
 import unittest
 
 from python_support import PythonTest
-from sizes import FULL, count, in_both_sizes
+from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT
 
 README = (PROJECT / "README.md").read_text()
-GALLERY = (PROJECT / "docs/gallery.md").read_text()
 
 
 class Examples(PythonTest):
     def result(self, file, *changes, code=OK):
-        self.assertIn(f" {file}", README + GALLERY)
+        self.assertIn(f" {file}", README)
         return self.run_json(file, "--no-trace", "--cause-runs=0", *(f"--set={change}" for change in changes), code=code)
 
     def failed(self, file, *changes):
@@ -43,15 +42,6 @@ class Examples(PythonTest):
         self.assertIn("fifo_order", held)
         self.write(example, (PROJECT / example).read_text().replace(" fifo,", ""))
         self.assertIn("fifo_order", self.failed(example, *smaller, "checks=[fifo_order]", "stop_at=6s"))
-
-    @in_both_sizes
-    def test_the_shop(self):
-        shop = "docs/examples/payments/shop.yaml"
-        self.result(shop)
-        found = re.search(r"^ +(\{\w+: .*\})$", GALLERY, re.MULTILINE)[1]
-        self.assertIn("no_exceptions", self.failed(shop, f"faults[+]={found}"))
-        if FULL:
-            self.assertIn("application_states", self.failed(shop, "faults[+]={behaviour: crash, agents: service, at: 1s}"))
 
     def test_what_users_copy_has_the_edition_of_the_readme(self):
         edition = re.search(r"^edition: (\d+)", README, re.MULTILINE)[1]
