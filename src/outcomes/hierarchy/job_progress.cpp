@@ -299,9 +299,8 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
        "failed because their job had reached its limit on created tasks (`created_most`); a job whose tasks create 1 "
        "or more tasks on average may never end"},
       {kJobAbandoned, "were stopped because another task of the same job had failed (`on_failure`)"},
-      {kWorkerLossLimitReached,
-       fmt::format("failed after losing too many workers; {} (`worker_loss_limit`, `timeout`)",
-                   policies_.lost_workers_text())},
+      {kWorkerLossLimitReached, fmt::format("failed after losing too many workers; {} (`worker_loss_limit`, `timeout`)",
+                                            policies_.lost_workers_text())},
       {kPredecessorFailed, "failed because a predecessor had failed"}};
   for (const auto& [reason, tasks] : failures_) {
     const auto known = texts.find(reason);
