@@ -69,7 +69,8 @@ nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) co
   for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
     const Time until = count.open() > 0 ? end_ : horizon_;
     const std::optional<TimeWindow>& declared = account->kind().declared;
-    const bool is_finished = count.open() == 0 && (!declared || declared->until <= cut_off_at_);
+    // A workload without an end of its own lasts until `stop_at`, which therefore cuts it off.
+    const bool is_finished = count.open() == 0 && (!declared || declared->until < cut_off_at_);
     nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until, is_finished);
     if (account->kind().role != WorkRole::auxiliary)
       series.update(service_gaps_value(*account, end_, Time(steps.after)));

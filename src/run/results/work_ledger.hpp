@@ -55,7 +55,7 @@ class WorkLedger {
   Time end_;
   /// Limits the periods of rates. It stays `stop_at` if the run ends earlier because its work is done.
   Time horizon_;
-  /// Workloads that go on beyond this time were cut off. It is kNever if the end of the run is derived from its work.
+  /// Workloads that last until this time were cut off. It is kNever if the end of the run is derived from its work.
   Time cut_off_at_;
   WorkResources resources_;
   std::vector<Entry> entries_;

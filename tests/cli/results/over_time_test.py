@@ -44,10 +44,18 @@ class OverTime(CliTest):
     def test_the_last_step_is_short_only_if_the_run_cuts_work_off(self):
         """The last request completes 5 ms after the border at 5.9 s."""
         self.write("steady.yaml", STEADY.replace("after: 2s", "after: 900ms"))
-        for stop_at, length_s, finished_by_s in (("10s", 1, 6.9), ("6s", 1, 6.9), ("5902ms", 0.002, None), ("4950ms", 0.05, None)):
+        for stop_at, length_s, finished_by_s in (("10s", 1, 6.9), ("6001ms", 1, 6.9), ("5902ms", 0.002, None), ("4950ms", 0.05, None)):
             with self.subTest(stop_at):
                 requests = self.course("steady.yaml", "--set", f"stop_at={stop_at}", "--set", "checks=[agreement]")["requests"]
                 self.assertEqual((length_s, finished_by_s), (requests["steps"][-1]["length_s"], requests["finished_by_s"]))
+
+    def test_a_workload_until_stop_at_keeps_its_rate_in_the_last_step(self):
+        self.write("endless.yaml", "edition: 4\nstop_at: 2.5s\nover_time: { every: 1s }\nagents:\n"
+                   "  - { group: replica, count: 4, stack: [pbft] }\n"
+                   "  - { group: client, stack: [consensus_client], workload: { rate: 10/s } }\n")
+        requests = self.course("endless.yaml")["requests"]
+        self.assertEqual([(1, 10), (1, 10), (0.5, 10)], [(step["length_s"], step["done_per_s"]) for step in requests["steps"]])
+        self.assertIsNone(requests["finished_by_s"])
 
     def test_tells_what_is_never_done(self):
         self.write("steady.yaml", STEADY + "faults: [ { behaviour: crash, agents: 'replica[2..3]', at: 4s } ]\n")
