@@ -91,7 +91,7 @@ const ParamTable& JobSection::params() {
                "`uncertainty` and `failure_cost` still apply, and `work` for tasks without a run time")
           .add("speed", &JobSection::speed,
                "speed of the machine that measured the run times in `file`; by default 4.2Gf for DAX, as in SimGrid, "
-               "and 1Gf for WfCommons")
+               "and for WfCommons the recorded speed, or else 1Gf")
           .only_if("file is given")
           .add("tasks", &JobSection::tasks, "number of tasks in a job", {.least = 1, .most = kTasksMax})
           .only_if("graph is not given")
