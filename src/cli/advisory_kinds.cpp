@@ -100,6 +100,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"large_trace", AdvisoryLevels::note, "The trace takes much space.", "`bytes`"},
     {"late_calls", AdvisoryLevels::note, "The cost per task includes conversations that began after their task's end.",
      "`count`"},
+    {"late_despite_spares", AdvisoryLevels::note, "Jobs missed their deadline after `staffing` had kept spares back.",
+     "`jobs`"},
     {"logged_connection_error", AdvisoryLevels::note, "A server has caught a connection error that a fault explains.",
      "`agents`, `since_ns`, `time_ns`"},
     {"logged_exception", AdvisoryLevels::either,

@@ -313,7 +313,7 @@ class HierarchyOutcome final : public Outcome,
     return {&progress_.jobs(), &progress_.tasks(), &executions_.account()};
   }
   std::vector<std::string> causes(const RunEnd& end) const override { return progress_.causes(end); }
-  std::vector<Advisory> notes(const RunEnd&) const override { return progress_.notes(); }
+  std::vector<Advisory> notes(const RunEnd& end) const override { return progress_.notes(end.at); }
 
  private:
   struct TaskRun {

@@ -114,6 +114,8 @@ JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const
     if (unit.state == WorkState::open && due > end && !lost_by_owner(unit, timeline(), end)) continue;
     if (unit.state == WorkState::cancelled && unit.ended <= due) continue;
     all.jobs++;
+    const bool is_late = unit.state == WorkState::expired || std::min(unit.ended, end) > due;
+    all.late_beside_spares += is_late && job.began_beside_spares;
     if (unit.state != WorkState::completed || unit.ended > due) continue;
     all.met++;
     all.met_in_period += period.from <= unit.ended && unit.ended <= period.until;
@@ -180,6 +182,7 @@ void JobProgress::note_job_event(const Event& event) {
     if (job == jobs_.end()) return;
     if (!job->second.began && !job->second.finished) open_jobs_most_ = std::max(open_jobs_most_, ++open_jobs_);
     job->second.began = event.time, job->second.predicted = predicted->makespan;
+    job->second.began_beside_spares |= policies_.withholds_spares();
   } else if (const auto* finished = record.as<JobFinished>()) {
     const auto job = jobs_.find(finished->job);
     if (job == jobs_.end() || job->second.finished) return;
@@ -272,15 +275,25 @@ std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
 }
 
 /// Expiry is no failure, so it has no causes. But an overload delays all jobs, and these were singled out.
-std::vector<Advisory> JobProgress::notes() const {
+std::vector<Advisory> JobProgress::notes(Time end) const {
   constexpr std::uint64_t kJobsLeast = 3;
-  if (passed_over_ < kJobsLeast) return {};
-  return {{"passed_over_jobs",
-           fmt::format("{} jobs expired with tasks that had not even started when a later job completed. Unless that "
-                       "job was shorter or had precedence, a member that hangs or is down may have held them "
-                       "(`enforce_deadlines`, `task_timeout`, `timeout`)",
-                       passed_over_),
-           {{"jobs", passed_over_}}}};
+  std::vector<Advisory> notes;
+  if (passed_over_ >= kJobsLeast)
+    notes.push_back(
+        {"passed_over_jobs",
+         fmt::format("{} jobs expired with tasks that had not even started when a later job completed. Unless that "
+                     "job was shorter or had precedence, a member that hangs or is down may have held them "
+                     "(`enforce_deadlines`, `task_timeout`, `timeout`)",
+                     passed_over_),
+         {{"jobs", passed_over_}}});
+  if (const std::uint64_t late = deadlines(end).late_beside_spares; late > 0)
+    notes.push_back({"late_despite_spares",
+                     fmt::format("{} missed the deadline after the root had kept spares back. `staffing: fewest` "
+                                 "leaves no margin for faults, later jobs or errors of its prediction; compare "
+                                 "`staffing: all`",
+                                 counted(late, "job")),
+                     {{"jobs", late}}});
+  return notes;
 }
 
 void JobProgress::explain_failures(std::vector<std::string>& causes) const {

@@ -38,7 +38,7 @@ class JobProgress {
   std::string deadline_summary(Time end) const;
   std::uint64_t results_lost() const { return results_lost_; }
   std::vector<std::string> causes(const RunEnd& end) const;
-  std::vector<Advisory> notes() const;
+  std::vector<Advisory> notes(Time end) const;
 
  private:
   struct Task {
@@ -59,6 +59,7 @@ class JobProgress {
     Duration predicted{};
     bool finished = false;  ///< at a root
     bool accepted = false;  ///< or stopped by its owner
+    bool began_beside_spares = false;
     std::optional<Duration> deadline{};
     std::uint64_t failed = 0;  ///< tasks, in the accepted report
   };
@@ -68,6 +69,7 @@ class JobProgress {
     std::uint64_t jobs = 0;
     std::uint64_t met = 0;
     std::uint64_t met_in_period = 0;
+    std::uint64_t late_beside_spares = 0;  ///< This leaves out the jobs that failed in time.
   };
 
   Deadlines deadlines(Time end, TimeWindow period = {}) const;

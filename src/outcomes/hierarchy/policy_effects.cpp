@@ -31,6 +31,7 @@ void PolicyEffects::follow_staff(const Event& event) {
     first_staff_ = first_staff_.value_or(*staff);
     members_most_ = std::max(members_most_, staff->members);
     unmet_choices_ += !staff->meets_deadline;
+    is_staff_sufficient_ = staff->meets_deadline;
   } else if (const auto* declined = record.as<MemberDeclined>()) {
     if (keeps_spares(estimate_, roster_.group_of(event.agent))) spares_.insert(declined->member);
   } else if (const auto* role = record.as<RoleAssigned>()) {

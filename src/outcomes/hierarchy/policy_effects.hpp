@@ -28,6 +28,8 @@ class PolicyEffects {
 
   /// True if the root has left the member without a place because no deadline needs it.
   bool is_spare(AgentId member) const { return spares_.contains(member); }
+  /// True if the root keeps spares because it expects to meet the deadlines without them.
+  bool withholds_spares() const { return is_staff_sufficient_ && !spares_.empty(); }
   bool is_abandoned(std::uint64_t job) const { return abandoned_.contains(job); }
   /// For the tasks that have reached `worker_loss_limit`: how many of their lost workers were up.
   std::string lost_workers_text() const;
@@ -52,6 +54,7 @@ class PolicyEffects {
   Duration first_deadline_{};
   std::uint32_t members_most_ = 0;
   std::uint64_t unmet_choices_ = 0;
+  bool is_staff_sufficient_ = false;  ///< The latest choice was predicted to meet the deadlines.
   std::set<AgentId> spares_;
   std::set<std::uint64_t> abandoned_;
   std::set<AgentId> live_suspects_;  ///< These were up during the silence of their latest suspicion.

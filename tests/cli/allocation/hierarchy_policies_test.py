@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from allocation_support import AllocationTest, computing_s, latency_s, short_hierarchy
+from allocation_support import AllocationTest, computing_s, latency_s, notes, short_hierarchy
 from support import CHECK_FAILED, OK, USAGE
 
 ONE_JOB = {"requests": 1}
@@ -107,8 +107,37 @@ class Staffing(PolicyTest):
                 result = outcome(self.run_document(self.staffed(workload={"requests": 2, "every": every})))
                 self.assertEqual((2, is_larger), (result["deadlines"]["met"], result["staffing"]["members_most"] > 7))
 
+    def test_every_job_of_a_stream_meets_its_deadline(self):
+        """Later jobs delay the second layer of earlier ones, and a redesign leaves the teams' queues uneven."""
+        layers, single = {"tasks": 10, "work": "1Gf", "layers": 2}, {"tasks": 20, "work": "1Gf"}
+        for structure, job, deadline in ("tree", layers, "6s"), ("teams", single, "15s"), ("hybrid", single, "15s"):
+            with self.subTest(structure):
+                options = {"structure": structure, "ability_low": 100}
+                result = outcome(self.run_document(self.staffed(deadline, 41, job, options, {"requests": 8, "every": "1s"})))
+                self.assertEqual(8, result["deadlines"]["met"])
+                self.assertLess(result["staffing"]["members_most"], 25)
+
+    def test_an_urgent_job_gets_spares_for_the_earlier_work_that_it_waits_for(self):
+        document = self.staffed("31s")
+        document["agents"].append({"group": "other", "stack": ["job_owner"], "workload": {"requests": 1, "start": "1500ms"},
+                                   "job_owner": {"job": {"tasks": 2, "work": "1Gf"}, "deadline": "10s"}})
+        result = outcome(self.run_document(document))
+        self.assertEqual(2, result["deadlines"]["met"])
+        self.assertLess(result["staffing"]["members_most"], 12)
+
+    def test_a_note_says_that_a_job_was_late_beside_spares(self):
+        slow = {"graph": [{"work": "1Gf", "actual_work": "1500Mf"}] * 60}
+        for deadline, job, met, values in ("11s", slow, 0, [{"jobs": 1}]), ("11s", SIXTY, 1, []), ("2s", SIXTY, 0, []):
+            with self.subTest(deadline=deadline, met=met):
+                document = self.staffed(deadline, job=job)
+                document["agents"][1]["job_owner"]["expire"] = False
+                report = self.run_document(document)
+                self.assertEqual(met, outcome(report)["deadlines"]["met"])
+                self.assertEqual(values, [note["values"] for note in notes(report, "late_despite_spares")])
+
     def test_unsound_combinations_are_refused_with_the_reason(self):
         for document, reason in ((self.staffed(None), "needs a deadline"),
+                                 (self.staffed(options={"data": "direct"}), "share the workers' links"),
                                  (self.staffed(options={"scheduler": "least_loaded"}), "relies on predictions"),
                                  (self.staffed(options={"structure": "heft"}), "relies on predictions")):
             self.assertIn(reason, self.expect(USAGE, self.conclave("run", self.write("a.yaml", json.dumps(document)))).stderr)
@@ -129,6 +158,11 @@ class StoppedJobs(PolicyTest):
                 self.assertAlmostEqual(seconds, outcome(report)["jobs"][0]["latency_ns"] / 1e9, delta=0.1)
                 self.assertAlmostEqual(computing, computing_s(report), delta=0.1)
         self.assertEqual(("holds", 1), (check(report, "job_stop")["kind"], outcome(report)["job_ends"]["failed"]))
+
+    def test_the_verdict_says_why_completed_tasks_are_no_service(self):
+        job = {"graph": [{"work": "1Mf"}, {"work": "1Gf", "fails": "100%", "attempts": 1}]}
+        detail = check(self.run_document(short_hierarchy(3, STOP, job, ONE_JOB), code=CHECK_FAILED), "completion")["detail"]
+        self.assertIn("the tasks of 1 job that stopped at a failure do not count as completed work; no waiting work", detail)
 
     def test_the_recall_reaches_every_structure_despite_losses(self):
         loss = {"link": "loss", "probability": "100%", "kinds": ["hierarchy_recall"], "until": "20.5s"}

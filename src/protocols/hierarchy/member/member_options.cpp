@@ -256,6 +256,8 @@ namespace {
 /// Why the root cannot predict a makespan for each number of members; empty if it can.
 std::string staffing_obstacle(const MemberOptions& options, const Deployment& deployment) {
   if (sells_work(deployment.estimate, deployment.group)) return "the layer `auctioned` leaves the work to contractors";
+  if (options.data == DataPath::direct)
+    return "these leave out that `data: direct` makes transfers share the workers' links";
   const std::string_view scheduler =
       options.scheduler ? options.scheduler->chosen.name : default_scheduler(name(options.structure));
   if (scheduler == "adaptive" || scheduler == "earliest_finish") return {};
@@ -268,7 +270,8 @@ void check_staffing(const MemberOptions& options, const Deployment& deployment, 
   const auto at = written.find("staffing") ? written.find("staffing")->at : written.at;
   if (const std::string obstacle = staffing_obstacle(options, deployment); !obstacle.empty())
     diagnostics.error(at, fmt::format("`staffing: fewest` relies on predictions, but {}", obstacle),
-                      "expected `staffing: all`, or own workers under `adaptive` or `earliest_finish`");
+                      "expected `staffing: all`, or own workers under `adaptive` or `earliest_finish`, without "
+                      "`data: direct`");
   bool has_owner = false;
   for (const Group& group : deployment.roster.groups()) {
     const Value* owner = deployment.estimate.options(group.name, "job_owner");

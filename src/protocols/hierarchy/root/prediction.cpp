@@ -135,6 +135,7 @@ class Forecast {
            const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies, const PredictionQueue& queue)
       : tasks_(tasks),
         plan_(plan),
+        tails_(queue.tails),
         facts_(facts),
         at_team_leaders_(queue.at_team_leaders),
         rank_(urgencies.empty() ? upward_ranks(tasks, nodes, facts) : urgencies),
@@ -210,7 +211,7 @@ class Forecast {
   using Moment = std::tuple<Duration, bool, Duration, std::uint32_t>;
 
   void note_result(std::uint32_t task, Duration at) {
-    makespan_ = std::max(makespan_, at);
+    makespan_ = std::max(makespan_, tails_.empty() ? at : at + tails_[task]);
     known_at_[task] = at;
     for (const std::uint32_t later : successors_[task]) note_met(later, at);
   }
@@ -429,6 +430,7 @@ class Forecast {
 
   const std::vector<JobTask>& tasks_;
   const std::vector<AgentId>& plan_;
+  const std::vector<Duration>& tails_;
   const PredictionFacts facts_;
   const bool at_team_leaders_;
   const std::vector<Duration> rank_;
@@ -500,7 +502,7 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
   const Duration without_waits = predicted.makespan;
   if (plain.has_waits())
     if (const auto waiting = refined(keeps_roles, true);
-        waiting.makespan - without_waits > without_waits / kWindowResolution)
+        waiting.makespan - without_waits > (queue.has_deadline ? Duration() : without_waits / kWindowResolution))
       predicted = waiting;
   const auto bound = [&](bool waits) {
     return most_makespan(tasks, nodes, facts, !plan.empty(), !queue.follows.empty(), waits);

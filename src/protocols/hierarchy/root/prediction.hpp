@@ -42,7 +42,10 @@ struct PredictionQueue {
   std::vector<std::uint32_t> follows{};   ///< by task: the one before it on its planned worker; empty if in any order
   StatedOrder stated_order{};
   bool at_team_leaders = false;  ///< ready tasks queue there instead of at the root
-  bool has_deadline = false;     ///< even the waits for handling count that are too short to change a prediction
+  bool has_deadline = false;     ///< even the waits count that are too short to change a prediction
+  /// By task, or empty: a time that the makespan adds to its end. With the latest deadline less the task's own, all
+  /// deadlines are met if the makespan meets the latest.
+  std::vector<Duration> tails{};
 };
 
 /// A node without a speed has that of `facts`. `plan` says by task who does it, if that is fixed.

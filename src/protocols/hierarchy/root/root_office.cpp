@@ -187,8 +187,8 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
 }
 
 /// The work for which roles are designed, as one graph. It includes the tasks that jobs will create. Between jobs it is
-/// the latest job. Jobs with a deadline after `due_by` are left out, and so is the work that `progress` shows as done.
-std::vector<JobTask> RootOffice::remaining_tasks(Time due_by, const TaskProgress& progress) const {
+/// the latest job. The work that `progress` shows as done is left out.
+std::vector<JobTask> RootOffice::remaining_tasks(const TaskProgress& progress) const {
   if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
   const auto add = [&](const HierarchyJob& job, const TaskLedger* ledger) {
@@ -205,9 +205,7 @@ std::vector<JobTask> RootOffice::remaining_tasks(Time due_by, const TaskProgress
       if (std::erase(task.after, kNoTask) > 0) task.takes.clear();
     }
   };
-  for (const auto& [id, offer] : jobs_)
-    if (offer.job->deadline.value_or(kNever) <= due_by)
-      add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
+  for (const auto& [id, offer] : jobs_) add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
   if (all.empty()) add(*latest_job_, nullptr);
   return all;
 }

@@ -163,7 +163,7 @@ class RootOffice {
   void begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
                  Outbox& out);
   using TaskProgress = std::map<TaskName, Team::Progress>;
-  std::vector<JobTask> remaining_tasks(Time due_by = kNever, const TaskProgress& progress = {}) const;
+  std::vector<JobTask> remaining_tasks(const TaskProgress& progress = {}) const;
   bool needs_role(const TaskLedger* ledger, std::uint32_t task) const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,

@@ -1,14 +1,18 @@
 // With `staffing: fewest`, the root uses the fewest members with which the open jobs are predicted to meet their
 // deadlines. The spares are ordered by their use for the open work, so each number of members has one design.
 //
+// One forecast covers all open jobs. It assigns each task once it is ready, so the ready tasks of later jobs delay the
+// further stages of earlier ones. In a run, they do that only as far as they fill the workers' windows.
+//
 // The makespan need not fall with each further member, because some become managers. So the search tries the sizes one
 // by one from the least that has the computing power. Only far above that does it take longer steps, and then bisects.
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <map>
+#include <numeric>
 #include <optional>
-#include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -17,6 +21,7 @@
 #include "core/clock.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
+#include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/policy_events.hpp"
 
 namespace conclave {
@@ -126,39 +131,43 @@ class RootOffice::StaffSearch {
         root_(view.self),
         tasks_(office.remaining_tasks()),
         order_(staff, office.profiles_, tasks_, office.rules_, office.facts_.speed) {
-    std::map<Time, std::uint64_t> jobs;  // by deadline
-    for (const auto& [id, offer] : office.jobs_) jobs.emplace(offer.job->deadline.value_or(kNever), id);
-    last_job_ = jobs.rbegin()->second;
-    // The earliest deadline must hold for its own job, and the latest for all the work.
-    const TaskProgress progress = team.progress(view.now);
+    const auto deadline_of = [](const auto& job) { return job.second.job->deadline.value_or(kNever); };
+    const auto last = std::ranges::max_element(office.jobs_, {}, deadline_of);
+    last_job_ = last->first;
     // The root handles the present input and the last result, and then its report travels.
     const Duration margin = 2 * office.facts_.limits.handling + office.facts_.latency;
-    for (const Time due : std::set{jobs.begin()->first, jobs.rbegin()->first}) {
-      Goal& goal = goals_.emplace_back();
-      goal.work.tasks = office.remaining_tasks(due, progress);
-      const std::vector<JobTask> whole = office.remaining_tasks(due);
-      for (std::size_t task = 0; task < whole.size(); task++)
-        if (goal.work.tasks[task].flops < whole[task].flops) goal.running.push_back(task);
-      goal.time_left = due == kNever ? Duration() : due - true_time(view) - margin;
+    const auto time_until = [&](Time due) { return due == kNever ? Duration() : due - true_time(view) - margin; };
+    time_left_ = time_until(deadline_of(*last));
+    work_.tasks = office.remaining_tasks(team.progress(view.now));
+    for (const auto& job : office.jobs_) {
+      const auto& [id, offer] = job;
+      const TaskLedger* ledger = office.ledgers_.contains(id) ? &office.ledgers_.at(id) : nullptr;
+      for (std::uint32_t task = 0; task < offer.job->tasks.size() + offer.job->later.size(); task++) {
+        if (!office.needs_role(ledger, task)) continue;
+        arrivals_.push_back(static_cast<std::int64_t>(offer.arrival));
+        tails_.push_back(time_left_ - time_until(deadline_of(job)));
+      }
     }
+    arrivals_.resize(tasks_.size()), tails_.resize(tasks_.size());  // without open tasks, the latest job stands in
   }
 
   std::uint64_t last_job() const { return last_job_; }
   AgentId member_at(std::size_t position) { return order_.at(position); }
 
-  /// `delay` passes before the work can go on.
-  Trial try_nodes(std::vector<OrgNode> nodes, bool in_teams, Duration delay) {
+  /// A new design has a `delay`, which passes before the work can go on.
+  Trial try_nodes(std::vector<OrgNode> nodes, bool in_teams, std::optional<Duration> delay) {
     office_.put_to_work(nodes);
     office_.rate(nodes);
-    Trial trial{.meets_deadlines = leaves_no_avoidable_vacancy(nodes)};
-    for (const Goal& goal : goals_) {
-      std::vector<Duration> urgencies = upward_ranks(goal.work.tasks, nodes, office_.facts_);
-      for (const std::size_t task : goal.running) urgencies[task] = kLongestDuration;
-      const PredictionQueue queue{.at_team_leaders = in_teams, .has_deadline = true};
-      trial.makespan = office_.expect({}, goal.work, nodes, {}, urgencies, queue).makespan;
-      trial.meets_deadlines = trial.meets_deadlines && delay + trial.makespan <= goal.time_left;
-    }
-    return trial;
+    // A team works through its own queue, which a redesign leaves uneven, so any job may be the last to end.
+    const bool keeps_order = !(in_teams && delay) && office_.timetable_->order(false) == JobOrder::arrival;
+    const std::vector<Duration> urgencies = urgencies_in(nodes, keeps_order);
+    PredictionQueue queue{.at_team_leaders = in_teams, .has_deadline = true};
+    const auto forecast = [&] { return office_.expect({}, work_, nodes, {}, urgencies, queue).makespan; };
+    const Duration makespan = forecast();
+    queue.tails = tails_;
+    const auto is_in_time = [&](Duration end) { return delay.value_or(Duration()) + end <= time_left_; };
+    return {makespan, leaves_no_avoidable_vacancy(nodes) && is_in_time(makespan) &&
+                          (is_in_time(makespan + std::ranges::max(tails_)) || is_in_time(forecast()))};
   }
 
   /// The least size from `least` on that meets the deadlines, or else that of all members.
@@ -182,21 +191,33 @@ class RootOffice::StaffSearch {
   }
 
  private:
-  struct Goal {
-    HierarchyJob work;
-    std::vector<std::size_t> running;  ///< These tasks keep their workers, so they go first.
-    Duration time_left{};
-  };
   /// The roles without a holder, the holders that are missing to reach `fewest`, and the needs that no worker meets.
   using Shortfall = std::pair<std::pair<std::uint32_t, std::uint32_t>, std::size_t>;
 
+  /// Running tasks keep their workers, so they go first. Unless the jobs keep the order of their arrival, the one with
+  /// the earliest deadline goes last.
+  std::vector<Duration> urgencies_in(const std::vector<OrgNode>& nodes, bool keeps_order) const {
+    std::vector<Duration> urgencies = upward_ranks(work_.tasks, nodes, office_.facts_);
+    const auto precedence = [&](std::size_t task) {
+      return std::tuple(work_.tasks[task].flops < tasks_[task].flops, details_of(tasks_[task]).priority,
+                        keeps_order ? -arrivals_[task] : -tails_[task].count(), urgencies[task]);
+    };
+    std::vector<std::size_t> order(tasks_.size());
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::stable_sort(order, std::greater(), precedence);
+    for (std::size_t i = 0; i < order.size(); i++) urgencies[order[i]] = Duration(order.size() - i);
+    return urgencies;
+  }
+
   std::size_t least_size_by_power() {
-    double needed = 0;
-    for (const Goal& goal : goals_) {
-      double flops = 0;
-      for (const JobTask& task : goal.work.tasks)
-        if (details_of(task).follows_speed()) flops += static_cast<double>(task.flops);
-      needed = std::max(needed, flops / seconds(std::max(goal.time_left, Duration(1))));
+    std::map<Duration, double> due;  // flops, by the time that is left for them
+    for (std::size_t task = 0; task < tasks_.size(); task++)
+      if (details_of(tasks_[task]).follows_speed())
+        due[time_left_ - tails_[task]] += static_cast<double>(work_.tasks[task].flops);
+    double needed = 0, flops = 0;
+    for (const auto& [time, own] : due) {
+      flops += own;
+      needed = std::max(needed, flops / seconds(std::max(time, Duration(1))));
     }
     std::size_t size = 1;
     for (double power = order_.host_power(root_); power < needed && size < office_.profiles_.size(); size++)
@@ -253,7 +274,10 @@ class RootOffice::StaffSearch {
   const AgentId root_;
   const std::vector<JobTask> tasks_;
   SpareOrder order_;
-  std::vector<Goal> goals_;  ///< The last one has all open work.
+  HierarchyJob work_;                   ///< This has `tasks_`, less the work that is done.
+  std::vector<std::int64_t> arrivals_;  ///< Each task has the number of offers before its job.
+  std::vector<Duration> tails_;         ///< Each task has the time from its deadline to the latest one.
+  Duration time_left_{};                ///< This is the time until the latest deadline.
   std::uint64_t last_job_ = 0;
   std::optional<Shortfall> unavoidable_;
 };
