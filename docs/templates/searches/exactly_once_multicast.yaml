@@ -10,5 +10,6 @@ agents:
     per_key: { buffer: 2 }
     traffic: { pattern: all, burst: 3, keys: 2 }
     workload: { requests: 10, every: 50ms }
+checks: [delivery_recovery]
 explore: { schedules: 16000, crashes: { peer: 1 }, lost_state: [peer] }
 expect: { verdict: pass }

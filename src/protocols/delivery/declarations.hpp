@@ -82,6 +82,7 @@ class Declarations {
   }
   /// Handles a notice about a declaration, and schedules it again if it was given up. Returns false for other notices.
   bool hear(const DeliveryNotice& notice, TimerKey timer, Outbox& out) {
+    if (notice.state == "in_flight") return true;  // a refused declaration, which the reliable layer repeats
     if (const auto* dead = notice.body->as<SequencedDiscard>()) {
       if (notice.state != "delivered") discard({notice.to, dead->lane}, dead->first, dead->below, timer, out);
       return true;

@@ -93,6 +93,12 @@ stop_at: 60s
     def test_a_receiver_without_memory_accepts_declarations_before_any_message(self):
         self.run_json(self.write("s.yaml", self.EARLY_DECLARATIONS))
 
+    def test_a_receiver_without_memory_learns_where_a_lane_continues_if_only_skips_are_pending(self):
+        for layer in "per_key", "fifo":
+            with self.subTest(layer):
+                scenario = self.EARLY_DECLARATIONS.replace("at: 1ms, lasts: 19s", "at: 3s, lasts: 16s").replace("per_key", layer)
+                self.run_json(self.write("s.yaml", scenario))
+
     def test_a_dead_letter_does_not_block_a_full_ordering_buffer(self):
         self.assertEqual(0, self.run_json(self.write("s.yaml", self.DEAD_LETTER))["work"]["messages"]["open"])
 

@@ -97,6 +97,7 @@ void CausalLayer::on_own(const View& view, const Message& message, Outbox& out) 
 /// Declares a message lost if the reliable layer has given it up. This is done immediately, because receivers wait for
 /// it, unless that layer had no room or the lost message was itself a declaration.
 void CausalLayer::on_notice(const View& view, const DeliveryNotice& notice, Outbox& out) {
+  if (notice.state == "in_flight") return;  // a refused declaration, which that layer repeats
   const bool lost = notice.state != "delivered";
   const CausalHeader header(*notice.body);
   if (!header) {
