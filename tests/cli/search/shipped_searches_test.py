@@ -99,6 +99,10 @@ stop_at: 60s
                 scenario = self.EARLY_DECLARATIONS.replace("at: 1ms, lasts: 19s", "at: 3s, lasts: 16s").replace("per_key", layer)
                 self.run_json(self.write("s.yaml", scenario))
 
+    def test_a_refused_skip_does_not_wait_behind_one_that_needs_it(self):
+        partition = "faults: [{ link: partition, between: [sender, receiver], until: 19s }]\nheal_at: 19s\nseed: 11"
+        self.run_json(self.write("s.yaml", re.sub("faults: .*", partition, self.EARLY_DECLARATIONS)))
+
     def test_a_dead_letter_does_not_block_a_full_ordering_buffer(self):
         self.assertEqual(0, self.run_json(self.write("s.yaml", self.DEAD_LETTER))["work"]["messages"]["open"])
 
