@@ -28,6 +28,7 @@
 #include "checkers/auction_replay.hpp"
 #include "core/component.hpp"
 #include "core/delay_effects.hpp"
+#include "core/group_stack.hpp"
 #include "core/join_text.hpp"
 #include "core/raw_bytes.hpp"
 #include "core/wording.hpp"
@@ -53,13 +54,14 @@ struct WrongPayment {
 /// The awards and payments that Byzantine auctioneers send to truthful bidders.
 ///
 /// A payment that has not left may be waiting in a layer, or be lost to a benign fault. So it counts as withheld only
-/// if a Byzantine behaviour has acted on it.
+/// if a Byzantine behaviour has acted on it. A user's behaviour need not record that. Its auctioneer must therefore
+/// send each payment unless a layer can hold it, which is ruled out once a later award to that bidder has left.
 class SentPayments {
  public:
-  explicit SentPayments(const Roster& roster) : roster_(roster) {}
+  explicit SentPayments(const RunFacts& facts) : roster_(facts.roster), estimate_(facts.estimate) {}
 
   static bool reads_record(const RecordType& kind) {
-    return is_kind_among<TaskAwarded, BidderPaid, FaultInjected>(kind);
+    return is_kind_among<TaskAwarded, BidderPaid, FaultInjected, DeadLettered>(kind);
   }
 
   void observe(const Event& event) {
@@ -71,6 +73,8 @@ class SentPayments {
           .attempt = awarded->attempt, .booked_award = {event, awarded->payment}};
     if (const auto* paid = event.record->as<BidderPaid>()) on_paid(event, *paid);
     if (const auto* fault = event.record->as<FaultInjected>()) on_fault(event, *fault);
+    if (const auto* letter = event.record->as<DeadLettered>(); letter && letter->attempts == 0)
+      last_discarded_[{event.agent, letter->to}] = event.time;
   }
 
   /// Leaves out the payments that are already wrong in the books.
@@ -86,8 +90,9 @@ class SentPayments {
           paid.amount = contract.sent_payment->amount;
           if (paid.amount == award.amount) award = contract.booked_award;
           if (paid.amount != award.amount) wrong.push_back({contract.sent_payment->at, paid, award.at, award.amount});
-        } else if (contract.is_withheld(faults, bidder, end)) {
-          wrong.push_back({*contract.struck, paid, award.at, award.amount, false});
+        } else if (const auto struck = struck_at(contract, {auctioneer, bidder});
+                   struck && contract.is_withheld(*struck, faults, bidder, end)) {
+          wrong.push_back({*struck, paid, award.at, award.amount, false});
         }
       }
     }
@@ -112,14 +117,34 @@ class SentPayments {
     bool is_dropped = false;             ///< The behaviour dropped the payment itself, so no layer has a copy.
     bool is_excused = false;             ///< A delay or a benign fault acted in the step of the payment.
 
-    bool is_withheld(const FaultTimeline& faults, AgentId bidder, Time end) const {
-      if (!struck || is_dropped) return is_dropped;
-      const TimeWindow since{struck->time, end};
-      return !is_excused && end - struck->time >= kRetransmissionWait && !faults.was_down(struck->agent, since) &&
-             !faults.was_down(bidder, since);
+    bool is_withheld(const EventPlace& at, const FaultTimeline& faults, AgentId bidder, Time end) const {
+      const TimeWindow since{at.time, end};
+      return is_dropped || (!is_excused && end - at.time >= kRetransmissionWait && !faults.was_down(at.agent, since) &&
+                            !faults.was_down(bidder, since));
     }
   };
   using TaskName = std::tuple<AgentId, std::uint64_t, std::uint64_t>;  ///< The auctioneer, the auction and the task.
+  using Parties = std::pair<AgentId, AgentId>;                         ///< The auctioneer and the bidder.
+
+  static bool is_users_behaviour(std::string_view name) {
+    const ComponentInfo* behaviour = find_component(BehaviourKind::kName, name);
+    return behaviour && !behaviour->built_in && !behaviour->benign;
+  }
+
+  /// When a behaviour has acted on an unsent payment, by its own record or by elimination.
+  std::optional<EventPlace> struck_at(const Contract& contract, const Parties& parties) const {
+    if (contract.struck || !contract.booked_payment) return contract.struck;
+    const Group& group = roster_.group_of(parties.first);
+    const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+    if (!protocol || !protocol->built_in) return std::nullopt;  // a user's auctioneer may pay in another way
+    if (std::ranges::none_of(roster_.planned_faults(parties.first), is_users_behaviour, &PlannedFault::behaviour))
+      return std::nullopt;
+    const EventPlace& booked = contract.booked_payment->at;
+    const bool is_overtaken = last_sent_award_.contains(parties) && last_sent_award_.at(parties) > booked.time;
+    const bool may_be_discarded = last_discarded_.contains(parties) && last_discarded_.at(parties) >= booked.time;
+    if (stack_layers(estimate_, group).empty() || (is_overtaken && !may_be_discarded)) return booked;
+    return std::nullopt;
+  }
 
   void on_sent(const Event& event) {
     const RecordPtr message = read_message(event.record);
@@ -132,14 +157,17 @@ class SentPayments {
       if (task == contracts_.end()) return;
       // An envelope may travel through other agents.
       for (auto& [bidder, contract] : task->second)
-        if (event.peer == bidder || event.peer == kNobody || content != message.get()) visit(contract);
+        if (event.peer == bidder || event.peer == kNobody || content != message.get()) visit(bidder, contract);
     };
     if (const auto* award = content->as<Award>())
-      each_contract(*award, [&](Contract& contract) {
-        if (!contract.sent_award && contract.attempt == award->attempt) contract.sent_award = {event, award->payment};
+      each_contract(*award, [&](AgentId bidder, Contract& contract) {
+        if (contract.sent_award || contract.attempt != award->attempt) return;
+        contract.sent_award = {event, award->payment};
+        Time& last = last_sent_award_[{event.agent, bidder}];
+        last = std::max(last, contract.booked_award.at.time);
       });
     if (const auto* payment = content->as<ContractPayment>())
-      each_contract(*payment, [&](Contract& contract) {
+      each_contract(*payment, [&](AgentId, Contract& contract) {
         if (contract.booked_payment && !contract.sent_payment) contract.sent_payment = {event, payment->amount};
       });
   }
@@ -165,18 +193,21 @@ class SentPayments {
     const bool names_payment = fault.message == ContractPayment::kName;
     const auto& traits = traits_of(BehaviourKind::kName, fault.behaviour).fault;
     contract.is_dropped = names_payment && traits.only_omits;
-    if (contract.is_dropped || (is_same_step && (names_payment || traits.only_omits || traits.alters_fields)))
-      contract.struck = event;
+    const bool may_remove = traits.only_omits || traits.alters_fields || is_users_behaviour(fault.behaviour);
+    if (contract.is_dropped || (is_same_step && (names_payment || may_remove))) contract.struck = event;
   }
 
   const Roster& roster_;
+  const NetworkEstimate& estimate_;
   std::map<TaskName, std::map<AgentId, Contract>> contracts_;  ///< The inner key is the bidder.
-  std::map<std::pair<AgentId, AgentId>, TaskName> last_paid_;  ///< The key is the auctioneer and the bidder.
+  std::map<Parties, TaskName> last_paid_;
+  std::map<Parties, Time> last_sent_award_;  ///< When the latest award that has left was booked.
+  std::map<Parties, Time> last_discarded_;   ///< When a layer last gave up a message that it had never sent.
 };
 
 class AuctionTrust final : public Checker {
  public:
-  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts), sent_(roster_) {}
+  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts), sent_(facts) {}
 
   EventKinds interests() const override {
     return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};

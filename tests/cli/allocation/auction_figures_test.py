@@ -17,6 +17,14 @@ faults: [%s]
 """
 CRASH = '{ behaviour: crash, agents: "bidder[2]", at: 0s }'
 PAYMENTS = "agents: buyer, kinds: [contract_payment]"
+KEEP = """\
+import conclave
+
+@conclave.behaviour("keep")
+class Keep(conclave.Behaviour):
+    def on_send(self, receivers, message):
+        pass
+"""
 
 
 class AuctionFigures(CliTest):
@@ -49,12 +57,12 @@ class AuctionFigures(CliTest):
     def test_a_byzantine_auctioneer_that_pays_as_awarded_passes(self):
         self.assertIn("10 awards paid by the rule", self.trust("first_price", "kinds: [contract_payment]"))
 
-    def sent(self, *faults, layers="", code=OK):
+    def sent(self, *faults, layers="", code=OK, more=""):
         """The detail of `auction_trust`. Every fault must have acted."""
         scenario = MARKET % ("mechanism: second_price", "requests: 4, every: 2s",
                              "count: 2, bidder: { members: [{ cost: 10 }, { cost: 20 }] }",
                              ", ".join(f"{{ {fault} }}" for fault in faults))
-        scenario = scenario.replace("stack: [", f"stack: [{layers}") + "checks: [auction_trust]\nstop_at: 10s\n"
+        scenario = scenario.replace("stack: [", f"stack: [{layers}") + "checks: [auction_trust]\nstop_at: 10s\n" + more
         result = self.run_json(self.write("s.yaml", scenario), "--trace", "--out=out", "--cause-runs=0", code=code)
         trace = (self.folder / "out/trace.jsonl").read_text()
         for name in re.findall(r"behaviour: (\w+)", scenario):
@@ -66,6 +74,15 @@ class AuctionFigures(CliTest):
             with self.subTest(layers):
                 detail = self.sent(f"behaviour: withhold, {PAYMENTS}", layers=layers, code=CHECK_FAILED)
                 self.assertIn("sent no payment to bidder[0] for task 1, but the award said 20", detail)
+
+    def test_a_python_behaviour_that_drops_a_payment_fails_unless_a_layer_sends_it_again(self):
+        self.write("keep.py", KEEP)
+        for layers, until, code in (("", "10s", CHECK_FAILED), ("exactly_once, ", "10s", CHECK_FAILED),
+                                    ("exactly_once, ", "1500ms", OK)):
+            with self.subTest(layers=layers, until=until):
+                detail = self.sent(f"behaviour: keep, {PAYMENTS}, until: {until}", layers=layers, code=code,
+                                   more="python: [keep.py]")
+                self.assertEqual(code == CHECK_FAILED, "sent no payment to bidder[0]" in detail)
 
     def test_the_amounts_that_are_sent_must_agree_with_each_other_and_with_the_books(self):
         for fields, amounts in (("payment", r"20 .* said 20\.000001"), ("amount", r"20\.000001 .* said 20;"),
