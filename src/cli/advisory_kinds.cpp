@@ -170,6 +170,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"sent_after_crash", AdvisoryLevels::note, "A crashed agent had a long queue.", "`agents`, `queued_ns`"},
     {"session_limit", AdvisoryLevels::note, "Much of the latency is the wait for one of a client's default sessions.",
      "`group`, `outstanding`, `share`"},
+    {"shadowed_checker", AdvisoryLevels::note, "A user's checker has the name of a built-in one.",
+     "`check`, `built_in`"},
     {"shallow_garbage_collection", AdvisoryLevels::note,
      "The blocks of a distant Mysticeti validator can be older than `gc_depth`.", "`option`, `value`, `rounds`"},
     {"shared_file", AdvisoryLevels::note, "An application changed a file outside its own folder."},

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "core/catalog.hpp"
+#include "core/new_checkers.hpp"
 #include "core/roster.hpp"
 #include "core/user_error.hpp"
 #include "core/variants.hpp"
@@ -25,6 +26,39 @@ std::vector<ComponentInfo>::iterator component_position(std::string_view kind, s
   return std::ranges::lower_bound(components(), std::pair(kind, name), {}, key);
 }
 
+void forget_component(std::string_view kind, std::string_view name) {
+  if (find_component(kind, name)) components().erase(component_position(kind, name));
+}
+
+struct NewChecker {
+  std::string second_name;
+  ComponentInfo info{};
+  NewCheckerCatalog::Configure configure = nullptr;
+  bool has_yielded = false;
+
+  /// Requires that the name is free.
+  void declare_as(std::string_view name) {
+    ComponentInfo named = info;
+    named.name = name;
+    has_yielded = name == second_name;
+    CheckerCatalog::declare(named, info.params.make(), [this, name](const Value& written, Diagnostics& diagnostics) {
+      CheckerCatalog::Chosen chosen = configure(second_name, written, diagnostics);
+      chosen.name = name;
+      return chosen;
+    });
+  }
+};
+
+/// The key is the name that the checker has unless it yields.
+std::map<std::string_view, NewChecker>& new_checkers() {
+  static std::map<std::string_view, NewChecker> all;
+  return all;
+}
+
+bool takes_name_of_new_checker(const ComponentInfo& info) {
+  return info.kind == CheckerKind::kName && !info.built_in && NewCheckerCatalog::yield_name(info.name);
+}
+
 }  // namespace
 
 const std::vector<ComponentInfo>& all_components() {
@@ -32,7 +66,7 @@ const std::vector<ComponentInfo>& all_components() {
 }
 
 void note_component(const ComponentInfo& info) {
-  if (find_component(info.kind, info.name)) {
+  if (find_component(info.kind, info.name) && !takes_name_of_new_checker(info)) {
     fmt::print(stderr, "internal error: two components are the {} \"{}\"\n", info.kind, info.name);
     std::abort();
   }
@@ -45,13 +79,12 @@ void note_component(const ComponentInfo& info) {
 }
 
 void note_declared_component(const ComponentInfo& info, bool taken) {
-  if (taken) {
+  if (taken && !takes_name_of_new_checker(info)) {
     const std::string_view source = find_component(info.kind, info.name)->source;
     throw UserError(fmt::format("there already is a {} named `{}`, {}{}", info.kind, info.name,
                                 source.empty() ? "which is built in" : "declared in ", source));
   }
-  std::erase_if(components(),
-                [&](const ComponentInfo& known) { return known.kind == info.kind && known.name == info.name; });
+  forget_component(info.kind, info.name);
   note_component(info);
 }
 
@@ -69,6 +102,41 @@ const Traits& traits_of(std::string_view kind, std::string_view name) {
 FaultClass fault_class_of(std::string_view behaviour) {
   const ComponentInfo* info = find_component(BehaviourKind::kName, behaviour);
   return info && info->benign ? FaultClass::benign : FaultClass::byzantine;
+}
+
+std::string_view NewCheckerCatalog::make_second_name(std::string_view name) {
+  return new_checkers().try_emplace(name, NewChecker{fmt::format("built_in_{}", name)}).first->second.second_name;
+}
+
+bool NewCheckerCatalog::publish(std::string_view name, Configure configure) {
+  NewChecker& checker = new_checkers().at(name);
+  checker.info = *find_component(CheckerKind::kName, checker.second_name);
+  checker.configure = configure;
+  forget_component(CheckerKind::kName, checker.second_name);
+  checker.declare_as(CheckerCatalog::has(name) ? checker.second_name : name);
+  return true;
+}
+
+bool NewCheckerCatalog::yield_name(std::string_view name) {
+  const auto found = new_checkers().find(name);
+  if (found == new_checkers().end() || found->second.has_yielded) return false;
+  CheckerCatalog::withdraw(name);
+  forget_component(CheckerKind::kName, name);
+  found->second.declare_as(found->second.second_name);
+  return true;
+}
+
+void NewCheckerCatalog::reclaim_names() {
+  for (auto& [name, checker] : new_checkers()) {
+    if (CheckerCatalog::has(name)) continue;
+    CheckerCatalog::withdraw(checker.second_name);
+    checker.declare_as(name);
+  }
+}
+
+std::string_view NewCheckerCatalog::current_name(std::string_view name) {
+  const auto found = new_checkers().find(name);
+  return found != new_checkers().end() && found->second.has_yielded ? found->second.second_name : name;
 }
 
 template class Catalog<ProtocolKind>;

@@ -8,6 +8,7 @@
 
 #include "core/hash.hpp"
 #include "core/main_figures.hpp"
+#include "core/new_checkers.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
 #include "python/application_states.hpp"
@@ -295,6 +296,7 @@ void Library::deactivate() {
   CheckerCatalog::withdraw(kExceptionCheck);
   withdraw_code_checks();
   withdraw_application_observers();
+  NewCheckerCatalog::reclaim_names();
 }
 
 void Library::begin_execution(std::uint64_t seed) {

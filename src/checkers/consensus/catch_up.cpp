@@ -14,6 +14,7 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/new_checkers.hpp"
 #include "core/run_end.hpp"
 #include "core/units.hpp"
 #include "core/wording.hpp"
@@ -132,7 +133,7 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<ReplicaCatchUp>(
+const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
     {.name = "catch_up",
      .family = "consensus",
      .summary = "every live replica reaches the last slot that an honest replica has decided",

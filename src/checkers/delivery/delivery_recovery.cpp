@@ -9,6 +9,7 @@
 
 #include "checkers/delivery_checker.hpp"
 #include "core/liveness_options.hpp"
+#include "core/new_checkers.hpp"
 #include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 
@@ -89,7 +90,7 @@ class DeliveryRecovery final : public DeliveryChecker {
   CaseCounts cases_;
 };
 
-const bool registered = CheckerCatalog::add<DeliveryRecovery>(
+const bool registered = NewCheckerCatalog::add<DeliveryRecovery>(
     {.name = "delivery_recovery",
      .family = "delivery",
      .summary = "a message that is sent well after the faults arrives, also without retransmission",

@@ -20,6 +20,7 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/new_checkers.hpp"
 #include "core/wording.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/job_graph.hpp"
@@ -191,7 +192,7 @@ class TaskPrecedence final : public Checker {
   Violation violation_;
 };
 
-const bool registered = CheckerCatalog::add<TaskPrecedence>(
+const bool registered = NewCheckerCatalog::add<TaskPrecedence>(
     {.name = "task_precedence",
      .family = "hierarchy",
      .summary = "no task starts before its predecessors are complete",

@@ -11,8 +11,10 @@
 #include "core/checker.hpp"
 #include "core/default_promise.hpp"
 #include "core/group_stack.hpp"
+#include "core/new_checkers.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
+#include "core/variants.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/expectations/merged_checks.hpp"
 #include "scenario/groups/stack_components.hpp"
@@ -33,6 +35,14 @@ std::vector<PromisedCheck> default_checks_of(const ComponentInfo& component) {
   for (const DefaultPromise& promise : default_promises())
     if (promise.applies_to(component)) checks.push_back({promise.check, {}});
   return checks;
+}
+
+/// The promise of a shipped component means the built-in checker, even if a user's checker has taken its name.
+std::string_view name_of_promised_checker(const ComponentInfo& component, std::string_view check) {
+  const std::string_view built_in = NewCheckerCatalog::current_name(check);
+  if (built_in == check || !is_shipped(component)) return check;
+  const std::vector<PromisedCheck> shipped = promised_checks(promises_of(original_of(component.name)));
+  return std::ranges::count(shipped, check, &PromisedCheck::name) > 0 ? built_in : check;
 }
 
 /// Which groups promise which checks.
@@ -88,7 +98,8 @@ class PromiseTable {
                                  fmt::format("`{}` promises the unknown checker `{}`", component.name, check.name),
                                  suggestion(check.name, CheckerCatalog::names()));
       } else if (scope.holds(check.condition)) {
-        const ComponentInfo* checker = find_component(CheckerKind::kName, check.name);
+        const ComponentInfo* checker =
+            find_component(CheckerKind::kName, name_of_promised_checker(component, check.name));
         if (!groups_by_check_.contains(checker->name)) checkers_.push_back(checker);
         groups_by_check_[checker->name].insert(group);
         groups_by_family_[checker->family].insert(group);

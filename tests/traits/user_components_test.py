@@ -1,0 +1,56 @@
+"""A user's compiled checker keeps a name that Conclave has taken since, and a user's behaviour need not record its faults."""
+
+import json
+import unittest
+
+from allocation_support import AllocationTest, notes, short_hierarchy, short_market
+from support import CHECK_FAILED, OK
+
+KEEP = {"behaviour": "keep_payments", "agents": "auctioneer"}
+
+
+class UserComponents(AllocationTest):
+    def test_both_checkers_of_a_name_run(self):
+        document = short_hierarchy(4, {}, {"tasks": 6, "layers": 2}, {"requests": 1}, checks=["task_precedence"])
+        report = self.run_document(document, "--strict")
+        checks = {check["name"]: check for check in report["checks"]}
+        self.assertEqual("the user's checker", checks["task_precedence"]["detail"])
+        self.assertGreater(checks["built_in_task_precedence"]["cases"]["held"], 0)
+        self.assertEqual(1, len(notes(report, "shadowed_checker")))
+
+    def trust(self, *faults, layer=None, code=OK, stop_at="8s"):
+        document = short_market(2, {}, {"requests": 4, "every": "1s"}, faults=faults, stop_at=stop_at, checks=["auction_trust"])
+        for group in document["agents"] if layer is not None else ():
+            group.update({"stack": ["exactly_once", *group["stack"]], "exactly_once": layer})
+        report = self.run_json(self.write("a.yaml", json.dumps(document)), "--trace", "--out=out", "--cause-runs=0", code=code)
+        trace = (self.folder / "out/trace.jsonl").read_text()
+        self.assertIn('"bidder_paid"', trace)
+        self.unsent = trace.count('"name":"bidder_paid"') - trace.count('"name":"contract_payment"')
+        return next(check["detail"] for check in report["checks"] if check["name"] == "auction_trust")
+
+    def test_a_payment_that_is_dropped_without_a_record_fails(self):
+        for fault, layer in (KEEP, None), ({**KEEP, "from": "3s"}, None), (KEEP, {}):
+            with self.subTest(fault=fault, layer=layer):
+                self.assertIn("sent no payment to bidder", self.trust(fault, layer=layer, code=CHECK_FAILED))
+
+    def test_a_payment_that_is_lost_is_not_withheld(self):
+        for layer in None, {}:
+            with self.subTest(layer=layer):
+                self.trust({**KEEP, "until": "1ns"}, {"link": "loss", "probability": "100%", "kinds": ["contract_payment"]},
+                           layer=layer)
+
+    def test_a_payment_that_waits_in_a_layer_is_not_withheld(self):
+        """Without acknowledgements the window stays full, and the market stops serving."""
+        loss = {"link": "loss", "probability": "100%", "kinds": ["delivery_ack"], "from": "5ms"}
+        self.assertIn("paid by the rule", self.trust({**KEEP, "until": "1ns"}, loss, layer={"window": 1}, code=CHECK_FAILED))
+        self.assertEqual(1, self.unsent)
+
+    def test_a_payment_may_still_leave_if_the_run_or_the_auctioneer_ends_early(self):
+        self.trust({**KEEP, "from": "3s"}, stop_at="3500ms")
+        self.assertEqual(1, self.unsent)
+        self.trust({**KEEP, "from": "3s"}, {"behaviour": "crash", "agents": "auctioneer", "at": "3500ms"})
+        self.assertEqual(1, self.unsent)
+
+
+if __name__ == "__main__":
+    unittest.main()
