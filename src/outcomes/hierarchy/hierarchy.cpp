@@ -351,10 +351,12 @@ class HierarchyOutcome final : public Outcome,
 
   static std::string prediction_text(const Job& job) {
     const auto& predicted = *job.predicted->as<PerformancePredicted>();
-    return fmt::format("{} predicted{}{}{}", rounded(predicted.makespan),
+    return fmt::format("{} predicted{}{}{}{}{}", rounded(predicted.makespan),
                        predicted.other_choices ? " for the earliest finish times" : "",
                        predicted.ignores_fallback ? " with `fallback: generalist`" : "",
-                       job.sold ? " without the auctions" : "");
+                       job.sold ? " without the auctions" : "",
+                       predicted.caps_heartbeats ? " with only a part of the heartbeats" : "",
+                       predicted.ignores_signatures ? " without the cost of signatures" : "");
   }
 
   std::uint64_t tasks_moved() const {
@@ -641,6 +643,10 @@ class HierarchyOutcome final : public Outcome,
       assumed.emplace_back("each task goes to the worker that finishes it first, which this scheduler need not choose");
     if (job.predicted && job.predicted->as<PerformancePredicted>()->ignores_fallback)
       assumed.emplace_back("any worker does the tasks of a vacant role, as with `fallback: generalist`");
+    if (job.predicted && job.predicted->as<PerformancePredicted>()->caps_heartbeats)
+      assumed.emplace_back("heartbeats take at most 40% of a member's time, although they need more");
+    if (job.predicted && job.predicted->as<PerformancePredicted>()->ignores_signatures)
+      assumed.emplace_back("signatures keep no member busy beyond `message_cost`");
     if (job.sold) assumed.emplace_back("a sale takes no time, and finds a free contractor as fast as its seller");
     if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();

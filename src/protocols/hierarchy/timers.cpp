@@ -233,7 +233,9 @@ PredictionLimits prediction_limits(const MemberOptions& options, const Deploymen
           .lead_needs = options.lead_needs,
           .any_worker = any_worker,
           .handling = path.receivers.handling,
-          .heartbeat = options.heartbeat};
+          .heartbeat = options.heartbeat,
+          .sign = path.receivers.sign,
+          .verify = path.receivers.verify};
 }
 
 void derive_timers(MemberOptions& options, const Deployment& deployment, Derivation& derivation) {

@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "core/estimate.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
@@ -94,8 +95,10 @@ class HandlingCosts {
     const double inputs = 2 - static_cast<double>(queued) / static_cast<double>(std::max<std::size_t>(1, tasks));
     per_task_ = std::max(input(subordinates[0]), scaled_time(busiest, inputs));
     intake_ = busiest * static_cast<std::int64_t>(queued);
+    caps_heartbeats_ = heartbeat_load(std::ranges::max(subordinates)) > heartbeat_load_most_;
   }
 
+  bool caps_heartbeats() const { return caps_heartbeats_; }
   /// The time for which the queued orders keep team leaders from their first results.
   Duration intake() const { return intake_; }
   /// For an idle member.
@@ -116,15 +119,19 @@ class HandlingCosts {
 
  private:
   /// In each period, a member handles its subordinates' heartbeats, its timer, and its manager's or the electors'.
+  double heartbeat_load(std::uint32_t subordinates) const {
+    if (limits_.heartbeat == Duration()) return 0;
+    return seconds(limits_.handling) * (subordinates + 3) / seconds(limits_.heartbeat);
+  }
   Duration input(std::uint32_t subordinates) const {
     if (limits_.heartbeat == Duration()) return limits_.handling;
-    const double load = seconds(limits_.handling) * (subordinates + 3) / seconds(limits_.heartbeat);
-    return scaled_time(limits_.handling, 1 / (1 - std::min(load, heartbeat_load_most_)));
+    return scaled_time(limits_.handling, 1 / (1 - std::min(heartbeat_load(subordinates), heartbeat_load_most_)));
   }
   static Duration scaled_time(Duration time, double by) { return std::chrono::duration_cast<Duration>(time * by); }
 
   PredictionLimits limits_;
   double heartbeat_load_most_ = 0;  ///< as a share of a member's time
+  bool caps_heartbeats_ = false;
   Duration per_task_{};
   Duration intake_{};
 };
@@ -182,6 +189,7 @@ class Forecast {
     const std::size_t queued = at_team_leaders_ ? static_cast<std::size_t>(ready) : 0;
     handling_ = {nodes, facts_.limits, tasks_.size(), queued, with_margin};
   }
+  bool caps_heartbeats() const { return handling_.caps_heartbeats(); }
   Duration shortest_task() const { return shortest_task_; }
   /// The largest WorkerWindow::worst_wait per core.
   Duration worst_wait() const { return worst_wait_; }
@@ -474,6 +482,16 @@ bool has_unequal_switching(const std::vector<OrgNode>& nodes) {
          });
 }
 
+/// A worker signs each result and the root verifies it, which a forecast knows only as the planned cost of a message.
+/// The rest matters if the root cannot keep up, or if it adds 2% to a task and can add as much to the job.
+bool signatures_matter(const PredictionFacts& facts, std::size_t tasks, Duration shortest_task, Duration makespan) {
+  constexpr std::int64_t kResolution = 50;
+  const Duration verify = facts.limits.verify > facts.message ? facts.limits.verify : Duration();
+  const Duration each = facts.limits.sign + verify;
+  return repeated(verify, tasks) > makespan ||
+         (each > shortest_task / kResolution && repeated(each, tasks) > makespan / kResolution);
+}
+
 }  // namespace
 
 PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<JobTask>& tasks,
@@ -488,7 +506,9 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
     if (in_roles) forecast.keep_roles(nodes, queue.stated_order);
     if (in_windows) forecast.keep_windows();
     if (with_handling) forecast.keep_handling(nodes, queue.has_deadline);
-    return forecast.run();
+    PerformancePredicted result = forecast.run();
+    result.caps_heartbeats = forecast.caps_heartbeats();
+    return result;
   };
   Forecast plain(tasks, nodes, facts, plan, urgencies, queue);
   PerformancePredicted predicted = plain.run();
@@ -517,7 +537,9 @@ PerformancePredicted predict(Epoch epoch, std::uint64_t job, const std::vector<J
     const Duration delay = handled.makespan - predicted.makespan;
     if (predicted.upper > Duration()) handled.upper = std::max(predicted.upper, handled.makespan + delay);
     if (delay > (queue.has_deadline ? Duration() : predicted.makespan / kWindowResolution)) predicted = handled;
+    predicted.caps_heartbeats = handled.caps_heartbeats;
   }
+  predicted.ignores_signatures = signatures_matter(facts, tasks.size(), plain.shortest_task(), predicted.makespan);
   predicted.other_choices = facts.limits.any_worker;
   predicted.epoch = epoch;
   predicted.job = job;

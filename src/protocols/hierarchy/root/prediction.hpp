@@ -24,6 +24,8 @@ struct PredictionLimits {
   bool any_worker = false;  ///< the scheduler need not choose the worker that finishes first
   Duration handling{};      ///< of each input of a member
   Duration heartbeat{};     ///< 0 if members send none
+  Duration sign{};
+  Duration verify{};
 };
 
 struct PredictionFacts {

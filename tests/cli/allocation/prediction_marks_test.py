@@ -1,0 +1,35 @@
+"""A hierarchy's prediction says what it leaves out."""
+
+import json
+import unittest
+
+from allocation_support import AllocationTest, short_hierarchy
+from support import OK
+
+
+class PredictionMarks(AllocationTest):
+    def marks(self, word, work="1Mf", options=None, handling="0s", **sections):
+        """Whether the results and the summary have the word."""
+        document = short_hierarchy(9, {"structure": "flat", **(options or {})}, {"tasks": 100, "work": work}, {"requests": 1},
+                                   **sections)
+        document["agents"][0]["handling"] = handling
+        predicted = self.run_document(document, "--strict")["outcome"]["hierarchy"]["jobs"][0]["predicted"]
+        summary = self.expect(OK, self.conclave("run", self.write("a.yaml", json.dumps(document)), "--no-trace")).stdout
+        mark = " ".join(summary.split()).split(" predicted")[1].split(")")[0]
+        return [word in predicted.get("assumes", ""), word in mark]
+
+    def test_capped_heartbeats_are_marked(self):
+        """The root handles 11 inputs of 2 ms in each period, which is 40% of 55 ms."""
+        for heartbeat, is_marked in ("54ms", True), ("56ms", False):
+            with self.subTest(heartbeat):
+                self.assertEqual([is_marked] * 2, self.marks("heartbeats", options={"heartbeat": heartbeat}, handling="2ms"))
+
+    def test_signatures_are_marked_where_they_matter(self):
+        for work, crypto, is_marked in (("1Mf", {"verify": "1ms"}, True), ("10Mf", {"sign": "1ms"}, True), ("1Mf", {}, False),
+                                        ("1Gf", {"sign": "1ms", "verify": "2ms"}, False)):
+            with self.subTest(work=work, crypto=crypto):
+                self.assertEqual([is_marked] * 2, self.marks("signatures", work, crypto=crypto))
+
+
+if __name__ == "__main__":
+    unittest.main()
