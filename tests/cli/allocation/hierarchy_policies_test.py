@@ -4,7 +4,7 @@ import json
 import unittest
 
 from allocation_support import AllocationTest, computing_s, latency_s, short_hierarchy
-from support import CHECK_FAILED, OK, USAGE
+from support import CHECK_FAILED, OK, PROJECT, USAGE
 
 ONE_JOB = {"requests": 1}
 STOP = {"on_failure": "stop_job"}
@@ -178,6 +178,16 @@ class StoppedJobs(PolicyTest):
                 self.assertIn("no waiting work has completed since", check(report, "completion")["detail"])
                 self.assertGreater(check(report, "completion")["cases"]["held"], 0)
                 self.run_document({**document, "faults": [crash("member[5]", at)]})
+
+    def test_a_backlog_that_exhausts_its_retries_after_a_fault_fails(self):
+        def completion(retries, jobs, code=OK):
+            settings = [f"--set=agents.member.hierarchy_member.retries={retries}", f"--set=agents.backlog.workload.requests={jobs}"]
+            report = self.run_json(PROJECT / "tests/mutants/hierarchy/hierarchy_lost_sales.yaml", *settings, "--no-trace",
+                                   "--cause-runs=0", code=code)
+            return outcome(report).get("jobs_stopped_by_failure", 0), check(report, "completion")["verdict"]
+        self.assertEqual((3, "fail"), completion(0, 3, CHECK_FAILED))
+        self.assertEqual((2, "pass"), completion(0, 2))
+        self.assertEqual((0, "pass"), completion(1, 3))
 
     def test_a_backlog_may_end_with_ordinary_failures_after_a_crash(self):
         document = short_hierarchy(7, STOP, {"tasks": 1, "work": "100Mf"}, ONE_JOB, faults=[crash("member[6]", "300ms")])
