@@ -12,7 +12,7 @@ namespace conclave {
 
 /// With `staffing: fewest`, a root has chosen its first members, or has added spares to them.
 struct StaffChosen : RecordOf<StaffChosen> {
-  static constexpr std::string_view kName = "staff_chosen";
+  static constexpr std::string_view kName = "hierarchy_staff_chosen";
   std::uint64_t job = 0;        ///< The open job with the latest deadline.
   std::uint32_t members = 0;    ///< This includes the root.
   std::uint32_t available = 0;  ///< The members that have registered.
@@ -29,14 +29,14 @@ struct StaffChosen : RecordOf<StaffChosen> {
 
 /// With `on_failure: stop_job`, a root ends a job because a task has failed, and recalls its other tasks.
 struct JobAbandoned : RecordOf<JobAbandoned> {
-  static constexpr std::string_view kName = "job_abandoned";
+  static constexpr std::string_view kName = "hierarchy_job_abandoned";
   std::uint64_t job = 0;
   static void fields(auto& self, auto& field) { field("job", self.job); }
 };
 
 /// With `worker_loss_limit`, a root counts a suspected worker against the task that it was running.
 struct TaskLostWorker : RecordOf<TaskLostWorker> {
-  static constexpr std::string_view kName = "task_lost_worker";
+  static constexpr std::string_view kName = "hierarchy_task_lost_worker";
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   AgentId worker = kNobody;
