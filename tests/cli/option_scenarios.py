@@ -439,7 +439,7 @@ OF_COMPONENT = {
     "reliable_broadcast": [scenario([group("peer", 4, "bracha", 2)]),
                            with_check(scenario([group("peer", 4, "bracha", 2)], star=NARROW), "reliable_broadcast",
                                       within="200ms")],
-    "catch_up": [consensus(faults=[{"link": "loss", "receivers": "replica[3]", "from": "50ms"}])],
+    "catch_up": [consensus(faults=[{"link": "loss", "receivers": "replica[3]", "from": "5ms"}])],
     "certificates": [consensus("raft", count=5), consensus(count=7), consensus("hotstuff", count=6)],
     **{check: [with_fault(with_twin(delivery(f"exactly_once {layer}", options={"exactly_once": {"confirm": True}},
                                              traffic={"pattern": "all", "requires": "50%"}, count=4), "peer"),

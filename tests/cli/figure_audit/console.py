@@ -52,6 +52,7 @@ PHRASES = {
                 "value of completed tasks <>",  # the scores follow from the routes
                 "<> below the optimum", "<> below"),  # needs a search over all routes, which cbba_test.py does
     "gossip": ("coverage <coverage>", "hops <hops.mean> mean, <hops.most> at most", "<duplicates_per_receipt> duplicates per",
+               "receipts after <latency_ns.mean> mean, <latency_ns.p99> p99",
                *(rf"{share}%: (?:<_time_to_{share}>(?: \(<_reached_{share}> of <messages>\))?|never)"
                  for share in (50, 90, 99, 100))),
     "coded": ("<complete> of <broadcasts> coded", "<byzantine_broadcasts> more by", "<rejections> rejections?",

@@ -72,7 +72,9 @@ def gossip(run):
                 if not overlap(run.down[agent], start.t, 1 + (receipts[agent].t if agent in receipts else horizon))]
         reach.append((sorted(receipts[agent].t - offered for agent in live if agent in receipts), len(live)))
         hops += [receipts[agent].hops for agent in live if agent in receipts]
+    latencies = sorted(delay for delays, _ in reach for delay in delays)
     found = {"messages": len(reach), "coverage": len(hops) / sum(total for _, total in reach),
+             "latency_ns": {"mean": sum(latencies) // len(latencies), "p99": latencies[math.ceil(len(latencies) * 99 / 100) - 1]},
              "hops": {"mean": statistics.fmean(hops), "most": max(hops)},
              "duplicates_per_receipt": len(run.events("gossip_duplicate")) / len(run.events("gossip_received"))}
     for share in (50, 90, 99, 100):
