@@ -44,7 +44,8 @@ class OverTime(CliTest):
     def test_the_last_step_is_short_only_if_the_run_cuts_work_off(self):
         """The last request completes 5 ms after the border at 5.9 s."""
         self.write("steady.yaml", STEADY.replace("after: 2s", "after: 900ms"))
-        for stop_at, length_s, finished_by_s in (("10s", 1, 6.9), ("6001ms", 1, 6.9), ("5902ms", 0.002, None), ("4950ms", 0.05, None)):
+        for stop_at, length_s, finished_by_s in (("10s", 1, 6.9), ("6001ms", 1, 6.9),
+                                                 ("5902ms", 0.002, None), ("4950ms", 0.05, None)):
             with self.subTest(stop_at):
                 requests = self.course("steady.yaml", "--set", f"stop_at={stop_at}", "--set", "checks=[agreement]")["requests"]
                 self.assertEqual((length_s, finished_by_s), (requests["steps"][-1]["length_s"], requests["finished_by_s"]))
