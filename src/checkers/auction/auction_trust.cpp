@@ -31,6 +31,7 @@
 #include "core/group_stack.hpp"
 #include "core/join_text.hpp"
 #include "core/raw_bytes.hpp"
+#include "core/run_end.hpp"
 #include "core/wording.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bidding_shortened.hpp"
@@ -49,6 +50,7 @@ struct WrongPayment {
   std::optional<EventPlace> award;  ///< Absent if the bidder had no award of the task.
   Millionths promised = 0;
   bool is_sent = true;
+  bool is_undecided = false;  ///< It is unsent, but the run has ended before it was overdue.
 };
 
 /// The awards and payments that Byzantine auctioneers send to truthful bidders.
@@ -91,16 +93,28 @@ class SentPayments {
           if (paid.amount == award.amount) award = contract.booked_award;
           if (paid.amount != award.amount) wrong.push_back({contract.sent_payment->at, paid, award.at, award.amount});
         } else if (const auto struck = struck_at(contract, {auctioneer, bidder});
-                   struck && contract.is_withheld(*struck, faults, bidder, end)) {
-          wrong.push_back({*struck, paid, award.at, award.amount, false});
+                   struck && contract.lacks_excuse(*struck, faults, bidder, end)) {
+          const bool is_undecided = !contract.is_dropped && end - struck->time < kRetransmissionWait;
+          wrong.push_back({*struck, paid, award.at, award.amount, false, is_undecided});
         }
       }
     }
     return wrong;
   }
 
+  /// True if a user's behaviour may be holding a payment that it sends later.
+  bool may_be_held() const {
+    for (const auto& [name, by_bidder] : contracts_) {
+      const AgentId auctioneer = std::get<AgentId>(name);
+      if (!has_users_behaviour(auctioneer)) continue;
+      for (const auto& [bidder, contract] : by_bidder)
+        if (!contract.sent_payment && !contract.is_excused && struck_at(contract, {auctioneer, bidder})) return true;
+    }
+    return false;
+  }
+
  private:
-  /// The time that a layer gets to send a payment again.
+  /// The time that a layer or a behaviour gets to send a payment after all.
   static constexpr Duration kRetransmissionWait = std::chrono::seconds(1);
 
   struct Sum {
@@ -117,10 +131,9 @@ class SentPayments {
     bool is_dropped = false;             ///< The behaviour dropped the payment itself, so no layer has a copy.
     bool is_excused = false;             ///< A delay or a benign fault acted in the step of the payment.
 
-    bool is_withheld(const EventPlace& at, const FaultTimeline& faults, AgentId bidder, Time end) const {
+    bool lacks_excuse(const EventPlace& at, const FaultTimeline& faults, AgentId bidder, Time end) const {
       const TimeWindow since{at.time, end};
-      return is_dropped || (!is_excused && end - at.time >= kRetransmissionWait && !faults.was_down(at.agent, since) &&
-                            !faults.was_down(bidder, since));
+      return is_dropped || (!is_excused && !faults.was_down(at.agent, since) && !faults.was_down(bidder, since));
     }
   };
   using TaskName = std::tuple<AgentId, std::uint64_t, std::uint64_t>;  ///< The auctioneer, the auction and the task.
@@ -131,14 +144,17 @@ class SentPayments {
     return behaviour && !behaviour->built_in && !behaviour->benign;
   }
 
+  bool has_users_behaviour(AgentId id) const {
+    return std::ranges::any_of(roster_.planned_faults(id), is_users_behaviour, &PlannedFault::behaviour);
+  }
+
   /// When a behaviour has acted on an unsent payment, by its own record or by elimination.
   std::optional<EventPlace> struck_at(const Contract& contract, const Parties& parties) const {
     if (contract.struck || !contract.booked_payment) return contract.struck;
     const Group& group = roster_.group_of(parties.first);
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     if (!protocol || !protocol->built_in) return std::nullopt;  // a user's auctioneer may pay in another way
-    if (std::ranges::none_of(roster_.planned_faults(parties.first), is_users_behaviour, &PlannedFault::behaviour))
-      return std::nullopt;
+    if (!has_users_behaviour(parties.first)) return std::nullopt;
     const EventPlace& booked = contract.booked_payment->at;
     const bool is_overtaken = last_sent_award_.contains(parties) && last_sent_award_.at(parties) > booked.time;
     const bool may_be_discarded = last_discarded_.contains(parties) && last_discarded_.at(parties) >= booked.time;
@@ -205,7 +221,7 @@ class SentPayments {
   std::map<Parties, Time> last_discarded_;   ///< When a layer last gave up a message that it had never sent.
 };
 
-class AuctionTrust final : public Checker {
+class AuctionTrust final : public Checker, public TimeDemand {
  public:
   AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts), sent_(facts) {}
 
@@ -242,10 +258,22 @@ class AuctionTrust final : public Checker {
     while (!ended_.empty() && ended_.begin()->first < event.time) settle(ended_.extract(ended_.begin()).value().second);
   }
 
+  bool needs_time(Time) const override { return sent_.may_be_held(); }
+  Advisories advisories() const override { return advisories_; }
+
   Verdict conclude(const RunEnd& run_end) override {
     for (const auto& [name, auction] : open_.all()) judge(name, auction);
     for (const WrongPayment& payment : wrong_payments_) report(payment);
-    for (const WrongPayment& payment : sent_.wrong_payments(faults_, run_end.at)) report(payment);
+    std::uint64_t undecided = 0;
+    for (const WrongPayment& payment : sent_.wrong_payments(faults_, run_end.at)) {
+      if (!payment.is_undecided) report(payment);
+      undecided += payment.is_undecided;
+    }
+    if (undecided > 0)
+      advisories_.warn("unjudged_cases",
+           fmt::format("the run ended too early to judge {} that a Byzantine auctioneer had not sent",
+                       counted(undecided, "payment")),
+           {{"cases", undecided}});
     if (violation_) {
       Verdict verdict = violation_.verdict(judged_);
       for (const auto& [auctioneer, harm] : harms_) verdict.detail += "; in all, " + text_of(auctioneer, harm);
@@ -354,7 +382,7 @@ class AuctionTrust final : public Checker {
   }
 
   void report(const WrongPayment& payment) {
-    const auto& [said, paid, award, promised, is_sent] = payment;
+    const auto& [said, paid, award, promised, is_sent, is_undecided] = payment;
     Harm& harm = harms_[said.agent];
     harm.payments++;
     harm.bidders.insert(paid.bidder);
@@ -458,6 +486,7 @@ class AuctionTrust final : public Checker {
   const Roster& roster_;
   FaultTimeline faults_;
   SentPayments sent_;
+  Advisories advisories_;
   OpenAuctions open_;
   std::map<AuctionName, std::set<AgentId>> declined_;
   std::set<std::pair<Time, AuctionName>> ended_;                        ///< of truthful auctioneers, by deadline

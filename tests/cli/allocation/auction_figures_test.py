@@ -24,6 +24,15 @@ import conclave
 class Keep(conclave.Behaviour):
     def on_send(self, receivers, message):
         pass
+
+@conclave.behaviour("pay_late")
+class PayLate(conclave.Behaviour):
+    def on_send(self, receivers, message):
+        self.kept = receivers, message
+        self.set_timer(1, 5)
+
+    def on_timer(self, key):
+        self.multicast(*self.kept)
 """
 
 
@@ -83,6 +92,19 @@ class AuctionFigures(CliTest):
                 detail = self.sent(f"behaviour: keep, {PAYMENTS}, until: {until}", layers=layers, code=code,
                                    more="python: [keep.py]")
                 self.assertEqual(code == CHECK_FAILED, "sent no payment to bidder[0]" in detail)
+
+    def one_payment(self, behaviour, *arguments, code=OK):
+        self.write("keep.py", KEEP)
+        scenario = MARKET % ("mechanism: second_price", "requests: 1", "count: 2", f"{{ behaviour: {behaviour}, {PAYMENTS} }}")
+        report = self.run_json(self.write("s.yaml", scenario + "python: [keep.py]\n"), "--cause-runs=0", *arguments, code=code)
+        return [each["values"] for each in report["advisories"] if each["kind"] == "unjudged_cases"]
+
+    def test_a_derived_end_waits_for_a_payment_that_a_python_behaviour_may_hold(self):
+        self.assertEqual([], self.one_payment("pay_late"))
+        self.assertEqual([], self.one_payment("keep", code=CHECK_FAILED))
+
+    def test_a_payment_that_is_unsent_but_not_overdue_gives_a_warning(self):
+        self.assertEqual([{"cases": 1, "check": "auction_trust"}], self.one_payment("keep", "--set", "stop_at=1s"))
 
     def test_the_amounts_that_are_sent_must_agree_with_each_other_and_with_the_books(self):
         for fields, amounts in (("payment", r"20 .* said 20\.000001"), ("amount", r"20\.000001 .* said 20;"),
