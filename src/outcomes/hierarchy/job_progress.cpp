@@ -115,7 +115,7 @@ JobProgress::Deadlines JobProgress::deadlines(Time end, TimeWindow period) const
     if (unit.state == WorkState::cancelled && unit.ended <= due) continue;
     all.jobs++;
     const bool is_late = unit.state == WorkState::expired || std::min(unit.ended, end) > due;
-    all.late_beside_spares += is_late && job.began_beside_spares;
+    all.late_beside_spares += is_late && job.began_after_withholding;
     if (unit.state != WorkState::completed || unit.ended > due) continue;
     all.met++;
     all.met_in_period += period.from <= unit.ended && unit.ended <= period.until;
@@ -182,7 +182,8 @@ void JobProgress::note_job_event(const Event& event) {
     if (job == jobs_.end()) return;
     if (!job->second.began && !job->second.finished) open_jobs_most_ = std::max(open_jobs_most_, ++open_jobs_);
     job->second.began = event.time, job->second.predicted = predicted->makespan;
-    job->second.began_beside_spares |= policies_.withholds_spares();
+    has_withheld_spares_ |= policies_.withholds_spares();
+    job->second.began_after_withholding = has_withheld_spares_;
   } else if (const auto* finished = record.as<JobFinished>()) {
     const auto job = jobs_.find(finished->job);
     if (job == jobs_.end() || job->second.finished) return;

@@ -57,9 +57,9 @@ class JobProgress {
     std::map<std::uint32_t, std::size_t> positions{};  ///< in `tasks`, by the number of a created task or attempt
     std::optional<Time> began{};
     Duration predicted{};
-    bool finished = false;  ///< at a root
-    bool accepted = false;  ///< or stopped by its owner
-    bool began_beside_spares = false;
+    bool finished = false;                 ///< at a root
+    bool accepted = false;                 ///< or stopped by its owner
+    bool began_after_withholding = false;  ///< It can inherit a backlog from the time when spares were kept back.
     std::optional<Duration> deadline{};
     std::uint64_t failed = 0;  ///< tasks, in the accepted report
   };
@@ -104,6 +104,7 @@ class JobProgress {
   std::uint64_t results_lost_ = 0;
   std::uint64_t open_jobs_ = 0;  ///< that a root has begun and not finished
   std::uint64_t open_jobs_most_ = 0;
+  bool has_withheld_spares_ = false;
   std::uint64_t passed_over_ = 0;  ///< expired jobs whose open tasks were all overtaken
   Time newest_completed_;          ///< the latest offer of a job that has completed
   bool designed_ = false;

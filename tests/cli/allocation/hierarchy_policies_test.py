@@ -135,6 +135,14 @@ class Staffing(PolicyTest):
                 self.assertEqual(met, outcome(report)["deadlines"]["met"])
                 self.assertEqual(values, [note["values"] for note in notes(report, "late_despite_spares")])
 
+    def test_the_note_counts_a_job_that_inherits_a_backlog_after_the_last_spare_has_joined(self):
+        document = self.staffed("6s", 8, {"tasks": 12, "layers": 2, "work": "500Mf"}, {"structure": "tree"},
+                                {"requests": 10, "every": "300ms", "arrivals": "poisson"})
+        document["agents"][1]["job_owner"]["expire"] = False
+        report = self.run_document(document | {"seed": 20})
+        late = 10 - outcome(report)["deadlines"]["met"]
+        self.assertEqual([{"jobs": late}], [note["values"] for note in notes(report, "late_despite_spares")])
+
     def test_unsound_combinations_are_refused_with_the_reason(self):
         for document, reason in ((self.staffed(None), "needs a deadline"),
                                  (self.staffed(options={"data": "direct"}), "share the workers' links"),
