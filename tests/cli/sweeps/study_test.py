@@ -300,7 +300,7 @@ class Figures(Study):
                        set={"agents.a.workload.requests": 50})
             said = self.conclave("sweep", "status", "sweep.yaml").stdout
             self.assertEqual(metric != "offered", "incomplete: a run has" in said)
-            self.assertEqual(shown, "hollow: work left undone" in self.figure().itertext())
+            self.assertEqual(shown, "hollow: incomplete" in self.figure().itertext())
 
     def test_plan_rejects_what_report_would(self) -> None:
         metrics = {**SERIES, **DELAY, "all": "performance.latency_histogram"}

@@ -21,7 +21,7 @@ const DASHES = ["none", "6 2.5", "1.5 2", "7 2 1.5 2", "3.5 3.5", "11 2.5", "6 2
 const SIGNS = [
   ["saturated", "saturated", "m-7 0a7 7 0 1 0 14 0a7 7 0 1 0-14 0z"],
   ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"]];
-const HOLLOW = ["incomplete", "hollow: work left undone", MARKERS[0]];
+const HOLLOW = ["incomplete", "hollow: incomplete", MARKERS[0]];
 const TARGET_PEN = { fill: "none", "stroke-width": 1, "stroke-dasharray": "9 3" };
 
 export const PAGE_COLOURS = {
