@@ -3,7 +3,7 @@
 #   Conclave::Library    everything except the command line, for programs that have their own `main`
 #   Conclave::Conclave   the same with the command line and `main`; conclave_program() links it
 
-# The installed headers, by their installed paths. Every other header is private. A listed header stays in all later releases.
+# The public headers, by their installed paths. A listed header stays in all later releases.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/public_headers.txt INSTALLED_PATHS)
 set(PUBLIC_HEADERS "")
@@ -13,6 +13,11 @@ foreach(header ${INSTALLED_PATHS})
   endif()
   list(APPEND PUBLIC_HEADERS ${header})
 endforeach()
+# The private parts of installed classes. They are installed too, but any release may change them.
+file(GLOB_RECURSE DETAIL_HEADERS RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/protocols/*.hpp
+     ${PROJECT_SOURCE_DIR}/src/checkers/*.hpp)
+list(FILTER DETAIL_HEADERS INCLUDE REGEX "/detail/")
+list(APPEND PUBLIC_HEADERS ${DETAIL_HEADERS})
 list(TRANSFORM PUBLIC_HEADERS PREPEND ${PROJECT_SOURCE_DIR}/src/ OUTPUT_VARIABLE HEADER_FILES)
 set(HEADERS_FIT ${PROJECT_BINARY_DIR}/headers_fit)
 add_custom_command(

@@ -47,7 +47,10 @@ TEST_CASE("tidy: every header is included by something") {
 
 TEST_CASE("tidy: installed headers include only installed headers") {
   const std::vector<std::string> listed = lines_of(read(root() / "src/cmake/public_headers.txt"));
-  const auto installed = [&](const std::string& path) { return std::ranges::find(listed, path) != listed.end(); };
+  const auto installed = [&](const std::string& path) {
+    return std::ranges::find(listed, path) != listed.end() ||
+           (path.find("/detail/") != std::string::npos && path.ends_with(".hpp"));
+  };
   REQUIRE(installed("core/protocol.hpp"));
   for (const Source& file : tree()) {
     const std::string_view folder = file.path.starts_with("src/compat/") ? "src/compat/" : "src/";
