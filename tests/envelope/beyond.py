@@ -15,6 +15,7 @@ import judge
 import sustained
 from degraded import PROTOCOLS
 from draft import Json
+from program import Program
 
 CHECKS = ["agreement", "validity", "integrity", "total_order", "belief", "durability", "progress"]
 
@@ -61,7 +62,7 @@ class BeyondTrial(sustained.Trial):
             "edition": 2, "title": self.title, "seed": seed, "platform": {"star": {"hosts": replicas + 2, "latency": "5ms"}},
             "agents": [group, client], "faults": draw_faults(stream, replicas, has_disk), "stop_at": "12s", "checks": CHECKS}}
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         with tempfile.TemporaryDirectory() as folder:
             problem, _ = judge.simulate(program, pathlib.Path(folder), self.scenarios["beyond"])
         yield "verdict", problem or None

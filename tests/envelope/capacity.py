@@ -16,6 +16,7 @@ import judge
 import sustained
 from capacity_systems import BANDWIDTH, SYSTEMS
 from draft import Json
+from program import Program
 from sustained_systems import duration_of
 
 # The one-way delay between two hosts in seconds, and the number of clients.
@@ -38,7 +39,7 @@ class Trial(sustained.Trial):
         self.title = (f"{subject.title}, {subject.users['count']} clients, delay {self.delay * 1000:g} ms, "
                       f"capacity {subject.capacity():.3g}/s")
 
-    def offer(self, program: pathlib.Path, name: str, load: float, duration: float, is_cold: bool = False,
+    def offer(self, program: Program, name: str, load: float, duration: float, is_cold: bool = False,
               **sections: object) -> Json:
         subject = self.subject
         workload = {"rate": f"{load * subject.capacity():.4f}/s", "arrivals": "poisson", "start": f"{0 if is_cold else START}s",
@@ -60,7 +61,7 @@ class Trial(sustained.Trial):
         median, bound = report["performance"]["latency_ns"]["p50"] / 1e9, 2 * self.subject.unqueued / (1 - load) + allowance
         return f"the median latency is {median:.3g} s, and its bound {bound:.3g} s" if median > bound else None
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         subject, kind, duration = self.subject, self.subject.kind, self.subject.duration
         half = self.offer(program, "half", 0.5, duration / 3)
         yield "carries", unfinished(half, kind) or self.slow(half, 0.5)

@@ -19,6 +19,7 @@ import families
 import judge
 from draft import Case, Json
 from envelope import keep, positive, scenario_name
+from program import Program, parse_with_program
 
 TIMERS = {"timeout"}  # the generators leave all others to the derivation
 
@@ -54,7 +55,7 @@ def has_unserved_work(report: Json, halted_ns: int) -> bool:
     return any(count["open"] or (is_active and count["completed"] < count["offered"]) for count in report["work"].values())
 
 
-def problems_of(program: pathlib.Path, folder: pathlib.Path, case: Case) -> Iterator[str]:
+def problems_of(program: Program, folder: pathlib.Path, case: Case) -> Iterator[str]:
     problem, report = judge.simulate(program, folder, case.scenario)
     if problem:
         yield problem
@@ -73,13 +74,12 @@ def problems_of(program: pathlib.Path, folder: pathlib.Path, case: Case) -> Iter
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
     parser.add_argument("--count", type=positive, default=500, help="scenarios in total, from the families in turn")
     parser.add_argument("--first", type=positive, default=1, metavar="SEED", help="first seed of each family")
     parser.add_argument("--only", nargs="+", type=scenario_name, metavar="FAMILY:SEED", help="reproduce these scenarios")
     parser.add_argument("--keep", type=pathlib.Path, metavar="DIR", help="save the failing scenarios as DIR/FAMILY_SEED.yaml")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
-    return parser.parse_args()
+    return parse_with_program(parser)
 
 
 def main() -> int:
@@ -91,7 +91,7 @@ def main() -> int:
         case = with_defaults(families.generate(*name))
         with tempfile.TemporaryDirectory() as folder:
             judge.write_files(pathlib.Path(folder), case)
-            problems = list(problems_of(arguments.program.resolve(), pathlib.Path(folder), case))
+            problems = list(problems_of(arguments.program, pathlib.Path(folder), case))
         if problems:
             print("\n    ".join([f"FAIL {case.name}  {case.scenario['title']}", *problems]), flush=True)
         if problems and arguments.keep:

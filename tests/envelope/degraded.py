@@ -6,7 +6,6 @@ arrivals at 30% to 75% of the capacity that the fault leaves. Each scenario runs
 """
 
 import math
-import pathlib
 import random
 import sys
 from typing import Iterator, NamedTuple, Optional
@@ -14,6 +13,7 @@ from typing import Iterator, NamedTuple, Optional
 import laws
 import sustained
 from draft import Json
+from program import Program
 from sustained_systems import Conditions, System, duration_of, poisson
 
 DURATION = 40
@@ -90,7 +90,7 @@ class DegradedTrial(sustained.Trial):
         start = {"at": duration_of(self.outage.start)} if self.given.fault in ("crash", "silent") else {}
         return {"behaviour": self.given.fault, "agents": self.victim, **start}
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         calm = self.run(program, "calm", [], self.patience)
         undone, unstable = laws.done(calm), laws.stable(self.system, calm)
         yield "done", undone and f"without a fault, {undone}"

@@ -1,6 +1,6 @@
 """Requires that a derived end and a generous `stop_at` agree in verdict and completed work, for every kind of workload.
 
-    ends.py PROGRAM [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
+    ends.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
 Consecutive seeds take the kinds of workload in turn. README.md states the law.
 """
@@ -8,12 +8,12 @@ Consecutive seeds take the kinds of workload in turn. README.md states the law.
 import argparse
 import concurrent.futures
 import json
-import os
 import pathlib
 import random
-import subprocess
 import sys
 import tempfile
+
+from program import parse_with_program
 
 ARRIVALS = "time\n100ms\n200ms\n200ms\n1500ms\n3s\n3100ms\n"
 OPEN_LOOPS = {
@@ -89,8 +89,7 @@ def draw_scenario(seed):
 
 def simulate(program, file, scenario):
     file.write_text(json.dumps(scenario))
-    command = [program, "run", file, "--json", "--no-trace", "--threads=1", "--cause-runs=0", "--out", file.with_suffix("")]
-    done = subprocess.run(command, capture_output=True, text=True)
+    done = program.run([file, "--no-trace", "--threads=1", "--cause-runs=0", "--out", file.with_suffix("")])
     if done.returncode not in (0, 1):
         raise RuntimeError(done.stderr.strip().partition("\n")[0])
     return json.loads(done.stdout)
@@ -122,12 +121,11 @@ def holds(program, root, seed):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=600)
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--keep", help="write the generated files to this folder")
-    options = parser.parse_args()
+    options = parse_with_program(parser)
     seeds = range(options.first, options.first + options.count)
     with tempfile.TemporaryDirectory() as temporary, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         root = pathlib.Path(options.keep or temporary)

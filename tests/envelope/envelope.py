@@ -18,6 +18,7 @@ import sys
 import families
 import judge
 import totals
+from program import parse_with_program
 
 
 def scenario_name(text: str) -> tuple[str, int]:
@@ -35,7 +36,6 @@ def positive(text: str) -> int:
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
     parser.add_argument("--count", type=positive, default=350, help="scenarios in total, from the families in turn")
     parser.add_argument("--first", type=positive, default=1, metavar="SEED", help="first seed of each family")
     parser.add_argument("--family", action="append", choices=families.FAMILIES, help="run only this family; may be repeated")
@@ -49,10 +49,7 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--editions", type=positive, default=25, metavar="N",
                         help="require equal results in both editions for every Nth seed (default: 25)")
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
-    arguments = parser.parse_args()
-    if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
-        parser.error(f"`{arguments.program}` is not an executable file")
-    return arguments
+    return parse_with_program(parser)
 
 
 def keep(folder: pathlib.Path, result: judge.Result) -> None:
@@ -66,14 +63,13 @@ def main() -> int:
     arguments = parse_arguments()
     chosen = arguments.family or list(families.FAMILIES)
     names = arguments.only or [(chosen[i % len(chosen)], arguments.first + i // len(chosen)) for i in range(arguments.count)]
-    program = arguments.program.resolve()
     passed: collections.Counter[str] = collections.Counter()
     failed = 0
     measured = totals.Totals()
     pool = concurrent.futures.ThreadPoolExecutor(arguments.jobs)
 
     def run(name: tuple[str, int]) -> judge.Result:
-        return judge.run(program, families.generate(*name), both_editions=name[1] % arguments.editions == 0)
+        return judge.run(arguments.program, families.generate(*name), both_editions=name[1] % arguments.editions == 0)
 
     try:
         for (family, _), result in zip(names, pool.map(run, names)):

@@ -10,6 +10,7 @@ import os
 import pathlib
 import re
 import subprocess
+import tempfile
 import unittest
 
 import families
@@ -17,8 +18,9 @@ import judge
 import totals
 from draft import Case, microseconds
 from networks import NETWORKS
+from program import Program
 
-PROGRAM = pathlib.Path(os.environ["CONCLAVE"]).resolve()
+PROGRAM = Program(pathlib.Path(os.environ["CONCLAVE"]).resolve())
 CASES = [families.generate(family, seed) for family in families.FAMILIES for seed in range(1, 201)]
 FEATURES = frozenset().union(*(case.features for case in CASES))
 
@@ -30,12 +32,12 @@ def fault_free_pbft() -> Case:
 
 class GeneratorTest(unittest.TestCase):
     def test_every_protocol_layer_and_mechanism_is_generated_or_excluded(self) -> None:
-        listing = json.loads(subprocess.run([PROGRAM, "list", "--json"], capture_output=True, check=True).stdout)
+        listing = json.loads(subprocess.run([PROGRAM.path, "list", "--json"], capture_output=True, check=True).stdout)
         names = {entry["name"] for entry in listing if entry["kind"] in ("protocol", "layer", "mechanism")}
         self.assertEqual(names - FEATURES, set(families.EXCLUDED), "add it to a file in tests/envelope/families/")
 
     def test_every_consensus_protocol_is_put_under_load(self) -> None:
-        listing = json.loads(subprocess.run([PROGRAM, "explain", "consensus", "--json"], capture_output=True, check=True).stdout)
+        listing = json.loads(subprocess.check_output([PROGRAM.path, "explain", "consensus", "--json"]))
         protocols = {entry["name"] for entry in listing if entry["kind"] == "protocol" and "quorum" in entry["traits"]}
         self.assertEqual(protocols, set(families.load.INPUTS))
 
@@ -113,6 +115,17 @@ class GeneratorTest(unittest.TestCase):
         longer = {**case.scenario, "stop_at": "200s", "checks": ["tree"]}
         result = judge.run(PROGRAM, dataclasses.replace(case, files=slower, scenario=longer))
         self.assertRegex(result.problems[0], "^a job took .* limit")
+
+    def test_another_program_must_give_the_same_results(self) -> None:
+        case = fault_free_pbft()
+        self.assertEqual([], judge.run(Program(PROGRAM.path, against=PROGRAM.path), case).problems)
+        with tempfile.TemporaryDirectory() as folder:
+            other = pathlib.Path(folder, "conclave")
+            for filter_, difference in (('.fingerprint = "0"', '`fingerprint` is "\\w+" instead of "0"'),
+                                        (".checks[0].judged = -1", r"`checks\[0\].judged` is .* instead of -1")):
+                other.write_text(f"#!/bin/sh\n'{PROGRAM.path}' \"$@\" | jq '{filter_}'\n")
+                other.chmod(0o755)
+                self.assertRegex(judge.run(Program(PROGRAM.path, against=other), case).problems[0], difference)
 
     def test_a_growth_of_25_percent_fails(self) -> None:
         def differences(measured: int) -> list[str]:

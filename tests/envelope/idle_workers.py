@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Generates hierarchies with roles, direct data, late members and crashes, and requires that no worker idles beside work.
 
-    idle_workers.py PROGRAM [--first SEED] [--count N] [--seeds SEED...] [--members MOST] [--keep DIR]
+    idle_workers.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--seeds SEED...] [--members MOST] [--keep DIR]
 
   done    Every check passes, and the job completes.
   busy    No worker is idle for more than IDLE_BEATS heartbeats while a task waits that it could run. The time in which a
@@ -18,10 +18,11 @@ import json
 import math
 import pathlib
 import random
-import subprocess
 import sys
 import tempfile
 from typing import Any, NamedTuple, Optional
+
+from program import Program, parse_with_program
 
 Json = dict[str, Any]
 HEARTBEAT = 0.1  # seconds, as are all times here
@@ -181,11 +182,10 @@ def graham(history: History) -> Optional[str]:
     return None if history.end <= bound else f"the job ends at {history.end:.2f} s, and the bound is {bound:.2f} s"
 
 
-def judge(program: str, case: Case, folder: pathlib.Path) -> Optional[str]:
+def judge(program: Program, case: Case, folder: pathlib.Path) -> Optional[str]:
     file = folder / "scenario.yaml"
     file.write_text(json.dumps(case.scenario))
-    command = [program, "run", str(file), "--json", "--trace", "--tables", "--cause-runs", "0", "--out", str(folder / "run")]
-    finished = subprocess.run(command, capture_output=True, text=True, check=False)
+    finished = program.run([file, "--trace", "--tables", "--cause-runs", "0", "--out", folder / "run"])
     if finished.returncode not in (0, 1):
         return f"done: exit code {finished.returncode}: {finished.stderr.strip()[:300]}"
     report = json.loads(finished.stdout)
@@ -197,13 +197,12 @@ def judge(program: str, case: Case, folder: pathlib.Path) -> Optional[str]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program")
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=300)
     parser.add_argument("--seeds", type=int, nargs="+", help="these seeds instead of a range")
     parser.add_argument("--members", type=int, default=60, help="the largest number of members")
     parser.add_argument("--keep", type=pathlib.Path, help="a folder for the scenarios that break a law")
-    options = parser.parse_args()
+    options = parse_with_program(parser)
     broken = 0
     seeds = options.seeds or range(options.first, options.first + options.count)
     for seed in seeds:

@@ -4,10 +4,10 @@ import dataclasses
 import json
 import pathlib
 import signal
-import subprocess
 import tempfile
 
 from draft import Case, Json, microseconds
+from program import Program
 
 CPU_SECONDS = 60  # far above the slowest correct run; it stops a retransmission storm
 IDLE_MICROSECONDS = 90_000_000  # more than the quiet period of `stop_early` after faults
@@ -37,12 +37,11 @@ def write_files(folder: pathlib.Path, case: Case) -> None:
         (folder / name).write_text(text, encoding="utf-8")
 
 
-def simulate(program: pathlib.Path, folder: pathlib.Path, scenario: Json, *options: str) -> tuple[str, Json]:
+def simulate(program: Program, folder: pathlib.Path, scenario: Json, *options: str) -> tuple[str, Json]:
     """Returns why the run gave no result, or else an empty text and its report. The run folder is `results`."""
     (folder / "scenario.yaml").write_text(json.dumps(scenario), encoding="utf-8")
-    command = ["prlimit", f"--cpu={CPU_SECONDS}", str(program), "run", "scenario.yaml", "--json", "--no-trace",
-               "--cause-runs=0", "--threads", "1", "--out", "results", *options]
-    finished = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+    finished = program.run(["scenario.yaml", "--no-trace", "--cause-runs=0", "--threads", "1", "--out", "results", *options],
+                           launcher=["prlimit", f"--cpu={CPU_SECONDS}"], cwd=folder)
     if finished.returncode == -signal.SIGKILL:
         return f"killed; the limit is {CPU_SECONDS} CPU seconds", {}
     if finished.returncode not in (0, 1):
@@ -56,7 +55,7 @@ def same_in_all_editions(report: Json) -> Json:
     return {"checks": checks, **{key: report.get(key) for key in ("work", "work_timing", "over_time")}}
 
 
-def edition_differences(program: pathlib.Path, folder: pathlib.Path, case: Case) -> list[str]:
+def edition_differences(program: Program, folder: pathlib.Path, case: Case) -> list[str]:
     """Runs the case with each edition's own signatures, and with enough time to end early."""
     crypto = {key: value for key, value in case.scenario["crypto"].items() if key != "signatures"}
     stop_at = f"{microseconds(case.scenario['stop_at']) + IDLE_MICROSECONDS}us"
@@ -70,7 +69,7 @@ def edition_differences(program: pathlib.Path, folder: pathlib.Path, case: Case)
     return [f"edition 2 changes `{key}`: {second[key]} instead of {first[key]}" for key in first if second[key] != first[key]]
 
 
-def run(program: pathlib.Path, case: Case, both_editions: bool = False) -> Result:
+def run(program: Program, case: Case, both_editions: bool = False) -> Result:
     with tempfile.TemporaryDirectory() as folder:
         write_files(pathlib.Path(folder), case)
         problem, report = simulate(program, pathlib.Path(folder), case.scenario)

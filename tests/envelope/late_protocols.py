@@ -1,6 +1,6 @@
 """Generates small Python protocols that act after their offered work has ended, and compares their runs in both editions.
 
-    late_protocols.py PROGRAM [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
+    late_protocols.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 """
 
 import argparse
@@ -9,10 +9,11 @@ import json
 import os
 import pathlib
 import random
-import subprocess
 import sys
 import tempfile
 import textwrap
+
+from program import parse_with_program
 
 SOURCE = """\
 import asyncio
@@ -170,8 +171,8 @@ def generate(seed):
 
 
 def run(program, folder, edition):
-    done = subprocess.run([program, "run", "shop.yaml", "--json", "--no-trace", "--cause-runs=0", f"--set=edition={edition}"],
-                          cwd=folder, capture_output=True, text=True, env={"CONCLAVE_PYTHON": sys.executable, **os.environ})
+    done = program.run(["shop.yaml", "--no-trace", "--cause-runs=0", f"--set=edition={edition}"],
+                       cwd=folder, env={"CONCLAVE_PYTHON": sys.executable, **os.environ})
     if done.returncode not in (0, 1):
         raise RuntimeError(f"{folder.name}: {done.stderr}")
     return json.loads(done.stdout)
@@ -193,12 +194,11 @@ def compare(program, root, seed):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=500)
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--keep", help="write the generated files to this folder")
-    options = parser.parse_args()
+    options = parse_with_program(parser)
     with tempfile.TemporaryDirectory() as temporary, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         root = pathlib.Path(options.keep or temporary)
         results = pool.map(lambda seed: compare(options.program, root, seed), range(options.first, options.first + options.count))

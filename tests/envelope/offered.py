@@ -16,6 +16,7 @@ import judge
 import sustained
 from degraded import PROTOCOLS
 from draft import Json
+from program import Program
 
 CLIENT_COUNTS = (1, 100, 1000)
 SECONDS = 5
@@ -31,7 +32,7 @@ class OfferTrial(sustained.Trial):
         self.faults: list[Json] = [{"link": "loss", "probability": f"{loss}%"}, {**stop, "at": f"{stream.randint(500, 2000)}ms"}]
         self.title = f"{self.rate} per second, {loss}% loss, {stop['behaviour']} of {stop['agents']}"
 
-    def requests(self, program: pathlib.Path, clients: int) -> list[dict[str, str]]:
+    def requests(self, program: Program, clients: int) -> list[dict[str, str]]:
         scenario = self.scenarios[f"{clients}_clients"] = {
             "edition": 2, "title": self.title, "seed": self.seed, "platform": {"star": {"hosts": 4 + clients, "latency": "5ms"}},
             "agents": [{"group": "replica", "count": 4, "stack": [self.family]},
@@ -45,7 +46,7 @@ class OfferTrial(sustained.Trial):
             with open(pathlib.Path(folder, "results/work_units.csv"), encoding="utf-8") as table:
                 return [row for row in csv.DictReader(table) if row["kind"] == "requests"]
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         expected = [number * round(1e9 / self.rate) for number in range(SECONDS * self.rate)]
         for clients in CLIENT_COUNTS:
             requests = self.requests(program, clients)

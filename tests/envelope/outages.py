@@ -10,7 +10,6 @@
 """
 
 import math
-import pathlib
 import random
 import sys
 from typing import Iterator, NamedTuple, Optional
@@ -19,6 +18,7 @@ import laws
 import sustained
 from degraded import PROTOCOLS
 from draft import Json
+from program import Program
 from sustained_systems import FAMILIES, LOSS, Conditions, duration_of
 
 PATTERNS = ("heavy", "overlap", "rolling", "flapping", "outage", "upgrade")
@@ -101,7 +101,7 @@ class OutageTrial(sustained.Trial):
             return silence + self.system.timeout * (3 if fault.kind == "crash" else 1)
         return [(fault.start, fault.start + length(fault)) for fault in self.faults]
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         system, given = self.system, self.given
         calm = self.run(program, "calm", [], self.patience)
         undone, unstable = laws.done(calm), laws.stable(system, calm)

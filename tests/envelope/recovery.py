@@ -6,7 +6,6 @@ to `--largest`, a LAN or WAN, TCP, 1% loss, deadlines, and a load of 30% to 60%.
 """
 
 import dataclasses
-import pathlib
 import random
 import sys
 from typing import Iterator, Optional
@@ -14,6 +13,7 @@ from typing import Iterator, Optional
 import laws
 import sustained
 from draft import Json
+from program import Program
 from recovery_systems import FAMILIES
 from sustained_systems import LOSS, Conditions, duration_of
 
@@ -100,7 +100,7 @@ class RecoveryTrial(sustained.Trial):
                 "faults": [{"link": "loss", "probability": f"{LOSS:.0%}"}] * self.lossy + self.faults * disturbed,
                 "stop_at": duration_of(duration + 3 * served.unqueued + 2 * served.timeout), "checks": served.checks}
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         self.scenarios = {"calm": self.scenario(False), "disturbed": self.scenario(True)}
         calm, run = (sustained.execute(program, scenario, self.served.kind) for scenario in self.scenarios.values())
         calm = dataclasses.replace(calm, units=[unit for unit in calm.units if unit.offered > self.recovered + self.calm_lag])

@@ -5,7 +5,6 @@ The seeds take Raft and Tendermint in turn. A seed chooses a LAN or WAN, disks, 
 change or two, and a fault that begins near a change. The first members shut down before the workload ends.
 """
 
-import pathlib
 import random
 import sys
 from typing import Iterator, Optional
@@ -14,6 +13,7 @@ import laws
 import sustained
 from degraded import BYZANTINE
 from draft import Json
+from program import Program
 from sustained_systems import LOSS, Conditions, System, duration_of, poisson
 
 PROTOCOLS = ("raft", "tendermint")
@@ -76,7 +76,7 @@ class ReplacementTrial(sustained.Trial):
         start = {"at": duration_of(self.outage.start)} if self.given.fault in ("crash", "silent") else {}
         return {"behaviour": self.given.fault, "agents": self.victim, **start}
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         yield "done", laws.done(self.run(program, "fault", [self.fault(), self.shutdown], WITHIN))
 
 

@@ -1,6 +1,6 @@
 """Generates busy systems with stops, says each in two ways, and requires the same result.
 
-    stops.py PROGRAM [--law NAME] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
+    stops.py PROGRAM [--against PROGRAM] [--law NAME] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
 README.md states the laws.
 """
@@ -12,9 +12,10 @@ import json
 import os
 import pathlib
 import random
-import subprocess
 import sys
 import tempfile
+
+from program import parse_with_program
 
 SERVICE = """\
 import conclave
@@ -134,8 +135,8 @@ LAWS = {"order": (order_pair, fingerprint), "outage": (outage_pair, completions)
 def observe(program, file, scenario, measure):
     file.write_text(json.dumps(scenario))
     out = file.with_suffix("")
-    done = subprocess.run([program, "run", file, "--json", "--no-trace", "--tables", "--threads=1", "--cause-runs=0", "--out", out],
-                          capture_output=True, text=True, env={"CONCLAVE_PYTHON": sys.executable, **os.environ})
+    done = program.run([file, "--no-trace", "--tables", "--threads=1", "--cause-runs=0", "--out", out],
+                       env={"CONCLAVE_PYTHON": sys.executable, **os.environ})
     if done.returncode not in (0, 1):
         raise RuntimeError(done.stderr.strip().partition("\n")[0])
     return measure(json.loads(done.stdout), out, scenario)
@@ -156,13 +157,12 @@ def holds(program, root, law, seed):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--law", choices=LAWS, action="append")
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=500)
     parser.add_argument("--jobs", type=int, default=1)
     parser.add_argument("--keep", help="write the generated files to this folder")
-    options = parser.parse_args()
+    options = parse_with_program(parser)
     seeds, broken = range(options.first, options.first + options.count), 0
     with tempfile.TemporaryDirectory() as temporary, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
         root = pathlib.Path(options.keep or temporary)

@@ -23,6 +23,7 @@ import judge
 import laws
 from draft import Json
 from envelope import positive
+from program import Program, parse_with_program
 from sustained_systems import FAMILIES, LOSS, Conditions, duration_of
 
 # The one-way delay between two hosts in seconds, and the access bandwidth in bits per second.
@@ -34,7 +35,7 @@ class NoResult(Exception):
     """The program crashed, or exceeded its CPU time."""
 
 
-def execute(program: pathlib.Path, scenario: Json, kind: str) -> laws.Run:
+def execute(program: Program, scenario: Json, kind: str) -> laws.Run:
     with tempfile.TemporaryDirectory() as folder:
         problem, report = judge.simulate(program, pathlib.Path(folder), scenario, "--tables")
         if problem:
@@ -91,7 +92,7 @@ class Trial:
                  "partition": {"link": "partition", "between": [victim, everybody]}}[kind]
         return {**fault, "at": duration_of(start), "lasts": duration_of(length)}
 
-    def run(self, program: pathlib.Path, name: str, faults: list[Json], within: float) -> laws.Run:
+    def run(self, program: Program, name: str, faults: list[Json], within: float) -> laws.Run:
         system, given = self.system, self.given
         star = {"hosts": sum(group["count"] for group in system.agents), "latency": duration_of(given.delay / 2),
                 "bandwidth": f"{int(given.bandwidth)}bps", "speed": "1Gf"}
@@ -102,7 +103,7 @@ class Trial:
             "checks": [*system.checks, {system.liveness: {"within": duration_of(within)}}]}
         return execute(program, self.scenarios[name], system.kind)
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         system = self.system
         calm = self.run(program, "calm", [], self.patience)
         undone, unstable = laws.done(calm), laws.stable(system, calm)
@@ -125,7 +126,7 @@ class Trial:
             if run.busy is not None:
                 yield "accounted", laws.accounted(run)
 
-    def check(self, program: pathlib.Path) -> dict[str, Optional[str]]:
+    def check(self, program: Program) -> dict[str, Optional[str]]:
         """The laws that were checked, each with its first complaint."""
         results: dict[str, Optional[str]] = {}
         try:
@@ -138,7 +139,6 @@ class Trial:
 
 def parse_arguments(description: str, count: int, families: Sequence[str] = (), **numbers: int) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program", type=pathlib.Path, help="the conclave binary")
     parser.add_argument("--count", type=positive, default=count, help="seeds in total")
     parser.add_argument("--first", type=positive, default=1, metavar="SEED", help="the first seed")
     if families:
@@ -147,10 +147,7 @@ def parse_arguments(description: str, count: int, families: Sequence[str] = (), 
     parser.add_argument("--jobs", type=positive, default=os.cpu_count(), help="simulations that run at the same time")
     for name, default in numbers.items():
         parser.add_argument(f"--{name}", type=positive, default=default, help=f"by default {default}")
-    arguments = parser.parse_args()
-    if not (arguments.program.is_file() and os.access(arguments.program, os.X_OK)):
-        parser.error(f"`{arguments.program}` is not an executable file")
-    return arguments
+    return parse_with_program(parser)
 
 
 def check_trials(trials: Sequence[Trial], arguments: argparse.Namespace) -> int:
@@ -158,7 +155,7 @@ def check_trials(trials: Sequence[Trial], arguments: argparse.Namespace) -> int:
     held: dict[str, list[bool]] = collections.defaultdict(list)
     failed = 0
     with concurrent.futures.ThreadPoolExecutor(arguments.jobs) as pool:
-        for trial, results in zip(trials, pool.map(lambda trial: trial.check(arguments.program.resolve()), trials)):
+        for trial, results in zip(trials, pool.map(lambda trial: trial.check(arguments.program), trials)):
             for law, problem in results.items():
                 held[law].append(not problem)
             broken = {law: problem for law, problem in results.items() if problem}

@@ -6,7 +6,6 @@ systems and these six faults in turn. Each runs with and without its fault, and 
 """
 
 import dataclasses
-import pathlib
 import sys
 from typing import Any, Iterator, Optional
 
@@ -14,6 +13,7 @@ import laws
 import sustained
 from degraded import PROTOCOLS
 from draft import Json
+from program import Program
 from sustained_systems import System, duration_of, poisson
 
 START = 10.1
@@ -64,7 +64,7 @@ class ZoneTrial(sustained.Trial):
         fault = self.transient(self.kind, self.victim, self.outage.start, self.outage.length)
         return fault | {"between": [self.victim, self.rest]} if self.kind == "partition" else fault
 
-    def run_for(self, program: pathlib.Path, name: str, faults: list[Json], duration: float) -> laws.Run:
+    def run_for(self, program: Program, name: str, faults: list[Json], duration: float) -> laws.Run:
         system = systems(self.size, duration)[self.family]
         self.scenarios[name] = {
             "edition": 2, "title": self.title, "seed": self.seed, "agents": system.agents, "faults": faults,
@@ -72,7 +72,7 @@ class ZoneTrial(sustained.Trial):
             "stop_at": duration_of(duration + 60 + self.size // 4), "checks": system.checks}
         return sustained.execute(program, self.scenarios[name], system.kind)
 
-    def findings(self, program: pathlib.Path) -> Iterator[tuple[str, Optional[str]]]:
+    def findings(self, program: Program) -> Iterator[tuple[str, Optional[str]]]:
         duration = self.system.duration
         calm, calm_longer, run, longer = (self.run_for(program, f"{name}_{times}", faults, times * duration)
                                           for name, faults in (("calm", []), ("fault", [self.fault()])) for times in (1, 2))
