@@ -49,8 +49,12 @@ install(TARGETS conclave_library conclave_main ARCHIVE DESTINATION lib)
 install(FILES THIRD_PARTY_NOTICES.md DESTINATION share/doc/conclave-dev)
 foreach(header ${PUBLIC_HEADERS})
   get_filename_component(folder ${header} DIRECTORY)
-  string(REGEX REPLACE "^compat/" "" folder ${folder})  # forwarding headers keep their released paths
+  string(REGEX REPLACE "^compat/" "" folder ${folder})  # these headers keep their released paths
   install(FILES src/${header} DESTINATION include/conclave/${folder})
+endforeach()
+foreach(header ${CONCLAVE_FORWARDED_PATHS})
+  get_filename_component(folder ${header} DIRECTORY)
+  install(FILES ${CONCLAVE_FORWARDING}/${header} DESTINATION include/conclave/${folder})
 endforeach()
 install(FILES ${HEADERS_FIT}.hpp DESTINATION include/conclave/core)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake COMPATIBILITY SameMajorVersion)

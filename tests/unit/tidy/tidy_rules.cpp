@@ -31,7 +31,7 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"checkers", {"core", "words", "observe", "observe/FAMILY"}},
     {"outcomes", {"core", "words", "observe", "observe/FAMILY"}},
     {"trace", {"core"}},
-    {"compat", {"core", "host", "words", "observe", "observe/FAMILY", "protocols", "scenario"}},
+    {"compat", {"core"}},
     {"scenario", {"core", "host"}},
     {"engine", {"core", "host", "observe", "links", "scenario", "trace"}},
     {"process", {"core", "trace"}},

@@ -1,4 +1,0 @@
-// Moved: protocols/delivery/causal/causal_messages.hpp. Kept for what was written against the released headers.
-#pragma once
-
-#include "protocols/delivery/causal/causal_messages.hpp"

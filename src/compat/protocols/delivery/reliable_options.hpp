@@ -1,4 +1,0 @@
-// Moved: protocols/delivery/reliable/reliable_options.hpp. Kept for what was written against the released headers.
-#pragma once
-
-#include "protocols/delivery/reliable/reliable_options.hpp"
