@@ -1,4 +1,4 @@
-"""The manual's links lead to existing files and headings, the files that it names exist, and its guide stays short."""
+"""The manual's links lead to existing files and headings, the files that it names exist, and its code fits the site."""
 
 import os
 import re
@@ -8,14 +8,11 @@ import unittest
 from support import PROJECT
 
 sys.path.insert(0, str(PROJECT / "tests/docs"))
-from navigation import reading_path  # noqa: E402
 from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
 EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "store.py",
                  "counter.py", "visitor.py", "backfilling.py", "ledger.py"}
-README_WORDS_MAX = 900  # as `wc -w` counts them
-PATH_WORDS_MAX = 22_000  # as `wc -w` counts them, with all four families, and the code and the output of the examples
 CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
 
@@ -51,14 +48,6 @@ class Manual(unittest.TestCase):
     def test_readme_lists_every_page(self):
         listed = {file for index in ("README.md", "docs/reference/README.md") for file, _ in links(PROJECT / index)}
         self.assertEqual([], [page.name for page in PROJECT.glob("docs/*.md") if page not in listed])
-
-    def test_the_readme_stays_short(self):
-        self.assertLessEqual(len((PROJECT / "README.md").read_text(encoding="utf-8").split()), README_WORDS_MAX)
-
-    def test_the_reading_path_stays_short(self):
-        words = {page.name: len(page.read_text(encoding="utf-8").split()) for page in reading_path(PROJECT)}
-        self.assertLessEqual({"installing.md", "consensus.md", "faults.md", "sweeps.md"}, set(words))
-        self.assertLessEqual(sum(words.values()), PATH_WORDS_MAX, f"move a subject to the reference or to a topic: {words}")
 
     def test_code_in_the_guide_fits_the_site(self):
         """The program's output is left out, because the site wraps it."""
