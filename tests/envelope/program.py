@@ -28,6 +28,8 @@ def differences(found: Any, expected: Any, path: str = "") -> Iterator[str]:
 
 def comparable(done: subprocess.CompletedProcess[str]) -> dict[str, Any]:
     report = json.loads(done.stdout) if done.returncode in (0, 1) else {}
+    for file in report.get("inputs", []):
+        file["original"] = os.path.basename(file["original"])  # Each program has the shipped platforms in a folder of its own.
     return {"exit code": done.returncode, **{key: value for key, value in report.items() if key not in INCOMPARABLE_KEYS}}
 
 
