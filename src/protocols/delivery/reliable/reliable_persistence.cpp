@@ -183,7 +183,7 @@ void ReliableLayer::restore_outbox(const StoredRange& submitted) {
 
 void ReliableLayer::restore_receipts(const StoredRange& received) {
   Incoming& incoming = incoming_.get(index(received.peer), [&] {
-    return Incoming{received.epoch, 0, {}, DedupWindow(options_.window * kAhead)};
+    return Incoming{received.epoch, {}, {}, DedupWindow(options_.window * kAhead)};
   });
   if (repeats_ == Repeats::suppressed) incoming.window.insert(received.first, received.below);
 }
