@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -31,6 +32,31 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
   }
   void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
+
+/// From a reliable layer to the ordering layer of the same agent: a receiver has all earlier messages, but no room for
+/// this declaration. The reliable layer keeps retransmitting it. Turns::hear() ends its way through the stack.
+struct DeclarationRefused : RecordOf<DeclarationRefused> {
+  static constexpr std::string_view kName = "declaration_refused";
+  AgentId to = kNobody;
+  RecordPtr body;  ///< The declaration, in the envelopes of any layers between the two.
+  static void fields(auto& self, auto& field) {
+    field("to", self.to);
+    field("body", self.body);
+  }
+};
+
+/// The refusal that a message from the reliable layer reports, if it reports one. A copy of that layer which Conclave
+/// 0.10.0 has made uses a notice in the state `in_flight` for this.
+inline std::optional<DeclarationRefused> refusal_in(const Record& message) {
+  if (const auto* refused = message.as<DeclarationRefused>()) return *refused;
+  const auto* notice = message.as<DeliveryNotice>();
+  if (!notice || notice->state != "in_flight") return std::nullopt;
+  return DeclarationRefused{.to = notice->to, .body = notice->body};
+}
+
+/// A base of the layers that act on DeclarationRefused. It tells them from the copies of `fifo`, `per_key` and
+/// `conversations` that Conclave 0.10.0 has made, to which a reliable layer must report a refusal as a notice.
+class RefusalReader {};
 
 class Declarations {
  public:
@@ -82,7 +108,7 @@ class Declarations {
   }
   /// Handles a notice about a declaration, and schedules it again if it was given up. Returns false for other notices.
   bool hear(const DeliveryNotice& notice, TimerKey timer, Outbox& out) {
-    if (notice.state == "in_flight") return true;  // a refused declaration, which the reliable layer repeats
+    if (refusal_in(notice)) return true;  // Only a stack with a copy from Conclave 0.10.0 has such notices.
     if (const auto* dead = notice.body->as<SequencedDiscard>()) {
       if (notice.state != "delivered") discard({notice.to, dead->lane}, dead->first, dead->below, timer, out);
       return true;

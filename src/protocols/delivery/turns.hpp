@@ -4,18 +4,20 @@
 #include <cstdint>
 
 #include "core/outbox.hpp"
+#include "protocols/delivery/declarations.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
 
 class Turns {
  public:
-  /// Returns true if `body` is the reliable layer's DeliveryCarried. No reports are sent until one has arrived.
+  /// Returns true if `body` is the reliable layer's DeliveryCarried or its report of a refusal, which concern no
+  /// component further inside. No reports are sent until a DeliveryCarried has arrived.
   bool hear(const Record& body) {
     const auto* carried = body.as<DeliveryCarried>();
     carried_ = carried_ || carried;
     confirmed_ = confirmed_ || (carried && carried->confirms);
-    return carried;
+    return carried || refusal_in(body);
   }
   bool carried() const { return carried_; }
   /// True if the reliable layer notifies the sender of each delivery.

@@ -89,15 +89,15 @@ void CausalLayer::declare_again(const View& view, Outbox& out) {
 // Notices from the outer layers.
 
 void CausalLayer::on_own(const View& view, const Message& message, Outbox& out) {
+  if (turns_.hear(*message.body)) return;
   if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
   if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(view, *forgotten, out);
-  if (!turns_.hear(*message.body)) forward(view, message, out);
+  forward(view, message, out);
 }
 
 /// Declares a message lost if the reliable layer has given it up. This is done immediately, because receivers wait for
 /// it, unless that layer had no room or the lost message was itself a declaration.
 void CausalLayer::on_notice(const View& view, const DeliveryNotice& notice, Outbox& out) {
-  if (notice.state == "in_flight") return;  // a refused declaration, which that layer repeats
   const bool lost = notice.state != "delivered";
   const CausalHeader header(*notice.body);
   if (!header) {

@@ -16,6 +16,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
+#include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -65,7 +66,7 @@ class Ear final : public Protocol {
   std::vector<std::pair<AgentId, RecordPtr>> heard;
 };
 
-class Conversations final : public Layer {
+class Conversations final : public Layer, public RefusalReader {
  public:
   struct Options {
     std::vector<ConversationOrder> orders{ConversationOrder::strict};
@@ -130,6 +131,7 @@ class Conversations final : public Layer {
       return forward(view, input, out);
     }
     if (message->from == view.self && tell_lines(view, message->body, out)) return;
+    if (message->from == view.self && message->body->as<DeclarationRefused>()) return on_refused(view, *message, out);
     const auto* notice = message->from == view.self ? message->body->as<DeliveryNotice>() : nullptr;
     const Record& body = notice ? *notice->body : *message->body;
     if (const auto* envelope = body.as<ConversationEnvelope>(); envelope && envelope->body) {
@@ -180,6 +182,15 @@ class Conversations final : public Layer {
     for (std::uint32_t line = 0; line < kLayers.size(); line++)
       consult(view, line, Message{view.self, forgotten ? part_of(*forgotten, line) : body}, out);
     return true;
+  }
+
+  /// Passes a DeclarationRefused to the layer that made the declaration.
+  void on_refused(const View& view, const Message& refused, Outbox& out) {
+    const Record* part = refused.body.get();
+    while (part && !part->as<ConversationEnvelope>()) part = part->enclosed();
+    const ConversationOrder order = part ? part->as<ConversationEnvelope>()->order : ConversationOrder::none;
+    const auto line = static_cast<std::uint32_t>(order);
+    line < kLayers.size() ? consult(view, line, refused, out) : forward(view, refused, out);
   }
 
   static RecordPtr part_of(const DeliveryForgotten& forgotten, std::uint32_t line) {
