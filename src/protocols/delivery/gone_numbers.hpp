@@ -54,7 +54,8 @@ class GoneNumbers {
   }
 
  private:
-  std::map<std::uint64_t, std::uint64_t> ranges_;  ///< the first number, and one more than the last
+  /// Each entry maps the first number of a range to the first number after it.
+  std::map<std::uint64_t, std::uint64_t> ranges_;
 };
 
 /// Calls visit(first, below) for each range within [next, last] that has no number of `awaited`, which must be sorted.

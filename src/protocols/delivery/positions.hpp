@@ -14,12 +14,12 @@ namespace conclave {
 
 /// Every stored position is a set of sequence numbers that only grows within an epoch.
 enum class StoredSet : std::uint8_t {
-  submitted,  ///< that the reliable layer has given to messages for the peer
-  received,   ///< that the reliable layer has taken from the peer, or that the peer will not send any more
-  dead,       ///< of the ordering layer, whose messages the reliable layer has given up
-  numbered,   ///< that the ordering layer has given to messages for the peer
-  passed,     ///< that the ordering layer has delivered, or that the peer has declared gone
-  discarded,  ///< that the peer has given up, and whose dependants must not be delivered
+  submitted,  ///< the numbers that the reliable layer has given to messages for the peer
+  received,   ///< the numbers that the reliable layer has taken from the peer, or that the peer will not send any more
+  dead,       ///< the ordering layer's numbers of the messages that the reliable layer has given up
+  numbered,   ///< the numbers that the ordering layer has given to messages for the peer
+  passed,     ///< the numbers that the ordering layer has delivered, or that the peer has declared gone
+  discarded,  ///< the numbers that the peer has given up, and whose dependants must not be delivered
 };
 
 /// The numbers from `first` to `below` - 1 belong to a set. A later epoch of the peer replaces the whole set.
@@ -47,7 +47,7 @@ struct DeliveryResumed : RecordOf<DeliveryResumed> {
   static constexpr std::string_view kName = "delivery_resumed";
   std::uint64_t epoch = 0;
   bool defers = false;              ///< a delivery waits until its position is durable
-  std::vector<StoredRange> ranges;  ///< ascending within each set
+  std::vector<StoredRange> ranges;  ///< the ranges of each set are in ascending order
   static void fields(auto&, auto&) {}
 };
 

@@ -32,8 +32,10 @@ struct DeliveryContract {
   DeliveryOrder order;
   FaultModel faults;
   ContractStatus status;
-  std::string_view stack;   ///< comma-separated layers, outermost first, or the protocol `pbft`; may be empty
-  std::string_view reason;  ///< why it is impossible or not offered; a remark otherwise, perhaps empty
+  /// The layers with commas between them, outermost first, or the protocol `pbft`. It may be empty.
+  std::string_view stack;
+  /// Why the contract is impossible or not offered. For other contracts it is a remark, which may be empty.
+  std::string_view reason;
 };
 
 /// All combinations, ordered by guarantee, order and faults.

@@ -37,7 +37,7 @@ struct MessageName {
 struct Addressees {
   AgentId first = kNobody;
   std::uint32_t count = 0;
-  std::vector<AgentId> list;  ///< instead of the range, if not empty
+  std::vector<AgentId> list;  ///< if the list is not empty, it replaces the range
   static void fields(auto& self, auto& field) {
     field("first", self.first);
     field("count", self.count);
@@ -71,9 +71,9 @@ struct MessageSubmitted : RecordOf<MessageSubmitted> {
   std::uint64_t life = 0;
   std::uint64_t number = 0;
   Addressees to;
-  std::uint64_t content = 0;       ///< stands for what it says
-  std::uint32_t conversation = 0;  ///< within which its author wants order
-  std::uint32_t key = 0;           ///< or only among messages of one key
+  std::uint64_t content = 0;       ///< a value that identifies the message's content
+  std::uint32_t conversation = 0;  ///< the conversation within which the author wants order
+  std::uint32_t key = 0;           ///< `per_key` orders only the messages that have the same key
   std::vector<MessageName> requires_before;
   static void fields(auto& self, auto& field) {
     field("life", self.life);
@@ -104,9 +104,9 @@ struct MessageSettled : RecordOf<MessageSettled> {
   std::uint64_t life = 0;
   std::uint64_t number = 0;
   AgentId to = kNobody;
-  std::string state;  ///< delivered, dead_lettered or expired
+  std::string state;  ///< the state is `delivered`, `dead_lettered` or `expired`
   std::uint32_t attempts = 0;
-  std::uint64_t token = 0;  ///< of the layer that tells; 0 if it has none for this copy alone
+  std::uint64_t token = 0;  ///< the copy's token in the reporting layer, or 0 if the copy has none of its own
   static void fields(auto& self, auto& field) {
     field("life", self.life);
     field("number", self.number);
@@ -124,7 +124,7 @@ struct MessageAsked : RecordOf<MessageAsked> {
   std::uint64_t number = 0;
   AgentId to = kNobody;
   std::uint64_t token = 0;
-  std::string state;  ///< as of a token: in_flight, delivered, dead_lettered, expired or unknown
+  std::string state;  ///< the state is `in_flight`, `delivered`, `dead_lettered`, `expired` or `unknown`
   static void fields(auto& self, auto& field) {
     field("life", self.life);
     field("number", self.number);
@@ -137,9 +137,9 @@ struct MessageAsked : RecordOf<MessageAsked> {
 /// A layer sends a message once more.
 struct Retransmitted : RecordOf<Retransmitted> {
   static constexpr std::string_view kName = "retransmitted";
-  std::uint64_t token = 0;  ///< of the layer's ledger
+  std::uint64_t token = 0;  ///< the copy's token in the layer's ledger
   AgentId to = kNobody;
-  std::uint32_t attempt = 0;  ///< from 2
+  std::uint32_t attempt = 0;  ///< the first retransmission is attempt 2
   static void fields(auto& self, auto& field) {
     field("token", self.token);
     field("to", self.to);
@@ -152,8 +152,8 @@ struct DeadLettered : RecordOf<DeadLettered> {
   static constexpr std::string_view kName = "dead_lettered";
   std::uint64_t token = 0;
   AgentId to = kNobody;
-  std::string message;  ///< its kind
-  std::string state;    ///< dead_lettered or expired
+  std::string message;  ///< the name of the message's kind
+  std::string state;    ///< the state is `dead_lettered` or `expired`
   std::string reason;
   std::uint32_t attempts = 0;
   static void fields(auto& self, auto& field) {
@@ -169,7 +169,7 @@ struct DeadLettered : RecordOf<DeadLettered> {
 /// A message came that does not follow the numbering of its sender.
 struct SequenceViolation : RecordOf<SequenceViolation> {
   static constexpr std::string_view kName = "sequence_violation";
-  std::string kind;  ///< duplicate, regression, stale_epoch, equivocation, beyond_window
+  std::string kind;  ///< the kind is `duplicate`, `regression`, `stale_epoch`, `equivocation` or `beyond_window`
   AgentId from = kNobody;
   std::uint32_t conversation = 0;
   std::uint64_t expected = 0;
@@ -187,7 +187,7 @@ struct SequenceViolation : RecordOf<SequenceViolation> {
 struct DeliveryRefused : RecordOf<DeliveryRefused> {
   static constexpr std::string_view kName = "delivery_refused";
   AgentId from = kNobody;
-  std::string message;  ///< its kind
+  std::string message;  ///< the name of the message's kind
   std::string reason;
   static void fields(auto& self, auto& field) {
     field("from", self.from);
@@ -218,7 +218,7 @@ struct MessageHeld : RecordOf<MessageHeld> {
   std::uint32_t conversation = 0;
   std::uint64_t expected = 0;
   std::uint64_t received = 0;
-  std::uint64_t position = 0;  ///< among those that wait, from 1
+  std::uint64_t position = 0;  ///< the position of the message among those that wait, from 1
   static void fields(auto& self, auto& field) {
     field("from", self.from);
     field("conversation", self.conversation);
@@ -234,8 +234,8 @@ struct MessagesDrained : RecordOf<MessagesDrained> {
   AgentId from = kNobody;
   std::uint32_t conversation = 0;
   std::uint64_t count = 0;
-  Duration waited{};              ///< in all
-  std::vector<Duration> waits{};  ///< of each; not encoded
+  Duration waited{};              ///< the sum of the messages' waits
+  std::vector<Duration> waits{};  ///< the wait of each message, which is not encoded
   void add(Duration wait) {
     count++;
     waited += wait;

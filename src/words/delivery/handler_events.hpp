@@ -14,7 +14,7 @@ namespace conclave {
 /// As a message from the agent itself, it makes a new process run the handler again, under the same number.
 struct HandlerStarted : RecordOf<HandlerStarted> {
   static constexpr std::string_view kName = "handler_started";
-  std::uint64_t handler = 0;  ///< it grows over all lives of the agent
+  std::uint64_t handler = 0;  ///< the handler's number, which increases over all incarnations of the agent
   AgentId from = kNobody;
   RecordPtr body{};
   RecordPtr delivery{};  ///< the MessageReceived that names the message, if there is one; the layer sets it

@@ -18,9 +18,9 @@ namespace conclave {
 struct DeliveryEnvelope : RecordOf<DeliveryEnvelope> {
   static constexpr std::string_view kName = "delivery_envelope";
   std::uint64_t epoch = 0;     ///< the sender's incarnation; numbering starts again after a restart without state
-  std::uint64_t sequence = 0;  ///< among its messages to this receiver, from 1
+  std::uint64_t sequence = 0;  ///< the sender numbers its messages to this receiver from 1
   std::uint64_t floor = 0;     ///< all lower numbers have been delivered or given up
-  std::uint32_t attempt = 0;   ///< from 1
+  std::uint32_t attempt = 0;   ///< the first transmission is attempt 1
   Duration patience{};         ///< how long the receiver may delay its acknowledgement, to combine several
   RecordPtr body;
   Memo<std::uint64_t> content{};  ///< a cached hash of the body, which receivers compare; not encoded
@@ -37,10 +37,10 @@ struct DeliveryEnvelope : RecordOf<DeliveryEnvelope> {
 /// Acknowledges the message `sequence` and, cumulatively, all messages up to `low`.
 struct DeliveryAck : RecordOf<DeliveryAck> {
   static constexpr std::string_view kName = "delivery_ack";
-  std::uint64_t epoch = 0;  ///< of the sender
+  std::uint64_t epoch = 0;  ///< the epoch of the acknowledged message
   std::uint64_t sequence = 0;
   std::uint32_t attempt = 0;   ///< the attempt that this acknowledgement answers
-  bool accepted = true;        ///< false if it was dropped: beyond the window, or from another incarnation
+  bool accepted = true;        ///< the value is false if the receiver had no room for the message, and dropped it
   std::uint64_t low = 0;       ///< the receiver has delivered all messages up to this number
   std::uint32_t credit = 0;    ///< how many messages beyond `low` the receiver accepts
   std::uint64_t receiver = 0;  ///< the receiver's incarnation
@@ -122,7 +122,7 @@ struct SequencedSkip : RecordOf<SequencedSkip> {
   std::uint64_t epoch = 0;
   std::uint32_t lane = 0;
   std::uint64_t first = 0;
-  std::uint64_t below = 0;  ///< one more than the last
+  std::uint64_t below = 0;  ///< the first number after the skipped ones
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("lane", self.lane);
@@ -147,7 +147,7 @@ struct DeliveryCarried : RecordOf<DeliveryCarried> {
 struct DeliveryTurn : RecordOf<DeliveryTurn> {
   static constexpr std::string_view kName = "delivery_turn";
   bool waits = false;
-  std::uint64_t ticket = 0;  ///< identifies the message; with `waits`, it is assigned to the one being processed
+  std::uint64_t ticket = 0;  ///< the ticket names the message; with `waits`, it is assigned to the one being processed
   static void fields(auto& self, auto& field) {
     field("waits", self.waits);
     field("ticket", self.ticket);
@@ -161,7 +161,7 @@ struct DeliveryNotice : RecordOf<DeliveryNotice> {
   AgentId to = kNobody;
   std::string state;
   std::uint32_t attempts = 0;
-  RecordPtr body;  ///< the message
+  RecordPtr body;  ///< the message whose outcome is reported
   static void fields(auto& self, auto& field) {
     field("token", self.token);
     field("to", self.to);
@@ -175,7 +175,7 @@ struct DeliveryNotice : RecordOf<DeliveryNotice> {
 struct DeliveryForgotten : RecordOf<DeliveryForgotten> {
   static constexpr std::string_view kName = "delivery_forgotten";
   AgentId to = kNobody;
-  std::vector<RecordPtr> awaited;  ///< the messages that it will still receive, in order of sending
+  std::vector<RecordPtr> awaited;  ///< the messages that the receiver will still get, in the order of their sending
   static void fields(auto& self, auto& field) {
     field("to", self.to);
     field("awaited", self.awaited);

@@ -17,7 +17,8 @@ struct TrafficItem : RecordOf<TrafficItem> {
   std::uint64_t content = 0;
   std::uint32_t conversation = 0;
   std::uint32_t key = 0;
-  std::uint32_t generation = 0;  ///< an answer to an answer to … a message of the workload
+  /// A message of the workload has generation 0, and an answer has one more than the message that it answers.
+  std::uint32_t generation = 0;
   std::vector<MessageName> requires_before;
   Filler payload;
   static void fields(auto& self, auto& field) {

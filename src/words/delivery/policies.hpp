@@ -44,8 +44,9 @@ struct DeliveryPolicy {
   bool deduplicates = false;
   AcknowledgeAt acknowledge = AcknowledgeAt::after_sync;
   RecordAt record = RecordAt::with_step;
-  DeliveryOrder order = DeliveryOrder::none;  ///< that of `fifo`, `per_key` or `dag`; other layers count as none
-  bool labelled = false;                      ///< the protocol's messages name their dependencies
+  /// The order of a layer `fifo`, `per_key` or `dag`. Other layers count as none.
+  DeliveryOrder order = DeliveryOrder::none;
+  bool labelled = false;  ///< the protocol's messages name their dependencies
   AfterDeadLetter after_dead_letter = AfterDeadLetter::skip;
 
   static DeliveryPolicy of(const NetworkEstimate& estimate, const Group& group);

@@ -39,13 +39,13 @@ class CausalLayer final : public Layer {
   struct Waiting {
     RecordPtr envelope;
     Time since;
-    std::uint64_t arrival = 0;  ///< its position in the order of arrival
+    std::uint64_t arrival = 0;  ///< the message's position in the order of arrival
     std::uint64_t ticket = 0;
-    Time truly_since{};  ///< `since` in true time, for the trace
+    Time truly_since{};  ///< the value of `since` in true time, for the trace
   };
   /// The buffered messages of one stream. Only the first can be delivered next.
   struct Queue {
-    std::map<std::uint64_t, Waiting> messages;  ///< by number; not empty
+    std::map<std::uint64_t, Waiting> messages;  ///< the key is the message's number; the map is never empty
     std::optional<CausalNeed> missing;          ///< the dependency that blocks the first message
   };
   using Queues = std::map<CausalStream, Queue>;
@@ -62,7 +62,7 @@ class CausalLayer final : public Layer {
   /// A message of the inner protocol that has not left yet.
   struct Unsent {
     Send send;
-    std::uint64_t permits = 0;  ///< it waits until `permits_ended_` reaches this number
+    std::uint64_t permits = 0;  ///< the message waits until `permits_ended_` reaches this number
   };
   struct OwedPermit {
     std::uint64_t serial = 0;
@@ -117,19 +117,20 @@ class CausalLayer final : public Layer {
   void tell_life(AgentId to, Outbox& out) const;
 
   const Options options_;
-  const bool counts_unicasts_;              ///< `algorithm: matrix`
-  const bool carries_unicasts_;             ///< `algorithm: hybrid`
+  const bool counts_unicasts_;              ///< the algorithm is `matrix`
+  const bool carries_unicasts_;             ///< the algorithm is `hybrid`
   const std::vector<AgentRange> audience_;  ///< the receivers of CausalRestarted; empty in the first incarnation
   std::uint64_t epoch_ = 0;
   CausalKnowledge knowledge_;
   Queues waiting_;
-  std::uint64_t held_ = 0;  ///< messages in waiting_
+  std::uint64_t held_ = 0;  ///< the number of messages in `waiting_`
   std::uint64_t arrivals_ = 0;
   Turns turns_;
-  std::map<CausalStream, GoneNumbers> gone_;                            ///< declared lost, and not yet skipped
+  /// The numbers that senders have declared lost, and that this agent has not skipped yet.
+  std::map<CausalStream, GoneNumbers> gone_;
   std::map<std::pair<AgentId, CausalStream>, GoneNumbers> undeclared_;  ///< postponed declarations, by receiver
   bool asking_ = false;                                                 ///< the timer for questions is set
-  std::uint32_t asked_ = 0;                                             ///< questions since the buffer was empty
+  std::uint32_t asked_ = 0;  ///< how often the timer for questions has been set since the buffer was last empty
   HighWater high_water_;
   std::set<AgentId> unannounced_, unpermitted_;  ///< receivers whose announcement or permit must be sent again
 
@@ -139,7 +140,7 @@ class CausalLayer final : public Layer {
   std::deque<OwedPermit> owed_;
   std::deque<AwaitedPermit> awaited_;
   std::uint64_t permits_ended_ = 0;     ///< the number of entries removed from `awaited_`
-  FlatTable<std::uint64_t> permitted_;  ///< the highest serial number from each sender
+  FlatTable<std::uint64_t> permitted_;  ///< the highest serial number that each sender has permitted
   std::deque<Unsent> unsent_;
   std::vector<RecordPtr> notices_;  ///< dead-letter notices for messages that found `unsent_` full
   Time patience_armed_ = kNever;

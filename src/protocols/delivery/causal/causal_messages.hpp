@@ -14,10 +14,10 @@ namespace conclave {
 struct CausalEnvelope : RecordOf<CausalEnvelope> {
   static constexpr std::string_view kName = "causal_envelope";
   AgentId to = kNobody;
-  std::uint32_t receivers = 0;  ///< 0: it counts as one message to each of its receivers alone
+  std::uint32_t receivers = 0;  ///< if this is 0, the message counts as a unicast to each of its receivers
   CausalCounts sent;
   RecordPtr body;
-  Memo<std::uint64_t> shape_memo{};  ///< not a field: it follows from them
+  Memo<std::uint64_t> shape_memo{};  ///< the cached value of shape(), which is not encoded
   static void fields(auto& self, auto& field) {
     field("to", self.to);
     field("receivers", self.receivers);
@@ -40,14 +40,14 @@ struct CausalCompactEnvelope : RecordOf<CausalCompactEnvelope> {
   static constexpr std::string_view kName = "causal_compact_envelope";
   AgentId to = kNobody;
   std::uint32_t receivers = 0;
-  std::uint64_t number = 0;  ///< in its stream
-  CausalCounts sent;         ///< streams to ranges, and lives
+  std::uint64_t number = 0;  ///< the message's number in its stream
+  CausalCounts sent;         ///< the counts of the streams to ranges, and the known incarnations of agents
   CausalCounts overdue;      ///< unicasts of any agent that were not acknowledged in time
   /// If not 0, the receiver's later messages wait for the permit with this serial number.
   std::uint64_t permit = 0;
   CausalCounts unconfirmed;  ///< the unicasts that the permit is about; empty if they are too many
   RecordPtr body;
-  Memo<std::uint64_t> shape_memo{};  ///< not a field
+  Memo<std::uint64_t> shape_memo{};  ///< the cached value of shape(), which is not encoded
   static void fields(auto& self, auto& field) {
     field("to", self.to);
     field("receivers", self.receivers);
@@ -138,7 +138,7 @@ struct CausalGone : RecordOf<CausalGone> {
   AgentId to = kNobody;
   std::uint32_t receivers = 0;
   std::uint64_t first = 0;
-  std::uint64_t below = 0;  ///< one more than the last
+  std::uint64_t below = 0;  ///< the first number after the lost ones
   static void fields(auto& self, auto& field) {
     field("to", self.to);
     field("receivers", self.receivers);

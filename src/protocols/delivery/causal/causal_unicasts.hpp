@@ -31,7 +31,8 @@ class OverdueUnicasts {
   CausalCounts::iterator position_of(const CausalStream& stream);
 
   CausalCounts counts_;
-  std::map<std::uint64_t, std::uint64_t> retired_;  ///< by receiver and sender
+  /// The highest number that is known to be delivered, for each pair of receiver and sender.
+  std::map<std::uint64_t, std::uint64_t> retired_;
 };
 
 /// This agent's own unicasts. Each is open until it is confirmed or becomes overdue. Serial numbers count the sends.
@@ -66,9 +67,9 @@ class UnconfirmedUnicasts {
  private:
   struct Receiver {
     std::uint64_t last = 0;
-    std::uint64_t closed = 0;   ///< no lower number is open
+    std::uint64_t closed = 0;   ///< no copy up to this number is open
     std::uint64_t overdue = 0;  ///< the last overdue number; 0 once it is confirmed
-    bool silent = false;        ///< it has confirmed nothing since a copy became overdue
+    bool silent = false;        ///< the receiver has confirmed nothing since a copy became overdue
   };
   struct Copy {
     std::uint64_t serial;
@@ -85,7 +86,7 @@ class UnconfirmedUnicasts {
   std::uint64_t serial_ = 0;
   std::map<AgentId, Receiver> receivers_;
   std::map<AgentId, std::uint64_t> open_;
-  std::deque<Copy> copies_;  ///< in the order of sending; the first is open
+  std::deque<Copy> copies_;  ///< the copies in the order of their sending, from the oldest open one on
 };
 
 }  // namespace conclave

@@ -49,7 +49,8 @@ class DeadLetters {
   }
 
  private:
-  std::map<std::pair<AgentId, std::uint32_t>, GoneNumbers> gaps_;  ///< by receiver and lane; no entry is empty
+  /// The dead numbers of each receiver and lane. No entry is empty.
+  std::map<std::pair<AgentId, std::uint32_t>, GoneNumbers> gaps_;
 };
 
 }  // namespace conclave

@@ -55,12 +55,12 @@ struct DeliveryTransaction : RecordOf<DeliveryTransaction> {
   static constexpr std::string_view kName = "delivery_transaction";
   std::uint64_t epoch = 0;
   std::vector<StoredRange> ranges;
-  std::vector<StoredCopy> accepted;   ///< enter the outbox
-  std::vector<StoredCopy> attempted;  ///< have new counts of attempts
-  std::vector<StoredCopy> settled;    ///< leave the outbox
-  std::vector<StoredCopy> held;       ///< enter the inbox, where they wait for their turn
-  std::vector<StoredCopy> released;   ///< leave the inbox
-  std::vector<RecordPtr> events;      ///< each is a StoredEvent
+  std::vector<StoredCopy> accepted;   ///< the messages that enter the outbox
+  std::vector<StoredCopy> attempted;  ///< the messages of the outbox that have new counts of attempts
+  std::vector<StoredCopy> settled;    ///< the messages that leave the outbox
+  std::vector<StoredCopy> held;       ///< the messages that enter the inbox, where they wait for their turn
+  std::vector<StoredCopy> released;   ///< the messages that leave the inbox
+  std::vector<RecordPtr> events;      ///< each entry is a StoredEvent
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("ranges", self.ranges);
@@ -75,11 +75,13 @@ struct DeliveryTransaction : RecordOf<DeliveryTransaction> {
 
 class DeliveryJournal {
  public:
-  using StoredCopies = std::map<std::pair<AgentId, std::uint64_t>, StoredCopy>;  ///< by peer and sequence number
+  /// The key is the peer and the sequence number.
+  using StoredCopies = std::map<std::pair<AgentId, std::uint64_t>, StoredCopy>;
   /// What may happen once a transaction is durable.
   struct Continuation {
-    std::vector<StoredRange> sendable;                      ///< messages of the outbox
-    std::vector<std::pair<AgentId, RecordPtr>> deliveries;  ///< for the protocol inside, each with its sender
+    std::vector<StoredRange> sendable;  ///< the messages of the outbox that may be sent
+    /// The messages for the protocol inside, each with its sender.
+    std::vector<std::pair<AgentId, RecordPtr>> deliveries;
   };
 
   explicit DeliveryJournal(const DeliveryPolicy& policy) : policy_(policy) {}
@@ -129,14 +131,16 @@ class DeliveryJournal {
   std::uint64_t epoch_ = 0;
   StoredCopies outbox_;
   StoredCopies inbox_;
-  std::map<std::tuple<StoredSet, AgentId, std::uint32_t>, Numbers> sets_;  ///< by kind, peer and lane
-  std::map<std::uint64_t, RecordPtr> handlers_;  ///< by number: the StoredEvent of each that has not returned
+  /// The key is the kind of the set, the peer and the lane.
+  std::map<std::tuple<StoredSet, AgentId, std::uint32_t>, Numbers> sets_;
+  /// The StoredEvent of each handler that has not returned, by the handler's number.
+  std::map<std::uint64_t, RecordPtr> handlers_;
   DeliveryTransaction changes_;
   Continuation after_sync_;
-  std::vector<RecordPtr> recovered_events_;  ///< that the trace does not show yet
+  std::vector<RecordPtr> recovered_events_;  ///< the events from the disk that the trace does not show yet
   bool recovering_ = false;                  ///< the recovered records may not be durable, so they need a sync
-  std::deque<Unsynced> unsynced_;            ///< one for each requested sync, oldest first
-  std::uint64_t unsynced_give_ups_ = 0;      ///< among those
+  std::deque<Unsynced> unsynced_;            ///< there is one entry for each requested sync, oldest first
+  std::uint64_t unsynced_give_ups_ = 0;      ///< the number of entries in `unsynced_` that give a message up
 };
 
 }  // namespace conclave

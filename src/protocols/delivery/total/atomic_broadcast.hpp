@@ -48,31 +48,34 @@ class AtomicBroadcast final : public Layer {
   };
 
   struct Member {
-    std::uint32_t unanswered = 0;  ///< periodic messages sent to it since it was last heard
-    Time last_sent{};              ///< the latest of them
-    std::uint64_t reported = 0;    ///< the index that it was last told is delivered here
+    std::uint32_t unanswered = 0;  ///< the periodic messages sent to the member since it was last heard
+    Time last_sent{};              ///< when the last periodic message was sent to the member
+    std::uint64_t reported = 0;    ///< the delivered index that was last reported to the member
     std::uint64_t served_after = 0;
-    std::optional<Time> served_at;  ///< when it was last sent the history after `served_after`
-    std::uint64_t executed = 0;     ///< its last bundle that the replica has executed
-    std::uint64_t streamed = 0;     ///< its last bundle that has come from itself
-    bool streams_large = false;     ///< one of those was worth not sending twice
+    std::optional<Time> served_at;  ///< when the member was last sent the history after `served_after`
+    std::uint64_t executed = 0;     ///< the number of the member's last bundle that the replica has executed
+    std::uint64_t streamed = 0;     ///< the number of the last bundle that has come directly from this author
+    /// A bundle that came directly from this author was too large to be worth a second copy.
+    bool streams_large = false;
     Time streamed_at{};
-    std::map<BundleName, Time> supplied;  ///< the large bundles that it has fetched here lately
+    /// The large bundles that the member has fetched here, each with the time until which it gets no further copy.
+    std::map<BundleName, Time> supplied;
   };
   /// One sender's messages for the replica, of which the first names a missing bundle.
   struct Blocked {
     std::deque<RecordPtr> messages;
     bool requested = false;  ///< the sender has been asked for the bundles
-    Time since{};            ///< when the first message became the first
+    Time since{};            ///< when the first message reached the front of the queue
   };
   struct CatchUp {
     bool armed = false;
     std::uint64_t from = 0;   ///< the delivered index when the timer was set
-    Time since{};             ///< that time
-    std::uint32_t tried = 0;  ///< members asked for the history since the last progress
-    std::uint32_t named = 0;  ///< requests for single bundles since the last progress
+    Time since{};             ///< when the wait for the next bundle began
+    std::uint32_t tried = 0;  ///< the number of requests for the history since the last progress
+    std::uint32_t named = 0;  ///< the rounds of requests for single bundles since the last progress
     AgentId source = kNobody;
-    std::shared_ptr<const BundleHistory> beyond_gap;  ///< of the answers that begin too late, the earliest
+    /// The answer that begins earliest, among those that begin after the next index to deliver.
+    std::shared_ptr<const BundleHistory> beyond_gap;
   };
   /// Answers of the other members, until they include one of every majority.
   struct Census {
@@ -85,9 +88,9 @@ class AtomicBroadcast final : public Layer {
     Census positions, terms;
     Position position;
     std::uint64_t term = 0;
-    std::uint64_t barrier = 0;       ///< the index of its first new bundle
-    std::uint64_t matched = 0;       ///< the replica's log equals the leader's up to here
-    std::uint64_t first_number = 0;  ///< of its new bundles
+    std::uint64_t barrier = 0;       ///< the index of the member's first new bundle
+    std::uint64_t matched = 0;       ///< the replica's log equals the leader's up to this index
+    std::uint64_t first_number = 0;  ///< the number of the member's first new bundle
     std::set<AgentId> electable;     ///< candidates whose logs hold the barrier
   };
 
@@ -159,29 +162,32 @@ class AtomicBroadcast final : public Layer {
 
   const Options options_;
   const bool replaces_instance_;     ///< an earlier instance of this agent may have run
-  const std::uint64_t batch_bytes_;  ///< that the link sends in a third of an election timeout
+  const std::uint64_t batch_bytes_;  ///< the bytes that the link sends in a third of an election timeout
   const std::uint64_t full_bytes_;   ///< a bundle of this size does not wait until earlier ones are ordered
   const Duration round_trip_;
-  const Duration fetch_after_;            ///< a bundle that is missing for this long is requested
-  const bool reliable_;                   ///< a layer outside retransmits
-  const std::vector<AgentId> witnesses_;  ///< they get every report, and keep this member's position for it
+  const Duration fetch_after_;  ///< a bundle that is missing for this long is requested
+  const bool reliable_;         ///< a layer outside retransmits
+  /// The members that get every report, and remember this member's position for it.
+  const std::vector<AgentId> witnesses_;
   const std::unique_ptr<Protocol> replica_;
   Departures sizes_;
-  FlatTable<Member> members_;  ///< by rank; most members of a large group never exchange a message
+  /// The key is the rank. An entry is made on demand, because most members of a large group never exchange a message.
+  FlatTable<Member> members_;
   BundleLog log_;
   Receipts receipts_;
 
   // As an author.
-  std::deque<Written> written_;  ///< by the inner protocol, and not in a bundle yet
+  std::deque<Written> written_;  ///< the messages of the inner protocol that are not in a bundle yet
   std::uint64_t written_bytes_ = 0;
-  std::uint64_t number_ = 0;            ///< of its last bundle
-  std::deque<ClientRequestPtr> asked_;  ///< for the bundles under way, whose numbers are consecutive up to `number_`
-  bool request_due_ = false;            ///< the current leader has not been sent all of `asked_`
-  std::uint64_t maybe_skipped_ = 0;     ///< bundles up to this number may lie in a gap that this member skipped
+  std::uint64_t number_ = 0;  ///< the number of this member's last bundle
+  /// The requests to order the bundles under way, whose numbers are consecutive up to `number_`.
+  std::deque<ClientRequestPtr> asked_;
+  bool request_due_ = false;         ///< the current leader has not been sent all of `asked_`
+  std::uint64_t maybe_skipped_ = 0;  ///< bundles up to this number may lie in a gap that this member skipped
   bool next_bundle_armed_ = false;
-  std::vector<Duration> backlogs_;  ///< scratch space
+  std::vector<Duration> backlogs_;  ///< scratch space of send_buffer_wait()
   std::uint32_t retries_ = 0;
-  std::uint64_t forgotten_ = 0;  ///< the floor of the history that receipts_ knows
+  std::uint64_t forgotten_ = 0;  ///< the floor of the history that `receipts_` was last told
 
   // As a replica.
   AgentId leader_ = kNobody;
@@ -189,12 +195,12 @@ class AtomicBroadcast final : public Layer {
   std::map<AgentId, std::uint64_t> proposed_;  ///< each author's last bundle that this member has proposed in this term
   bool campaigns_at_once_ = false;
   std::map<AgentId, Blocked> blocked_;
-  AgentId last_asked_ = kNobody;  ///< for bundles that their sender did not supply
+  AgentId last_asked_ = kNobody;  ///< the member that was last asked for bundles which their sender did not supply
 
   // As a receiver.
   std::uint64_t committed_ = 0;   ///< the highest index that is known to be committed
-  AgentId informant_ = kNobody;   ///< who reported it
-  std::uint64_t skipped_ = 0;     ///< see Position
+  AgentId informant_ = kNobody;   ///< the member that last reported a committed index
+  std::uint64_t skipped_ = 0;     ///< the `skipped` of this member's Position
   std::uint64_t to_report_ = 0;   ///< the index of the last bundle that was delivered or skipped
   std::set<AgentId> unreported_;  ///< the members that need a report
   bool report_armed_ = false;

@@ -67,7 +67,8 @@ class BundleLog {
   std::map<AgentId, std::uint64_t> latest_;  ///< the number of each author's last delivered bundle
   std::deque<Slot> decided_;
   std::deque<OrderedBundle> history_;
-  std::map<AgentId, std::deque<BundlePtr>> history_by_author_;  ///< in ascending numbers
+  /// Each author's bundles are in the order of their numbers.
+  std::map<AgentId, std::deque<BundlePtr>> history_by_author_;
 };
 
 }  // namespace conclave::atomic

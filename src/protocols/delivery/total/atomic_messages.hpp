@@ -42,7 +42,7 @@ struct BundledMessage {
 struct Bundle : RecordOf<Bundle> {
   static constexpr std::string_view kName = "bundle";
   AgentId author = kNobody;
-  std::uint64_t number = 0;  ///< increases with each bundle of the author, also across restarts
+  std::uint64_t number = 0;  ///< the number increases with each bundle of the author, also across restarts
   std::vector<BundledMessage> messages;
   static void fields(auto& self, auto& field) {
     field("author", self.author);
@@ -94,7 +94,8 @@ struct BundleRange {
 struct HistoryRequest : RecordOf<HistoryRequest> {
   static constexpr std::string_view kName = "bundle_history_request";
   std::uint64_t after = 0;
-  std::vector<BundleRange> held;  ///< by the sender, in ascending order; it needs only their indices
+  /// The bundles that the sender holds or expects, in ascending order. It needs only their indices.
+  std::vector<BundleRange> held;
   static void fields(auto& self, auto& field) {
     field("after", self.after);
     field("held", self.held);
@@ -108,7 +109,8 @@ struct BundleHistory : RecordOf<BundleHistory> {
   std::uint64_t through = 0;
   bool more = false;  ///< the sender has delivered further bundles
   std::vector<OrderedBundle> bundles;
-  std::vector<std::uint64_t> emptied;  ///< ascending indices of bundles that the receiver holds; they have no messages
+  /// The ascending indices of the bundles that the receiver holds, which are sent without their messages.
+  std::vector<std::uint64_t> emptied;
   static void fields(auto& self, auto& field) {
     field("after", self.after);
     field("through", self.through);
@@ -137,7 +139,7 @@ struct BundleProgress : RecordOf<BundleProgress> {
 /// The sender has lost its state.
 struct Rejoin : RecordOf<Rejoin> {
   static constexpr std::string_view kName = "atomic_rejoin";
-  Duration sent{};  ///< since the start of the run; the answer repeats it
+  Duration sent{};  ///< the time of sending, from the start of the run; the answer repeats it
   static void fields(auto& self, auto& field) { field("sent", self.sent); }
 };
 
@@ -146,8 +148,8 @@ struct RejoinAnswer : RecordOf<RejoinAnswer> {
   Duration sent{};
   bool voter = false;  ///< false if the sender is rejoining too
   std::uint64_t term = 0;
-  Position position;            ///< the last that the receiver reported
-  std::uint64_t delivered = 0;  ///< by the sender
+  Position position;            ///< the last position that the rejoining member has reported to the sender
+  std::uint64_t delivered = 0;  ///< the index up to which the sender has delivered
   static void fields(auto& self, auto& field) {
     field("sent", self.sent);
     field("voter", self.voter);

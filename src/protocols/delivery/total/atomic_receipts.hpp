@@ -36,21 +36,21 @@ class Receipts {
  private:
   struct Copy {
     BundlePtr bundle;
-    std::uint64_t index = 0;  ///< 0 until it is ordered
+    std::uint64_t index = 0;  ///< the bundle's index in the order, or 0 until it has one
     std::uint32_t attempts = 1;
   };
-  /// By receiver and number.
+  /// The key is the receiver and the bundle's number.
   using Copies = std::map<std::pair<AgentId, std::uint64_t>, Copy>;
 
   void settle(AgentId member, const Position& position);
   Copies::iterator end(Copies::iterator copy, std::string_view state);
 
   AgentRange members_;
-  std::map<AgentId, Position> positions_;  ///< of the members that have reported
+  std::map<AgentId, Position> positions_;  ///< the furthest position of each member that has reported one
   Copies open_;
   std::vector<RecordPtr> notices_;
   bool confirms_ = false;         ///< the reliable layer has `confirm`, which its first confirmation reveals
-  std::vector<RecordPtr> early_;  ///< the first confirmations, while that is unknown
+  std::vector<RecordPtr> early_;  ///< the first confirmations, which wait here while `confirms_` is false
 };
 
 }  // namespace conclave::atomic
