@@ -53,7 +53,7 @@ struct Advisory {
   /// Has the kind kOtherAdvisory.
   Advisory(std::string bare_text);
 
-  std::string kind;  ///< in snake case, and the same for all texts that differ only in their values
+  std::string kind;  ///< a name in snake case, shared by all texts that differ only in their values
   std::string text;
   NamedValues values;
 };

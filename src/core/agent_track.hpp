@@ -26,7 +26,7 @@ struct TrackLeg {
 
 /// The functions require a waypoint.
 struct AgentTrack {
-  /// In the order of time, from time 0. The agent stays at the last one. Empty if it has no position.
+  /// The waypoints ascend in time from 0, and the agent stays at the last. An agent without a position has none.
   std::vector<Waypoint> points;
 
   /// The last leg lasts until kNever.

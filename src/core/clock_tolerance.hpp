@@ -10,7 +10,7 @@ namespace conclave {
 
 struct ClockBounds {
   Duration offset{};
-  std::uint64_t drift_ppm = 0;  ///< below 10^6
+  std::uint64_t drift_ppm = 0;  ///< the drift is less than 10^6 ppm
 };
 
 /// For estimates that were written against earlier releases. NetworkEstimate has these functions itself.

@@ -36,7 +36,7 @@ struct RunFacts;
 /// A component's table of options, made when somebody first asks for it: most runs need few of them.
 struct TableOnDemand {
   const ParamTable& (*make)() = nullptr;
-  const ParamTable* made = nullptr;  ///< of a component that is declared at run time
+  const ParamTable* made = nullptr;  ///< the finished table of a component that is declared at run time
 
   operator const ParamTable*() const { return make ? &make() : made; }
   const ParamTable* operator->() const { return *this; }
@@ -45,23 +45,23 @@ struct TableOnDemand {
 /// What explain and list know of a component.
 struct ComponentInfo {
   std::string_view name;
-  std::string_view family;   ///< consensus, auction, hierarchy, delivery, gossip, membership, or any
-  std::string_view summary;  ///< one line
-  bool uses_host = false;    ///< a protocol that computes or transfers: SimGrid must be asked at its instant
+  std::string_view family;   ///< the family is consensus, auction, hierarchy, delivery, gossip, membership, or any
+  std::string_view summary;  ///< a description in one line
+  bool uses_host = false;  ///< the protocol computes or transfers, so SimGrid must be asked at the instant of its step
   /// A behaviour while which nothing of the agent can be seen: others of the same agent have no effect.
   bool silences = false;
   /// A behaviour that only stops or slows its agent, which therefore is not Byzantine. See observe/fault_timeline.hpp.
   bool benign = false;
-  std::string_view about{};    ///< a few sentences: what it does, and what it is for
-  std::string_view example{};  ///< a line of a scenario that uses it
+  std::string_view about{};    ///< a few sentences on what the component does, and what it is for
+  std::string_view example{};  ///< a line of a scenario that uses the component
   /// A consensus protocol whose replicas never lie: its clients believe one answer.
   bool crash_faults_only = false;
-  bool persists = false;    ///< stores its state if the agent has a disk, and can recover from it
-  std::string_view kind{};  ///< filled in by the catalog: protocol, behaviour, checker…
+  bool persists = false;    ///< the component stores its state if the agent has a disk, and can recover from it
+  std::string_view kind{};  ///< the catalog fills in its own kind, such as protocol, behaviour or checker
   TableOnDemand params{};
-  std::string_view source{};  ///< the file that declared it at run time; empty if it is compiled in
+  std::string_view source{};  ///< the file that declared the component at run time; empty if it is compiled in
   Traits traits{};
-  bool built_in = false;  ///< filled in by the catalog
+  bool built_in = false;  ///< the catalog fills this in
 };
 
 /// Every component of every catalog, by kind and name.
@@ -92,8 +92,8 @@ struct OptionsOf<T> {
 template <class Product, class Context>
 struct Configured {
   std::string name;
-  Value options;      ///< resolved, defaults included
-  TimeWindow window;  ///< when it acts: that of its Options if they have window(), or always
+  Value options;      ///< the resolved options, including defaults
+  TimeWindow window;  ///< when the component acts: the window() of its Options if they have one, and otherwise always
   bool silences = false;
   std::function<std::unique_ptr<Product>(const Context&)> make;
   /// Reports what cannot work in this context.
@@ -181,7 +181,7 @@ class Catalog {
   struct Entry {
     const Maker* maker;
     bool silences;
-    Configure declared{};  ///< instead of `maker`
+    Configure declared{};  ///< a component that is declared at run time has this function instead of a `maker`
   };
   static bool put(ComponentInfo info, const Maker& maker);
   static std::map<std::string, Entry, std::less<>>& entries();
@@ -255,9 +255,10 @@ struct Deployment {
   const Roster& roster;
   const Group& group;
   AgentId self;
-  std::uint64_t seed = 0;      ///< of the run: what a layer draws from streams of its own
-  std::uint64_t instance = 0;  ///< tells twins and those who come after a crash from the first of their name
-  const NetworkEstimate& estimate = ideal_network();  ///< see core/estimate.hpp
+  std::uint64_t seed = 0;  ///< the run's seed, from which a layer derives random streams of its own
+  /// The number of this instance of the agent. The first has 0, and twins and successors after a crash have others.
+  std::uint64_t instance = 0;
+  const NetworkEstimate& estimate = ideal_network();  ///< the expected delays, costs and workload (core/estimate.hpp)
 };
 
 struct ProtocolKind {

@@ -30,17 +30,18 @@ struct DiskWritten : RecordOf<DiskWritten> {
 /// Also reported when a sync starts again after a restart with state.
 struct DiskSyncStarted : RecordOf<DiskSyncStarted> {
   static constexpr std::string_view kName = "disk_sync_started";
-  std::uint64_t through = 0;  ///< the last write that it covers
+  std::uint64_t through = 0;  ///< the last write that the sync covers
   static void fields(auto& self, auto& field) { field("through", self.through); }
 };
 
 struct DiskSynced : RecordOf<DiskSynced> {
   static constexpr std::string_view kName = "disk_synced";
-  std::uint64_t through = 0;   ///< the last write that is durable now
-  std::uint64_t writes = 0;    ///< that this sync covered
-  Duration took{};             ///< by the disk, including stalls
-  Duration waited{};           ///< since the first request that it served, including the rest of the previous sync
-  std::uint64_t released = 0;  ///< messages that a barrier held until now
+  std::uint64_t through = 0;  ///< the last write that is durable now
+  std::uint64_t writes = 0;   ///< the number of writes that this sync covered
+  Duration took{};            ///< the time that the disk needed, including stalls
+  /// The time since the first request that this sync served, including the rest of the previous sync.
+  Duration waited{};
+  std::uint64_t released = 0;  ///< the number of messages that a barrier held until now
   static void fields(auto& self, auto& field) {
     field("through", self.through);
     field("writes", self.writes);
@@ -60,9 +61,10 @@ struct DiskBlocked : RecordOf<DiskBlocked> {
 /// The process has died.
 struct DiskInterrupted : RecordOf<DiskInterrupted> {
   static constexpr std::string_view kName = "disk_interrupted";
-  std::uint64_t unsynced = 0;  ///< writes that were not durable
-  std::uint64_t lost = 0;      ///< the last so many of them are gone; 0 after a process kill
-  std::uint64_t held = 0;      ///< messages behind a barrier, which are never sent
+  std::uint64_t unsynced = 0;  ///< the number of writes that were not durable
+  /// The number of unsynced writes that are lost, which are the latest ones. A process kill loses none.
+  std::uint64_t lost = 0;
+  std::uint64_t held = 0;  ///< the number of messages behind a barrier, which are never sent
   static void fields(auto& self, auto& field) {
     field("unsynced", self.unsynced);
     field("lost", self.lost);
@@ -73,7 +75,7 @@ struct DiskInterrupted : RecordOf<DiskInterrupted> {
 /// A new instance is about to start from the disk.
 struct DiskRecovered : RecordOf<DiskRecovered> {
   static constexpr std::string_view kName = "disk_recovered";
-  std::uint64_t records = 0;  ///< that it can read
+  std::uint64_t records = 0;  ///< the number of records that the new instance can read
   static void fields(auto& self, auto& field) { field("records", self.records); }
 };
 

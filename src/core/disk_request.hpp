@@ -17,9 +17,10 @@ struct DiskRequest : RecordOf<DiskRequest> {
   enum class Operation : std::uint8_t { write, compact, barrier, sync, send_unheld, emit_held, emit_with_writes };
 
   Operation operation = Operation::sync;
-  RecordPtr record;                 ///< to write or emit; for send_unheld, the body of the Send that follows
-  std::vector<RecordPtr> snapshot;  ///< for compact
-  std::optional<WorkKey> key;       ///< for sync
+  /// The record to write or emit. For `send_unheld`, it is the body of the Send that follows.
+  RecordPtr record;
+  std::vector<RecordPtr> snapshot;  ///< the records with which `compact` replaces the log
+  std::optional<WorkKey> key;       ///< the key with which a `sync` reports its end
   static void fields(auto&, auto&) {}
 };
 

@@ -8,7 +8,7 @@ namespace conclave {
 struct Downtime {
   enum class Cause { crash, pause, host_off };
   Cause cause;
-  TimeWindow window;        ///< `until` is kNever while the end is not known
+  TimeWindow window;        ///< the window's `until` is kNever while the end is not known
   bool state_lost = false;  ///< the agent restarted without its state at `window.until`
   /// When the cause began. A pause can begin before `window`, which starts at the first input that it holds back.
   Time began = window.from;

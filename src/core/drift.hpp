@@ -12,7 +12,8 @@ namespace conclave {
 /// A deviation from the true rate, written as `200ppm` or `2%`.
 struct Drift {
   std::uint64_t ppm = 0;
-  Probability share() const { return Probability::of(static_cast<double>(ppm) / 1e6); }  ///< requires at most 100%
+  /// The drift must not exceed 100%.
+  Probability share() const { return Probability::of(static_cast<double>(ppm) / 1e6); }
   auto operator<=>(const Drift&) const = default;
 };
 template <>

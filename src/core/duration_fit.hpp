@@ -18,7 +18,7 @@ namespace conclave {
 class DurationFit {
  public:
   struct Point {
-    std::uint32_t output_tokens;  ///< above 0
+    std::uint32_t output_tokens;  ///< a point has at least one output token
     Duration fixed;               ///< the part of the duration that is known not to depend on the output
     Duration duration;
   };
@@ -37,7 +37,8 @@ class DurationFit {
   double intercept_ns_ = 0;
   double slope_ns_ = 0;
   double pivot_ = 0;
-  std::vector<Point> by_length_;  ///< empty unless the noise has both parts
+  /// The points in the order of their output tokens. They are kept only if the noise has both parts.
+  std::vector<Point> by_length_;
 };
 
 }  // namespace conclave

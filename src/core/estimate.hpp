@@ -28,18 +28,18 @@ struct OfferSchedule;
 /// Costs and workload of a set of agents. Each cost is that of the slowest agent in the set.
 struct AgentsEstimate {
   std::uint32_t count = 0;
-  Bandwidth bandwidth{0};  ///< of an agent's access link; 0 means unlimited
-  ComputeSpeed speed{0};   ///< of one core of its host; 0 means unknown
-  Duration handling{};     ///< per input
+  Bandwidth bandwidth{0};  ///< the bandwidth of an agent's access link; 0 means unlimited
+  ComputeSpeed speed{0};   ///< the speed of one core of an agent's host; 0 means unknown
+  Duration handling{};     ///< the time for handling one input
   Duration sign{};
   Duration verify{};
-  std::uint64_t payload_bytes = 0;  ///< the largest payload of their workloads
-  std::uint64_t requests = 0;       ///< in the workloads of all these agents together
+  std::uint64_t payload_bytes = 0;  ///< the largest payload in the agents' workloads
+  std::uint64_t requests = 0;       ///< the number of requests in the workloads of all these agents together
   Duration every{};                 ///< the shortest time between two requests of one agent; 0 without a workload
-  Duration sync{};                  ///< that most syncs of their disks stay below; 0 without a disk
-  Bandwidth download{0};            ///< of an access link towards the agent; 0 if it equals `bandwidth`
-  std::uint32_t host_cores = 0;     ///< the most cores of one of their hosts; 0 means unknown
-  std::uint32_t own_cores = 0;      ///< the same, divided among the agents of that host and rounded down
+  Duration sync{};                  ///< the time that most syncs of the agents' disks stay below; 0 without a disk
+  Bandwidth download{0};            ///< the bandwidth of an access link towards the agent; 0 if it equals `bandwidth`
+  std::uint32_t host_cores = 0;     ///< the largest number of cores of one of the agents' hosts; 0 means unknown
+  std::uint32_t own_cores = 0;      ///< the largest number of cores per agent on one of the agents' hosts, rounded down
 
   /// The time that an access link needs for this many bytes.
   Duration transmission(std::uint64_t bytes) const;
@@ -47,8 +47,9 @@ struct AgentsEstimate {
 
 /// The size and the cryptographic cost of one message.
 struct MessageEstimate {
-  std::uint64_t bytes = 0;       ///< without the network's header, which is added
-  std::uint64_t signatures = 0;  ///< that each receiver verifies; if there are any, the sender signs once
+  std::uint64_t bytes = 0;  ///< the size without the network's header, which the estimate adds
+  /// The number of signatures that each receiver verifies. If there are any, the sender signs once.
+  std::uint64_t signatures = 0;
 };
 
 /// The network between two sets of agents. Times are for idle links and the worst pair, from the start of the sender's
@@ -56,9 +57,10 @@ struct MessageEstimate {
 struct PathEstimate {
   AgentsEstimate senders;
   AgentsEstimate receivers;
-  Duration worst{};        ///< the largest one-way latency, in either direction
-  Duration typical{};      ///< the mean one-way latency
-  Bandwidth bandwidth{0};  ///< of the slowest link on any route, access links included; 0 means unlimited
+  Duration worst{};    ///< the largest one-way latency, in either direction
+  Duration typical{};  ///< the mean one-way latency
+  /// The bandwidth of the slowest link on any route, access links included. 0 means unlimited.
+  Bandwidth bandwidth{0};
   std::uint64_t header_bytes = 0;
   /// TCP's initial window in segments; 0 without TCP. With it, all times include slow start on a cold connection.
   std::uint64_t initial_window = 0;
@@ -70,8 +72,8 @@ struct PathEstimate {
   /// The share of TCP's segments that links lose at random; 0 without TCP. It is the only fact that follows `faults`,
   /// because it limits the rate of a connection. No time below includes it.
   struct SegmentLoss {
-    double lasting = 0;  ///< during most of the workload, and until its end
-    double peak = 0;     ///< at any time
+    double lasting = 0;  ///< the share that is lost during most of the workload, and until its end
+    double peak = 0;     ///< the highest share that is lost at any time
   } segment_loss{};
 
   /// One message from one sender to one receiver.

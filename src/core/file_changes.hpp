@@ -15,10 +15,10 @@ namespace conclave {
 /// event only at an agent that has a fault with `after_write`, or while an AllFileChanges exists.
 struct FileChanged : RecordOf<FileChanged> {
   static constexpr std::string_view kName = "file_changed";
-  std::uint64_t write = 0;  ///< from 1, over all lives of the agent
-  std::string operation;    ///< commit, truncate, write, create, rename or remove
-  std::string file;         ///< without its folder
-  std::string line;         ///< of the application's source, such as `shop.py:14`
+  std::uint64_t write = 0;  ///< changes are numbered from 1, over all incarnations of the agent
+  std::string operation;    ///< the operation is commit, truncate, write, create, rename or remove
+  std::string file;         ///< the file's name without its folder
+  std::string line;         ///< the line of the application's source, such as `shop.py:14`
   static void fields(auto& self, auto& field) {
     field("write", self.write);
     field("operation", self.operation);

@@ -11,7 +11,7 @@ namespace conclave {
 class FileHost : public DiskView {
  public:
   struct Change {
-    std::uint64_t write;  ///< from 1, over all lives of the agent
+    std::uint64_t write;  ///< changes are numbered from 1, over all incarnations of the agent
     bool is_last;         ///< the process stops when this step ends, and must do nothing more
   };
 

@@ -16,22 +16,23 @@ namespace conclave {
 struct GroupPlaces {
   enum class Motion : std::uint8_t { fixed, steered, random_waypoints, recorded };
   Motion motion = Motion::fixed;
-  std::optional<Point2> area{};     ///< width and height, from (0, 0)
-  std::vector<AgentTrack> given{};  ///< by rank; an agent without a waypoint here starts at a random place
+  std::optional<Point2> area{};  ///< the width and height of the area, which begins at (0, 0)
+  /// The given track of each rank. An agent without a waypoint here starts at a random place.
+  std::vector<AgentTrack> given{};
   double speed = 0;
   Duration pause{};
-  double range = 0;  ///< of its transmissions; 0 without `network.range`
+  double range = 0;  ///< the range of the group's transmissions; 0 without `network.range`
 
   /// In the area, or else in the unit square.
   Point2 random_point(const Stream& draws) const;
 };
 
 struct Geography {
-  std::vector<std::optional<GroupPlaces>> groups;  ///< as in the roster
-  double range = 0;                                ///< these three are 0 if the scenario does not set them
+  std::vector<std::optional<GroupPlaces>> groups;  ///< there is one entry for each group of the roster, in its order
+  double range = 0;  ///< `range`, `fading` and `signal_speed` are 0 if the scenario does not set them
   double fading = 0;
   double signal_speed = 0;
-  Duration longest_propagation{};  ///< an estimate, for derived timers
+  Duration longest_propagation{};  ///< an estimate of a signal's longest travel time, for derived timers
 
   /// The multiple of the range beyond which no copy arrives. With fading, its probability is below 2^-32 there.
   double reach_factor() const;

@@ -17,8 +17,8 @@ namespace conclave {
 struct ConfiguredGroup {
   std::string name;
   std::string protocol;
-  const Value& options;                                ///< of the protocol, with defaults
-  std::optional<std::uint64_t> requests;               ///< of its workload, per agent
+  const Value& options;                                ///< the protocol's options, including defaults
+  std::optional<std::uint64_t> requests;               ///< the number of requests per agent in the group's workload
   std::function<Location(std::string_view)> place_of;  ///< where an option of the protocol is written
   bool disk = false;
   /// The largest share by which one agent's clock can be slower than another's, by `clock` and the clock faults.

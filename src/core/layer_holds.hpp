@@ -21,8 +21,8 @@ namespace conclave {
 inline constexpr std::uint32_t kRepairRoundTrips = 4;
 
 struct LayerHold {
-  Duration hold{};                      ///< see PathEstimate::hold
-  Duration stall{};                     ///< see PathEstimate::stall
+  Duration hold{};                      ///< the time for which the layer can hold any message in a run without faults
+  Duration stall{};                     ///< the time for which the layer can hold a message behind a lost one
   std::uint32_t stall_round_trips = 0;  ///< the stall lasts at least so many round trips of the message's own path
 };
 

@@ -18,20 +18,21 @@ enum class BetterIf : std::uint8_t { lower, higher };
 struct OutcomeFigure {
   std::string key;  ///< Dots separate nested keys. Its ending gives the unit, as in `wait_ns`.
   BetterIf better = BetterIf::lower;
-  std::string label{};  ///< For people. By default, it is the key in words.
-  bool share = false;   ///< It lies between 0 and 1, and is shown as a percentage. A key that ends in `_share` is one.
+  /// The name that people see. By default, it is the key in words.
+  std::string label{};
+  bool share = false;  ///< The figure lies in [0, 1], and is shown as a percentage. The ending `_share` implies it.
 };
 
 /// Replaces an earlier declaration. Call it before main(), or while no scenario is being run. Returns true.
 bool declare_main_figures(std::string_view outcome, std::vector<OutcomeFigure> figures);
 
 struct MainFigure {
-  std::string name;   ///< It is unique, and stored in sweeps and in expected.txt: `latency`, `auction.welfare`.
-  std::string label;  ///< Such as "mean latency".
-  std::string path;   ///< In the object of `conclave run --json`.
+  std::string name;   ///< A unique name, which sweeps and expected.txt store: `latency`, `auction.welfare`.
+  std::string label;  ///< The name that people see, such as "mean latency".
+  std::string path;   ///< The figure's path in the object of `conclave run --json`.
   BetterIf better = BetterIf::lower;
   bool share = false;
-  bool count = false;  ///< It counts events, so it is 0 in a run that lacks it. Other figures then have no value.
+  bool count = false;  ///< The figure counts events, so it is 0 in a run that lacks it. Others then have no value.
 
   /// The change from `before` to `after`, with the sign that makes it positive if the figure got worse.
   double worsening(double before, double after) const {

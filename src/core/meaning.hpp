@@ -12,18 +12,18 @@
 namespace conclave {
 
 template <class E>
-struct Choices;  // of params.hpp
+struct Choices;  // params.hpp defines it
 
 enum class MessageRole : std::uint8_t {
   none,
-  request,          ///< of a client, to the service
-  reply,            ///< the service's answer
+  request,          ///< a client's request to the service
+  reply,            ///< the service's answer to a client
   proposal,         ///< a leader's value for a slot, a block, entries of a log
-  vote,             ///< in favour of a proposal or a leader, in any phase
+  vote,             ///< a vote in favour of a proposal or a leader, in any phase
   view_change,      ///< a wish to leave a view, a round, a leader
   new_view,         ///< a leader's word that a view has begun
-  acknowledgement,  ///< that messages have arrived
-  announcement,     ///< of what is to be auctioned
+  acknowledgement,  ///< a confirmation that messages have arrived
+  announcement,     ///< an announcement of what is to be auctioned
   bid,
   award,
 };
@@ -45,9 +45,9 @@ struct Choices<MessageRole> {
 
 struct Meaning {
   MessageRole role = MessageRole::none;
-  std::string_view phase{};             ///< as the protocol's paper calls it: "prepare", "precommit"
-  std::optional<std::uint64_t> view{};  ///< a view, a round, a term
-  std::optional<std::uint64_t> slot{};  ///< a sequence number, a height, an index
+  std::string_view phase{};  ///< the phase as the protocol's paper calls it, such as "prepare" or "precommit"
+  std::optional<std::uint64_t> view{};  ///< the number of the view, round or term
+  std::optional<std::uint64_t> slot{};  ///< the sequence number, height or index
 };
 
 }  // namespace conclave

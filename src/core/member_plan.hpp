@@ -20,7 +20,7 @@ constexpr bool is_joint(PlanStage stage) {
 }
 
 struct PlannedConfiguration {
-  Time at;  ///< from when the change to it is due; 0 for the first
+  Time at;  ///< when the change to this configuration becomes due; 0 for the first one
   Stake stake;
 };
 

@@ -27,7 +27,7 @@ std::string summary_keys(std::string_view key);
 
 struct OutcomeKeys {
   std::string_view outcome;
-  std::vector<std::string> work;  ///< the kinds that it reports in `work`
+  std::vector<std::string> work;  ///< the kinds of work that the outcome reports in `work`
   std::vector<ResultKeys> (*keys)();
   std::vector<std::string> auxiliary_work{};
   std::string_view cost{};  ///< the key of the money that the run has spent, if it has one
@@ -58,14 +58,14 @@ std::string_view declared_range(std::string_view path);
 struct ResultLookup {
   enum class Shape { number, text, container, unknown };
 
-  std::string problem;  ///< empty if a run can have the path
+  std::string problem;  ///< why no run can have the path; empty if a run can have it
   std::string hint;
   Shape shape = Shape::unknown;
-  std::string function;  ///< such as `mean`
+  std::string function;  ///< the function that the path applies, such as `mean`
   std::string pattern;   ///< the path as all_metrics() spells it
-  std::string kind;      ///< of work, if the path names one
-  std::string outcome;   ///< likewise
-  std::string instance;  ///< likewise
+  std::string kind;      ///< the kind of work, if the path names one
+  std::string outcome;   ///< the outcome, if the path names one
+  std::string instance;  ///< the instance, if the path names one
 
   bool is_below(std::string_view prefix) const;
 };

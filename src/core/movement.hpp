@@ -27,7 +27,7 @@ struct Point2 {
 class BodyView {
  public:
   Point2 position;
-  double speed = 0;  ///< per second; 0 if its protocol cannot move it
+  double speed = 0;  ///< the distance per second; 0 if the agent's protocol cannot move it
 };
 
 /// The agent has set out for this place.
@@ -48,8 +48,8 @@ struct AgentMoved : RecordOf<AgentMoved> {
 struct MoveRequest : RecordOf<MoveRequest> {
   static constexpr std::string_view kName = "move_request";
   Point2 to;
-  std::optional<double> speed{};  ///< the group's by default
-  bool appended = false;          ///< it follows the current leg, instead of replacing it
+  std::optional<double> speed{};  ///< without a value, the agent moves at its group's speed
+  bool appended = false;          ///< the move follows the current leg, instead of replacing it
   static void fields(auto&, auto&) {}
 };
 

@@ -14,10 +14,10 @@ inline constexpr double kRecordedFlopsMax = 1e18;
 
 struct RecordedJob {
   std::uint32_t tasks = 1;
-  std::uint32_t cores = 1;  ///< of each task
-  double flops = 0;         ///< of each core
+  std::uint32_t cores = 1;  ///< the number of cores of each task
+  double flops = 0;         ///< the number of operations on each core
   std::optional<double> estimated_flops{};
-  std::shared_ptr<const std::string> file{};  ///< as the scenario names it
+  std::shared_ptr<const std::string> file{};  ///< the log's file, as the scenario names it
   std::uint32_t line = 0;
 };
 

@@ -21,9 +21,9 @@ struct OfferSchedule {
   Duration every{};
   /// If `times` lists them, only the first of the requests after the end of the run is counted.
   std::uint64_t requests = 0;
-  std::uint32_t payload = 0;               ///< in bytes, of the requests that `sizes` does not list
-  std::span<const Time> times{};           ///< of all requests; empty if they follow from `start` and `every`
-  std::span<const std::uint32_t> sizes{};  ///< in bytes
+  std::uint32_t payload = 0;               ///< the size in bytes of each request that `sizes` does not list
+  std::span<const Time> times{};           ///< the times of all requests; empty if they follow from `start` and `every`
+  std::span<const std::uint32_t> sizes{};  ///< the sizes of the requests in bytes
   Time until{};                            ///< the end of the period that the group's workload declares
 
   Time at(std::uint64_t number) const {

@@ -31,12 +31,13 @@ struct OverlayStatistics {
   std::uint32_t degree_min = 0;
   std::uint32_t degree_max = 0;
   std::uint32_t components = 0;
-  std::uint32_t largest_component = 0;  ///< its number of members
+  std::uint32_t largest_component = 0;  ///< the number of members in the largest component
   /// The longest shortest path found, in hops. It is exact unless `sampled`, and otherwise a close lower bound.
   std::uint32_t diameter = 0;
-  std::uint64_t distance_sum = 0;    ///< over `distance_pairs`
-  std::uint64_t distance_pairs = 0;  ///< ordered pairs of distinct connected members that were measured
-  bool sampled = false;              ///< distances were measured from a sample of the members
+  std::uint64_t distance_sum = 0;  ///< the sum of the measured distances, in hops
+  /// The number of ordered pairs of distinct connected members whose distance was measured.
+  std::uint64_t distance_pairs = 0;
+  bool sampled = false;  ///< distances were measured from a sample of the members
 
   double degree_mean() const { return members == 0 ? 0 : 2 * static_cast<double>(edges) / members; }
   double distance_mean() const {
@@ -93,13 +94,15 @@ class Overlay {
 
   std::string name_;
   std::vector<AgentRange> groups_;
-  std::vector<std::uint32_t> offsets_;  ///< by rank, into `neighbours_`; one more entry marks the end
+  /// For each rank, where its neighbours begin in `neighbours_`. One more entry marks the end.
+  std::vector<std::uint32_t> offsets_;
   std::vector<AgentId> neighbours_;
-  std::vector<bool> dialled_;  ///< parallel to `neighbours_`
-  Generator generate_;         ///< empty if the graph does not depend on the seed
+  std::vector<bool> dialled_;  ///< whether the member dialled the neighbour at the same index of `neighbours_`
+  Generator generate_;         ///< the generator is empty if the graph does not depend on the seed
   std::uint64_t seed_ = 0;
   mutable LazyStatistics statistics_;
-  std::shared_ptr<LazyStatistics> estimate_ = std::make_shared<LazyStatistics>();  ///< shared by all seeds
+  /// The statistics of the graph of seed 0, which the overlays of all seeds share.
+  std::shared_ptr<LazyStatistics> estimate_ = std::make_shared<LazyStatistics>();
 };
 
 /// The overlays of a run. An agent is a member of one at most.

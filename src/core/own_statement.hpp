@@ -19,9 +19,9 @@ class StatementEditor : public FieldEditor {
   }
   bool enters(const Record& inside) override { return &inside == statement; }
 
-  const Record* statement = nullptr;  ///< inside of the message; nullptr if there is none
-  std::optional<Signature> made;      ///< to be put under it
-  AgentId signer = kNobody;           ///< who has signed what was shown last
+  const Record* statement = nullptr;  ///< the author's statement inside the message; nullptr if there is none
+  std::optional<Signature> made;      ///< the signature to put under the statement
+  AgentId signer = kNobody;           ///< the signer of the signature that the editor has seen last
 };
 
 /// The signature that covers a record; one of nobody if there is none.

@@ -13,7 +13,7 @@ namespace conclave {
 struct ParallelNote : RecordOf<ParallelNote> {
   static constexpr std::string_view kName = "parallel_note";
   std::uint32_t threads = 1;
-  RecordPtr note;  ///< what is attached to those computations; may be null
+  RecordPtr note;  ///< the note to attach to the divided computations; it may be null
   static void fields(auto&, auto&) {}
 };
 

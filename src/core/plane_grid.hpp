@@ -51,7 +51,7 @@ class PlaneGrid {
   std::size_t bucket_of(Cell cell) const { return (mix(cell.x) + cell.y) & (buckets_.size() - 1); }
 
   double side_;
-  std::vector<Cell> cells_;  ///< by number
+  std::vector<Cell> cells_;  ///< the cell of each number
   std::vector<std::vector<std::uint32_t>> buckets_;
 };
 

@@ -26,7 +26,7 @@ struct Promises {
   /// The options for which recovery from a fault can wait, separated by commas. Dots separate sections. Liveness bounds
   /// follow them, and the timers that the component's traits name.
   std::string_view timers{};
-  /// Of a protocol that creates work without a workload: the time by which it has created all.
+  /// The time by which a protocol that creates work without a workload has created all of it.
   TimeOf creates_work_until = nullptr;
   /// The longest time that its work or its detection of a fault can take, if that exceeds a few timers.
   TimeOf longest_bound = nullptr;
@@ -38,7 +38,7 @@ struct Promises {
 
 struct PromisedCheck {
   std::string_view name;
-  std::string_view condition;  ///< empty if it is always promised
+  std::string_view condition;  ///< the condition is empty if the check is always promised
 };
 
 /// Replaces an earlier declaration. Call it before main(), or while no scenario is being loaded or run. Returns true.

@@ -30,7 +30,7 @@ class ProposerPriorities {
   const std::uint64_t period_;
   std::mutex mutex_;
   std::vector<Priority> priorities_;
-  std::vector<std::uint32_t> leaders_;  ///< by turn
+  std::vector<std::uint32_t> leaders_;  ///< the leader's rank in each turn that has been computed
 };
 
 }  // namespace conclave

@@ -23,18 +23,18 @@ inline constexpr std::size_t kRecordedCallsMax = 2'000'000;
 inline constexpr std::uint32_t kRecordedTokensMax = 1'000'000'000;
 
 struct RecordedTokens {
-  std::uint32_t input = 0;  ///< includes `cached`
+  std::uint32_t input = 0;  ///< the input tokens, including the `cached` ones
   std::uint32_t cached = 0;
   std::uint32_t output = 0;
-  /// Of a request that a workload replays; empty if its row names none. It borrows from the scenario.
+  /// The model of a request that a workload replays; empty if its row names none. It borrows from the scenario.
   std::string_view model{};
 };
 
 struct RecordedCall {
   enum class Status : std::uint8_t { answered, refused, failed };
 
-  Duration first_token{};  ///< from the start of the call; zero if it was not recorded
-  Duration duration{};     ///< from the start of the call to its end; at least `first_token`
+  Duration first_token{};  ///< the time from the start of the call to its first token; zero if it was not recorded
+  Duration duration{};     ///< the time from the start of the call to its end, which is at least `first_token`
   RecordedTokens tokens{};
   Status status = Status::answered;
 
@@ -44,22 +44,24 @@ struct RecordedCall {
 };
 
 struct RecordedCalls {
-  std::vector<RecordedCall> calls;  ///< in the order of the file; not empty
+  std::vector<RecordedCall> calls;  ///< there is at least one call, and the order is that of the file
   bool has_durations = false;
   bool has_tokens = false;
-  /// Of a recording of replies: the text of each call, and the position of the call with each key.
+  /// A recording of replies has the text of each call, and the position of the call with each key.
   std::vector<std::string> texts;
   std::map<std::string, std::size_t, std::less<>> keys;
-  /// Of a recording of durations. Null if a call's time after the first token is in proportion to its output tokens.
+  /// The fit to a recording of durations. It is null if a call's time after the first token is in proportion to its
+  /// output tokens.
   std::shared_ptr<const DurationFit> fit{};
-  bool has_first_tokens = true;  ///< if false, the fit is of whole durations
+  bool has_first_tokens = true;  ///< if the recording has no times of first tokens, the fit is of whole durations
 };
 
 /// The purpose of a recording decides which fields its file must have.
 enum class RecordingUse : std::uint8_t {
-  timing,  ///< durations; has refused and failed calls only with `failures: replay`
-  tokens,  ///< input and output tokens
-  replies  ///< keys and texts; tokens and durations are optional
+  /// The file gives durations. Refused and failed calls are kept only with `failures: replay`.
+  timing,
+  tokens,  ///< the file gives input and output tokens
+  replies  ///< the file gives keys and texts; tokens and durations are optional
 };
 
 /// The titles of a table's columns. A column that is not named here is found by its usual titles.

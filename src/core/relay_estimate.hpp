@@ -19,24 +19,24 @@ namespace conclave {
 
 /// How a layer carries one broadcast if there are no faults.
 struct RelayProfile {
-  std::uint32_t hops = 1;           ///< to the most distant member
-  std::uint32_t copies = 1;         ///< that each relay sends, and that each member receives
-  std::uint32_t origin_copies = 1;  ///< that the origin sends
-  Duration hop_delay{};             ///< that the layer adds on each hop
-  Duration origin_delay{};          ///< that the layer adds once
+  std::uint32_t hops = 1;           ///< the number of hops to the most distant member
+  std::uint32_t copies = 1;         ///< the number of copies that each relay sends, and that each member receives
+  std::uint32_t origin_copies = 1;  ///< the number of copies that the origin sends
+  Duration hop_delay{};             ///< the delay that the layer adds on each hop
+  Duration origin_delay{};          ///< the delay that the layer adds once
   /// If the layer sends broadcasts below some size directly: that size, and `origin_copies` for the larger ones.
   std::uint64_t bulk_bytes = 0;
-  std::uint32_t bulk_origin_copies = 0;  ///< 0 if the layer treats all sizes alike
+  std::uint32_t bulk_origin_copies = 0;  ///< the value is 0 if the layer treats all sizes alike
 };
 
 /// The broadcasts within a group whose layer relays only the large ones. A protocol that chooses the size of its
 /// messages needs this, because NetworkEstimate::between() holds only for the sizes of the workload.
 struct BulkEstimate {
-  std::uint64_t least_bytes = 0;    ///< of a relayed broadcast
-  PathEstimate direct;              ///< for smaller ones
-  PathEstimate relayed;             ///< for the others
-  std::uint32_t copies = 1;         ///< that each member sends and receives
-  std::uint64_t transmissions = 1;  ///< of the payload, one after the other, until all members have it
+  std::uint64_t least_bytes = 0;    ///< the smallest size of a relayed broadcast
+  PathEstimate direct;              ///< the path of broadcasts below `least_bytes`
+  PathEstimate relayed;             ///< the path of broadcasts of at least `least_bytes`
+  std::uint32_t copies = 1;         ///< the number of copies that each member sends and receives
+  std::uint64_t transmissions = 1;  ///< how often the payload is transmitted in succession until all members have it
 
   /// The longest time for a broadcast that is no larger than this one.
   Duration broadcast(MessageEstimate largest) const;

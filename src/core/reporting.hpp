@@ -52,9 +52,9 @@ const std::vector<WorkTracker>& work_trackers();
 
 /// How often one execution has reached a part of a user's code.
 struct ReachedCode {
-  std::string name;  ///< such as `Node.vote()`, or that of a counter
+  std::string name;  ///< the name of a function, such as `Node.vote()`, or of a counter
   std::uint64_t count = 0;
-  bool is_counter = false;  ///< the user has named it
+  bool is_counter = false;  ///< the entry is a counter that the user has named
 };
 /// The kind of the note that lists the code with a count of 0. A search gives it once, for all its executions.
 inline constexpr std::string_view kUnreachedCode = "unreached_code";
@@ -75,8 +75,9 @@ class WarningSource : public Observer {
   virtual std::vector<ReachedCode> reached() const { return {}; }
 };
 struct WarningSourceInfo {
-  std::string_view name;    ///< orders the warnings, which must not depend on the order of linking
-  std::string_view family;  ///< it watches the runs in which an agent belongs to this family; `any` for all runs
+  std::string_view name;  ///< the names order the warnings, which must not depend on the order of linking
+  /// The source watches the runs in which an agent belongs to this family. With `any`, it watches all runs.
+  std::string_view family;
   std::unique_ptr<WarningSource> (*make)();
 };
 bool add_warning_source(const WarningSourceInfo& info);

@@ -52,7 +52,8 @@ class Stake {
   std::uint32_t leader_by_priority(std::uint64_t turn) const;
 
  private:
-  std::shared_ptr<const std::vector<std::uint64_t>> sums_;  ///< of the weights before each rank, and of all
+  /// For each rank, the sum of the weights before it. One more entry has the total.
+  std::shared_ptr<const std::vector<std::uint64_t>> sums_;
   std::shared_ptr<ProposerPriorities> priorities_;
   std::uint32_t members_ = 0;
   std::uint64_t total_ = 0;

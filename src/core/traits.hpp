@@ -25,34 +25,34 @@ enum class LinkAssumption {
 /// may crash. With the others, f < n / 3 may be Byzantine. An option `f` of the protocol replaces the largest f.
 enum class QuorumRule : std::uint8_t {
   undeclared,
-  majority,    ///< n / 2 + 1
-  byzantine,   ///< (n + f) / 2 + 1
-  all_but_f,   ///< n - f
-  two_thirds,  ///< 2n / 3 + 1
+  majority,    ///< a quorum has n / 2 + 1 votes
+  byzantine,   ///< a quorum has (n + f) / 2 + 1 votes
+  all_but_f,   ///< a quorum has n - f votes
+  two_thirds,  ///< a quorum has 2n / 3 + 1 votes
 };
 
 /// Who receives the votes of one phase.
 enum class VotePattern : std::uint8_t {
   all_to_all,
-  through_leader,  ///< the leader collects them and broadcasts a certificate
-  to_leader,       ///< the leader collects them, and it alone replies to the client
+  through_leader,  ///< the leader collects the votes and broadcasts a certificate
+  to_leader,       ///< the leader collects the votes, and it alone replies to the client
 };
 
 /// Of a consensus protocol. Clients derive their defaults and timers from these.
 struct ReplicaTraits {
   QuorumRule quorum = QuorumRule::undeclared;
   std::string_view leader_timeout{};         ///< the option after which a silent leader is replaced
-  std::string_view leader_timeout_spread{};  ///< the option that adds a random time to it
-  bool executes_requests = true;             ///< of clients
+  std::string_view leader_timeout_spread{};  ///< the option that adds a random time to the leader's timeout
+  bool executes_requests = true;             ///< the protocol executes the requests of clients
   bool rotates_leader = false;               ///< leaders change without a fault, so clients send to all replicas
   bool rounds_per_slot = false;              ///< each slot counts its own rounds, instead of views that span slots
-  bool orders_reads = false;                 ///< unless an option `reads` says otherwise
+  bool orders_reads = false;                 ///< reads go through the log, unless an option `reads` says otherwise
   VotePattern votes = VotePattern::all_to_all;
-  std::uint8_t phases = 2;  ///< of voting, from a proposal to its decision
-  std::uint8_t syncs = 4;   ///< of disks, one after another, from a request to its result
-  /// Its quorums and leaders follow the group's `stake` (core/stake.hpp). Other protocols reject that key.
+  std::uint8_t phases = 2;  ///< the number of voting phases from a proposal to its decision
+  std::uint8_t syncs = 4;   ///< the number of successive disk syncs from a request to its result
+  /// The protocol's quorums and leaders follow the group's `stake` (core/stake.hpp). Other protocols reject that key.
   bool counts_stake = false;
-  std::string_view why_no_stake{};  ///< the reason that the rejection gives
+  std::string_view why_no_stake{};  ///< the reason that the rejection of `stake` gives
   /// Every replica puts the requests that it receives into blocks of its own, so a client sends to one replica.
   bool every_replica_proposes = false;
   /// The option that says when the log is synced. With `periodic` or `never`, a power failure can lose decisions.
@@ -68,19 +68,20 @@ struct ReplicaTraits {
 enum class StackRole : std::uint8_t {
   undeclared,
   deduplication,
-  reliability,    ///< retransmits until a message is acknowledged; must be outside every order
-  order,          ///< holds messages back until their turn
-  total_order,    ///< an order among the members of one group
-  dissemination,  ///< relays broadcasts; a stack has at most one
+  reliability,    ///< the layer retransmits until a message is acknowledged, and must be outside every ordering layer
+  order,          ///< the layer holds messages back until their turn
+  total_order,    ///< the layer keeps one order among the members of a group
+  dissemination,  ///< the layer relays broadcasts; a stack has at most one such layer
 };
 
 struct StackTraits {
   StackRole role = StackRole::undeclared;
   /// A name for a layer's wire format. Groups can exchange messages if their layers have the same formats in order.
   std::string_view envelope{};
-  bool per_hop = false;  ///< a layer that works between two neighbours, so it can be outside a dissemination layer
-  bool needs_dissemination = false;  ///< a protocol that publishes to all groups of its overlay through such a layer
-  std::string_view receivers{};      ///< the option of a protocol that names the group to which it sends
+  bool per_hop = false;  ///< the layer works between two neighbours, so it can be outside a dissemination layer
+  /// The protocol publishes to all groups of its overlay through a dissemination layer.
+  bool needs_dissemination = false;
+  std::string_view receivers{};          ///< the option of a protocol that names the group to which it sends
   std::string_view needs_reliability{};  ///< the option of a protocol that requires a reliability layer
   /// A layer whose messages hide the fields of those that they carry, as the fragments of an erasure code do.
   bool opaque = false;
@@ -103,52 +104,53 @@ struct CheckerTraits {
   bool searched = true;  ///< false if the property is not promised under arbitrary faults, so a search leaves it out
   /// Options that a search replaces, because they state a target for the scenario's own faults: "done: 0%, least: 0".
   std::string_view search_options{};
-  /// The same, if the search runs over timely links for the sake of this checker.
+  /// Options that a search replaces if it runs over timely links for the sake of this checker.
   std::string_view timely_search_options{};
 };
 
 /// What a benign behaviour does to its agent.
 enum class BenignFault : std::uint8_t {
   undeclared,
-  stop,       ///< ends the process for good
-  restart,    ///< ends the process and starts it again
-  pause,      ///< holds all inputs back
-  slowness,   ///< makes steps take longer
-  isolation,  ///< drops messages as a partition does
-  storage,    ///< delays the syncs of its disk
-  clock,      ///< changes its clocks by the options `rate` and `by`
-  segments,   ///< divides what it writes to streams, as any network may
+  stop,       ///< the fault ends the process for good
+  restart,    ///< the fault ends the process and starts it again
+  pause,      ///< the fault holds all inputs back
+  slowness,   ///< the fault makes steps take longer
+  isolation,  ///< the fault drops messages as a partition does
+  storage,    ///< the fault delays the syncs of the agent's disk
+  clock,      ///< the fault changes the agent's clocks by the options `rate` and `by`
+  segments,   ///< the fault divides what the agent writes to streams, as any network may
 };
 
 /// Of a behaviour or a link rule.
 struct FaultTraits {
-  bool loses_messages = false;  ///< no longer needed, because LinkRule::loses() says it
+  bool loses_messages = false;  ///< this trait is not needed, because LinkRule::loses() gives the answer
   BenignFault kind = BenignFault::undeclared;
-  bool controls_disk = false;       ///< it needs a disk, and is placed directly around it
-  bool stops_clock = false;         ///< a clock fault with the rate 0
+  bool controls_disk = false;       ///< the fault needs a disk, and is placed directly around it
+  bool stops_clock = false;         ///< the fault is a clock fault with the rate 0
   std::string_view state_option{};  ///< the option of a restart that says `kept`, `lost` or `disk`
   std::string_view factors{};       ///< an option whose value is a factor that a swarm may draw from a range
-  bool alters_fields = false;       ///< it changes what messages say, so it is placed inside an opaque layer
-  bool sets_clock_error = false;    ///< its `speed` and `offset` replace the sampled errors of a clock
+  bool alters_fields = false;       ///< the fault changes what messages say, so it is placed inside an opaque layer
+  bool sets_clock_error = false;    ///< the fault's `speed` and `offset` replace the sampled errors of a clock
   std::string_view
       kept_writes{};  ///< the option that says how many unsynced writes survive: a number, `all` or `random`
   std::string_view queue_option{};  ///< the option of a crash that says whether queued messages are `sent` or `lost`
-  bool only_omits = false;  ///< a Byzantine behaviour that does nothing but drop or delay messages, as a network can
+  /// The behaviour is Byzantine, but does nothing but drop or delay messages, as a network can.
+  bool only_omits = false;
   std::string_view link_rule{};  ///< the link rule with the same effect, under which the agent stays honest
 };
 
 /// The timer that drives the retransmissions of a consensus protocol or client. Results say what it has cost.
 struct RetryTimerTraits {
-  std::string_view option{};  ///< that gives its duration
-  std::uint32_t name = 0;     ///< of its TimerKey
-  bool periodic = false;      ///< progress does not restart it, so only an expiry without progress counts
+  std::string_view option{};  ///< the option that gives the timer's duration
+  std::uint32_t name = 0;     ///< the name in the timer's TimerKey
+  bool periodic = false;      ///< progress does not restart the timer, so only an expiry without progress counts
 };
 
 /// An option that makes a kind of message smaller. A run names it if such messages fill a link during a stall.
 struct SizeOption {
   std::string_view message;
   std::string_view option;
-  std::string_view value{};  ///< that makes it small; empty for a size or a count
+  std::string_view value{};  ///< the value that makes the message small; empty for a size or a count
 };
 
 /// The default of an option from an edition on. Earlier editions keep the default of the option's declaration.
@@ -160,7 +162,7 @@ struct EditionOption {
 
 /// For which part of a run a checker or outcome is made. It sees only the events of that part.
 enum class JudgedPart : std::uint8_t {
-  undeclared,  ///< `instance` for a built-in component, and `run` for a user's
+  undeclared,  ///< this means `instance` for a built-in component, and `run` for a user's
   run,
   instance,  ///< a group with its clients, owners or bidders
   group,     ///< one group of an instance, without its clients
@@ -184,8 +186,8 @@ struct InstanceTraits {
 /// Whether a component sends a message more than once.
 enum class Retransmissions : std::uint8_t {
   undeclared,
-  none,      ///< it never does, so a dropped message is lost for good
-  reported,  ///< it emits `retransmitted` each time, so a run without that event had no retransmission
+  none,      ///< the component never retransmits, so a dropped message is lost for good
+  reported,  ///< the component emits `retransmitted` each time, so a run without that event had no retransmission
 };
 
 /// The order that a layer keeps across a restart from disk, if it is inside a durable reliability layer.
@@ -194,7 +196,7 @@ enum class ResumedOrder : std::uint8_t { none, by_sender, by_key, by_dependencie
 /// What the checkers and outcomes of message delivery may assume of a layer or protocol.
 struct DeliveryTraits {
   Retransmissions retransmissions = Retransmissions::undeclared;
-  bool delivers_duplicates = false;  ///< a reliability layer whose receiver does not deduplicate
+  bool delivers_duplicates = false;  ///< the component is a reliability layer whose receiver does not deduplicate
   ResumedOrder resumes = ResumedOrder::none;
 };
 
@@ -223,9 +225,9 @@ enum class Assumed : std::uint8_t {
 /// Something that a protocol or layer needs for its promises. A run that fails names those that its faults broke.
 struct Assumption {
   Assumed condition;
-  std::string_view reason{};       ///< a clause that says why the component needs it
-  std::string_view remedy{};       ///< a clause that names an option or a component that does not need it
-  std::string_view applies_if{};   ///< a condition, if it depends on the options
+  std::string_view reason{};       ///< a clause that says why the component needs the assumption
+  std::string_view remedy{};       ///< a clause that names an option or a component without this assumption
+  std::string_view applies_if{};   ///< a condition on the options, if the assumption depends on them
   std::string_view rank_option{};  ///< the option that gives the rank of the coordinator; without it, rank 0
 };
 
@@ -240,9 +242,9 @@ struct Traits {
   /// checker declares what it needs for complete delivery.
   LinkAssumption links = LinkAssumption::lossy;
   std::string_view links_if{};  ///< a condition, if the assumption depends on the options
-  bool client = false;          ///< a protocol that only issues requests to another group
-  bool true_time = false;       ///< a protocol of the test harness, which cannot have a clock of its own
-  bool external = false;        ///< a protocol that runs a process for each agent
+  bool client = false;          ///< the protocol only issues requests to another group
+  bool true_time = false;       ///< the protocol belongs to the test harness, and cannot have a clock of its own
+  bool external = false;        ///< the protocol runs a process for each agent
   /// A protocol with the options `job`, `members` and `electors` of a job owner. The loader reads the job's `file`.
   bool submits_jobs = false;
   /// The kind of work in the ledger that the requests of a protocol's workload become, such as `requests` or `jobs`. A

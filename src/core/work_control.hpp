@@ -17,14 +17,14 @@ namespace conclave {
 struct WorkControl : RecordOf<WorkControl> {
   static constexpr std::string_view kName = "work_control";
   enum class Action : std::uint8_t {
-    cancel,           ///< the work with this key
-    end_process,      ///< all work inside the layer `key.layer`, and transfers to the agent
+    cancel,           ///< the work with this key ends
+    end_process,      ///< all work inside the layer `key.layer` ends, and so do the transfers to the agent
     restart_process,  ///< the agent accepts transfers again
-    replace_process,  ///< likewise, and the faults inside that layer begin anew
-    suspend,          ///< the computations inside that layer
+    replace_process,  ///< the agent accepts transfers again, and the faults inside the layer `key.layer` begin anew
+    suspend,          ///< the computations inside the layer `key.layer` pause
     resume,
-    lose_unsent,  ///< the messages that have not left the agent's link
-    annotate,     ///< gives `note` to each ComputationReader, and attaches it to the step's later computations
+    lose_unsent,  ///< the messages that have not left the agent's link are lost
+    annotate,     ///< each ComputationReader gets `note`, which is also attached to the step's later computations
     move,         ///< `note` is a record of core/movement.hpp
   };
   /// The instances of a doubled agent, as bits.
@@ -34,7 +34,7 @@ struct WorkControl : RecordOf<WorkControl> {
   WorkKey key{};
   Twins twins = kBoth;
   RecordPtr note{};
-  mutable std::optional<FaultSources> source{};  ///< of a crash; the layer of the fault sets it
+  mutable std::optional<FaultSources> source{};  ///< the fault entries behind a crash, which the fault's layer fills in
   static void fields(auto&, auto&) {}
 
   bool covers(WorkKey work) const {

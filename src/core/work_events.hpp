@@ -19,8 +19,8 @@ namespace conclave {
 /// The agent starts a unit of work, and is its owner. It has no effect on a unit that is still open.
 struct WorkUnitStarted : RecordOf<WorkUnitStarted> {
   static constexpr std::string_view kName = "work_unit_started";
-  std::string kind;          ///< in the plural, and a key in the results
-  std::uint64_t number = 0;  ///< among the owner's units of this kind
+  std::string kind;          ///< a noun in the plural, which becomes a key in the results
+  std::uint64_t number = 0;  ///< the unit's number among the owner's units of this kind
   /// The workload's request that it serves, whose offer starts the latency; 0 if there is none. Once an agent has named
   /// a request, every request of its group counts as work of this kind, whether it is started or not.
   std::uint64_t request = 0;
@@ -36,7 +36,7 @@ struct WorkUnitEnded : RecordOf<WorkUnitEnded> {
   static constexpr std::string_view kName = "work_unit_ended";
   std::string kind;
   std::uint64_t number = 0;
-  std::optional<AgentId> owner{};  ///< nothing for the agent's own unit
+  std::optional<AgentId> owner{};  ///< without a value, the unit belongs to the emitting agent
   bool failed = false;
   static void fields(auto& self, auto& field) {
     field("kind", self.kind);

@@ -11,27 +11,28 @@ namespace conclave {
 
 struct WorkStage {
   enum class Mark : std::uint8_t {
-    record,        ///< with the unit's owner and number
-    at_receiver,   ///< the same, emitted by the unit's receiver
-    each_attempt,  ///< the same, and it takes the unit back from a later stage
+    record,        ///< a record with the unit's owner and number
+    at_receiver,   ///< a record with the unit's owner and number, which the unit's receiver emits
+    each_attempt,  ///< a record with the unit's owner and number, which also takes the unit back from a later stage
     of_slot,       ///< a record with the slot and the value that contain the request
     consequence,   ///< a record at the receiver that the unit's messages led to
     offer,         ///< the workload's request
     failure,       ///< the owner goes down
   };
   std::string_view record;
-  std::string_view owner;   ///< its field; empty for the emitting agent, `*` if the number is unique
-  std::string_view number;  ///< its fields, separated by spaces
+  /// The record's field that names the owner. It is empty for the emitting agent, and `*` if the number is unique.
+  std::string_view owner;
+  std::string_view number;  ///< the record's fields that hold the number, separated by spaces
   std::string_view waits_for{};
   Mark mark = Mark::record;
   bool queue = false;  ///< earlier units are served first
 };
 
 struct WorkPath {
-  std::string_view family;        ///< empty for any
+  std::string_view family;        ///< the family is empty if the path applies to any
   std::string_view thing;         ///< the key of the unit's number in a verdict's subject
-  std::string_view name;          ///< a format with the number and the owner
-  std::vector<WorkStage> stages;  ///< the last one ends the unit
+  std::string_view name;          ///< a format for the unit's name, which gets the number and the owner
+  std::vector<WorkStage> stages;  ///< the last stage ends the unit
   /// The family's liveness checkers also report other failures, so only a verdict's kind says that a unit is stuck.
   bool needs_kind = false;
 
