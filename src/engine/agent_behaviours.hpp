@@ -20,7 +20,7 @@ class AgentBehaviours {
 
   struct Planned {
     std::shared_ptr<const StackPlan> stack;  ///< agents without a disk or faults share the honest plan
-    std::shared_ptr<AgentProcess> process;   ///< null if the agent needs none
+    std::shared_ptr<AgentProcess> process;   ///< the process is null if the agent needs none
   };
   /// For an agent of the group at this position.
   Planned plan(const Deployment& deployment, std::size_t position, const GroupSection& group,
@@ -38,7 +38,8 @@ class AgentBehaviours {
   const LeaderChoice& choose_leader(const BehaviourFault& fault, Simulation& simulation);
 
   std::vector<std::vector<const Fault*>> by_agent_;
-  std::vector<std::vector<LeaderChoice*>> choices_;  ///< by position of the group
+  /// The choices of each group, by the group's position in the roster.
+  std::vector<std::vector<LeaderChoice*>> choices_;
   std::deque<Fault> faults_;
   HostRebooted rebooted_;
   const bool resets_streams_;

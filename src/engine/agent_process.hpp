@@ -14,7 +14,7 @@ struct AgentProcess final : Process {
   struct Step {
     Outbox effects;
     Time begun;
-    Duration left;  ///< at the speed of its host
+    Duration left;  ///< the time that the step still needs, at the speed of its host
   };
 
   using Process::Process;
@@ -30,7 +30,7 @@ struct AgentProcess final : Process {
   std::optional<Step> step;
   Time scheduled = kNever;    ///< the latest alarm that was put into the executor's queue
   State applied = State::up;  ///< the state that the engine has last acted on
-  bool suspended = false;     ///< its computations are
+  bool suspended = false;     ///< the agent's computations are suspended
 };
 
 /// True if the agent is not free before this time. A pause counts only if something waits for its end.

@@ -36,7 +36,8 @@ class Colocation {
   }
 
  private:
-  std::vector<std::uint32_t> first_;  ///< by host: where its agents begin; and the end of the last
+  /// For each host, where its agents begin in `agents_`. One more entry marks the end.
+  std::vector<std::uint32_t> first_;
   std::vector<AgentId> agents_;
   std::uint32_t most_ = 0;
 };

@@ -11,7 +11,7 @@ namespace conclave {
 /// One copy of a message. It is the same in all representations that the executors use.
 struct CopyId {
   AgentId from{};
-  std::uint32_t copy = 0;    ///< 0 for the original; higher for duplicates from a link rule
+  std::uint32_t copy = 0;    ///< the original is copy 0, and duplicates from a link rule have higher numbers
   std::uint64_t number = 0;  ///< the sender's message number
   Time departed;             ///< when the sending step ended
 

@@ -12,7 +12,7 @@ namespace conclave {
 inline unsigned usable_cores() {
   cpu_set_t allowed{};
   if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) return static_cast<unsigned>(CPU_COUNT(&allowed));
-  return std::max(1u, std::thread::hardware_concurrency());  // more than such a set holds
+  return std::max(1u, std::thread::hardware_concurrency());  // the machine has more cores than a cpu_set_t holds
 }
 
 }  // namespace conclave

@@ -14,7 +14,7 @@ class DerivedOptions {
  public:
   struct Stack {
     ProtocolCatalog::Chosen protocol;
-    std::vector<LayerCatalog::Chosen> layers;  ///< outermost first
+    std::vector<LayerCatalog::Chosen> layers;  ///< the outermost layer comes first
   };
 
   /// The scenario is borrowed.
@@ -34,7 +34,7 @@ class DerivedOptions {
 
  private:
   const Scenario& scenario_;
-  std::vector<Stack> stacks_;  ///< empty until all are derived
+  std::vector<Stack> stacks_;  ///< the list is empty until the stacks of all groups are derived
   Advisories advisories_;
 };
 

@@ -28,7 +28,8 @@ class EndedProcesses {
   }
 
  private:
-  std::map<AgentId, std::map<std::uint32_t, int>> twins_;  ///< by the layer that has ended them
+  /// The instances of each agent that are down, as bits of WorkControl::Twins, by the layer that has ended them.
+  std::map<AgentId, std::map<std::uint32_t, int>> twins_;
 };
 
 }  // namespace conclave

@@ -45,7 +45,8 @@ class LeaderChoice final : public LayerGate {
   const bool by_slot_;
   const Time at_;
   const Time observed_until_;
-  std::vector<std::optional<Progress>> latest_;  ///< by rank; each agent writes only its own
+  /// The latest progress of each rank. An agent writes only its own entry.
+  std::vector<std::optional<Progress>> latest_;
   mutable std::once_flag chosen_;
   mutable AgentId leader_ = kNobody;
 };

@@ -20,7 +20,7 @@ class Mobility {
   struct Signal {
     AgentId from = kNobody;
     Time queued;
-    double range = 0;  ///< 0 if it has no limit
+    double range = 0;  ///< the range is 0 if the transmission has no limit
     Stream draws;
   };
 

@@ -42,7 +42,8 @@ class PausingExecutor final : public Executor {
   UsageSampler* const sampler_;
   TellerThread* const aside_;
   const bool ends_;
-  const Duration window_;  ///< pauses lie between the windows of the windowed executor, also if the exact one runs
+  /// The length of a window of the windowed executor. Pauses lie between windows, also if the exact executor runs.
+  const Duration window_;
   const std::optional<Time> platform_changes_;
   Time next_look_ = kNever;
   Time next_sample_ = kNever;

@@ -59,7 +59,7 @@ class PlatformEstimate final : public NetworkEstimate {
   /// The agents of a span that are in one zone of the route table.
   struct ZoneShare {
     std::uint32_t zone = 0;
-    std::uint32_t host = 0;  ///< of the first of them
+    std::uint32_t host = 0;  ///< the host of the first agent in the zone
     bool one_host = true;
     std::uint64_t agents = 0;
     Duration worst_up{}, worst_down{};
@@ -71,7 +71,7 @@ class PlatformEstimate final : public NetworkEstimate {
   };
   struct Delays {
     Duration worst{};
-    double total_ns = 0;  ///< over all pairs
+    double total_ns = 0;  ///< the sum of the latencies of all pairs
     double pairs = 0;
     SerialisationRate slowest;
     PathEstimate::SegmentLoss segment_loss;
@@ -102,9 +102,9 @@ class PlatformEstimate final : public NetworkEstimate {
   const std::vector<std::uint32_t> placed_;
   const RouteSampler sample_;
   const OptionsFinder find_options_;
-  std::vector<std::uint32_t> agents_on_;  ///< by host
+  std::vector<std::uint32_t> agents_on_;  ///< the number of agents on each host
   std::vector<RandomLoss> losses_;
-  /// By the name of a group: the positions of groups_naming().
+  /// The positions of the groups that groups_naming() returns, by the name of its argument.
   std::map<std::string_view, std::set<std::size_t>> naming_;
 
   mutable std::mutex mutex_;  // agents that restart without state are constructed on the executor's threads

@@ -61,7 +61,7 @@ class Processors {
   static constexpr std::uint64_t kOne = 1'000'000'000;
   struct Host {
     std::uint64_t slowness;   ///< the factor on times at the reference speed, in billionths
-    std::vector<Time> cores;  ///< when each is free
+    std::vector<Time> cores;  ///< when each core becomes free
   };
   std::vector<Host> hosts_;
 };

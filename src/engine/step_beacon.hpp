@@ -18,7 +18,8 @@ struct StepBeacon {
   inline static StepBeacon* current = nullptr;
 
   std::atomic<std::uint64_t> progress = 0;
-  std::atomic<std::uint64_t> steps_at_instant = 0;  ///< in a row, and at most 1 ns apart
+  /// The number of successive steps that came at most 1 ns after the previous one.
+  std::atomic<std::uint64_t> steps_at_instant = 0;
   std::atomic<AgentId> agent = kNobody;
   std::atomic<Time> time = kStartOfRun;
 

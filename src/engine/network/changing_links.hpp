@@ -50,12 +50,12 @@ class ChangingLinks {
   template <class Value>
   using Steps = std::vector<std::pair<Time, Value>>;
   struct Link {
-    double least_latency = -1;  ///< seconds; negative if the latency does not change
-    double most_bandwidth = 0;  ///< bytes per second; 0 if the bandwidth does not change
+    double least_latency = -1;  ///< the lowest latency in seconds; negative if the latency does not change
+    double most_bandwidth = 0;  ///< the highest bandwidth in bytes per second; 0 if the bandwidth does not change
     Steps<Duration> longer;
     Steps<SerialisationRate> rates;
   };
-  using Places = std::vector<std::uint32_t>;  ///< indices into `links_`
+  using Places = std::vector<std::uint32_t>;  ///< a list of indices into `links_`
 
   template <class Value>
   static Value value_at(const Steps<Value>& steps, Time at);
@@ -63,8 +63,8 @@ class ChangingLinks {
 
   std::vector<Link> links_;
   std::map<std::string, std::uint32_t> names_;
-  std::map<std::uint32_t, Places> up_, down_;  ///< by host: its access links whose latency changes
-  std::map<std::uint64_t, Places> between_;    ///< by RouteTable::pair
+  std::map<std::uint32_t, Places> up_, down_;  ///< each host's access links whose latency changes
+  std::map<std::uint64_t, Places> between_;    ///< the changing links on each route, by RouteTable::pair()
 };
 
 }  // namespace conclave

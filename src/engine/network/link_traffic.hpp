@@ -64,9 +64,9 @@ class LinkTraffic {
 /// The message traffic of all links.
 struct MessageTraffic {
   Time now{};                      ///< the time of the message that is being sent
-  std::vector<LinkTraffic> up;     ///< by host, from its agents
-  std::vector<LinkTraffic> down;   ///< by host, to its agents
-  std::deque<LinkTraffic> trunks;  ///< by index in the route table
+  std::vector<LinkTraffic> up;     ///< the traffic from the agents of each host
+  std::vector<LinkTraffic> down;   ///< the traffic to the agents of each host
+  std::deque<LinkTraffic> trunks;  ///< the traffic of each trunk, by its index in the route table
 
   /// The traffic of a trunk. Extends the list, because routes that are looked up on demand can add trunks.
   LinkTraffic& over(std::uint32_t trunk) {

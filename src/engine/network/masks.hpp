@@ -27,7 +27,7 @@ class Masks {
  private:
   struct Step {
     std::uint32_t first;
-    std::uint32_t mask;  ///< of all from `first` to the next step
+    std::uint32_t mask;  ///< the mask of all numbers from `first` to the next step
   };
 
   /// The step that begins at this number, made if there is none.
@@ -40,7 +40,7 @@ class Masks {
     return position;
   }
 
-  std::vector<Step> steps_;  ///< in ascending order
+  std::vector<Step> steps_;  ///< the steps ascend by `first`
 };
 
 }  // namespace conclave

@@ -44,7 +44,7 @@ class PeerQueues {
  private:
   struct Copy {
     Time left;
-    std::uint64_t begin;  ///< among all bytes for this peer
+    std::uint64_t begin;  ///< the copy's offset among all bytes for this peer
     std::uint64_t end;
   };
 

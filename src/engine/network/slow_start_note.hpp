@@ -29,7 +29,7 @@ class SlowStartNote {
  private:
   std::atomic<Duration> delay_{std::chrono::milliseconds(100)};
   std::mutex mutex_;
-  /// Its delay, bytes, round trip and time without TCP.
+  /// The message that slow start would delay most: that delay, its bytes, its round trip and its time without TCP.
   std::optional<std::tuple<Duration, std::uint64_t, Duration, Duration>> worst_;
 };
 

@@ -42,10 +42,10 @@ class TrunkCrossings {
   std::vector<TrunkCrossing> crossings_;
   // Most messages lie within the current slice, and are only summed.
   Time slice_begins_{};
-  std::vector<std::uint64_t> in_slice_;  ///< bytes by trunk
-  std::vector<std::uint32_t> touched_;   ///< the trunks that have any
+  std::vector<std::uint64_t> in_slice_;  ///< the bytes on each trunk in the current slice
+  std::vector<std::uint32_t> touched_;   ///< the trunks that have bytes in the current slice
   std::vector<Audience> audiences_;
-  std::vector<std::uint32_t> zones_;  ///< of a list of receivers; kept for its capacity
+  std::vector<std::uint32_t> zones_;  ///< scratch space for the zones of a list of receivers
 };
 
 }  // namespace conclave

@@ -40,10 +40,10 @@ class TrunkLoads {
   /// The queue that a trunk would have had, in slices of kLoadSlice. It shows a short overload in a long run.
   struct FluidQueue {
     struct Change {
-      std::int64_t bytes = 0;  ///< in this slice alone
-      std::int64_t rate = 0;   ///< added to the bytes of each slice from this one on
+      std::int64_t bytes = 0;  ///< the bytes that are added in this slice alone
+      std::int64_t rate = 0;   ///< the bytes that are added in each slice from this one on
     };
-    std::map<std::int64_t, Change> changes;  ///< by slice; those that are not settled
+    std::map<std::int64_t, Change> changes;  ///< the change in each slice that is not settled yet
     std::int64_t next = 0;                   ///< the first slice that is not in `bytes`
     std::int64_t rate = 0;
     double bytes = 0;
@@ -52,7 +52,7 @@ class TrunkLoads {
     void advance(std::int64_t before, double capacity);
   };
   struct Load {
-    std::array<std::uint64_t, kSlices> slices{};  ///< bytes
+    std::array<std::uint64_t, kSlices> slices{};  ///< the bytes in each slice
     FluidQueue queue;
   };
 
@@ -62,7 +62,7 @@ class TrunkLoads {
   double capacity(std::size_t trunk) const;
 
   const Simulation& simulation_;
-  std::vector<std::unique_ptr<Load>> loads_;  ///< by trunk; null for one that has carried nothing
+  std::vector<std::unique_ptr<Load>> loads_;  ///< the load of each trunk; null for one that has carried nothing
   Duration slice_ = kLoadSlice;
   std::int64_t settled_ = 0;
 };

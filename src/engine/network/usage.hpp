@@ -34,8 +34,8 @@ class UsageSampler {
   const std::vector<simgrid::s4u::Host*>& hosts_;
   Time first_offer_ = kStartOfRun;
   Time last_offer_ = kStartOfRun;
-  std::vector<TrunkUse> links_;                        ///< in the order of their first use
-  std::map<std::string, std::size_t> link_positions_;  ///< by name
+  std::vector<TrunkUse> links_;                        ///< the links are in the order of their first use
+  std::map<std::string, std::size_t> link_positions_;  ///< the position in `links_` of each link's name
   UsageHistory history_;
 };
 

@@ -39,7 +39,7 @@ class FlowCorrections {
   void resume_after_latency();
 
  private:
-  simgrid::kernel::resource::Model* network_ = nullptr;  ///< known from the first flow on
+  simgrid::kernel::resource::Model* network_ = nullptr;  ///< the model is known from the first flow on
   bool may_lose_flows_ = false;
 };
 

@@ -52,20 +52,21 @@ class FlowLinks {
  private:
   struct Link {
     simgrid::s4u::Link* link;
-    double own;                            ///< bytes/s, without limits and messages
-    double limited;                        ///< bytes/s, by the limits of the agents on `hosts`
-    std::set<std::uint32_t> hosts{};       ///< the hosts that use it as their access link; two for a direct link
+    double own;      ///< the link's bandwidth in bytes/s, without limits and messages
+    double limited;  ///< the lowest limit of an agent on `hosts`, in bytes/s
+    /// The hosts that use this link as their access link. A direct link has two.
+    std::set<std::uint32_t> hosts{};
     std::vector<LinkTraffic*> messages{};  ///< the counters of the messages on this link
     std::uint32_t flows = 0;
-    double left_out = 0;  ///< bytes/s reserved for messages
+    double left_out = 0;  ///< the bandwidth in bytes/s that is reserved for messages
     bool told = true;
 
     Time begun{};           ///< when the newest flow began
-    Duration shortest{};    ///< the lower bound on the target length of a slice, from that flow
+    Duration shortest{};    ///< the lower bound on the target length of a slice, from the newest flow
     Time since{}, until{};  ///< the current slice
-    double carried = 0;     ///< bytes of messages up to `since`
-    double foreseen = 0;    ///< bytes/s in this slice of the messages that were in flight at `since`
-    double unforeseen = 0;  ///< bytes/s by which messages exceeded `foreseen` in the previous slice
+    double carried = 0;     ///< the bytes of messages up to `since`
+    double foreseen = 0;    ///< the rate in this slice of the messages that were in flight at `since`, in bytes/s
+    double unforeseen = 0;  ///< the rate by which messages exceeded `foreseen` in the previous slice, in bytes/s
     double owed = 0;        ///< bytes that messages have used beyond the reservations
   };
 
@@ -79,7 +80,7 @@ class FlowLinks {
   void want_told(std::uint32_t place);
 
   Simulation& simulation_;
-  std::vector<std::vector<AgentId>> agents_;  ///< by host; empty if no bandwidth ever needs adjusting
+  std::vector<std::vector<AgentId>> agents_;  ///< the agents on each host; empty if no bandwidth ever needs adjusting
   std::vector<Link> links_;                   ///< every link that a flow has used
   std::map<std::string, std::uint32_t> places_;
   std::set<std::pair<Time, std::uint32_t>> looks_;  ///< the end of each current slice, and its link

@@ -27,7 +27,7 @@ class GraphRoutes {
   const std::vector<Arc>& tree_of(std::uint32_t source);
 
   const PlatformGraph& graph_;
-  std::vector<std::vector<Arc>> leaving_;  ///< by node, in the order of their heads
+  std::vector<std::vector<Arc>> leaving_;  ///< the arcs that leave each node, in the order of their heads
   std::map<std::uint32_t, std::vector<Arc>> trees_;
 };
 

@@ -42,12 +42,13 @@ class HostMeter {
     int cores = 1;
     int computations = 0;
     Time since{};
-    double core_s = 0;  ///< until then
+    double core_s = 0;  ///< the core seconds of computing up to `since`
   };
 
   std::vector<Processor> processors_;
   std::vector<UsageHistory::MeteredHost> metered_;
-  std::map<const simgrid::s4u::Host*, std::size_t> positions_;  ///< in `metered_`; only looked up
+  /// Each host's position in `metered_`. Nothing iterates over this map, so the order of pointers has no effect.
+  std::map<const simgrid::s4u::Host*, std::size_t> positions_;
 };
 
 }  // namespace conclave

@@ -9,12 +9,14 @@ namespace conclave {
 
 /// Which hosts the scenario allows for each agent.
 struct HostChoices {
-  static constexpr std::uint32_t kNamedHost = UINT32_MAX;      ///< only the host that it has
-  static constexpr std::uint32_t kAnyHost = UINT32_MAX - 1;    ///< preferably one in the zone that it has
-  static constexpr std::uint32_t kGraphNode = UINT32_MAX - 2;  ///< only its node, which earlier agents avoid too
+  static constexpr std::uint32_t kNamedHost = UINT32_MAX;    ///< the agent must stay on its host
+  static constexpr std::uint32_t kAnyHost = UINT32_MAX - 1;  ///< the agent may move to any host, preferably in its zone
+  /// The agent must stay on its node, which earlier agents avoid too.
+  static constexpr std::uint32_t kGraphNode = UINT32_MAX - 2;
 
-  std::vector<std::vector<std::uint32_t>> pools;  ///< the hosts of a region, or all of a group with wildcards
-  std::vector<std::uint32_t> of_agent;            ///< an index into `pools`, or one of the constants
+  /// Each pool has the hosts of a region, or all hosts of a group with wildcards.
+  std::vector<std::vector<std::uint32_t>> pools;
+  std::vector<std::uint32_t> of_agent;  ///< each agent has an index into `pools`, or one of the constants above
 };
 
 /// Moves each agent whose host an earlier agent has to a free host that is allowed, if there is one. An agent that can

@@ -12,21 +12,21 @@ namespace conclave {
 struct ProfileKinds {
   bool any = false;
   bool latencies = false;
-  bool wattages = false;  ///< some host has them
+  bool wattages = false;  ///< some host declares its wattages
 };
 
 struct PlatformText {
-  std::string text;                ///< as long in lines as the file, so that SimGrid's errors name the right one
-  std::vector<std::string> notes;  ///< what was left out, a line each
-  ProfileKinds profiled;           ///< what of its hosts and links changes while time goes on
+  std::string text;  ///< the text has as many lines as the file, so that SimGrid's errors name the right one
+  std::vector<std::string> notes;            ///< each note is one line on something that was left out
+  ProfileKinds profiled;                     ///< whether the hosts and links of the file have profiles or wattages
   std::vector<std::string> profile_files{};  ///< names of the profile files that exist, as the platform spells them
 };
 
 /// Profiles that are left to SimGrid.
 enum class KeptProfiles {
   all,
-  without_states,           ///< when hosts and links are off is for the run to know, not only for SimGrid
-  latencies_as_bandwidths,  ///< and no others
+  without_states,           ///< all profiles but those that switch hosts and links off, which the run itself must know
+  latencies_as_bandwidths,  ///< only the latency profiles, which SimGrid gets as bandwidth profiles
 };
 
 /// Leaves out comments, a byte-order mark, settings of `<config>` that `keep` does not want, and profiles. Files that

@@ -19,12 +19,13 @@ struct Profiles {
     Time from;
     double value;
   };
-  using Changes = std::vector<Change>;  ///< ordered by time; the first is at time 0
+  using Changes = std::vector<Change>;  ///< the changes are ordered by time, and the first is at time 0
 
   std::vector<OutageSection> outages;
-  std::map<std::string, Changes> rates;         ///< bytes per second, by SimGrid's name of the link
-  std::map<std::string, Changes> latencies;     ///< seconds, by SimGrid's name of the link
-  std::map<std::string, double> lowest_speeds;  ///< by host whose speed changes: its lowest share of the full speed
+  std::map<std::string, Changes> rates;      ///< the bandwidths in bytes per second, by SimGrid's name of the link
+  std::map<std::string, Changes> latencies;  ///< the latencies in seconds, by SimGrid's name of the link
+  /// The lowest share of its full speed, for each host whose speed changes.
+  std::map<std::string, double> lowest_speeds;
 };
 
 /// The limit on the changes of all profiles together.

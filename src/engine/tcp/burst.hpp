@@ -28,10 +28,10 @@ struct StreamRange {
 struct TcpMessage {
   CopyId id;
   RecordPtr body;
-  std::uint64_t end = 0;      ///< the stream offset after its last byte
-  Time released{};            ///< when the window admitted its last byte, minus the time that it was stalled
+  std::uint64_t end = 0;  ///< the stream offset after the message's last byte
+  Time released{};  ///< when the window admitted the message's last byte, minus the time that the message was stalled
   Duration stalled_before{};  ///< the connection's total stall time when the message was written
-  Duration held_before{};     ///< the connection's total time with full socket buffers, at that moment
+  Duration held_before{};     ///< the connection's total time with full socket buffers when the message was written
   std::uint32_t copies = 1;   ///< the number of copies to all receivers
   bool awaited = false;       ///< the receiver reports when it reads the message
 };
@@ -83,16 +83,17 @@ struct Burst {
 
   AgentId from{};
   AgentId to{};
-  std::uint64_t number = 0;              ///< among all bursts of the sender, from 1
+  std::uint64_t number = 0;              ///< the sender numbers all its bursts from 1
   std::uint64_t connection = kDatagram;  ///< the connection's id at the sender
-  StreamRange range{};                   ///< of a bypassing burst, `first` is the number of its message
-  std::uint64_t bytes = 0;               ///< on the wire
+  /// The burst's bytes in the stream. In a bypassing burst, `first` is the number of its message.
+  StreamRange range{};
+  std::uint64_t bytes = 0;  ///< the size on the wire
 
-  Time sent{};       ///< when the window admitted it
-  Time left{};       ///< when its last bit left the sender's link
-  Time head{};       ///< when its first segment reaches the next link
-  Time tail{};       ///< when its last segment reaches the next link
-  Duration ahead{};  ///< latency from the next link to the receiver's
+  Time sent{};       ///< when the window admitted the burst
+  Time left{};       ///< when the burst's last bit left the sender's link
+  Time head{};       ///< when the burst's first segment reaches the next link
+  Time tail{};       ///< when the burst's last segment reaches the next link
+  Duration ahead{};  ///< the latency from the next link to the receiver's link
   /// The time that it has queued at the links after the sender's.
   Duration queued{};
   const CoreHop* hop = nullptr;  ///< the next core link
@@ -102,11 +103,11 @@ struct Burst {
   std::uint16_t segments = 1;
   std::uint16_t arrived = 1;       ///< the number of segments that are not lost
   std::uint16_t last_arrived = 0;  ///< the index of the last segment that is not lost
-  bool sparse = false;             ///< it may overtake in a fair queue
-  bool thin = false;               ///< see connection.hpp
+  bool sparse = false;             ///< the burst may overtake others in a fair queue
+  bool thin = false;               ///< the burst is thin, as connection.hpp defines it
   bool retransmission = false;
-  bool advances = false;  ///< it extends the bytes that the receiver has in order
-  bool departed = false;  ///< it has passed the sender's link
+  bool advances = false;  ///< the burst extends the bytes that the receiver has in order
+  bool departed = false;  ///< the burst has passed the sender's link
   /// Why its messages are dropped, or why its acknowledgement does not reach the sender.
   std::optional<DropReason> lost{};
   std::vector<TcpMessage> messages{};  ///< the messages that this burst completes at the receiver

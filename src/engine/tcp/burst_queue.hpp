@@ -50,10 +50,10 @@ class BurstQueue {
 
  private:
   struct Fair {
-    std::map<std::uint64_t, Fifo<Burst>> waiting;  ///< by flow
-    Fifo<std::uint64_t> turns;                     ///< the keys of `waiting`
+    std::map<std::uint64_t, Fifo<Burst>> waiting;  ///< the waiting bursts of each flow
+    Fifo<std::uint64_t> turns;                     ///< the keys of `waiting`, in the order in which they are served
     Time turn_at = kNever;
-    Time sparse_free{};  ///< overtaking bursts wait for each other
+    Time sparse_free{};  ///< when the next burst may overtake, because overtaking bursts wait for each other
     std::uint64_t serving = 0;
     Time serving_until{};
   };

@@ -38,8 +38,8 @@ class CongestionWindow {
   double window_;
   double threshold_ = kUnlimited;
   double plateau_ = 0;      ///< Cubic's W_max
-  double to_plateau_ = 0;   ///< K, in seconds
-  double reno_window_ = 0;  ///< W_est
+  double to_plateau_ = 0;   ///< Cubic's K, in seconds
+  double reno_window_ = 0;  ///< Cubic's W_est
   Time epoch_ = kNever;     ///< when congestion avoidance began
   std::uint32_t initial_;
   std::uint32_t peak_ = 0;  ///< the most segments in flight since the window last shrank

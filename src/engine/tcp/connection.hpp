@@ -33,7 +33,7 @@ bool is_thin(const NetworkSection& options, std::uint64_t in_flight, std::uint64
 
 /// The segments of a burst that are lost.
 struct SegmentLosses {
-  std::uint64_t mask = 0;  ///< bit i for segment i
+  std::uint64_t mask = 0;  ///< bit i is set if segment i is lost
   DropReason reason = DropReason::loss;
   Time left{};  ///< when the burst has left the sender's link
 
@@ -107,19 +107,19 @@ class TcpConnection {
     std::uint32_t segments;
     StreamRange range;
     Time left;
-    std::uint32_t passed_by = 0;  ///< later segments that are acknowledged
+    std::uint32_t passed_by = 0;  ///< the number of later segments that are acknowledged
   };
   /// The state that only a connection with losses needs.
   struct Repair {
-    std::vector<Hole> holes;    ///< in the order of sending
+    std::vector<Hole> holes;    ///< the holes are in the order of their sending
     StreamRanges resend;        ///< detected losses that wait for room in the window
     StreamRanges missing;       ///< all sent bytes that the receiver lacks
     std::uint32_t unheard = 0;  ///< segments in flight whose acknowledgements were lost
     std::uint64_t recover = 0;  ///< losses up to this burst do not reduce the window again
     Time reordering_ends = kNever;
     std::uint32_t backoff = 0;
-    Time stall_began{};  ///< the first timeout of this backoff
-    Duration stalled{};  ///< the total of all earlier backoffs
+    Time stall_began{};  ///< the time of the first timeout in the current backoff
+    Duration stalled{};  ///< the total duration of all earlier backoffs
     bool recovering = false;
     bool probed = false;
     bool forced = false;  ///< one segment is to be sent whatever the window
@@ -161,9 +161,9 @@ class TcpConnection {
   std::uint64_t left_ = 0;          ///< bytes that have passed the sender's link
   std::uint64_t acknowledged_ = 0;  ///< the end of the furthest acknowledged burst
   std::uint64_t thick_end_ = 0;     ///< the end of the last burst that was not thin
-  std::uint64_t round_end_ = 0;     ///< the first acknowledgement beyond it begins a round of HyStart
+  std::uint64_t round_end_ = 0;     ///< the first acknowledgement beyond this offset begins a round of HyStart
   std::uint64_t last_burst_ = 0;
-  std::uint32_t in_flight_ = 0;  ///< segments
+  std::uint32_t in_flight_ = 0;  ///< the number of segments in flight
   Duration smoothed_;
   Duration variation_{};
   Duration least_round_trip_;

@@ -43,9 +43,11 @@ class TcpCoreLinks {
   Simulation& simulation_;
   Duration lead_ = Duration::max();  ///< how much earlier than the agents' clock the queues run
   Duration lookahead_ = Duration::max();
-  std::vector<std::vector<CoreHop>> between_;            ///< as RouteTable::trunks_between
-  std::map<std::uint64_t, std::vector<CoreHop>> found_;  ///< as RouteTable::trunks_found
-  std::deque<Shared> links_;                             ///< as RouteTable::trunks
+  /// The hops between each pair of zones, at from * zones + to, unless routes are looked up on demand.
+  std::vector<std::vector<CoreHop>> between_;
+  /// The hops of the routes that were looked up on demand, by RouteTable::pair().
+  std::map<std::uint64_t, std::vector<CoreHop>> found_;
+  std::deque<Shared> links_;  ///< the index is that in RouteTable::trunks; the list grows on demand
   TrunkLoads loads_;
 };
 

@@ -32,11 +32,11 @@ class DirectSends {
     Recipients to;
     AgentId first;
     AgentId last;
-    std::uint64_t number;   ///< of the message
-    std::uint64_t payload;  ///< bytes
+    std::uint64_t number;   ///< the number of the message
+    std::uint64_t payload;  ///< the payload in bytes
     Time head;              ///< when the first segment of the first copy has left
-    Duration turn;          ///< between two copies
-    Time acknowledged;      ///< no copy is in flight from then on, unless some are `unknown`
+    Duration turn;          ///< the time between two copies
+    Time acknowledged;      ///< no copy is in flight from this time on, unless some are `unknown`
     /// When each copy is acknowledged; kNever while that is unknown, and the start of the run if it is not in this log.
     std::vector<Time> listed{};
     std::uint32_t unknown = 0;

@@ -8,7 +8,7 @@ namespace conclave {
 
 struct BurstFate {
   SegmentLosses losses;
-  Duration delay{};  ///< that of its first segment: segments of one burst do not overtake each other
+  Duration delay{};  ///< the delay of the first segment, because segments of one burst do not overtake each other
   FaultSources delayed_by{}, lost_to{};
 };
 
@@ -23,10 +23,10 @@ Fate judge_datagram(const Simulation& simulation, const Burst& burst, Time start
 /// A thin message as the only content of a burst that has not been sent yet.
 struct PlannedBurst {
   const Record& body;
-  Envelope envelope;  ///< with the times of the whole burst
+  Envelope envelope;  ///< the envelope has the times of the whole burst
   std::uint64_t number;
   std::uint32_t segments;
-  Time reaches;  ///< the receiver, which then acknowledges it
+  Time reaches;  ///< when the burst reaches the receiver, which then acknowledges it
 };
 /// True if no link rule would select one of its segments or its acknowledgement.
 bool is_spared(const LinkFaults& faults, const PlannedBurst& burst);

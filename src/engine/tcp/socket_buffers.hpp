@@ -62,7 +62,8 @@ class SocketBuffers {
   static constexpr std::uint64_t kAllRead = ~std::uint64_t{0};
 
   std::uint64_t acknowledged_ = 0;
-  std::uint64_t unread_end_ = kAllRead;  ///< of the first awaited message; the queue is rarely in the cache
+  /// The end of the first awaited message. It is copied here because the queue is rarely in the cache.
+  std::uint64_t unread_end_ = kAllRead;
   std::uint64_t send_;
   std::uint64_t window_;
   std::uint64_t window_max_;

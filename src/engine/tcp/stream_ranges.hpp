@@ -20,7 +20,8 @@ class StreamRanges {
   void remove(StreamRange range);
 
  private:
-  std::map<std::uint64_t, std::uint64_t> ends_;  ///< by first byte; no two ranges touch
+  /// Each entry maps the first byte of a range to its end. No two ranges touch.
+  std::map<std::uint64_t, std::uint64_t> ends_;
   std::uint64_t bytes_ = 0;
 };
 

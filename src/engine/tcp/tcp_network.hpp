@@ -25,9 +25,9 @@ struct TcpPath {
   Duration latency{};
   Duration back{};  ///< the latency of acknowledgements
   std::span<const CoreHop> hops{};
-  /// Of a link that is slower than the sender's and that connections do not share; instant if there is none.
+  /// The rate of a link that is slower than the sender's and that connections do not share; instant if there is none.
   SerialisationRate pace{};
-  bool local = false;  ///< both are on one host
+  bool local = false;  ///< both agents are on one host
 
   Duration round_trip() const { return latency + back; }
 };
@@ -40,37 +40,38 @@ struct TcpSocket {
   Time opened;
   Time held_until{};           ///< the next burst may not pass the sender's link earlier, so that none overtakes
   Time clear_at{};             ///< a message that is sent from then on cannot overtake a burst at the receiver
-  Time timer_queued = kNever;  ///< the earliest event of its timer
-  std::uint64_t adopted = 0;   ///< it has taken over the direct messages with lower numbers
-  FaultSources lost_to{};      ///< of its latest lost segment
+  Time timer_queued = kNever;  ///< the time of the earliest queued event of the socket's timer
+  std::uint64_t adopted = 0;   ///< the socket has taken over the direct messages with lower numbers
+  FaultSources lost_to{};      ///< the faults that caused the latest loss of a segment
 };
 
 /// What a receiver keeps of a peer whose bursts have reached it.
 struct TcpSender {
   AgentId id;
-  bool connected = false;  ///< to the receiver's present process
-  Time last_delivery{};    ///< which may still be to come
+  bool connected = false;  ///< the peer is connected to the receiver's present process
+  Time last_delivery{};    ///< the time of the peer's last delivery, which may lie in the future
 };
 
 struct TcpEndpoint {
   explicit TcpEndpoint(QueueDiscipline discipline) : uplink(discipline), downlink(discipline) {}
 
   DirectSends direct;
-  DirectSends crossing;  ///< to the peers behind core links
-  /// By message and peer: the acknowledgements that a connection has adopted before their time was known.
+  DirectSends crossing;  ///< the direct messages to peers behind core links
+  /// The acknowledgements that a connection has adopted before their time was known, by message and peer.
   std::map<std::pair<std::uint64_t, AgentId>, Burst> adopted_early;
   /// A link fault has held back a burst that no socket keeps later messages behind, so these must be bursts too.
   bool has_stragglers = false;
-  PeerTable<TcpSocket> sockets;  ///< by peer; those in their initial state are left out
-  std::uint64_t bursts = 0;      ///< numbers taken so far, for bursts and sockets
+  PeerTable<TcpSocket> sockets;  ///< the socket of each peer, except those that are in their initial state
+  std::uint64_t bursts = 0;      ///< how many numbers bursts and sockets have taken so far
   /// The end of the last step that sent. Its messages are in the send buffers from its start, so nothing leaves
   /// earlier.
   Time written_at{};
   BurstQueue uplink;
-  BurstQueue downlink;                      ///< unused if one link carries both directions
-  std::vector<TcpSender> senders;           ///< sorted by id
-  Time restarted{};                         ///< when the present process began
-  std::map<std::uint64_t, Time> emptied{};  ///< by the last burst before it: when a crash has lost its queue
+  BurstQueue downlink;             ///< this queue is unused if one link carries both directions
+  std::vector<TcpSender> senders;  ///< the senders are sorted by id
+  Time restarted{};                ///< when the present process began
+  /// The time of each crash that has lost the queue, by the number of the last burst before it.
+  std::map<std::uint64_t, Time> emptied{};
 };
 
 class TcpNetwork {
@@ -105,8 +106,9 @@ class TcpNetwork {
   std::vector<TcpEndpoint> endpoints_;
   TcpCoreLinks core_;
   const bool allows_direct_;
-  std::vector<AgentId> excluded_;       ///< sorted: those whose connections may be reset, or whose link slows down
-  std::vector<std::uint32_t> tenants_;  ///< by host: its number of agents
+  /// The agents whose connections may be reset, or whose link slows down, in ascending order.
+  std::vector<AgentId> excluded_;
+  std::vector<std::uint32_t> tenants_;  ///< the number of agents on each host
   bool equal_downlinks_ = true;
   Duration longest_round_trip_{};
   std::mutex mutex_;

@@ -72,7 +72,7 @@ class TcpTransport final : private ConnectionsView {
     std::uint64_t payload;
     std::uint32_t copies;
     bool datagram;
-    bool sampled;  ///< the receiver reports reading it, even if it is thin
+    bool sampled;  ///< the receiver reports when it reads the message, even if the message is thin
   };
   /// The data in flight to one peer that have bypassed the connection.
   struct DirectFlight {
@@ -82,7 +82,7 @@ class TcpTransport final : private ConnectionsView {
   /// A copy that could bypass its connection.
   struct DirectCopy {
     AgentId to;
-    const TcpSocket* socket;  ///< may be null
+    const TcpSocket* socket;  ///< the socket is null if the peer has none
     bool follows_direct;      ///< an earlier direct message to this peer is in flight
     Time leaves;
     Duration latency;
@@ -92,7 +92,7 @@ class TcpTransport final : private ConnectionsView {
   struct Reception {
     Time acknowledged;
     Duration waited{};
-    bool ends_with_link = false;  ///< the link never had to wait for one of its segments
+    bool ends_with_link = false;  ///< the link never had to wait for a segment of the burst
   };
 
   std::uint64_t unsent_bytes(AgentId peer) const override;

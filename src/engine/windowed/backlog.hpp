@@ -76,8 +76,9 @@ class Backlog {
 
  private:
   // Words that announce a new gap.
-  static constexpr std::uint32_t kShortGap = std::uint32_t{1} << 31;  ///< plus the gap in nanoseconds
-  static constexpr std::uint32_t kLongGap = ~std::uint32_t{0};        ///< the gap follows in two words, low half first
+  /// The word is this value plus the gap in nanoseconds.
+  static constexpr std::uint32_t kShortGap = std::uint32_t{1} << 31;
+  static constexpr std::uint32_t kLongGap = ~std::uint32_t{0};  ///< the gap follows in two words, low half first
 
   /// The state of the encoding after a message: when it has passed the link, and its gap to the previous one.
   struct End {

@@ -78,7 +78,7 @@ class CoreWorker final : public TcpScheduler {
 
   TcpCoreLinks& links_;
   std::vector<Accepted> accepted_;
-  std::vector<PostedBurst> posted_;  ///< for agents, by the event that is being handled
+  std::vector<PostedBurst> posted_;  ///< the bursts that the current event has posted to agents
   EventQueue queue_;
   BurstStore bursts_;
 };

@@ -14,9 +14,9 @@ namespace conclave {
 struct PendingArrival {
   enum class Fate : std::uint32_t { arrives, comes_through, first_loss };
 
-  Time at{};                    ///< when it reaches the agent's link or, if through(), when it has passed it
-  std::uint32_t broadcast = 0;  ///< its slot
-  Fate fate{};                  ///< for a lost copy, `first_loss` plus its DropReason
+  Time at{};  ///< when the copy reaches the agent's link or, if through(), when it has passed that link
+  std::uint32_t broadcast = 0;  ///< the slot of the broadcast
+  Fate fate{};                  ///< a lost copy has `first_loss` plus its DropReason
 
   static Fate fate_of(std::optional<DropReason> lost) {
     return lost ? Fate(static_cast<std::uint32_t>(Fate::first_loss) + static_cast<std::uint32_t>(*lost))

@@ -14,10 +14,10 @@ namespace conclave {
 struct alignas(32) SingleMessage {
   static constexpr std::uint64_t kBytesMost = (std::uint64_t{1} << 56) - 1, kCopiesMost = 255;
 
-  RecordPtr body;  ///< null while its slot is free
+  RecordPtr body;  ///< the body is null while the slot is free
   Time departed;
   std::uint64_t bytes : 56 = 0;
-  std::uint64_t copies : 8 = 0;  ///< the number that are still in flight
+  std::uint64_t copies : 8 = 0;  ///< the number of copies that are still in flight
 };
 
 class SingleMessages {

@@ -20,9 +20,9 @@ namespace conclave {
 /// How a broadcast leaves its sender.
 struct SparseBroadcast {
   Time head;           ///< when the first copy's first bit has crossed the sender's link
-  Duration turn;       ///< the time that one copy occupies that link
-  std::uint32_t host;  ///< of the sender
-  std::uint32_t slot;  ///< of the broadcast
+  Duration turn;       ///< the time for which one copy occupies the sender's link
+  std::uint32_t host;  ///< the host of the sender
+  std::uint32_t slot;  ///< the slot of the broadcast
 };
 
 /// The sparse broadcasts to the agents of one worker thread.
@@ -49,8 +49,8 @@ class SparseBroadcasts {
  private:
   struct LatencyClass {
     std::uint32_t zone;
-    Duration down_latency;   ///< the lowest of the receivers' access links
-    SerialisationRate down;  ///< the fastest of the receivers' access links
+    Duration down_latency;   ///< the lowest latency of the receivers' access links
+    SerialisationRate down;  ///< the highest rate of the receivers' access links
     std::vector<AgentId> receivers;
   };
   struct Cursor {
@@ -86,15 +86,16 @@ class SparseBroadcasts {
 
   const WindowState& state_;
   const AgentRange agents_;
-  std::vector<LatencyClass> classes_;  ///< empty until the first broadcast
+  std::vector<LatencyClass> classes_;  ///< the list is empty until the first broadcast
   Pages pages_;
   std::vector<Pages::pointer> recent_;  ///< a cache of lookups in `pages_`, by a hash of the key; entries may be null
-  std::vector<Time> late_until_;        ///< by slot; may stem from an earlier broadcast in that slot
+  /// The value of late_until() for each slot. It may stem from an earlier broadcast in that slot.
+  std::vector<Time> late_until_;
 
   // The page that is open.
   std::int64_t window_ = 0;
   Time begins_;
-  std::vector<Copy> copies_;  ///< ascending by receiver
+  std::vector<Copy> copies_;  ///< the copies of the open page, in ascending order of their receivers
   std::vector<Copy> scratch_;
   std::size_t taken_ = 0;
 };

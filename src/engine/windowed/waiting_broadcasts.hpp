@@ -72,8 +72,9 @@ class WaitingBroadcasts {
  private:
   const AgentRange agents_;
   Backlog::Words::Store& store_;
-  std::vector<std::unique_ptr<Backlog>> queues_;  ///< by rank; empty until the first broadcast waits
-  std::vector<std::uint32_t> copies_;             ///< by slot
+  /// The queue of each rank. The list is empty until the first broadcast waits.
+  std::vector<std::unique_ptr<Backlog>> queues_;
+  std::vector<std::uint32_t> copies_;  ///< the number of waiting copies of the broadcast in each slot
 };
 
 }  // namespace conclave

@@ -24,11 +24,11 @@ inline std::optional<std::int64_t> sooner(std::optional<std::int64_t> a, std::op
 
 struct WindowState {
   Simulation& simulation;
-  Duration lookahead;  ///< length of a window: the smallest latency
+  Duration lookahead;  ///< the length of a window, which is the smallest latency
   Colocation colocation{simulation};
   std::vector<Lane> lanes{};
   Pool<Broadcast> broadcasts{};
-  std::vector<Notice> notices{};  ///< by slot of the broadcast
+  std::vector<Notice> notices{};  ///< the index is the slot of the broadcast
 
   /// When the copy of a broadcast for this receiver begins to leave, if each copy takes `turn`.
   Time leaves(const Broadcast& broadcast, AgentId to, Duration turn) const {

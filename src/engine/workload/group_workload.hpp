@@ -61,13 +61,14 @@ class GroupWorkload final : public OfferedLoad, public OfferedJobs {
   const bool lists_times_;
   const OfferSchedule periodic_;
   const Stream size_draws_;
-  std::vector<Listed> agents_;  ///< by rank; empty if all follow `periodic_`
+  std::vector<Listed> agents_;  ///< the listed requests of each rank; empty if all agents follow `periodic_`
   std::uint64_t largest_payload_bytes_;
   Time last_offer_;
   Time declared_end_;
 
   mutable std::mutex mutex_;
-  mutable std::map<Duration, std::uint64_t> most_within_;  ///< every agent's constructor asks for the same windows
+  /// A cache of the most requests within each window, because every agent's constructor asks for the same windows.
+  mutable std::map<Duration, std::uint64_t> most_within_;
 };
 
 }  // namespace conclave
