@@ -4,94 +4,160 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <initializer_list>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
+#include <stdexcept>
 #include <utility>
 #include <vector>
 
 #include "core/assert.hpp"
+#include "protocols/auction/detail/bidder_pages.hpp"
+#include "protocols/auction/detail/bidder_set.hpp"
 #include "protocols/auction/evaluation.hpp"
 #include "protocols/auction/price_rounds.hpp"
 
 namespace conclave {
 
-/// A map by bidder, in one array. Consecutive agents share a page of it, so an insertion rarely moves an entry.
+/// A map by bidder with the interface of std::map, which needs no allocation for each entry. It differs from a std::map
+/// in two ways. A move or a swap invalidates its iterators. And the first conversion to a std::map, or to one of its
+/// iterators, copies the values, so an earlier reference to a value then refers to the old copy.
 template <class Value>
 class BidderMap {
+  using Tree = std::map<AgentId, Value>;
+
  public:
-  using value_type = std::pair<AgentId, Value>;
+  using key_type = AgentId;
+  using mapped_type = Value;
+  using value_type = std::pair<const AgentId, Value>;
+  using size_type = std::size_t;
+  using difference_type = std::ptrdiff_t;
+  using reference = value_type&;
+  using const_reference = const value_type&;
+  using key_compare = typename Tree::key_compare;
+  using node_type = typename Tree::node_type;
+  using iterator = typename BidderPages<Value>::template Iterator<value_type>;
+  using const_iterator = typename BidderPages<Value>::template Iterator<const value_type>;
+  using reverse_iterator = std::reverse_iterator<iterator>;
+  using const_reverse_iterator = std::reverse_iterator<const_iterator>;
 
-  /// Visits the entries in ascending order of their bidders.
-  class const_iterator {
-   public:
-    using value_type = BidderMap::value_type;
-    using difference_type = std::ptrdiff_t;
-
-    const_iterator() = default;
-    const_iterator(const value_type* at, const value_type* end) : at_(at), end_(end) {
-      while (at_ != end_ && at_->first == kNobody) ++at_;
-    }
-    const value_type& operator*() const { return *at_; }
-    const value_type* operator->() const { return at_; }
-    const_iterator& operator++() { return *this = {at_ + 1, end_}; }
-    const_iterator operator++(int) { return std::exchange(*this, {at_ + 1, end_}); }
-    bool operator==(const const_iterator&) const = default;
-
-   private:
-    const value_type* at_ = nullptr;
-    const value_type* end_ = nullptr;
-  };
-
-  const_iterator begin() const { return from(0); }
-  const_iterator end() const { return from(slots_.size()); }
-  const_iterator find(AgentId bidder) const { return from(position(bidder)); }
-  std::size_t size() const { return size_; }
-  bool empty() const { return size_ == 0; }
-  bool contains(AgentId bidder) const { return position(bidder) < slots_.size(); }
-  const Value& at(AgentId bidder) const { return slots_.at(position(bidder)).second; }
-
-  /// The reference lasts until the next insertion.
-  Value& operator[](AgentId bidder) {
-    CONCLAVE_ASSERT(bidder != kNobody);
-    const std::uint32_t number = index(bidder) / kPageAgents;
-    const auto page = std::ranges::lower_bound(pages_, number);
-    const std::ptrdiff_t first = (page - pages_.begin()) * kPageAgents;
-    if (page == pages_.end() || *page != number) {
-      pages_.insert(page, number);
-      slots_.insert(slots_.begin() + first, kPageAgents, {kNobody, Value()});
-    }
-    value_type& slot = slots_[static_cast<std::size_t>(first) + index(bidder) % kPageAgents];
-    CONCLAVE_ASSERT(slot.first == kNobody || slot.first == bidder);
-    size_ += std::exchange(slot.first, bidder) == kNobody;
-    return slot.second;
+  BidderMap() = default;
+  BidderMap(const Tree& entries) : BidderMap(entries.begin(), entries.end()) {}
+  BidderMap(std::initializer_list<value_type> entries) { insert(entries); }
+  template <class Iterator>
+  BidderMap(Iterator first, Iterator last) {
+    insert(first, last);
   }
-  /// Has no effect if the bidder has an entry.
-  void emplace(AgentId bidder, Value value) {
-    if (!contains(bidder)) (*this)[bidder] = std::move(value);
+  /// The reference lasts as long as this map. A change through either is visible through the other.
+  operator Tree&() { return entries_.tree(); }
+  operator const Tree&() const { return entries_.tree(); }
+
+  iterator begin() { return entries_.first_from(0); }
+  const_iterator begin() const { return entries_.first_from(0); }
+  const_iterator cbegin() const { return begin(); }
+  iterator end() { return entries_.end(); }
+  const_iterator end() const { return entries_.end(); }
+  const_iterator cend() const { return end(); }
+  reverse_iterator rbegin() { return reverse_iterator(end()); }
+  const_reverse_iterator rbegin() const { return const_reverse_iterator(end()); }
+  const_reverse_iterator crbegin() const { return rbegin(); }
+  reverse_iterator rend() { return reverse_iterator(begin()); }
+  const_reverse_iterator rend() const { return const_reverse_iterator(begin()); }
+  const_reverse_iterator crend() const { return rend(); }
+
+  std::size_t size() const { return entries_.size(); }
+  std::size_t max_size() const { return Tree().max_size(); }
+  bool empty() const { return size() == 0; }
+  key_compare key_comp() const { return {}; }
+  auto value_comp() const { return Tree().value_comp(); }
+
+  bool contains(AgentId bidder) const { return entries_.find(bidder) != entries_.end(); }
+  std::size_t count(AgentId bidder) const { return contains(bidder) ? 1 : 0; }
+  iterator find(AgentId bidder) { return entries_.find(bidder); }
+  const_iterator find(AgentId bidder) const { return entries_.find(bidder); }
+  iterator lower_bound(AgentId bidder) { return entries_.first_from(index(bidder)); }
+  const_iterator lower_bound(AgentId bidder) const { return entries_.first_from(index(bidder)); }
+  iterator upper_bound(AgentId bidder) { return entries_.first_from(std::uint64_t{index(bidder)} + 1); }
+  const_iterator upper_bound(AgentId bidder) const { return entries_.first_from(std::uint64_t{index(bidder)} + 1); }
+  auto equal_range(AgentId bidder) { return std::pair(lower_bound(bidder), upper_bound(bidder)); }
+  auto equal_range(AgentId bidder) const { return std::pair(lower_bound(bidder), upper_bound(bidder)); }
+  /// Throws std::out_of_range if the bidder has no entry.
+  Value& at(AgentId bidder) { return existing_value(bidder); }
+  const Value& at(AgentId bidder) const { return existing_value(bidder); }
+  Value& operator[](AgentId bidder) { return try_emplace(bidder).first->second; }
+
+  template <class... Arguments>
+  std::pair<iterator, bool> try_emplace(AgentId bidder, Arguments&&... arguments) {
+    return entries_.try_emplace(bidder, std::forward<Arguments>(arguments)...);
   }
-  std::size_t erase(AgentId bidder) {
-    if (!contains(bidder)) return 0;
-    slots_[position(bidder)] = {kNobody, Value()};
-    size_--;
-    return 1;
+  template <class... Arguments>
+  iterator try_emplace(const_iterator /*hint*/, AgentId bidder, Arguments&&... arguments) {
+    return try_emplace(bidder, std::forward<Arguments>(arguments)...).first;
+  }
+  std::pair<iterator, bool> emplace(AgentId bidder, Value value) { return try_emplace(bidder, std::move(value)); }
+  template <class... Arguments>
+  std::pair<iterator, bool> emplace(Arguments&&... arguments) {
+    return insert(value_type(std::forward<Arguments>(arguments)...));
+  }
+  template <class... Arguments>
+  iterator emplace_hint(const_iterator /*hint*/, Arguments&&... arguments) {
+    return emplace(std::forward<Arguments>(arguments)...).first;
+  }
+  std::pair<iterator, bool> insert(value_type entry) { return try_emplace(entry.first, std::move(entry.second)); }
+  iterator insert(const_iterator /*hint*/, value_type entry) { return insert(std::move(entry)).first; }
+  template <class Iterator>
+  void insert(Iterator first, Iterator last) {
+    for (; first != last; ++first) emplace(*first);
+  }
+  void insert(std::initializer_list<value_type> entries) { insert(entries.begin(), entries.end()); }
+  auto insert(node_type&& node) { return entries_.tree().insert(std::move(node)); }
+  template <class Assigned>
+  std::pair<iterator, bool> insert_or_assign(AgentId bidder, Assigned&& value) {
+    const iterator found = find(bidder);
+    if (found == end()) return try_emplace(bidder, std::forward<Assigned>(value));
+    found->second = std::forward<Assigned>(value);
+    return {found, false};
+  }
+  template <class Assigned>
+  iterator insert_or_assign(const_iterator /*hint*/, AgentId bidder, Assigned&& value) {
+    return insert_or_assign(bidder, std::forward<Assigned>(value)).first;
+  }
+  void merge(Tree& source) { entries_.tree().merge(source); }
+  void merge(Tree&& source) { merge(source); }
+
+  std::size_t erase(AgentId bidder) { return entries_.erase(bidder); }
+  /// The position may also be an iterator of the std::map to which this map converts.
+  template <std::bidirectional_iterator Position>
+  iterator erase(Position position) {
+    const AgentId bidder = position->first;
+    erase(bidder);
+    return upper_bound(bidder);
+  }
+  iterator erase(const_iterator first, const_iterator last) {
+    while (first != last) erase(first++);
+    return last == end() ? end() : find(last->first);
+  }
+  node_type extract(AgentId bidder) { return entries_.tree().extract(bidder); }
+  node_type extract(const_iterator position) { return extract(position->first); }
+  void clear() { entries_.clear(); }
+  void swap(BidderMap& other) noexcept { std::swap(entries_, other.entries_); }
+  void swap(Tree& other) { entries_.tree().swap(other); }
+
+  friend bool operator==(const BidderMap& left, const BidderMap& right) { return std::ranges::equal(left, right); }
+  friend auto operator<=>(const BidderMap& left, const BidderMap& right) {
+    return std::lexicographical_compare_three_way(left.begin(), left.end(), right.begin(), right.end());
   }
 
  private:
-  static constexpr std::uint32_t kPageAgents = 32;
-
-  const_iterator from(std::size_t at) const { return {slots_.data() + at, slots_.data() + slots_.size()}; }
-  /// The number of slots if the bidder has no entry.
-  std::size_t position(AgentId bidder) const {
-    const auto page = static_cast<std::size_t>(std::ranges::lower_bound(pages_, index(bidder) / kPageAgents) -
-                                               pages_.begin());
-    const std::size_t at = page * kPageAgents + index(bidder) % kPageAgents;
-    return at < slots_.size() && slots_[at].first == bidder ? at : slots_.size();
+  Value& existing_value(AgentId bidder) const {
+    const iterator found = entries_.find(bidder);
+    if (found == entries_.end()) throw std::out_of_range("BidderMap::at");
+    return found->second;
   }
 
-  std::vector<std::uint32_t> pages_;  ///< The ascending numbers of the pages in `slots_`.
-  std::vector<value_type> slots_;     ///< A vacant slot has kNobody.
-  std::size_t size_ = 0;
+  BidderPages<Value> entries_;
 };
 
 /// What has been agreed with a bidder about a task.
@@ -137,7 +203,7 @@ struct Session {
   std::vector<Evaluated> evaluated;
   std::string infeasible;           ///< who made the first that is not, and why it is not
   BidderMap<std::string> declined;  ///< why they did not bid, as they say
-  std::vector<AgentId> waiting;     ///< bidders who have not been told that they have lost, in ascending order
+  BidderSet waiting;                ///< bidders who have not been told that they have lost, in ascending order
   bool settled = false;
   std::set<AgentId> excluded;  ///< bidders that are not asked, because they failed at this task before
   bool overlapped = false;     ///< another auction of this auctioneer reserved capacity when this one was opened
@@ -179,3 +245,22 @@ struct Session {
 };
 
 }  // namespace conclave
+
+// Programs call these by their qualified names, so only overloads in `std` can serve them.
+namespace std {
+
+template <class Value, class Predicate>
+size_t erase_if(conclave::BidderMap<Value>& map, Predicate predicate) {
+  const size_t before = map.size();
+  for (auto at = map.begin(); at != map.end();) at = predicate(*at) ? map.erase(at) : std::next(at);
+  return before - map.size();
+}
+
+template <class Predicate>
+size_t erase_if(conclave::BidderSet& set, Predicate predicate) {
+  const size_t before = set.size();
+  set.erase(std::remove_if(set.begin(), set.end(), predicate), set.end());
+  return before - set.size();
+}
+
+}  // namespace std
