@@ -15,7 +15,7 @@ namespace conclave {
 /// A bidder that still thinks ignores the first quote, so rounds with such bidders keep their length.
 bool Auctioneer::awaits_answers(const Session& session) const {
   if (session.settled || !mechanism_->in_rounds()) return !session.settled;
-  return window_ && thinking_ == Duration() && session.rounds.round() == 1;
+  return window_ && times_.thinking() == Duration() && session.rounds.round() == 1;
 }
 
 /// Follows each answer. May end the session.

@@ -186,7 +186,7 @@ struct TaskState {
   std::set<AgentId> busy{};  ///< of those tried, the ones that had no room; empty unless the task waits for workers
   TaskSetback setback{};
   bool withdrawn = false;  ///< its seller no longer wants it
-  bool rushed = false;     ///< its call leaves no time for `slack` and `margin` (auctioneer_due.cpp)
+  bool rushed = false;     ///< its call leaves no time for `slack` and `margin` (detail/call_times.hpp)
   bool link_busy = false;  ///< it had no award, because its input would have been late or made another one late
 };
 

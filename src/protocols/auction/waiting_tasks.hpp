@@ -1,6 +1,6 @@
 // The queue of an auctioneer's tasks that wait for busy bidders, and the choice of the next ones to call.
 //
-// The order is by priority, then by arrival. Rushed tasks (auctioneer_due.cpp) follow the others of their priority,
+// The order is by priority, then by arrival. Rushed tasks (detail/call_times.hpp) follow the others of their priority,
 // the newest lot first, because an overload would otherwise serve only tasks that have no time to spare.
 //
 // Tasks are called in turns. A turn calls the first tasks of the queue, and ends when their auctions have released the

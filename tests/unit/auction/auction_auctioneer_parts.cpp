@@ -1,0 +1,102 @@
+// The parts of an auctioneer, each without the auctioneer and without bidders.
+
+#include <doctest/doctest.h>
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "protocols/auction/detail/call_times.hpp"
+
+namespace conclave {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A network without delays, whose hosts compute 1 Gflop/s and whose bidders have the default options.
+class PlainBidders final : public NetworkEstimate {
+ public:
+  AgentsEstimate of(AgentRange agents) const override { return {.count = agents.count, .speed = {1'000'000'000}}; }
+  const Value* options(std::string_view /*group*/, std::string_view component) const override {
+    return component == "bidder" ? &defaults_ : nullptr;
+  }
+
+ private:
+  Value defaults_ = Value::map();
+};
+
+/// One auctioneer and three bidders. A task computes for 2 s, for which a bidder promises 3.1 s. The bidding and the
+/// answer to an award may each take 100 ms, and `call_again` is 1 s.
+struct PartsMarket {
+  static constexpr std::uint32_t kBidders = 3;
+  static constexpr Time kDue{10s};
+
+  static Roster make_roster() {
+    Roster roster;
+    roster.add("auctioneer", 1, "auctioneer");
+    roster.add("bidder", kBidders, "bidder");
+    return roster;
+  }
+  static AuctioneerOptions make_options() {
+    AuctioneerOptions options;
+    TaskOptions plan;
+    plan.operations = {2'000'000'000};
+    plan.due = 10s;
+    options.tasks = {plan};
+    return options;
+  }
+  AuctionTask task(std::uint64_t number) const { return options.task(number, Stream()); }
+
+  Roster roster = make_roster();
+  PlainBidders estimate;
+  Deployment deployment{roster, roster.groups()[0], agent(0), 1, 0, estimate};
+  AuctioneerOptions options = make_options();
+  std::unique_ptr<Mechanism> mechanism = options.make_mechanism();
+  TaskLimits limits{options, deployment};
+  CallTimes times{options, *mechanism, limits, deployment};
+};
+
+}  // namespace
+
+TEST_CASE_FIXTURE(PartsMarket, "call times: a plain call leaves the promise, and a rushed one only the computation") {
+  CHECK(times.last_plain_call(task(1), kDue) == kDue - 3300ms);
+  CHECK(times.plain_limit(kDue - 3300ms, task(1), kDue) == 3100ms);
+  CHECK(times.next_forced_call(Time(), task(1), kDue) == kDue - 3300ms);
+  const Time last = times.last_call(task(1), kDue);
+  CHECK(last == kDue - 2s - 1ns);
+  CHECK(times.next_forced_call(kDue - 3300ms, task(1), kDue) == last);
+  CHECK(times.rushed_limit(last, task(1), kDue) >= 3100ms);
+  CHECK(times.rushed_limit(last + 1ns, task(1), kDue) == 0s);
+  times.note_speed(agent(2), 2'000'000'000);
+  CHECK(times.last_call(task(1), kDue) == last + 1s);
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "call times: slow answers advance the last call, but not beyond the last plain call") {
+  Session session;
+  session.settled = session.closed_early = true;
+  session.slowest_answer = 8ms;
+  const Time last = times.last_call(task(1), kDue);
+  times.measure_answers(Time(8ms), session, kBidders);
+  CHECK(times.last_call(task(1), kDue) == last - 25ms);  // 2.5 round trips with a margin of 25%
+  session.slowest_answer = 5s;
+  times.measure_answers(Time(5s), session, kBidders);
+  CHECK(times.last_call(task(1), kDue) == times.last_plain_call(task(1), kDue));
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "call times: a full window with a missing answer shortens urgent calls for a while") {
+  Session session;
+  session.settled = true;
+  session.deadline = Time(100ms);
+  session.slowest_answer = 2ms;
+  times.measure_answers(session.deadline, session, kBidders);
+  Session next;
+  next.opened = Time(1s);
+  CHECK(times.bid_window(next, true) == 8ms);
+  CHECK(times.bid_window(next, false) == 100ms);
+  next.opened = Time(6s);
+  CHECK(times.bid_window(next, true) == 100ms);
+}
+
+}  // namespace conclave
