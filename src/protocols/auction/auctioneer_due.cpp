@@ -93,8 +93,8 @@ bool Auctioneer::is_short_of_time(Time now, const Session& session) const {
 /// A longer queue can make the open auctions short of time after their last answer has arrived.
 void Auctioneer::close_answered_auctions(Time now, Outbox& out) const {
   if (options_.close_early || mechanism_->in_rounds()) return;
-  for (const std::uint64_t number : reserving_)
-    if (const Session& open = sessions_.at(number);
+  for (const std::uint64_t number : sessions_.reserving())
+    if (const Session& open = sessions_.by_number().at(number);
         !open.settled && open.all_answered(bidders_) && is_short_of_time(now, open))
       out.set_timer({.name = kDeadline, .id = number}, Duration::zero());
 }

@@ -1,8 +1,8 @@
 # A bid counts for whoever it says it is of.
 set(source src/protocols/auction/auctioneer.cpp)
-replace([[  const auto found = sessions_.find(bid->auction);]]
+replace([[  Session* session = sessions_.find(bid->auction);]]
         [[  from = bid->bidder;
-  const auto found = sessions_.find(bid->auction);]])
+  Session* session = sessions_.find(bid->auction);]])
 replace([[  if (!view.crypto.verify(bid, from)) return "the signature does not fit";
 ]]
         [[]])

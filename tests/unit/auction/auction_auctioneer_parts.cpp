@@ -6,8 +6,10 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <stdexcept>
 #include <vector>
 
+#include "protocols/auction/detail/auction_sessions.hpp"
 #include "protocols/auction/detail/call_times.hpp"
 
 namespace conclave {
@@ -56,6 +58,7 @@ struct PartsMarket {
   std::unique_ptr<Mechanism> mechanism = options.make_mechanism();
   TaskLimits limits{options, deployment};
   CallTimes times{options, *mechanism, limits, deployment};
+  AuctionSessions sessions;
 };
 
 }  // namespace
@@ -97,6 +100,25 @@ TEST_CASE_FIXTURE(PartsMarket, "call times: a full window with a missing answer 
   CHECK(times.bid_window(next, false) == 100ms);
   next.opened = Time(6s);
   CHECK(times.bid_window(next, true) == 100ms);
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "auction sessions: a task that is offered again outlasts its first auction") {
+  sessions.number_from(40);
+  Session& first = sessions.open({task(1), task(2)});
+  CHECK(sessions.find(41) == &first);
+  CHECK(!sessions.settled_of_task(1));
+  first.settled = first.states[0].closed = true;
+  CHECK(sessions.settled_of_task(1) == &first);
+  sessions.give_back(first, 1);
+  const Session& second = sessions.open({task(2)});
+  CHECK((second.overlapped && !first.overlapped));
+  CHECK(sessions.release_bidders(first));
+  CHECK(!sessions.release_bidders(first));
+  sessions.forget(first);
+  CHECK((!sessions.find(41) && !sessions.has_task(1)));
+  CHECK(sessions.of_task(2) == &second);
+  CHECK_THROWS_AS(sessions.forget(second), std::logic_error);
+  CHECK_THROWS_AS(sessions.open({task(2)}), std::logic_error);
 }
 
 }  // namespace conclave
