@@ -8,11 +8,6 @@
 
 namespace conclave {
 
-bool Auctioneer::is_rushed(Time now, const Errand& errand) const {
-  return errand.due && (errand.rushed || now > times_.last_plain_call(errand.task, *errand.due)) &&
-         now <= times_.last_call(errand.task, *errand.due);
-}
-
 /// The bidders that are excluded, or have asked for more time than even a rushed call could allow.
 std::set<AgentId> Auctioneer::too_slow_bidders(Time now, const Session& session, std::size_t at) const {
   std::set<AgentId> slow = session.excluded;
@@ -37,9 +32,8 @@ std::optional<Time> Auctioneer::next_call_without_slack(Time now, const Session&
   };
   const auto has_fitting_offer = [&](const auto& bid) { return std::ranges::any_of(bid.second->offers, fits); };
   if (std::ranges::none_of(session.bids, has_fitting_offer)) return std::nullopt;
-  Errand& errand = errands_.at(task.number);
-  errand.rushed = true;
-  return enqueue(now, errand, {});
+  schedule_.rush(task.number);
+  return enqueue(now, task.number, {});
 }
 
 /// False if the task has a bid, but must wait for the inputs of other tasks.
@@ -54,7 +48,7 @@ bool Auctioneer::admit_input(Time now, Session& session, std::size_t at) {
 
 std::optional<Time> Auctioneer::wait_for_link(Time now, const Session& session, std::size_t at) {
   if (!session.states[at].link_busy) return std::nullopt;
-  return enqueue(now, errands_.at(session.tasks[at].number), {});
+  return enqueue(now, session.tasks[at].number, {});
 }
 
 bool Auctioneer::cannot_meet_due(Time now, const Session& session, std::size_t at) const {
@@ -66,11 +60,11 @@ bool Auctioneer::cannot_meet_due(Time now, const Session& session, std::size_t a
 /// In rounds, a cheap bidder that is too slow drives out those that would be in time. The next call leaves it out.
 std::optional<Time> Auctioneer::next_call_without_slow_bidders(Time now, const Session& session, std::size_t at) {
   if (!mechanism_->in_rounds() || !session.states[at].due) return std::nullopt;
-  std::set<AgentId>& excluded = errands_.at(session.tasks[at].number).excluded;
-  const std::size_t before = excluded.size();
-  excluded.merge(too_slow_bidders(now, session, at));
-  const bool others_idle = excluded.size() + session.declined.size() < asked();
-  return excluded.size() > before && others_idle ? std::optional(now) : std::nullopt;
+  const std::uint64_t task = session.tasks[at].number;
+  const std::size_t before = schedule_.at(task).excluded.size();
+  const std::size_t excluded = schedule_.exclude(task, too_slow_bidders(now, session, at));
+  const bool others_idle = excluded + session.declined.size() < asked();
+  return excluded > before && others_idle ? std::optional(now) : std::nullopt;
 }
 
 std::optional<Time> Auctioneer::next_call_until_due(Time now, const Session& session, std::size_t at) const {

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <chrono>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -10,12 +11,14 @@
 #include <vector>
 
 #include "protocols/auction/detail/auction_sessions.hpp"
+#include "protocols/auction/detail/call_schedule.hpp"
 #include "protocols/auction/detail/call_times.hpp"
 
 namespace conclave {
 namespace {
 
 using namespace std::chrono_literals;
+using CallDelays = std::map<std::uint64_t, Duration>;
 
 /// A network without delays, whose hosts compute 1 Gflop/s and whose bidders have the default options.
 class PlainBidders final : public NetworkEstimate {
@@ -50,6 +53,16 @@ struct PartsMarket {
     return options;
   }
   AuctionTask task(std::uint64_t number) const { return options.task(number, Stream()); }
+  /// The delay of each task's timer that has been set since the last time, and not cancelled.
+  CallDelays take_timers() {
+    CallDelays delays;
+    for (const Effect& effect : out.effects()) {
+      if (const auto* set = std::get_if<SetTimer>(&effect)) delays[set->key.id] = set->after;
+      if (const auto* cancel = std::get_if<CancelTimer>(&effect)) delays.erase(cancel->key.id);
+    }
+    out.clear();
+    return delays;
+  }
 
   Roster roster = make_roster();
   PlainBidders estimate;
@@ -59,6 +72,8 @@ struct PartsMarket {
   TaskLimits limits{options, deployment};
   CallTimes times{options, *mechanism, limits, deployment};
   AuctionSessions sessions;
+  CallSchedule schedule{0, 3, times, sessions};
+  Outbox out;
 };
 
 }  // namespace
@@ -119,6 +134,35 @@ TEST_CASE_FIXTURE(PartsMarket, "auction sessions: a task that is offered again o
   CHECK(sessions.of_task(2) == &second);
   CHECK_THROWS_AS(sessions.forget(second), std::logic_error);
   CHECK_THROWS_AS(sessions.open({task(2)}), std::logic_error);
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "call schedule: tasks of one request share a call unless they exclude other bidders") {
+  for (std::uint64_t number = 1; number <= 5; number++) schedule.add(Time(), task(number), kDue, 1s, out);
+  CHECK(schedule.exclude(5, {agent(1)}) == 1);
+  const auto none_queued = [](std::uint64_t) { return false; };
+  CHECK(schedule.gather_lot(2, none_queued, out).size() == 3);
+  CHECK(schedule.gather_lot(4, none_queued, out).size() == 1);
+  CHECK((take_timers() == CallDelays{{2, 1s}, {4, 1s}, {5, 1s}}));
+  sessions.open({task(1), task(2), task(3)});
+  schedule.set_timers_again(Time(2s), out);
+  CHECK((take_timers() == CallDelays{{4, 0s}, {5, 0s}}));
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "call schedule: the time until a task is due limits its next call and its promises") {
+  AuctionTask offered = task(1);
+  schedule.add(Time(), offered, kDue, 0s, out);
+  schedule.schedule_call(Time(), 1, kDue, out);
+  schedule.advance_call(Time(1s), 1, 8s, out);
+  CHECK((take_timers() == CallDelays{{1, 5700ms}}));
+  schedule.begin_call(Time(5s), offered);
+  CHECK(offered.within == 4800ms);
+  CHECK(schedule.at(1).calls == 1);
+  CHECK(!schedule.is_rushed(Time(5s), 1));
+  schedule.rush(1);
+  Session& session = sessions.open({offered});
+  schedule.prepare(Time(5s), session);
+  CHECK((session.due == kDue && session.states[0].rushed));
+  CHECK(!schedule.is_rushed(Time(9s), 1));
 }
 
 }  // namespace conclave
