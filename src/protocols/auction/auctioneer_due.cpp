@@ -4,7 +4,6 @@
 
 #include "protocols/auction/auctioneer.hpp"
 #include "protocols/auction/input_link.hpp"
-#include "protocols/auction/waiting_tasks.hpp"
 
 namespace conclave {
 
@@ -33,7 +32,7 @@ std::optional<Time> Auctioneer::next_call_without_slack(Time now, const Session&
   const auto has_fitting_offer = [&](const auto& bid) { return std::ranges::any_of(bid.second->offers, fits); };
   if (std::ranges::none_of(session.bids, has_fitting_offer)) return std::nullopt;
   schedule_.rush(task.number);
-  return enqueue(now, task.number, {});
+  return queue_.enqueue(now, task.number);
 }
 
 /// False if the task has a bid, but must wait for the inputs of other tasks.
@@ -48,7 +47,7 @@ bool Auctioneer::admit_input(Time now, Session& session, std::size_t at) {
 
 std::optional<Time> Auctioneer::wait_for_link(Time now, const Session& session, std::size_t at) {
   if (!session.states[at].link_busy) return std::nullopt;
-  return enqueue(now, session.tasks[at].number, {});
+  return queue_.enqueue(now, session.tasks[at].number);
 }
 
 bool Auctioneer::cannot_meet_due(Time now, const Session& session, std::size_t at) const {
@@ -73,23 +72,12 @@ std::optional<Time> Auctioneer::next_call_until_due(Time now, const Session& ses
   return again <= last || another_call_may_help(session, at) ? std::optional(std::min(again, last)) : std::nullopt;
 }
 
-/// True if a task is rushed, or if full bid windows for this auction and all waiting tasks would take more than 10% of
-/// the time until its last plain call. Bidders idle during those windows, so tasks would miss their `due`.
-bool Auctioneer::is_short_of_time(Time now, const Session& session) const {
-  constexpr std::uint64_t kTimeLeftPerBiddingTime = 10;
-  if (std::ranges::any_of(session.states, &TaskState::rushed)) return true;
-  const bool will_wait = session.bids.empty() && session.declined.size() == asked() && session.busy_bidders() > 0;
-  return session.due && (waiting_->in_use() || will_wait) &&
-         repeated(times_.longest_bidding(), kTimeLeftPerBiddingTime * (waiting_->size() + 1)) >
-             times_.last_plain_call(session.tasks.front(), *session.due) - now;
-}
-
 /// A longer queue can make the open auctions short of time after their last answer has arrived.
 void Auctioneer::close_answered_auctions(Time now, Outbox& out) const {
   if (options_.close_early || mechanism_->in_rounds()) return;
   for (const std::uint64_t number : sessions_.reserving())
     if (const Session& open = sessions_.by_number().at(number);
-        !open.settled && open.all_answered(bidders_) && is_short_of_time(now, open))
+        !open.settled && open.all_answered(bidders_) && queue_.is_short_of_time(now, open))
       out.set_timer({.name = kDeadline, .id = number}, Duration::zero());
 }
 

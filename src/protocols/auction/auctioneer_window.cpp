@@ -23,7 +23,8 @@ void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbo
   if (!awaits_answers(session)) return;
   if (!mechanism_->in_rounds()) session.slowest_answer = view.now - session.opened;
   if (session.all_answered(bidders_)) {
-    if (window_ || options_.close_early.value_or(is_short_of_time(view.now, session))) stop_waiting(view, session, out);
+    if (window_ || options_.close_early.value_or(queue_.is_short_of_time(view.now, session)))
+      stop_waiting(view, session, out);
   } else if (window_ && window_->is_shortened() && session.bids.size() + session.declined.size() == 1) {
     // The timer starts with the first answer, so that a network which has become slower loses no bid.
     const Duration left = session.opened + window_->length() - view.now;

@@ -8,11 +8,14 @@
 #include <optional>
 #include <set>
 #include <stdexcept>
+#include <string_view>
 #include <vector>
 
 #include "protocols/auction/detail/auction_sessions.hpp"
+#include "protocols/auction/detail/call_queue.hpp"
 #include "protocols/auction/detail/call_schedule.hpp"
 #include "protocols/auction/detail/call_times.hpp"
+#include "protocols/auction/input_link.hpp"
 
 namespace conclave {
 namespace {
@@ -53,6 +56,26 @@ struct PartsMarket {
     return options;
   }
   AuctionTask task(std::uint64_t number) const { return options.task(number, Stream()); }
+  /// Opens an auction for the task, and ends its bidding without any answer.
+  Session& settle(std::uint64_t number) {
+    AuctionTask offered = task(number);
+    if (schedule.contains(number)) schedule.begin_call(view.now, offered);
+    Session& session = sessions.open({offered});
+    schedule.prepare(view.now, session);
+    queue.prepare(session);
+    session.settled = true;
+    return session;
+  }
+  static void decline_all(Session& session, std::string_view reason) {
+    for (std::uint32_t bidder = 1; bidder <= kBidders; bidder++) session.declined[agent(bidder)] = reason;
+  }
+  /// Ends an auction whose task is to be offered again.
+  void end_unsold(Session& session) {
+    sessions.give_back(session, 0);
+    sessions.release_bidders(session);
+    queue.note_call_result(view, session, out);
+    sessions.forget(session);
+  }
   /// The delay of each task's timer that has been set since the last time, and not cancelled.
   CallDelays take_timers() {
     CallDelays delays;
@@ -73,6 +96,12 @@ struct PartsMarket {
   CallTimes times{options, *mechanism, limits, deployment};
   AuctionSessions sessions;
   CallSchedule schedule{0, 3, times, sessions};
+  InputLink input_link{AgentsEstimate()};
+  CallQueue queue{{options, *mechanism, kBidders, times, sessions, input_link, nullptr, schedule}};
+  KeyRing keys{SignatureScheme::modelled, 1, kBidders + 1};
+  Crypto crypto{keys, agent(0), {}};
+  Random random{Stream(1, "agent")};
+  View view{agent(0), Time(), roster.groups()[0].agents, roster, random, crypto};
   Outbox out;
 };
 
@@ -163,6 +192,42 @@ TEST_CASE_FIXTURE(PartsMarket, "call schedule: the time until a task is due limi
   schedule.prepare(Time(5s), session);
   CHECK((session.due == kDue && session.states[0].rushed));
   CHECK(!schedule.is_rushed(Time(9s), 1));
+}
+
+TEST_CASE_FIXTURE(PartsMarket,
+                  "call queue: a task without a deadline waits for reserved bidders `busy_retries` times") {
+  options.busy_retries = 2;
+  for (std::uint32_t retries = 0; retries < 2; retries++) {
+    Session& session = settle(1);
+    CHECK(!queue.wait_for_bidders(view, session, 0));  // Silent bidders are not busy.
+    decline_all(session, kBusyReason);
+    REQUIRE(queue.wait_for_bidders(view, session, 0));
+    end_unsold(session);
+    queue.withdraw(view, 1, out);
+  }
+  Session& last = settle(1);
+  decline_all(last, kBusyReason);
+  CHECK(!queue.wait_for_bidders(view, last, 0));
+  queue.forget(1);
+  CHECK(queue.wait_for_bidders(view, last, 0));
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "call queue: a new task queues behind an older one, which free capacity calls at once") {
+  for (std::uint64_t number = 3; number <= 4; number++) schedule.add(Time(), task(number), kDue, 0s, out);
+  CHECK(!queue.queue_behind_others(view, {task(3)}, out));
+  Session& session = settle(3);
+  decline_all(session, kBusyReason);
+  schedule.schedule_call(Time(), 3, queue.wait_for_bidders(view, session, 0).value_or(Time()), out);
+  end_unsold(session);
+  CHECK(queue.queue_behind_others(view, {task(4)}, out));
+  CHECK(take_timers().at(3) > 0s);
+  queue.note_free_capacity(view, out);
+  CHECK((take_timers() == CallDelays{{3, 0s}}));
+  std::vector<std::uint64_t> called;
+  const auto note_call = [&](const std::vector<AuctionTask>& tasks) { called.push_back(tasks.front().number); };
+  queue.call(3, note_call, out);
+  CHECK(called.front() == 3);
+  CHECK(!queue.contains(3));
 }
 
 }  // namespace conclave
