@@ -32,6 +32,15 @@ void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbo
   }
 }
 
+/// A longer queue can make the open auctions short of time after their last answer has arrived.
+void Auctioneer::close_answered_auctions(Time now, Outbox& out) const {
+  if (options_.close_early || mechanism_->in_rounds()) return;
+  for (const std::uint64_t number : sessions_.reserving())
+    if (const Session& open = sessions_.by_number().at(number);
+        !open.settled && open.all_answered(bidders_) && queue_.is_short_of_time(now, open))
+      out.set_timer({.name = kDeadline, .id = number}, Duration::zero());
+}
+
 /// The answers to the call or to an award should have arrived.
 void Auctioneer::on_overdue(const View& view, Session& session, Outbox& out) {
   // The winner still has `answer_within`, and the other offers stand without their reservations.

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "protocols/auction/detail/auction_retries.hpp"
 #include "protocols/auction/detail/auction_sessions.hpp"
 #include "protocols/auction/detail/call_queue.hpp"
 #include "protocols/auction/detail/call_schedule.hpp"
@@ -98,6 +99,7 @@ struct PartsMarket {
   CallSchedule schedule{0, 3, times, sessions};
   InputLink input_link{AgentsEstimate()};
   CallQueue queue{{options, *mechanism, kBidders, times, sessions, input_link, nullptr, schedule}};
+  AuctionRetries retries{{options, *mechanism, kBidders, times, limits, schedule, queue}};
   KeyRing keys{SignatureScheme::modelled, 1, kBidders + 1};
   Crypto crypto{keys, agent(0), {}};
   Random random{Stream(1, "agent")};
@@ -197,7 +199,7 @@ TEST_CASE_FIXTURE(PartsMarket, "call schedule: the time until a task is due limi
 TEST_CASE_FIXTURE(PartsMarket,
                   "call queue: a task without a deadline waits for reserved bidders `busy_retries` times") {
   options.busy_retries = 2;
-  for (std::uint32_t retries = 0; retries < 2; retries++) {
+  for (std::uint32_t waits = 0; waits < 2; waits++) {
     Session& session = settle(1);
     CHECK(!queue.wait_for_bidders(view, session, 0));  // Silent bidders are not busy.
     decline_all(session, kBusyReason);
@@ -228,6 +230,48 @@ TEST_CASE_FIXTURE(PartsMarket, "call queue: a new task queues behind an older on
   queue.call(3, note_call, out);
   CHECK(called.front() == 3);
   CHECK(!queue.contains(3));
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "auction retries: silence doubles the delay until attempts and recalls are used up") {
+  options.reawards = 2;
+  options.recalls = 1;
+  for (const Duration delay : {1s, 2s, 4s}) {
+    Session& session = settle(1);
+    CHECK(retries.has_awards_left(session, 0));
+    REQUIRE(retries.schedule_retry(view, session, 0, false, out));
+    CHECK((take_timers() == CallDelays{{1, delay}}));
+    end_unsold(session);
+    view.now += delay;
+  }
+  CHECK(!retries.schedule_retry(view, settle(1), 0, false, out));
+}
+
+TEST_CASE_FIXTURE(PartsMarket,
+                  "auction retries: a task that all bidders refuse is offered again only until it is due") {
+  Session& without_due = settle(1);
+  decline_all(without_due, kTooExpensiveReason);
+  CHECK(!retries.schedule_retry(view, without_due, 0, false, out));
+  schedule.add(Time(), task(2), kDue, 0s, out);
+  Session& with_due = settle(2);
+  decline_all(with_due, kTooExpensiveReason);
+  CHECK(retries.schedule_retry(view, with_due, 0, false, out));
+  CHECK((take_timers() == CallDelays{{2, 1s}}));
+  CHECK(!retries.cannot_meet_due(kDue - 2100ms, with_due, 0));
+  CHECK(retries.cannot_meet_due(kDue - 2s, with_due, 0));
+}
+
+TEST_CASE_FIXTURE(PartsMarket, "auction retries: a recall starts at once, without the bidders that have failed") {
+  options.reawards = 0;
+  options.recalls = 1;
+  Session& session = settle(1);
+  session.evaluated.push_back({.bidder = agent(2), .offer = {.task = 1}});
+  session.states[0].attempts = 1;
+  session.states[0].tried = {agent(1)};
+  CHECK(!retries.has_awards_left(session, 0));
+  REQUIRE(retries.schedule_retry(view, session, 0, false, out));
+  CHECK((take_timers() == CallDelays{{1, 0s}}));
+  end_unsold(session);
+  CHECK((settle(1).excluded == std::set{agent(1)}));
 }
 
 }  // namespace conclave
