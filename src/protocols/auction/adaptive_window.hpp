@@ -81,10 +81,14 @@ class AdaptiveWindow {
   };
 
   const Duration shortest_;
-  std::map<std::uint64_t, TimeWindow> calls_;  ///< by auction, until their deadlines
-  std::map<AgentId, Streak> streaks_;          ///< of bidders whose latest answer was slow
-  SlowestAnswers slowest_;                     ///< of the current period
-  SlowestAnswers slowest_before_;              ///< of the previous period
+  /// The bidding period of each recent auction, by its number. It is kept at least until its deadline.
+  std::map<std::uint64_t, TimeWindow> calls_;
+  /// The streak of each bidder whose latest answer took longer than `shortest_`.
+  std::map<AgentId, Streak> streaks_;
+  /// The slowest answers of the current period.
+  SlowestAnswers slowest_;
+  /// The slowest answers of the previous period.
+  SlowestAnswers slowest_before_;
   std::uint64_t calls_in_period_ = 0;
   Time period_ends_;
   std::uint64_t waits_in_vain_ = 0;

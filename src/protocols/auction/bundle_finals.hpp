@@ -27,8 +27,10 @@ class BundleFinals {
 
  private:
   std::set<AgentId> agreed_;
-  std::set<std::pair<std::size_t, AgentId>> reported_;  ///< tasks and their holders, according to other neighbours
-  std::vector<AgentId> holders_;                        ///< by task; kNobody if it is still open
+  /// The pairs of a task and its holder that the final tables of neighbours list, except this agent's own.
+  std::set<std::pair<std::size_t, AgentId>> reported_;
+  /// The final holder of each task, or kNobody if the task is still open.
+  std::vector<AgentId> holders_;
 };
 
 }  // namespace conclave

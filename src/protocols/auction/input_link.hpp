@@ -31,8 +31,10 @@ class InputLink {
   Duration time_of(std::uint64_t bytes) const { return std::min(link_.transmission(bytes), kLongestDuration / 4); }
 
   AgentsEstimate link_;
-  Time free_at_;    ///< when all inputs have left, by the link's bandwidth
-  Time needed_by_;  ///< the earliest time at which one of them is needed
+  /// When all inputs will have left, as estimated from the link's bandwidth.
+  Time free_at_;
+  /// The earliest time by which an input is needed that was added since the link was last idle.
+  Time needed_by_;
   Time busy_until_;
 };
 

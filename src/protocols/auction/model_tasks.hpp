@@ -36,7 +36,8 @@ class ModelTasks {
   struct Route {
     std::shared_ptr<const ProviderOptions> provider;
     std::string model;
-    Duration retry_waits;  ///< of one turn, at most
+    /// The longest total wait between the retries of one turn.
+    Duration retry_waits;
   };
   struct BidderGroup {
     std::vector<Route> routes;
@@ -44,7 +45,8 @@ class ModelTasks {
   };
 
   std::vector<BidderGroup> bidders_;
-  std::span<const RecordedTokens> replayed_;  ///< by request
+  /// The token counts that the workload replays, one entry for each request.
+  std::span<const RecordedTokens> replayed_;
   std::uint64_t seed_;
   std::uint32_t rank_;
   std::uint32_t lot_;

@@ -28,11 +28,13 @@ class TaskLimits {
   Duration shared_transfer(std::uint64_t bytes) const;
 
  private:
-  double seconds_per_operation_ = 0;  ///< with the bidder's slack
+  /// The time that the slowest bidder promises for one operation, including its `slack`.
+  double seconds_per_operation_ = 0;
   Duration margin_{};
   std::uint32_t doublings_ = 0;
   AgentsEstimate link_;
-  std::uint64_t capacity_ = 0;  ///< of all bidders together, at most
+  /// An upper bound of the number of contracts that all bidders together can hold.
+  std::uint64_t capacity_ = 0;
 };
 
 }  // namespace conclave

@@ -13,8 +13,10 @@ void derive_timers(BidderOptions& options, const Deployment& deployment, Derivat
 
 /// The time that the steps of a sale take on the fault-free network, plus 25%.
 struct SaleTimes {
-  Duration bidding{};   ///< from the call to the last bid
-  Duration handover{};  ///< from the award to the start of the work, without a transfer of the input
+  /// The time from the call to the last bid.
+  Duration bidding{};
+  /// The time from the award to the start of the work, without a transfer of the input.
+  Duration handover{};
 };
 /// Both are 0 unless a task has `due`.
 SaleTimes sale_times(const AuctioneerOptions& options, const Deployment& deployment);

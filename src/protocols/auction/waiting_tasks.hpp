@@ -87,11 +87,14 @@ class WaitingTasks {
   /// The first tasks that a bidder may take now, by the results of the turn.
   std::vector<std::uint64_t> promising(std::size_t count) const;
 
-  std::map<Rank, std::set<AgentId>> tasks_;  ///< with the bidders that are unsuitable for each
-  std::map<std::uint64_t, Rank> ranks_;      ///< by task
+  /// The waiting tasks in their order, each with the idle bidders that did not take it.
+  std::map<Rank, std::set<AgentId>> tasks_;
+  /// The key of each waiting task in `tasks_`, by the task's number.
+  std::map<std::uint64_t, Rank> ranks_;
   Results results_;
   bool in_turn_ = false;
-  std::uint64_t last_auction_ = 0;  ///< of the current turn
+  /// The number of the last auction that belongs to the current turn.
+  std::uint64_t last_auction_ = 0;
 };
 
 }  // namespace conclave

@@ -19,8 +19,9 @@ std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, 
 
 /// One agent's costs of tasks, if the scenario lists them instead of having them sampled.
 struct KnownCosts {
-  std::vector<std::string> tasks;                ///< the tasks' names; empty if tasks are matched by number
-  std::vector<std::optional<Millionths>> costs;  ///< in the same order; nothing for a task that it cannot do
+  std::vector<std::string> tasks;  ///< the tasks' names; empty if tasks are matched by number
+  /// The cost of each task, in the order of `tasks`, or nothing for a task that the agent cannot do.
+  std::vector<std::optional<Millionths>> costs;
   static void fields(auto& self, auto& field) {
     field("tasks", self.tasks);
     field("costs", self.costs);
@@ -33,7 +34,8 @@ struct KnownCosts {
 
 struct BidderResources {
   std::uint32_t cores = 1;
-  std::optional<std::uint64_t> memory_bytes;  ///< unlimited if absent
+  /// The bidder's memory, which is unlimited if absent.
+  std::optional<std::uint64_t> memory_bytes;
   static void fields(auto& self, auto& field) {
     field("cores", self.cores);
     field("memory_bytes", self.memory_bytes);
@@ -45,11 +47,14 @@ struct BidderResources {
 
 struct BidderAbility : RecordOf<BidderAbility> {
   static constexpr std::string_view kName = "bidder_ability";
-  Millionths cost_least = 0;  ///< the minimum of the cost that is sampled for each task
-  Millionths cost_most = 0;   ///< the maximum of that cost
-  KnownCosts known;           ///< listed costs, which replace the sampling
+  /// The minimum of the cost that is sampled for each task.
+  Millionths cost_least = 0;
+  /// The maximum of the cost that is sampled for each task.
+  Millionths cost_most = 0;
+  KnownCosts known;  ///< listed costs, which replace the sampling
   std::optional<Place> place;
-  Millionths way_cost = 0;  ///< per unit of distance to a task, if both have a place
+  /// The cost per unit of distance to a task. It applies if both the bidder and the task have a place.
+  Millionths way_cost = 0;
   Millionths quality = 0;
   Millionths performance = 0;
   /// A bidder emits its ability again, with these, when it first hears of a task that needs cores or memory.

@@ -17,10 +17,14 @@ namespace conclave {
 struct MeasuredBid {
   AuctionTask task;
   AgentId bidder = kNobody;
-  std::optional<Millionths> quality;      ///< as promised
-  std::optional<Millionths> performance;  ///< as promised, in Mf
-  Duration duration{};                    ///< as promised
-  std::uint64_t contracts = 0;            ///< past contracts of this bidder with this auctioneer
+  /// The quality that the bid promises.
+  std::optional<Millionths> quality;
+  /// The speed that the bid promises, in Mf.
+  std::optional<Millionths> performance;
+  /// The duration that the bid promises.
+  Duration duration{};
+  /// The number of past contracts of this bidder with this auctioneer.
+  std::uint64_t contracts = 0;
   Millionths reliability = 0;
   static void fields(auto& self, auto& field) {
     field("task", self.task);

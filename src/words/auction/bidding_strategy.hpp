@@ -28,13 +28,20 @@ struct BidRequest {
   AgentId auctioneer = kNobody;
   std::uint64_t auction = 0;
   AuctionTask task;
-  Millionths cost = 0;        ///< its true cost for the task
-  Millionths quality = 0;     ///< that it will offer
-  Millionths drawn_cost = 0;  ///< equals `cost`, unless it chooses its quality: then the cost per unit of quality
-  Millionths cost_least = 0;  ///< the range from which `drawn_cost` was sampled
+  /// The bidder's true cost for the task.
+  Millionths cost = 0;
+  /// The quality that the bidder will offer.
+  Millionths quality = 0;
+  /// The sampled cost. It equals `cost`, unless the bidder chooses its quality: then it is the cost per unit of
+  /// quality.
+  Millionths drawn_cost = 0;
+  /// `drawn_cost` was sampled between `cost_least` and `cost_most`.
+  Millionths cost_least = 0;
   Millionths cost_most = 0;
-  std::uint32_t rivals = 0;  ///< the other members of its group
-  Duration duration{};       ///< that it will promise
+  /// The number of other bidders in the bidder's group.
+  std::uint32_t rivals = 0;
+  /// The duration that the bidder will promise.
+  Duration duration{};
   Time now;
   static void fields(auto& self, auto& field) {
     field("auctioneer", self.auctioneer);
@@ -54,11 +61,15 @@ struct BidRequest {
 /// The result of one bid. The mechanism's `publish` option determines which members are set.
 struct BidResult {
   BidRequest request;
-  Millionths price = 0;  ///< that the strategy asked
+  /// The price that the strategy asked.
+  Millionths price = 0;
   bool won = false;
-  AgentId winner = kNobody;              ///< known to the winner, and to all with `publish: winner` or `bids`
-  std::optional<Millionths> payment;     ///< promised to the winner; known likewise
-  std::vector<Millionths> rival_prices;  ///< with `publish: bids`: the other considered bids, ascending
+  /// The winner is known to itself, and to all bidders with `publish: winner` or `bids`.
+  AgentId winner = kNobody;
+  /// The payment that the winner is promised. It is set only if `winner` is.
+  std::optional<Millionths> payment;
+  /// The prices of the other considered bids in ascending order. They are known only with `publish: bids`.
+  std::vector<Millionths> rival_prices;
   static void fields(auto& self, auto& field) {
     field("request", self.request);
     field("price", self.price);

@@ -19,8 +19,10 @@ namespace conclave {
 
 /// The time that an agent needs besides its travel.
 struct JourneyWork {
-  Duration backlog{};           ///< until it can set out
-  std::vector<Duration> tasks;  ///< as `places`
+  /// The time until the agent can set out.
+  Duration backlog{};
+  /// The time of the work on each task, in the order of Journey::places.
+  std::vector<Duration> tasks;
   static void fields(auto& self, auto& field) {
     field("backlog", self.backlog);
     field("tasks", self.tasks);
@@ -29,10 +31,13 @@ struct JourneyWork {
 
 struct Journey {
   Place home;
-  std::vector<Place> places;  ///< of the tasks
-  Duration crossing{};        ///< time for a way as long as the unit of places
-  Duration half_life{};       ///< a task that is reached so much later is worth half
-  bool shuttle = false;       ///< home after each task
+  /// The place of each task.
+  std::vector<Place> places;
+  /// The time to travel one unit of distance.
+  Duration crossing{};
+  Duration half_life{};  ///< a task that is reached so much later is worth half
+  /// True if the agent returns home after each task.
+  bool shuttle = false;
   std::optional<JourneyWork> work{};
   static void fields(auto& self, auto& field) {
     field("home", self.home);
@@ -52,7 +57,8 @@ struct Journey {
 using TaskRoute = std::vector<std::size_t>;
 
 struct BundleWorth {
-  std::vector<Millionths> scores;  ///< of each task, reached at once; what is not above 0 is not wanted
+  /// The worth of each task if it is reached at once. The agent wants only tasks whose score is above 0.
+  std::vector<Millionths> scores;
   std::optional<Journey> journey;
   static void fields(auto& self, auto& field) {
     field("scores", self.scores);
@@ -66,7 +72,8 @@ struct BundleWorth {
   Millionths of(const TaskRoute& route) const;
 
   struct Insertion {
-    std::size_t at = 0;  ///< before which task of the route; its length for the end
+    /// The position in the route before which the task is inserted, or the route's length for its end.
+    std::size_t at = 0;
     Millionths gain = 0;
   };
   /// Where a further task is best done, the others staying in their order.

@@ -96,12 +96,14 @@ struct CapabilityAssessed : RecordOf<CapabilityAssessed> {
   static constexpr std::string_view kName = "capability_assessed";
   std::uint64_t auction = 0;
   AgentId bidder = kNobody;
-  std::uint64_t contracts = 0;         ///< the number of those contracts
+  /// The number of past contracts of the bidder with this auctioneer.
+  std::uint64_t contracts = 0;
   Millionths quality_calibration = 0;  ///< the predicted ratio of delivered to promised quality
   Millionths performance_calibration = 0;
-  Millionths reliability = 0;  ///< lower quantile of the posterior
-  Millionths failure = 0;      ///< the mean probability of failure
-  Millionths risk = 0;         ///< the expected loss in the worst cases
+  /// A lower quantile of the posterior distribution of the bidder's reliability.
+  Millionths reliability = 0;
+  Millionths failure = 0;  ///< the mean probability of failure
+  Millionths risk = 0;     ///< the expected loss in the worst cases
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("bidder", self.bidder);
@@ -123,14 +125,17 @@ struct BidScored : RecordOf<BidScored> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   AgentId bidder = kNobody;
-  std::string infeasible;  ///< the reason; empty if the bid is feasible
+  /// The reason why the bid is infeasible, or empty if it is feasible.
+  std::string infeasible;
   Millionths price = 0;
-  std::vector<Millionths> measured;  ///< in the order of the criteria
-  std::vector<Millionths> parts;     ///< what each criterion adds to the score
+  /// The bid's value for each criterion, in the order of the criteria.
+  std::vector<Millionths> measured;
+  std::vector<Millionths> parts;  ///< what each criterion adds to the score
   Millionths risk = 0;
   Millionths score = 0;  ///< the sum of the parts, minus the penalty for risk
   std::uint64_t tie = 0;
-  BidLimit missed{};  ///< not encoded
+  /// The limit that the bid misses, if it is infeasible. It is not encoded.
+  BidLimit missed{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -168,7 +173,8 @@ struct TaskAwarded : RecordOf<TaskAwarded> {
   std::uint64_t task = 0;
   std::uint32_t attempt = 0;
   AgentId bidder = kNobody;
-  Millionths payment = 0;  ///< on delivery
+  /// The amount that the winner is paid on delivery.
+  Millionths payment = 0;
   Millionths score = 0;
   std::string reason;
   static void fields(auto& self, auto& field) {
@@ -286,10 +292,13 @@ struct TaskSetback {
     link_busy
   };
   Cause cause = unknown;
-  std::size_t asked = 0, busy = 0, silent = 0, too_expensive = 0;  ///< bidders, with `no_bids`
-  bool recalled = false;                                           ///< the task has failed after several auctions
-  bool due = false;                                                ///< its time has run out
-  std::set<BidLimit> missed{};                                     ///< by the bids, with `infeasible`
+  /// These numbers of bidders are set if the cause is `no_bids`.
+  std::size_t asked = 0, busy = 0, silent = 0, too_expensive = 0;
+  bool recalled = false;  ///< the task has failed after several auctions
+  /// True if the time until the task's `due` has run out.
+  bool due = false;
+  /// The limits that the bids have missed, if the cause is `infeasible`.
+  std::set<BidLimit> missed{};
 };
 
 /// The end of a task: done, or reported failed.
@@ -299,10 +308,13 @@ struct TaskClosed : RecordOf<TaskClosed> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   bool done = false;
-  AgentId bidder = kNobody;  ///< the bidder that completed it
-  std::string reason;        ///< why it failed
+  /// The bidder that completed the task.
+  AgentId bidder = kNobody;
+  /// The reason why the task failed.
+  std::string reason;
   TaskSetback setback{};
-  bool withdrawn = false;  ///< its seller no longer wants it, which is no failure; not encoded
+  /// True if the seller no longer wants the task, which is no failure. It is not encoded.
+  bool withdrawn = false;
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -315,9 +327,11 @@ struct TaskClosed : RecordOf<TaskClosed> {
 /// A CBBA agent has started, with its valuation of each task, its capacity in tasks, and the diameter of its group.
 struct BundlesBegun : RecordOf<BundlesBegun> {
   static constexpr std::string_view kName = "bundles_begun";
-  BundleWorth worth;  ///< task 1 is at position 0
+  /// The agent's valuation of the tasks, with task 1 at position 0.
+  BundleWorth worth;
   std::uint32_t capacity = 0;
-  std::uint32_t diameter = 0;  ///< of the communication graph
+  /// The diameter of the communication graph.
+  std::uint32_t diameter = 0;
   static void fields(auto& self, auto& field) {
     field("worth", self.worth);
     field("capacity", self.capacity);
@@ -329,8 +343,10 @@ struct BundlesBegun : RecordOf<BundlesBegun> {
 struct BundleAgreed : RecordOf<BundleAgreed> {
   static constexpr std::string_view kName = "bundle_agreed";
   static constexpr bool kDecision = true;
-  std::uint64_t rounds = 0;          ///< the rounds until its table last changed
-  std::vector<std::uint64_t> tasks;  ///< in the order in which it will do them
+  /// The number of rounds until the agent's table last changed.
+  std::uint64_t rounds = 0;
+  /// The agent's tasks, in the order in which it will do them.
+  std::vector<std::uint64_t> tasks;
   static void fields(auto& self, auto& field) {
     field("rounds", self.rounds);
     field("tasks", self.tasks);

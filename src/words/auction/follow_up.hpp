@@ -15,7 +15,8 @@ struct PublishedTask {
   std::uint64_t task = 0;
   AgentId winner = kNobody;
   Millionths payment = 0;
-  std::vector<Millionths> prices;  ///< of all considered bids, ascending; empty unless the mechanism publishes them
+  /// The prices of all considered bids in ascending order. They are empty unless the mechanism publishes them.
+  std::vector<Millionths> prices;
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("winner", self.winner);

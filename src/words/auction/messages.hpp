@@ -86,7 +86,8 @@ struct Bid : RecordOf<Bid> {
   static constexpr std::string_view kName = "bid";
   AgentId auctioneer = kNobody;
   std::uint64_t auction = 0;
-  std::uint32_t round = 0;  ///< from 1 in an auction with rounds
+  /// The round, counted from 1, or 0 in an auction without rounds.
+  std::uint32_t round = 0;
   AgentId bidder = kNobody;
   std::vector<TaskOffer> offers;
   Signature signature;
@@ -159,8 +160,10 @@ struct Award : RecordOf<Award> {
   Millionths payment = 0;
   Time answer_by;
   bool acknowledged = false;
-  Time until;                     ///< as in ContractStart, if the work begins immediately
-  std::optional<Filler> input{};  ///< as in ContractStart, if the work begins immediately
+  /// When the contract expires. It is set only if the work begins immediately.
+  Time until;
+  /// Stands for the task's attached input (TaskNeeds). It is set only if the work begins immediately.
+  std::optional<Filler> input{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -193,8 +196,9 @@ struct ContractStart : RecordOf<ContractStart> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   std::uint32_t attempt = 0;
-  Time until;                     ///< when the contract expires, even if the task is unfinished
-  std::optional<Filler> input{};  ///< see TaskNeeds
+  Time until;  ///< when the contract expires, even if the task is unfinished
+  /// Stands for the task's input, if that is small enough to be attached (TaskNeeds).
+  std::optional<Filler> input{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -231,8 +235,10 @@ struct ContractResult : RecordOf<ContractResult> {
   std::uint32_t attempt = 0;
   bool completed = false;
   Millionths quality = 0;
-  std::optional<std::uint64_t> answer{};  ///< of the model, for a task with calls
-  std::optional<Filler> output{};         ///< see TaskNeeds
+  /// The model's answer, for a task with calls.
+  std::optional<std::uint64_t> answer{};
+  /// Stands for the task's result, if that is small enough to be attached (TaskNeeds).
+  std::optional<Filler> output{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("task", self.task);
@@ -280,7 +286,8 @@ struct ContractPayment : RecordOf<ContractPayment> {
 /// The CBBA agents that have received one agent's updates up to `stamp`.
 struct BundleReceipt {
   Time stamp{};
-  std::vector<std::uint64_t> witnesses{};  ///< one bit for each rank
+  /// The set of those agents, with one bit for each rank in the group.
+  std::vector<std::uint64_t> witnesses{};
   static void fields(auto& self, auto& field) {
     field("stamp", self.stamp);
     field("witnesses", self.witnesses);
@@ -292,8 +299,10 @@ struct BundleTable : RecordOf<BundleTable> {
   static constexpr std::string_view kName = "bundle_table";
   std::vector<Millionths> bids;
   std::vector<AgentId> winners;
-  std::vector<Time> heard;                               ///< by rank in the group
-  std::optional<std::vector<BundleReceipt>> receipts{};  ///< by rank; only with `quorum`
+  /// The time of the latest news from each agent, by the agent's rank in the group.
+  std::vector<Time> heard;
+  /// The latest known receipt of each agent, by the agent's rank. Receipts are sent only with `quorum`.
+  std::optional<std::vector<BundleReceipt>> receipts{};
   static void fields(auto& self, auto& field) {
     field("bids", self.bids);
     field("winners", self.winners);

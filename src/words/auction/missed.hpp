@@ -18,7 +18,8 @@ struct TaskPutOff : RecordOf<TaskPutOff> {
   std::uint64_t auction = 0;
   std::uint64_t task = 0;
   std::string reason;
-  Time again;  ///< at the latest
+  /// The latest time of the task's next call.
+  Time again;
   TaskSetback setback{};
   /// Every bidder that answered was busy, and the task would have failed if none had been silent. It is not encoded.
   bool is_for_silent_bidders = false;

@@ -22,8 +22,10 @@ using ScoreColumn = Eigen::Matrix<Millionths, Eigen::Dynamic, 1>;
 using WeightRow = Eigen::Matrix<Millionths, 1, Eigen::Dynamic>;
 
 struct Scores {
-  CriteriaMatrix parts;  ///< what each criterion adds
-  ScoreColumn total;     ///< higher is better
+  /// The amount that each criterion adds to each bid's score.
+  CriteriaMatrix parts;
+  /// The score of each bid. A higher score is better.
+  ScoreColumn total;
 };
 
 class ScoringRule {
@@ -48,7 +50,8 @@ extern template class Catalog<ScoringKind>;
 /// A feasible bid for one task, with its score.
 struct ScoredBid {
   AgentId bidder{};
-  std::size_t task = 0;  ///< position among the tasks of the auction
+  /// The task's position among the tasks of the auction.
+  std::size_t task = 0;
   Millionths price = 0;
   Millionths score = 0;
   std::uint64_t tie = 0;  ///< a random tie-breaker, sampled after bidding closed
@@ -156,7 +159,8 @@ inline Millionths share_of_range(const Criterion& criterion, Millionths measured
 template <class Catalog>
 struct NameIn {
   std::string name;
-  Value options{};  ///< those that differ from their defaults
+  /// The component's options that differ from their defaults.
+  Value options{};
 
   std::string published() const { return published_name(name, options); }
 };

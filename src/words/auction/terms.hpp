@@ -116,7 +116,8 @@ struct AuctionedCallTerms {
 
 /// A conversation with a language model, which a task can have instead of operations.
 struct AuctionedCalls {
-  std::uint64_t key = 0;  ///< as task_key() in words/models/answer_events.hpp
+  /// Identifies the task, in the form of task_key() in words/models/answer_events.hpp.
+  std::uint64_t key = 0;
   std::string kind;
   std::vector<TokenUsage> turns;
   bool cache_context = false;
@@ -134,9 +135,11 @@ struct AuctionedCalls {
 
 /// The requirements of a job's task, besides its operations and its bulk data.
 struct TaskNeeds {
-  std::uint32_t cores = 1;  ///< that share its operations
+  /// The number of cores that share the task's operations.
+  std::uint32_t cores = 1;
   std::uint64_t memory_bytes = 0;
-  std::uint32_t priority = 0;  ///< higher goes first
+  /// A task with a higher priority goes first.
+  std::uint32_t priority = 0;
   /// Data that are small enough to travel in the message that starts the contract, and in its result.
   std::uint32_t attached_input_bytes = 0;
   std::uint32_t attached_result_bytes = 0;
@@ -153,12 +156,16 @@ struct TaskNeeds {
 
 /// A piece of work and what is required of it.
 struct AuctionTask {
-  std::uint64_t number = 0;  ///< the auctioneer's own, from 1
+  /// The auctioneer's own number for the task, counted from 1.
+  std::uint64_t number = 0;
   std::string name;
-  std::uint64_t operations = 0;    ///< computed on the winner's host
-  std::uint64_t input_bytes = 0;   ///< sent to the winner before the work
-  std::uint64_t result_bytes = 0;  ///< sent back after the work
-  Millionths reserve = 0;          ///< the maximum payment
+  /// The number of operations that the winner's host computes.
+  std::uint64_t operations = 0;
+  /// The size of the data that are sent to the winner before the work.
+  std::uint64_t input_bytes = 0;
+  /// The size of the data that the winner sends back after the work.
+  std::uint64_t result_bytes = 0;
+  Millionths reserve = 0;  ///< the maximum payment
   Millionths quality_least = 0;
   Duration within{};  ///< the longest duration that a bid may offer
   std::optional<Place> place{};
@@ -182,8 +189,10 @@ struct AuctionTask {
 
 /// The rules of an auction.
 struct AuctionTerms {
-  std::string mechanism;  ///< with its options: see published_name.hpp
-  std::string scoring;    ///< with its options, in the same form
+  /// The name of the mechanism with its options, in the form of published_name.hpp.
+  std::string mechanism;
+  /// The name of the scoring rule with its options, in the form of published_name.hpp.
+  std::string scoring;
   std::vector<Criterion> criteria;
   Millionths risk_aversion = 0;  ///< the penalty on the score for a certain total loss
   Millionths epsilon = 0;        ///< for bertsekas: the minimum price decrement

@@ -13,7 +13,8 @@ class BundleBuilder {
  public:
   struct Limits {
     std::size_t capacity = 0;
-    bool outbid = true;  ///< false: only tasks without a winner
+    /// If false, the agent bids only for tasks that have no winner.
+    bool outbid = true;
   };
 
   BundleBuilder(AgentId self, BundleWorth worth, std::size_t agents)

@@ -26,7 +26,8 @@ class BundleGraph {
   AgentRange group_;
   AgentId self_;
   bool complete_ = false;
-  std::vector<AgentId> listed_;  ///< the neighbours, unless the graph is complete
+  /// This agent's neighbours. They are not listed if the graph is complete.
+  std::vector<AgentId> listed_;
   std::uint32_t diameter_ = 1;
 };
 

@@ -19,7 +19,8 @@ namespace conclave {
 class OpenBundleTasks {
  public:
   struct Entry {
-    std::size_t position = 0;  ///< in the builder
+    /// The task's position in the builder.
+    std::size_t position = 0;
     BundleClaim claim{};
     /// As of the last bid(): the best bid, its bidder, and since when that bidder has been the winner.
     Millionths bid = 0;
@@ -72,10 +73,14 @@ class OpenBundleTasks {
   BundleTaskSource source_;
   BundleNumbering numbering_;
   BundleBuilder builder_;
-  std::map<std::uint64_t, Entry> entries_;  ///< by task
-  std::vector<std::uint64_t> tasks_;        ///< by position
-  std::vector<std::size_t> free_;           ///< positions of finished tasks
-  std::vector<std::uint64_t> issued_;       ///< by rank
+  /// The unfinished tasks, by their numbers.
+  std::map<std::uint64_t, Entry> entries_;
+  /// The number of the task at each position of the builder.
+  std::vector<std::uint64_t> tasks_;
+  /// The positions of finished tasks, which new tasks reuse.
+  std::vector<std::size_t> free_;
+  /// The latest known request of each agent, by the agent's rank.
+  std::vector<std::uint64_t> issued_;
   std::uint64_t revision_ = 0;
 };
 

@@ -58,7 +58,8 @@ class QuietPeriod {
   Duration round_length_;
   bool given_;
   std::uint32_t hops_;
-  Duration slowest_{};  ///< that a table has travelled
+  /// The longest time that a table has taken to arrive, up to kSilentRoundsMost rounds.
+  Duration slowest_{};
   Duration overrun_{};
   std::uint64_t round_ = 1;
   std::uint64_t changed_in_ = 0;

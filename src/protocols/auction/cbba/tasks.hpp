@@ -38,7 +38,8 @@ class BundleTaskSource {
   KnownCosts known_;
   Stream cost_draws_;
   Stream place_draws_;
-  GroupPlaces places_;  ///< only its area
+  /// The area in which random places lie. No other member of it is set.
+  GroupPlaces places_;
   Place home_;
 };
 

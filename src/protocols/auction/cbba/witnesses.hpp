@@ -63,8 +63,10 @@ class BundleWitnesses {
   static constexpr std::uint32_t kBits = 64;
 
   std::uint32_t self_;
-  std::vector<BundleReceipt> receipts_;  ///< by rank: the latest of each agent
-  std::vector<Time> heard_by_;           ///< by rank
+  /// The latest known receipt of each agent, by the agent's rank.
+  std::vector<BundleReceipt> receipts_;
+  /// For each rank, the latest stamp of this agent that the agent of that rank is known to have heard.
+  std::vector<Time> heard_by_;
 };
 
 }  // namespace conclave

@@ -21,7 +21,8 @@ class BundleWork {
   struct Item {
     std::uint64_t task = 0;
     std::uint64_t operations = 0;
-    std::optional<Duration> travel;  ///< from the item before
+    /// The planned time of the journey from the previous item, or nothing if the work begins without a journey.
+    std::optional<Duration> travel;
   };
   struct Ended {
     std::uint64_t task = 0;
@@ -59,12 +60,18 @@ class BundleWork {
   void end_first(const View& view, bool executed, Outbox& out);
 
   const BundleTaskSource& source_;
-  bool off_plan_;           ///< a journey was interrupted or left out, so the next may be longer than planned
-  Duration travel_left_{};  ///< at the last early timer; it does not shrink for a second twin, which cannot steer
+  /// True once a journey may have been interrupted or left out, so that a later one may take longer than planned.
+  bool off_plan_;
+  /// The travel time that was left when the arrival timer last fired early. The agent waits again only if it shrinks,
+  /// which it does not for a second twin, because that twin cannot steer.
+  Duration travel_left_{};
   std::deque<Item> items_;
-  bool under_way_ = false;  ///< to the first item, or at work on it
+  /// True while the agent travels to the first item or works on it.
+  bool under_way_ = false;
   bool computing_ = false;
-  std::uint64_t left_ = 0;  ///< the first items so far, which names the timer and the computation
+  /// The number of items that were begun and have ended or been dropped. It is the `id` of the current timer and
+  /// computation.
+  std::uint64_t left_ = 0;
   std::vector<Ended> ended_;
 };
 
