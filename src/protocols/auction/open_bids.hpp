@@ -20,17 +20,21 @@ namespace conclave {
 /// An auction that a bidder takes part in.
 struct OpenBid {
   AgentId auctioneer = kNobody;
-  std::uint32_t round = 0;   ///< that it has bid in last: who signs two bids for one round contradicts itself
-  std::uint64_t number = 0;  ///< its own, for timers
+  /// The last round in which the bidder has bid. Signing two bids for one round would be equivocation.
+  std::uint32_t round = 0;
+  /// The bidder's own number for the auction, which identifies its timers.
+  std::uint64_t number = 0;
   std::shared_ptr<const CallForBids> call;
   bool in_rounds = false;
   bool published = false;         ///< The mechanism publishes the results.
   std::vector<TaskOffer> offers;  ///< Once a sealed bid is sent, only their tasks, qualities and durations are valid.
-  std::vector<Millionths> costs;  ///< of the same tasks, if bidding is in rounds
+  /// The bidder's cost for each of `offers`. It is filled only if bidding is in rounds.
+  std::vector<Millionths> costs;
   /// Until it has bid, for each task of the call; nothing if it is too busy for it.
   std::vector<std::optional<Duration>> promised;
-  std::optional<Time> quoted_at;  ///< when the last price quote arrived
-  Duration round_time{};          ///< the longest time between two price quotes
+  /// When the last price quote arrived.
+  std::optional<Time> quoted_at;
+  Duration round_time{};  ///< the longest time between two price quotes
 };
 
 class OpenBids {
@@ -96,7 +100,8 @@ class OpenBids {
   struct Entry {
     std::uint64_t number = 0;
     Name name;
-    std::shared_ptr<const CallForBids> call{};  ///< This and the next two describe a packed offer.
+    /// `call`, `duration` and `quality` describe a packed offer.
+    std::shared_ptr<const CallForBids> call{};
     Duration duration{};
     Millionths quality = 0;
     std::unique_ptr<OpenBid> unpacked{};

@@ -33,11 +33,13 @@ class ShortestPromise {
     AgentRange agents;
     Factor slack;
     Duration margin;
-    std::vector<std::uint64_t> speeds{};  ///< by rank
+    /// The speed of each bidder in operations per second, by the bidder's rank.
+    std::vector<std::uint64_t> speeds{};
     std::multiset<std::uint64_t> sorted_speeds{};
   };
   std::vector<Bidders> groups_;
-  Millionths least_slack_ = kOne;  ///< of all groups, and at least 1
+  /// The smallest `slack` of all groups, but at least 1.
+  Millionths least_slack_ = kOne;
   Duration least_margin_{};
 };
 

@@ -42,14 +42,19 @@ struct BundleClaim {
 /// What an agent knows of the unfinished tasks. A task that is not listed is finished, unless it is beyond `issued`.
 struct BundleBoard : RecordOf<BundleBoard> {
   static constexpr std::string_view kName = "bundle_board";
-  std::vector<std::uint64_t> tasks;  ///< ascending
-  std::vector<Millionths> bids;      ///< as `tasks`, like the next two
+  /// The numbers of the unfinished tasks, in ascending order.
+  std::vector<std::uint64_t> tasks;
+  /// `bids`, `winners` and `claims` have one entry for each of `tasks`.
+  std::vector<Millionths> bids;
   std::vector<AgentId> winners;
   std::vector<BundleClaim> claims;
-  std::vector<Time> heard;            ///< by rank: the latest stamp of each agent's logical clock
-  std::vector<std::uint64_t> issued;  ///< by rank: the latest request of each agent
+  /// The latest known stamp of each agent's logical clock, by the agent's rank.
+  std::vector<Time> heard;
+  /// The latest known request of each agent, by the agent's rank.
+  std::vector<std::uint64_t> issued;
   bool awaits_reply = false;
-  std::optional<std::vector<BundleReceipt>> receipts{};  ///< by rank; only with `quorum`
+  /// The latest known receipt of each agent, by the agent's rank. Receipts are sent only with `quorum`.
+  std::optional<std::vector<BundleReceipt>> receipts{};
   static void fields(auto& self, auto& field) {
     field("tasks", self.tasks);
     field("bids", self.bids);
@@ -67,7 +72,8 @@ struct BundleStreamBegun : RecordOf<BundleStreamBegun> {
   static constexpr std::string_view kName = "bundle_stream_begun";
   bool reallocates = false;
   bool quorum = false;
-  Duration allocates_within{};  ///< an idle agent gets a free task that it wants, if no further fault occurs
+  /// The time within which an idle agent gets a free task that it wants, if no further fault occurs.
+  Duration allocates_within{};
   static void fields(auto& self, auto& field) {
     field("reallocates", self.reallocates);
     field("quorum", self.quorum);
@@ -79,7 +85,8 @@ struct BundleStreamBegun : RecordOf<BundleStreamBegun> {
 struct BundleTaskValued : RecordOf<BundleTaskValued> {
   static constexpr std::string_view kName = "bundle_task_valued";
   std::uint64_t task = 0;
-  Millionths score = 0;  ///< it does not want the task unless this is above 0
+  /// The task's score for the agent, which wants the task only if the score is above 0.
+  Millionths score = 0;
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("score", self.score);
@@ -98,7 +105,8 @@ struct BundleTaskWon : RecordOf<BundleTaskWon> {
   static constexpr bool kDecision = true;
   std::uint64_t task = 0;
   std::uint32_t attempt = 0;
-  Millionths worth = 0;  ///< at its place in the agent's route
+  /// The task's worth at its place in the agent's route.
+  Millionths worth = 0;
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("attempt", self.attempt);

@@ -13,7 +13,8 @@ namespace conclave {
 struct TaskQueued : RecordOf<TaskQueued> {
   static constexpr std::string_view kName = "task_queued";
   std::uint64_t task = 0;
-  Time called_by;  ///< the latest time of its first call
+  /// The latest time of the task's first call.
+  Time called_by;
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("called_by", self.called_by);

@@ -54,7 +54,8 @@ struct BundleTask {
 /// How many tasks there are, or what they are.
 struct BundleTasks {
   std::uint32_t count = 10;
-  TableOf<BundleTask> list;  ///< empty if only their number is given
+  /// The properties of each task. The list is empty if only the number of tasks is given.
+  TableOf<BundleTask> list;
 };
 template <>
 struct ParamType<BundleTasks> {
@@ -105,7 +106,8 @@ struct CbbaRules {
   Factor cost_least = Factor::of(10);
   Factor cost_most = Factor::of(90);
   ComputeSpeed operations{0};
-  std::optional<ComputeSpeed> speed;  ///< if it is not given, the engine fills it in
+  /// The agent's computing speed. The engine fills it in if it is not given.
+  std::optional<ComputeSpeed> speed;
   Travel travel = Travel::none;
   Duration crossing = std::chrono::seconds(10);
   Duration half_life = std::chrono::seconds(10);
