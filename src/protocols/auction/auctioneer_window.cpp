@@ -15,7 +15,7 @@ namespace conclave {
 /// A bidder that still thinks ignores the first quote, so rounds with such bidders keep their length.
 bool Auctioneer::awaits_answers(const Session& session) const {
   if (session.settled || !mechanism_->in_rounds()) return !session.settled;
-  return window_ && thinking_ == Duration() && session.rounds.round() == 1;
+  return window_ && times_.thinking() == Duration() && session.rounds.round() == 1;
 }
 
 /// Follows each answer. May end the session.
@@ -23,12 +23,22 @@ void Auctioneer::close_if_all_answered(const View& view, Session& session, Outbo
   if (!awaits_answers(session)) return;
   if (!mechanism_->in_rounds()) session.slowest_answer = view.now - session.opened;
   if (session.all_answered(bidders_)) {
-    if (window_ || options_.close_early.value_or(is_short_of_time(view.now, session))) stop_waiting(view, session, out);
+    if (window_ || options_.close_early.value_or(queue_.is_short_of_time(view.now, session)))
+      stop_waiting(view, session, out);
   } else if (window_ && window_->is_shortened() && session.bids.size() + session.declined.size() == 1) {
     // The timer starts with the first answer, so that a network which has become slower loses no bid.
     const Duration left = session.opened + window_->length() - view.now;
     out.set_timer({.name = kOverdue, .id = session.number}, std::max(left, Duration()));
   }
+}
+
+/// A longer queue can make the open auctions short of time after their last answer has arrived.
+void Auctioneer::close_answered_auctions(Time now, Outbox& out) const {
+  if (options_.close_early || mechanism_->in_rounds()) return;
+  for (const std::uint64_t number : sessions_.reserving())
+    if (const Session& open = sessions_.by_number().at(number);
+        !open.settled && open.all_answered(bidders_) && queue_.is_short_of_time(now, open))
+      out.set_timer({.name = kDeadline, .id = number}, Duration::zero());
 }
 
 /// The answers to the call or to an award should have arrived.

@@ -1,6 +1,6 @@
 // The queue of an auctioneer's tasks that wait for busy bidders, and the choice of the next ones to call.
 //
-// The order is by priority, then by arrival. Rushed tasks (auctioneer_due.cpp) follow the others of their priority,
+// The order is by priority, then by arrival. Rushed tasks (detail/call_times.hpp) follow the others of their priority,
 // the newest lot first, because an overload would otherwise serve only tasks that have no time to spare.
 //
 // Tasks are called in turns. A turn calls the first tasks of the queue, and ends when their auctions have released the
@@ -87,11 +87,14 @@ class WaitingTasks {
   /// The first tasks that a bidder may take now, by the results of the turn.
   std::vector<std::uint64_t> promising(std::size_t count) const;
 
-  std::map<Rank, std::set<AgentId>> tasks_;  ///< with the bidders that are unsuitable for each
-  std::map<std::uint64_t, Rank> ranks_;      ///< by task
+  /// The waiting tasks in their order, each with the idle bidders that did not take it.
+  std::map<Rank, std::set<AgentId>> tasks_;
+  /// The key of each waiting task in `tasks_`, by the task's number.
+  std::map<std::uint64_t, Rank> ranks_;
   Results results_;
   bool in_turn_ = false;
-  std::uint64_t last_auction_ = 0;  ///< of the current turn
+  /// The number of the last auction that belongs to the current turn.
+  std::uint64_t last_auction_ = 0;
 };
 
 }  // namespace conclave
