@@ -9,8 +9,8 @@ from sizes import count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 
-def outside_the_gallery(files):
-    return [file for file in files if file.parent.name != "gallery"]
+def of_edition(edition, files):
+    return [file for file in files if f"edition: {edition}" in file.read_text().splitlines()]
 
 
 def comparable(report):
@@ -24,14 +24,14 @@ def comparable(report):
 class Editions(CliTest):
     maxDiff = None
 
-    def test_every_scenario_outside_the_gallery_has_edition_2(self):
-        files = outside_the_gallery((PROJECT / "scenarios").rglob("*.yaml"))
-        self.assertEqual([], [file for file in files if "edition: 2" not in file.read_text().splitlines()])
+    def test_every_scenario_outside_the_gallery_has_edition_2_or_the_newest(self):
+        files = [file for file in (PROJECT / "scenarios").rglob("*.yaml") if file.parent.name != "gallery"]
+        self.assertEqual(set(), set(files) - {*of_edition(2, files), *of_edition(4, files)})
 
     @in_both_sizes
     def test_edition_1_gives_the_same_results(self):
         ended_early = signed = 0
-        for scenario in sample(outside_the_gallery(shipped.SCENARIOS), 12, 1):
+        for scenario in sample(of_edition(2, shipped.SCENARIOS), 12, 1):
             with self.subTest(str(scenario.relative_to(PROJECT))):
                 second = shipped.report(scenario)
                 if "settled_at_ns" not in second and "signatures:" in scenario.read_text():
