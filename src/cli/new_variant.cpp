@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <charconv>
-#include <map>
 #include <set>
 #include <sstream>
 #include <utility>
 #include <vector>
 
+#include "cli/variant_files.hpp"
 #include "cli/variant_names.hpp"
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
@@ -24,19 +24,44 @@ namespace fs = std::filesystem;
 
 namespace {
 
-using TextsByPath = std::map<fs::path, std::string>;
-
 constexpr std::string_view kShippedSearches = "docs/templates/searches";
-constexpr std::string_view kPublicHeaderList = "cmake/public_headers.txt";
+constexpr std::string_view kMovedFileList = "cmake/moved_files.txt";
 constexpr std::string_view kVariantPattern = "variants/*.cpp";
 constexpr std::string_view kExpectedOriginal =
     "expected a folder or a .cpp file in Conclave's sources, such as conclave/src/protocols/consensus/tendermint";
 
-/// The folder `src` that holds the path.
+/// The folder `src` that holds the path; empty if there is none.
 fs::path source_root_above(const fs::path& original) {
+  std::error_code unreadable;
   for (fs::path folder = original.parent_path(); folder.has_relative_path(); folder = folder.parent_path())
-    if (fs::exists(folder / kPublicHeaderList)) return folder;
-  throw UserError(fmt::format("--of: {} is not part of Conclave\n      = {}", original.string(), kExpectedOriginal));
+    if (fs::exists(folder / kPublicHeaderList, unreadable)) return folder;
+  return {};
+}
+
+/// Where the table of moved files puts a file, or the files of a folder. All paths are below `src`.
+std::set<fs::path> new_places(const std::string& table, const std::string& former) {
+  std::set<fs::path> places;
+  std::istringstream lines(table);
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream row(line.substr(0, line.find('#')));
+    std::string before, after;
+    if (!(row >> before >> after) || !(before + '/').starts_with(former + '/')) continue;
+    const std::string_view inside = std::string_view(before).substr(former.size());
+    places.insert(after.ends_with(inside) ? after.substr(0, after.size() - inside.size()) : after);
+  }
+  return places;
+}
+
+/// The path itself, unless it is that of an earlier release and has moved to one other place.
+fs::path after_moves(const fs::path& original) {
+  if (original.empty() || fs::exists(original)) return original;
+  fs::path former = fs::weakly_canonical(fs::absolute(original));
+  if (!former.has_filename()) former = former.parent_path();
+  const fs::path root = source_root_above(former);
+  if (root.empty() || !fs::exists(root / kMovedFileList)) return original;
+  const std::set<fs::path> places =
+      new_places(*read_input(root / kMovedFileList).text, former.lexically_relative(root));
+  return places.size() == 1 ? root / *places.begin() : original;
 }
 
 void require_original(const fs::path& original) {
@@ -81,79 +106,6 @@ void require_copyable(const fs::path& below_root) {
     throw UserError(
         fmt::format("--of: cannot copy {}, because {}\n      = {}", below_root.string(), rule.reason, rule.remedy));
 }
-
-/// The files of a variant. They include each other by relative paths, so a project needs no include directory for them.
-class VariantFiles {
- public:
-  /// Requires a canonical path that exists.
-  explicit VariantFiles(const fs::path& original) : root_(source_root_above(original)) {
-    std::istringstream listed(*read_input(root_ / kPublicHeaderList).text);
-    for (std::string header; listed >> header;) installed_.insert(header);
-    if (fs::is_directory(original)) {
-      for (const auto& entry : fs::recursive_directory_iterator(original)) add_own(entry.path(), original);
-    } else {
-      for (const char* extension : {".cpp", ".hpp"})
-        add_own(fs::path(original).replace_extension(extension), original.parent_path());
-    }
-  }
-
-  std::vector<std::string> own_sources() const {
-    std::vector<std::string> sources;
-    sources.reserve(own_.size());
-    for (const auto& [file, place] : own_) sources.push_back(*read_input(root_ / file).text);
-    return sources;
-  }
-
-  /// The text of each file, by its path in the variant's folder.
-  const TextsByPath& copy(const VariantNames& names) {
-    for (const auto& [file, place] : own_) copies_[place] = names.renamed(with_local_includes(file, place));
-    std::string declarations;
-    for (const auto& [before, after] : names.components())
-      declarations += fmt::format("  conclave::declare_variant(\"{}\", \"{}\");\n", after, before);
-    copy_private("core/variants.hpp");
-    copies_["private/originals.cpp"] = fmt::format(
-        "// Lets checkers and other components treat each copy like its original.\n\n"
-        "#include \"core/variants.hpp\"\n\n"
-        "// With this priority, it runs before any component is registered.\n"
-        "[[gnu::constructor(101)]] static void declare_original_of_{}() {{\n{}}}\n",
-        names.components().begin()->second, declarations);
-    return copies_;
-  }
-
- private:
-  void add_own(const fs::path& file, const fs::path& folder) {
-    if (fs::is_regular_file(file) && (file.extension() == ".cpp" || file.extension() == ".hpp"))
-      own_[file.lexically_relative(root_)] = file.lexically_relative(folder);
-  }
-
-  /// A private header keeps its names, because the library defines what it declares.
-  fs::path copy_private(const fs::path& header) {
-    fs::path place = "private" / header;
-    if (copies_.try_emplace(place).second) copies_[place] = with_local_includes(header, place);
-    return place;
-  }
-
-  std::string with_local_includes(const fs::path& file, const fs::path& place) {
-    constexpr std::string_view kInclude = "#include \"";
-    const bool is_own = own_.contains(file) && own_.at(file) == place;
-    std::istringstream lines(*read_input(root_ / file).text);
-    std::string text;
-    for (std::string line; std::getline(lines, line); text += line + '\n') {
-      if (!line.starts_with(kInclude)) continue;
-      const std::string header = line.substr(kInclude.size(), line.find('"', kInclude.size()) - kInclude.size());
-      const bool includes_own = is_own && own_.contains(header);
-      if (!includes_own && installed_.contains(header)) continue;
-      const fs::path copied = includes_own ? own_.at(header) : copy_private(header);
-      line.replace(kInclude.size(), header.size(), copied.lexically_relative(place.parent_path()).string());
-    }
-    return text;
-  }
-
-  const fs::path root_;
-  std::set<std::string> installed_;
-  std::map<fs::path, fs::path> own_;  ///< the place of each file that is renamed, by its path below `root_`
-  TextsByPath copies_;
-};
 
 void require_whole_component(const fs::path& original, const VariantNames& names) {
   if (names.components().empty())
@@ -247,21 +199,25 @@ void print_variant_steps() {
         "  target_sources(YOUR_PROGRAM PRIVATE ${{variants}})\n",
         kVariantPattern);
   fmt::print(
-      "\nEdit its files, except those in private/, then build and test the project:\n\n"
+      "\nEdit its files, then build and test the project:\n\n"
       "  cmake -B build && cmake --build build\n  ctest --test-dir build --output-on-failure\n");
 }
 
 }  // namespace
 
-void create_variant(const std::string& name, const fs::path& original) {
+void create_variant(const std::string& name, const fs::path& path) {
+  const fs::path original = after_moves(path);
   require_original(original);
   const fs::path source = fs::canonical(original), root = source_root_above(source);
+  if (root.empty())
+    throw UserError(fmt::format("--of: {} is not part of Conclave\n      = {}", source.string(), kExpectedOriginal));
   const fs::path target = fs::path("variants") / name, scenarios = fs::path("scenarios") / name;
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
   require_copyable(source.lexically_relative(root));
-  VariantFiles files(source);
-  const VariantNames names(files.own_sources(), source.stem(), name);
-  require_whole_component(original, names);
+  VariantFiles files(root, source);
+  require_whole_component(original, VariantNames(files.sources(), source.stem(), name));
+  files.add_support();
+  const VariantNames names(files.sources(), source.stem(), name);
   require_free_names(name, names, root);
 
   TextsByPath texts = variant_searches(root.parent_path() / kShippedSearches, names, scenarios);
@@ -269,7 +225,7 @@ void create_variant(const std::string& name, const fs::path& original) {
   // The scenarios of an earlier copy may have been edited.
   std::erase_if(texts, [](const auto& search) { return fs::exists(search.first); });
   const std::size_t kept = searches - texts.size();
-  for (const auto& [place, text] : files.copy(names)) texts[target / place] = text;
+  for (const auto& [place, text] : files.renamed(names)) texts[target / place] = text;
   write_all_or_nothing(texts);
 
   for (const auto& [before, after] : names.components())

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -48,6 +49,7 @@ std::vector<std::string> linked_declarations(const std::string& source) {
   bool is_local = false, continues = false;
   for (std::string line; std::getline(lines, line);) {
     if (line == "namespace {" || line == "}  // namespace") is_local = line == "namespace {";
+    if (line.starts_with("[[")) line.erase(0, line.find_first_not_of("] ", line.find("]]")));  // an attribute
     if (is_local || line.empty() || !(continues || is_identifier_letter(line.front()))) continue;
     std::string& declaration = continues ? declarations.back() : declarations.emplace_back();
     declaration += line + '\n';
@@ -85,6 +87,16 @@ std::vector<std::string> linked_types(const std::string& source) {
   return types;
 }
 
+/// The name of the declared function, or the outermost class if it is a member; empty if no function is declared.
+std::string function_or_its_class(const std::vector<std::string>& words) {
+  const auto parameters = std::ranges::find_if(words, [](const auto& word) { return word == "(" || word == "="; });
+  if (parameters == words.end() || *parameters != "(" || parameters - words.begin() < 2) return {};
+  auto name = parameters - (parameters[-2] == "~" ? 2 : 1);
+  while (name - words.begin() >= 3 && name[-1] == ":")
+    name -= name[-3] == ">" ? 4 : 3;  // as in `ParamType<Class>::read`
+  return *name;
+}
+
 /// Whether a literal after this text names a family, a default group or a choice of an option. Such a name stays even
 /// if a component has it too.
 bool is_namesake_of_component(std::string_view before, std::string_view literal) {
@@ -98,6 +110,18 @@ bool is_namesake_of_component(std::string_view before, std::string_view literal)
 bool defines_its_component(std::string_view source) {
   const std::string type(first_source_token(source.substr(source.find(kRegistrationCall) + kRegistrationCall.size())));
   return source.find("class " + type + ' ') != source.npos || source.find("struct " + type + ' ') != source.npos;
+}
+
+bool implements_header(const std::string& source, const std::string& header) {
+  const std::vector<std::string> types = linked_types(header);
+  std::set<std::string> declared(types.begin(), types.end());
+  for (const std::string& declaration : linked_declarations(header))
+    if (const std::vector<std::string> words = source_tokens(declaration); words.back() == ";")
+      declared.insert(function_or_its_class(words));
+  declared.erase("");
+  return std::ranges::any_of(linked_declarations(source), [&declared](const std::string& definition) {
+    return declared.contains(function_or_its_class(source_tokens(definition)));
+  });
 }
 
 std::string as_type_name(std::string_view name) {

@@ -18,6 +18,9 @@ std::string as_type_name(std::string_view name);
 /// Whether the source defines the class of the first component that it registers. Requires that it registers one.
 bool defines_its_component(std::string_view source);
 
+/// Whether the source defines a function that the header only declares, or a member of one of the header's types.
+bool implements_header(const std::string& source, const std::string& header);
+
 class VariantNames {
  public:
   /// Collects what the sources declare. `original` is the name of their folder or file, and `name` that of the variant.

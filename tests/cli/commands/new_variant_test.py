@@ -5,23 +5,90 @@ import unittest
 
 import yaml
 
+from sizes import count, in_both_sizes
 from support import OK, PROJECT, USAGE, CliTest, limit_files
 
-CONSENSUS = PROJECT / "src/protocols/consensus"
+PROTOCOLS = PROJECT / "src/protocols"
+CONSENSUS = PROTOCOLS / "consensus"
+# The sources of a small Conclave, whose component needs a private part, a private function and a public record.
+SOURCES = {
+    "cmake/public_headers.txt": "words/shown.hpp\n",
+    "protocols/relay/node/node.cpp": '#include "protocols/detail/part.hpp"\n#include "words/shown.hpp"\n'
+                                     'class Node {\n  Part part_;\n  Shown shown_;\n};\n'
+                                     'const bool registered = ProtocolCatalog::add<Node>({.name = "node"});\n',
+    "protocols/detail/part.hpp": '#include "words/size.hpp"\nclass Part {\n  ~Part();\n};\n',
+    "protocols/detail/part.cpp": "Part::~Part() {}\n",
+    "words/size.hpp": "[[nodiscard]] int size_of(int items);\n",
+    "words/measures.cpp": "int size_of(int items) {\n  return items;\n}\n",
+    "words/size.cpp": '#include "words/size.hpp"\nconst int kUnrelated = size_of(1);\n',
+    "words/shown.hpp": "struct Shown {};\n"}
+
+
+def defined_types(files):
+    definition = re.compile(r"(?m)^(?:struct|class|enum class) (\w+) (?:final|\{|: )")
+    return {name for file in files for name in definition.findall(file.read_text())}
 
 
 class NewVariant(CliTest):
-    def test_the_copy_has_its_own_names_and_its_private_headers(self):
+    def test_the_copy_has_its_own_names(self):
         shown = self.expect(OK, self.conclave("new", "variant", "mine", "--of", CONSENSUS / "tendermint")).stdout
         self.assertIn("`mine`, a copy of `tendermint`", shown)
         self.assertIn("target_sources", shown)
         folder = self.folder / "variants/mine"
         self.assertRegex((folder / "tendermint.cpp").read_text(), r'(?s)add<Mine>.*declare_promises\(\s*"mine"')
         self.assertIn('kName = "mine_vote"', (folder / "messages.hpp").read_text())
-        installed = (PROJECT / "src/cmake/public_headers.txt").read_text().split()
-        for file in folder.rglob("*.?pp"):
-            for header in re.findall(r'#include "(.*)"', file.read_text()):
-                self.assertTrue((file.parent / header).exists() or (header in installed and "tendermint" not in header), header)
+
+    @in_both_sizes
+    def test_a_copy_depends_only_on_public_headers(self):
+        public = (PROJECT / "src/cmake/public_headers.txt").read_text().split()
+        library = defined_types((PROJECT / "src").rglob("*.hpp"))
+        parts = defined_types(PROTOCOLS.rglob("detail/*.hpp"))
+        sources = [file for file in PROTOCOLS.rglob("*.cpp") if "Catalog::add<" in file.read_text()]
+        every = sorted({*sources, *(file.parent for file in sources)})
+        some = [CONSENSUS / "tendermint", *PROTOCOLS.rglob("bidder.cpp"), *PROTOCOLS.rglob("auctioned.cpp")]
+        for number, original in enumerate(count(some, every)):
+            done = self.conclave("new", "variant", f"v{number}", "--of", original)
+            self.assertIn(done.returncode, (OK,) if original in some else (OK, USAGE), done.stderr)
+            files = list((self.folder / f"variants/v{number}").rglob("*.?pp"))
+            self.assertEqual(set(), defined_types(files) & library, original)
+            for file in files:
+                self.assertEqual(set(), parts & set(re.findall(r"\w+", re.sub(r"//.*", "", file.read_text()))), original)
+                for header in re.findall(r'#include "(.*)"', file.read_text()):
+                    self.assertTrue((file.parent / header).exists() or header in public, f"{original}: {header}")
+
+    def write_sources(self):
+        self.write("conclave/docs/templates/searches/none.txt", "")
+        for path, text in SOURCES.items():
+            self.write(f"conclave/src/{path}", text)
+
+    def test_private_code_is_copied_and_renamed_with_the_sources_that_define_it(self):
+        self.write_sources()
+        self.expect(OK, self.conclave("new", "variant", "mine", "--of", "conclave/src/protocols/relay/node/node.cpp"))
+        folder = self.folder / "variants/mine"
+        copied = {str(file.relative_to(folder)): file.read_text() for file in folder.rglob("*.?pp")}
+        self.assertRegex(copied.pop("node.cpp"), r'(?s)"support/protocols/detail/part.hpp".*"words/shown.hpp".* MinePart .* Shown ')
+        self.assertIn('declare_variant("mine", "node")', copied.pop("support/originals.cpp"))
+        self.assertEqual({"support/protocols/detail/part.hpp": '#include "../../words/size.hpp"\n'
+                                                               "class MinePart {\n  ~MinePart();\n};\n",
+                          "support/protocols/detail/part.cpp": "MinePart::~MinePart() {}\n",
+                          "support/words/size.hpp": "[[nodiscard]] int mine_size_of(int items);\n",
+                          "support/words/measures.cpp": "int mine_size_of(int items) {\n  return items;\n}\n"}, copied)
+
+    def test_a_path_that_has_moved_leads_to_its_new_place(self):
+        self.write_sources()
+        protocols = "conclave/src/protocols"
+        self.assertIn("cannot find", self.expect(USAGE, self.conclave("new", "variant", "mine", "--of", f"{protocols}/old")).stderr)
+        self.write("conclave/src/cmake/moved_files.txt", "# protocols/noted.cpp protocols/relay/node/node.cpp\n\n"
+                                                         "protocols/relay/node.cpp protocols/relay/node/node.cpp\n"
+                                                         "protocols/old/node.cpp protocols/relay/node/node.cpp  # with its folder\n"
+                                                         "protocols/split/node.cpp protocols/relay/node/node.cpp\n"
+                                                         "protocols/split/part.cpp protocols/detail/part.cpp\n")
+        for number, path in enumerate(("relay/node.cpp", "old", "old/", "old/node.cpp")):
+            shown = self.expect(OK, self.conclave("new", "variant", f"v{number}", "--of", f"{protocols}/{path}")).stdout
+            self.assertIn("a copy of `node`", shown)
+        for path in ("noted.cpp", "ol", "split"):
+            shown = self.expect(USAGE, self.conclave("new", "variant", "mine", "--of", f"{protocols}/{path}")).stderr
+            self.assertIn(f"cannot find {protocols}/{path}", shown)
 
     def test_the_searches_of_the_original_share_one_budget(self):
         self.write("scenarios/ferry/raft_reads.yaml", "# edited")
