@@ -149,9 +149,10 @@ fetched: build ## build a project that fetches Conclave with git, with ASan and 
 	@tests/installed/fetched_test.sh $(BUILD)/conclave .
 
 variants: TARGET := --target conclave_installable
-variants: build ## build every copy that `conclave new variant` accepts, and compare it with its original
+variants: build ## build every copy that `conclave new variant` makes or made, and compare it with its original; RELEASES and PATHS select
 	@cmake --install $(BUILD) --prefix $(BUILD)/variants_prefix >/dev/null
-	@JOBS=$(JOBS) /usr/bin/python3 -B tests/installed/every_variant.py $(BUILD)/variants_prefix
+	@JOBS=$(JOBS) /usr/bin/python3 -B tests/installed/every_variant.py $(BUILD)/variants_prefix $(BUILD)/variants \
+	  $(if $(RELEASES),--releases $(RELEASES)) $(if $(PATHS),--paths $(PATHS))
 
 container: ## build on Debian 13 by the recipe for containers, and run the scenarios there (root only): 15 minutes
 	$(call install,debootstrap git)

@@ -1,3 +1,5 @@
+include(${CMAKE_CURRENT_LIST_DIR}/ConclaveCopies.cmake)
+
 # conclave_program(NAME SOURCE…): `conclave` with components of your own. It has every command, and everything in the
 # sources that registers itself stands beside what Conclave brings, under its own name.
 function(conclave_program name)

@@ -1,48 +1,50 @@
-"""every_variant.py PREFIX [PATH...]: builds every copy that `new variant` accepts, and compares it with its original.
+"""Builds every copy that `new variant` makes, today and in earlier releases, and compares it with its original.
 
-Each copy must pass its searches, and get the verdicts of its original in their scenarios, also with a restart.
-PREFIX is an installed Conclave. The paths are below src/protocols; by default all folders and source files are tried.
+No copy may change the fingerprint of its original, and each must pass the scenarios of its original's searches. A current
+copy must also pass these searches, and get the verdicts of its original, also with a restart. A copy of 0.10.0 must give the
+figures of the current copy. The copies of earlier releases lack later corrections, so their figures are not compared.
 """
 
+import argparse
 import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
 
 import yaml
 
+from released_copies import RELEASES, SOURCE, Release, build, copy, write_if_changed
 from variants import QUICK_BUILD
 
-SOURCE = pathlib.Path(__file__).resolve().parents[2]
-PROTOCOLS = SOURCE / "src/protocols"
-REFUSED = 2
+CURRENT = "current"
+SAME_FIGURES = (CURRENT, "0.10.0")
+JOBS = os.environ.get("JOBS", "1")
 SCHEDULES = 300  # The copies are not optimised, and there are many.
 # For the originals without a search scenario.
 OTHER_SCENARIOS = {"gossip": "scenarios/gallery/pull.yaml", "coded": "docs/templates/starters/coded.yaml",
                    "gossipsub": "scenarios/gossipsub/tendermint.yaml"}
-
-
-def copy(program, project, name, original):
-    """The original's name of each copied component; empty if the copy is refused."""
-    done = subprocess.run([program, "new", "variant", name, "--of", original], cwd=project, text=True, capture_output=True)
-    assert done.returncode == (0 if (project / "variants" / name).exists() else REFUSED), done.stderr
-    return dict(re.findall(r"`(\w+)`, a copy of `(\w+)`", done.stdout))
+# Release 0.8.0 accepted these paths, although they give no working copy of a component. Later releases refuse them.
+UNUSABLE_IN_0_8 = re.compile(r"hierarchy(?!/schedulers)|models|maelstrom|consensus$|delivery$|.*/(atomic_broadcast|auctioneer|"
+                             r"causal|hotstuff|mysticeti|options|pbft|raft|swim|tendermint|traffic)\.cpp")
 
 
 def renamed(text, names):
     return re.sub(r"\w+", lambda word: names.get(word[0], word[0]), text)
 
 
-def judgement(project, scenario):
+def outcome(program, project, scenario):
+    """The report of a run that passes, or else what the program has printed."""
     (project / "s.yaml").write_text(scenario)
-    done = subprocess.run(["build/study_conclave", "run", "s.yaml", "--json", "--no-trace", "--out=out"], cwd=project, text=True,
+    done = subprocess.run([program, "run", "s.yaml", "--json", "--no-trace", "--out=out"], cwd=project, text=True,
                           capture_output=True)
-    if done.returncode != 0:
-        return done.stderr + done.stdout
-    report = json.loads(done.stdout)
+    return json.loads(done.stdout) if done.returncode == 0 else f"exit code {done.returncode}\n{done.stderr}{done.stdout}"
+
+
+def judgement(report):
     return ([(check["name"], check["state"], check["judged"]) for check in report["checks"]],
             [each["kind"] for each in report["advisories"]])
 
@@ -72,40 +74,127 @@ def search_differences(project, name, original, names):
         if found != expected:
             yield f"{original} with {with_restart(scenario)}:\n{scenario}expected {expected}\nfound {found}"
         (project / file.name).write_text(scenario)
-        done = subprocess.run(["build/study_conclave", "test", file.name, "--jobs", os.environ.get("JOBS", "1")], cwd=project,
+        done = subprocess.run(["build/study_conclave", "test", file.name, "--jobs", JOBS], cwd=project,
                               text=True, capture_output=True)
         if done.returncode != 0:
             yield f"{original}:\n{done.stdout}{done.stderr}"
 
 
-def differences(project, name, original, names):
-    yield from search_differences(project, name, original, names)
-    scenarios = [file.read_text() for file in sorted((project / "scenarios" / name).glob("*.yaml"))]
+def scenarios_of(original, names):
+    """The scenarios of today's searches for the original, with the names of the copy."""
+    files = [file for file in sorted((SOURCE / "docs/templates/searches").glob("*.yaml"))
+             if set(names.values()) & set(yaml.load(file.read_text(), yaml.CBaseLoader)["x-components"])]
     if original.name in OTHER_SCENARIOS:
-        scenarios.append(renamed((SOURCE / OTHER_SCENARIOS[original.name]).read_text(), {old: new for new, old in names.items()}))
-    for scenario in scenarios:
-        assert scenario != renamed(scenario, names), original
-        expected, found = judgement(project, renamed(scenario, names)), judgement(project, scenario)
-        if found != expected or isinstance(found, str):
-            yield f"{original}:\n{scenario}expected {expected}\nfound {found}"
+        files.append(SOURCE / OTHER_SCENARIOS[original.name])
+    to_copy = {old: new for new, old in names.items()}
+    return [re.sub(r'#.*|"[^"\n]*"|\w+', lambda word: to_copy.get(word[0], word[0]), file.read_text()) for file in files]
 
 
-def main(folder, prefix, paths):
-    program, project = prefix / "bin/conclave", folder / "study"
-    subprocess.run([program, "new", "protocol", "study"], cwd=folder, check=True, stdout=subprocess.DEVNULL)
-    originals = paths or sorted(path for path in PROTOCOLS.rglob("*") if path.is_dir() or path.suffix == ".cpp")
-    copies = [(f"v{number}", original, names) for number, original in enumerate(originals)
-              if (names := copy(program, project, f"v{number}", original))]
-    assert copies, "every copy was refused"
-    with open(project / "CMakeLists.txt", "a") as cmake:
-        cmake.write(QUICK_BUILD)
-    subprocess.run(["cmake", "-B", "build", "-G", "Ninja", f"-DCMAKE_PREFIX_PATH={prefix}"], cwd=project, check=True)
-    subprocess.run(["ninja", "-C", "build", "-k0", "-j", os.environ.get("JOBS", "1"), "study_conclave"], cwd=project, check=True)
-    found = [difference for each in copies for difference in differences(project, *each)]
-    print(*found, f"{len(copies)} copies were built, and {len(found)} scenarios were judged differently", sep="\n\n")
-    return bool(found)
+class Comparison:
+    def __init__(self, folder, prefix):
+        self.folder, self.prefix = folder, prefix
+        self.built = set()
+        self.fingerprints = {}  # of the installed program, by scenario
+        self.figures = {}  # of the first copy that has run a scenario
+
+    def is_new(self, variant):
+        """Whether no other release has made the same copy, apart from comments and the declaration of its original."""
+        code = tuple((file.relative_to(variant), re.sub(r"//.*|\s", "", file.read_text()))
+                     for file in sorted(variant.rglob("*.?pp")) if file.name not in ("originals.cpp", "variants.hpp"))
+        is_new = code not in self.built
+        self.built.add(code)
+        return is_new
+
+    def make_copies(self, release, project, paths):
+        """Creates the project, and yields the name, the original and the components of each copy that must be built."""
+        if release == CURRENT:
+            program, protocols = self.prefix / "bin/conclave", SOURCE / "src/protocols"
+            subprocess.run([program, "new", "protocol", project.name], cwd=project.parent, check=True, stdout=subprocess.DEVNULL)
+        else:
+            released = Release(release, self.folder, self.prefix)
+            program, protocols = released.program, released.protocols
+            released.create_project(project)
+        for original in [protocols / path for path in paths] or registering_paths(protocols):
+            if release == "0.8.0" and UNUSABLE_IN_0_8.match(str(original.relative_to(protocols))):
+                continue
+            name = "v_" + original.name.replace(".cpp", "_file")
+            if names := copy(program, project, name, original):
+                if self.is_new(project / "variants" / name):
+                    yield name, original, names
+                else:
+                    shutil.rmtree(project / "variants" / name)
+
+    def prepare(self, release, paths):
+        """Returns the project and its copies. Files that an earlier run has left there are rewritten only if they differ."""
+        project = self.folder / release
+        with tempfile.TemporaryDirectory() as scratch:
+            fresh = pathlib.Path(scratch, "study")
+            copies = list(self.make_copies(release, fresh, paths))
+            with open(fresh / "CMakeLists.txt", "a") as cmake:
+                cmake.write(QUICK_BUILD)
+            files = {project / file.relative_to(fresh): file.read_text() for file in fresh.rglob("*") if file.is_file()}
+        for file in [*project.glob("variants/**/*.?pp"), *project.glob("scenarios/**/*.yaml")]:
+            if file not in files:
+                file.unlink()
+        for file, text in files.items():
+            write_if_changed(file, text)
+        return project, copies
+
+    def run_differences(self, release, project, scenario, names):
+        shipped = renamed(scenario, names)
+        assert scenario != shipped, names
+        expected, found = (outcome("build/study_conclave", project, each) for each in (shipped, scenario))
+        if failures := [each for each in (expected, found) if isinstance(each, str)]:
+            yield from failures
+            return
+        if shipped not in self.fingerprints:
+            self.fingerprints[shipped] = outcome(self.prefix / "bin/conclave", project, shipped)["fingerprint"]
+        if expected["fingerprint"] != self.fingerprints[shipped]:
+            yield "the original's fingerprint is not that of the installed program"
+        if release in SAME_FIGURES:
+            figures = found["performance"], found["sim_time_s"], found["metrics"]["messages_sent"]
+            if judgement(found) != judgement(expected):
+                yield f"expected {judgement(expected)}\nfound {judgement(found)}"
+            if figures != self.figures.setdefault(scenario, figures):
+                yield f"expected {self.figures[scenario]}\nfound {figures}"
+
+    def differences(self, release, project, copies):
+        try:
+            build(project, self.prefix, "study_conclave", JOBS)
+        except subprocess.CalledProcessError:
+            yield f"{release}: the copies do not build"
+            return
+        for name, original, names in copies:
+            if release == CURRENT:
+                yield from search_differences(project, name, original, names)
+            for scenario in scenarios_of(original, names):
+                for difference in self.run_differences(release, project, scenario, names):
+                    yield f"{release}, {original}:\n{scenario}{difference}"
+
+
+def registering_paths(protocols):
+    """The sources that register a component, and the folders above them."""
+    sources = [file for file in protocols.rglob("*.cpp") if "Catalog::add<" in file.read_text()]
+    return sorted({path for file in sources for path in (file, *file.parents) if protocols in path.parents})
+
+
+def main(folder, options):
+    comparison, built, failed = Comparison(folder, options.prefix.resolve()), 0, 0
+    for release in options.releases:
+        project, copies = comparison.prepare(release, options.paths)
+        found = list(comparison.differences(release, project, copies)) if copies else []
+        print(*found, f"{release}: {len(copies)} copies, {len(found)} differences", sep="\n\n", flush=True)
+        built, failed = built + len(copies), failed + len(found)
+    assert built, "every copy was refused"
+    return failed > 0
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as scratch:
-        sys.exit(main(pathlib.Path(scratch), pathlib.Path(sys.argv[1]).resolve(), [PROTOCOLS / path for path in sys.argv[2:]]))
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("prefix", type=pathlib.Path, help="an installed Conclave")
+    parser.add_argument("folder", type=pathlib.Path, help="holds the projects, so that a further run builds only what has changed")
+    parser.add_argument("--releases", nargs="+", choices=[CURRENT, *RELEASES], default=[CURRENT, *RELEASES],
+                        help="a copy that several of them make is built only for the first")
+    parser.add_argument("--paths", nargs="+", default=[], help="below src/protocols; by default all folders and source files")
+    arguments = parser.parse_args()
+    sys.exit(main(arguments.folder.resolve(), arguments))
