@@ -41,6 +41,7 @@ constexpr std::string_view kUnlistedInterfaces[] = {
     "words/delivery/handler_events.hpp",
     "words/delivery/policy_events.hpp",
     "words/execution_note.hpp",
+    "words/models/events.hpp",
 };
 
 /// The path in a line such as `#include "path"`; empty if it is another line.
@@ -111,7 +112,11 @@ std::vector<std::string> VariantFiles::sources() const {
 
 TextsByPath VariantFiles::renamed(const VariantNames& names) const {
   TextsByPath texts{{fs::path(kSupportFolder) / "originals.cpp", declarations_of_originals(names)}};
-  for (const auto& [path, file] : files_) texts[file.place] = names.renamed(with_local_includes(file));
+  for (const auto& [path, file] : files_) {
+    const std::string text = with_local_includes(file);
+    const bool is_supporting_source = *file.place.begin() == kSupportFolder && path.extension() == ".cpp";
+    texts[file.place] = names.renamed(is_supporting_source ? names.without_library_members(text) : text);
+  }
   return texts;
 }
 

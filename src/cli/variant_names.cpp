@@ -87,6 +87,10 @@ std::vector<std::string> linked_types(const std::string& source) {
   return types;
 }
 
+bool defines_class(std::string_view source, const std::string& type) {
+  return source.find("class " + type + ' ') != source.npos || source.find("struct " + type + ' ') != source.npos;
+}
+
 /// The name of the declared function, or the outermost class if it is a member; empty if no function is declared.
 std::string function_or_its_class(const std::vector<std::string>& words) {
   const auto parameters = std::ranges::find_if(words, [](const auto& word) { return word == "(" || word == "="; });
@@ -109,7 +113,7 @@ bool is_namesake_of_component(std::string_view before, std::string_view literal)
 
 bool defines_its_component(std::string_view source) {
   const std::string type(first_source_token(source.substr(source.find(kRegistrationCall) + kRegistrationCall.size())));
-  return source.find("class " + type + ' ') != source.npos || source.find("struct " + type + ' ') != source.npos;
+  return defines_class(source, type);
 }
 
 bool implements_header(const std::string& source, const std::string& header) {
@@ -205,6 +209,21 @@ std::string VariantNames::renamed(std::string_view source) const {
       const auto found = text.ends_with("std::") ? tokens_.end() : tokens_.find(token);
       text += found == tokens_.end() ? token : std::string_view(found->second);
     }
+  }
+  return text;
+}
+
+std::string VariantNames::without_library_members(const std::string& source) const {
+  std::string text = source;
+  for (const std::string& declaration : linked_declarations(source)) {
+    const std::string type = function_or_its_class(source_tokens(declaration));
+    const std::string_view head = std::string_view(declaration).substr(0, declaration.find('('));
+    const bool is_member = head.find(type + "::") != head.npos || head.find(type + ">::") != head.npos;
+    if (type.empty() || !is_member || tokens_.contains(type) || defines_class(source, type)) continue;
+    const std::size_t at = text.find(declaration);
+    if (at == text.npos) continue;
+    const std::size_t brace = declaration.ends_with("}\n") ? at + declaration.size() - 3 : text.find("\n}\n", at);
+    text.erase(at, brace + 3 - at);
   }
   return text;
 }

@@ -30,6 +30,8 @@ class VariantNames {
   const std::map<std::string, std::string>& components() const { return components_; }
   /// Renames types, constants, functions, components and kinds of records. Comments stay as they are.
   std::string renamed(std::string_view source) const;
+  /// The source without the member functions that it defines for classes of the library, which has them already.
+  std::string without_library_members(const std::string& source) const;
   /// Renames the components in a scenario. Quoted texts and comments stay as they are.
   std::string renamed_scenario(std::string_view scenario) const;
   /// A type that the header defines, and whose name one of the renamed types would get; empty if there is none.

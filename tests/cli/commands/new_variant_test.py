@@ -17,7 +17,7 @@ SOURCES = {
                                      'class Node {\n  Part part_;\n  Shown shown_;\n};\n'
                                      'const bool registered = ProtocolCatalog::add<Node>({.name = "node"});\n',
     "protocols/detail/part.hpp": '#include "words/size.hpp"\nclass Part {\n  ~Part();\n};\n',
-    "protocols/detail/part.cpp": "Part::~Part() {}\n",
+    "protocols/detail/part.cpp": "void Shown::hide() {}\nPart::~Part() {}\nint Shown::size() {\n  return 1;\n}\n",
     "words/size.hpp": "[[nodiscard]] int size_of(int items);\n",
     "words/measures.cpp": "int size_of(int items) {\n  return items;\n}\n",
     "words/size.cpp": '#include "words/size.hpp"\nconst int kUnrelated = size_of(1);\n',
@@ -43,6 +43,8 @@ class NewVariant(CliTest):
         public = (PROJECT / "src/cmake/public_headers.txt").read_text().split()
         library = defined_types((PROJECT / "src").rglob("*.hpp"))
         parts = defined_types(PROTOCOLS.rglob("detail/*.hpp"))
+        observers = " ".join(file.read_text() for folder in ("behaviours", "checkers", "engine", "observe", "outcomes")
+                             for file in (PROJECT / "src" / folder).rglob("*.?pp"))
         sources = [file for file in PROTOCOLS.rglob("*.cpp") if "Catalog::add<" in file.read_text()]
         every = sorted({*sources, *(file.parent for file in sources)})
         some = [CONSENSUS / "tendermint", *PROTOCOLS.rglob("bidder.cpp"), *PROTOCOLS.rglob("auctioned.cpp")]
@@ -51,6 +53,10 @@ class NewVariant(CliTest):
             self.assertIn(done.returncode, (OK,) if original in some else (OK, USAGE), done.stderr)
             files = list((self.folder / f"variants/v{number}").rglob("*.?pp"))
             self.assertEqual(set(), defined_types(files) & library, original)
+            for file in (self.folder / f"variants/v{number}/support").rglob("*.hpp"):
+                header = PROJECT / "src" / file.relative_to(self.folder / f"variants/v{number}/support")
+                shared = [kind for kind in re.findall(r"RecordOf<(\w+)>", header.read_text()) if f"<{kind}>" in observers]
+                self.assertEqual([], shared, f"{header} must be public, because the library reads its records")
             for file in files:
                 self.assertEqual(set(), parts & set(re.findall(r"\w+", re.sub(r"//.*", "", file.read_text()))), original)
                 for header in re.findall(r'#include "(.*)"', file.read_text()):
