@@ -141,6 +141,8 @@ class Comparison:
         return project, copies
 
     def run_differences(self, release, project, scenario, names):
+        if release == "0.8.0":  # Its copies do not declare their originals, so an auctioneer finds them only by this name.
+            scenario = re.sub(r"\bseller\b", "bidder", scenario)
         shipped = renamed(scenario, names)
         assert scenario != shipped, names
         expected, found = (outcome("build/study_conclave", project, each) for each in (shipped, scenario))
