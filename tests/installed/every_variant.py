@@ -27,9 +27,10 @@ SCHEDULES = 300  # The copies are not optimised, and there are many.
 # For the originals without a search scenario.
 OTHER_SCENARIOS = {"gossip": "scenarios/gallery/pull.yaml", "coded": "docs/templates/starters/coded.yaml",
                    "gossipsub": "scenarios/gossipsub/tendermint.yaml"}
-# Release 0.8.0 accepted these paths, although they give no working copy of a component. Later releases refuse them.
-UNUSABLE_IN_0_8 = re.compile(r"hierarchy(?!/schedulers)|models|maelstrom|consensus$|delivery$|.*/(atomic_broadcast|auctioneer|"
-                             r"causal|hotstuff|mysticeti|options|pbft|raft|swim|tendermint|traffic)\.cpp")
+# Release 0.8.0 accepted these paths, but gave no working copy of them. Its copy of `auction` never compiled, and later releases
+# refuse the others.
+UNUSABLE_IN_0_8 = re.compile(r"auction$|hierarchy(?!/schedulers)|models|maelstrom|consensus$|delivery$|.*/(atomic_broadcast|"
+                             r"auctioneer|causal|hotstuff|mysticeti|options|pbft|raft|swim|tendermint|traffic)\.cpp")
 
 
 def renamed(text, names):
