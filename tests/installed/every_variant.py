@@ -147,6 +147,8 @@ class Comparison:
         shipped = renamed(scenario, names)
         assert scenario != shipped, names
         expected, found = (outcome("build/study_conclave", project, each) for each in (shipped, scenario))
+        if release == "0.8.0" and "unknown choice `per_key`" in found:
+            return  # That release renamed this choice of `conversations` along with the layer of the same name.
         if failures := [each for each in (expected, found) if isinstance(each, str)]:
             yield from failures
             return
