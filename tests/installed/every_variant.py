@@ -24,6 +24,7 @@ CURRENT = "current"
 SAME_FIGURES = (CURRENT, "0.10.0")
 JOBS = os.environ.get("JOBS", "1")
 SCHEDULES = 300  # The copies are not optimised, and there are many.
+LOSS = "--set=faults=[{ link: loss, probability: 20% }]"
 # For the originals without a search scenario.
 OTHER_SCENARIOS = {"gossip": "scenarios/gallery/pull.yaml", "coded": "docs/templates/starters/coded.yaml",
                    "gossipsub": "scenarios/gossipsub/tendermint.yaml"}
@@ -43,6 +44,14 @@ def outcome(program, project, scenario):
     done = subprocess.run([program, "run", "s.yaml", "--json", "--no-trace", "--out=out"], cwd=project, text=True,
                           capture_output=True)
     return json.loads(done.stdout) if done.returncode == 0 else f"exit code {done.returncode}\n{done.stderr}{done.stdout}"
+
+
+def fingerprint_with_loss(program, project, scenario):
+    """The scenarios of the searches have no faults of their own, and so reach little of a component."""
+    (project / "s.yaml").write_text(scenario)
+    done = subprocess.run([program, "run", "s.yaml", LOSS, "--json", "--no-trace", "--cause-runs=0", "--out=out"], cwd=project,
+                          text=True, capture_output=True)
+    return json.loads(done.stdout)["fingerprint"] if done.returncode in (0, 1) else done.returncode
 
 
 def judgement(report):
@@ -153,9 +162,9 @@ class Comparison:
             yield from failures
             return
         if shipped not in self.fingerprints:
-            self.fingerprints[shipped] = outcome(self.prefix / "bin/conclave", project, shipped)["fingerprint"]
-        if expected["fingerprint"] != self.fingerprints[shipped]:
-            yield "the original's fingerprint is not that of the installed program"
+            self.fingerprints[shipped] = fingerprint_with_loss(self.prefix / "bin/conclave", project, shipped)
+        if fingerprint_with_loss("build/study_conclave", project, shipped) != self.fingerprints[shipped]:
+            yield f"with {LOSS}, the original's fingerprint is not that of the installed program"
         if release in SAME_FIGURES:
             figures = found["performance"], found["sim_time_s"], found["metrics"]["messages_sent"]
             if judgement(found) != judgement(expected):
