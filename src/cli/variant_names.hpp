@@ -18,6 +18,9 @@ std::string as_type_name(std::string_view name);
 /// Whether the source defines the class of the first component that it registers. Requires that it registers one.
 bool defines_its_component(std::string_view source);
 
+/// Whether the source defines a function that the header only declares, or a member of one of the header's types.
+bool implements_header(const std::string& source, const std::string& header);
+
 class VariantNames {
  public:
   /// Collects what the sources declare. `original` is the name of their folder or file, and `name` that of the variant.
@@ -27,6 +30,8 @@ class VariantNames {
   const std::map<std::string, std::string>& components() const { return components_; }
   /// Renames types, constants, functions, components and kinds of records. Comments stay as they are.
   std::string renamed(std::string_view source) const;
+  /// The source without the member functions that it defines for classes of the library, which has them already.
+  std::string without_library_members(const std::string& source) const;
   /// Renames the components in a scenario. Quoted texts and comments stay as they are.
   std::string renamed_scenario(std::string_view scenario) const;
   /// A type that the header defines, and whose name one of the renamed types would get; empty if there is none.
