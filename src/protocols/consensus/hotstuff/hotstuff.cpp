@@ -49,6 +49,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -162,11 +163,7 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void HotStuff::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, pacemaker_.view(), std::move(reason)));
-  const Service::Admission admission = service_.admit(view, request, out);
-  if (admission == Service::Admission::forged) accusations_.report_invalid_signature(from, request, out);
-  if (admission != Service::Admission::kept) return;
+  if (!admit_request(view, from, request, pacemaker_.view(), context_, service_, accusations_, out)) return;
   if (awaited_ && awaited_->note(request->digest())) complete_awaited(view, out);
 }
 

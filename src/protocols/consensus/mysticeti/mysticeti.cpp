@@ -40,6 +40,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -95,12 +96,9 @@ void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
 }
 
 void Mysticeti::hear(const View& view, const Message& message, Outbox& out) {
-  if (const auto* request = message.body->as<ClientRequest>()) {
-    if (std::string reason = refusal(context_, *request); !reason.empty())
-      return out.emit(refused_request(*request, own_round_, std::move(reason)));
-    if (service_.admit(view, std::static_pointer_cast<const ClientRequest>(message.body), out) ==
-        Service::Admission::forged)
-      accusations_.report_invalid_signature(message.from, message.body, out);
+  if (message.body->as<ClientRequest>()) {
+    const auto request = std::static_pointer_cast<const ClientRequest>(message.body);
+    admit_request(view, message.from, request, own_round_, context_, service_, accusations_, out);
     return;
   }
   const AgentId from = message.from;

@@ -22,6 +22,7 @@
 
 #include "core/assert.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
 namespace conclave {
@@ -29,17 +30,10 @@ namespace conclave {
 // Request: the primary proposes what is new, a backup passes it on; an answer already given is given again.
 
 void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, view_, std::move(reason)));
-  switch (service_.admit(view, request, out)) {
-    case Service::Admission::forged: return accuse_sender(Offence::invalid_signature, from, {}, request, out);
-    case Service::Admission::known: return;
-    case Service::Admission::kept:
-      if (!active_ || leads(view) || from == primary()) return;
-      // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
-      if (group_.first_view_of(view.self) < view_ || pacing_.relays(view, request->bytes()))
-        out.send(primary(), request);
-  }
+  if (!admit_request(view, from, request, view_, context_, service_, accusations_, out)) return;
+  if (!active_ || leads(view) || from == primary()) return;
+  // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
+  if (group_.first_view_of(view.self) < view_ || pacing_.relays(view, request->bytes())) out.send(primary(), request);
 }
 
 /// Proposes batches as long as there is room in the pipeline and between the watermarks.

@@ -36,6 +36,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 
 namespace conclave {
@@ -113,10 +114,7 @@ void Simplex::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void Simplex::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, view_, std::move(reason)));
-  if (service_.admit(view, request, out) == Service::Admission::forged)
-    accusations_.report_invalid_signature(from, request, out);
+  admit_request(view, from, request, view_, context_, service_, accusations_, out);
 }
 
 // Views and their timer.

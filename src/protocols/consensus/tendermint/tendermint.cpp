@@ -44,6 +44,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -122,10 +123,7 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void Tendermint::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, round_, std::move(reason)));
-  if (service_.admit(view, request, out) == Service::Admission::forged)
-    accusations_.report_invalid_signature(from, request, out);
+  admit_request(view, from, request, round_, context_, service_, accusations_, out);
 }
 
 /// Votes, locks and proposals are kept; timers are set again as the rules find their conditions again.

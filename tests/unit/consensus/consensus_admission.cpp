@@ -1,0 +1,71 @@
+// The rules for requests that the Byzantine protocols share.
+
+#include <doctest/doctest.h>
+
+#include "core/component.hpp"
+#include "protocols/consensus/admission.hpp"
+
+using namespace conclave;
+
+namespace {
+
+constexpr std::uint32_t kRefusedBytes = 13;
+
+struct RefusesOneSize final : DataContext {
+  std::string refusal(const RequestFacts& request) const override {
+    return request.operation_bytes == kRefusedBytes ? "unlucky" : "";
+  }
+};
+
+/// The first of four replicas. Agents 4 and 5 are clients.
+struct AdmittingReplica {
+  AdmittingReplica() {
+    roster.add("replica", 4, "pbft");
+    roster.add("client", 2, "consensus_client");
+  }
+  View view() { return {agent(0), Time(), roster.groups()[0].agents, roster, random, crypto}; }
+  /// A request of agent 4.
+  ClientRequestPtr request(std::uint64_t number, std::uint32_t bytes = 0, std::uint32_t signer = 4) {
+    return Crypto(keys, agent(signer), {})
+        .sign(ClientRequest{.client = agent(4), .number = number, .operation = {bytes}});
+  }
+  /// Replica 2 passes the request on in view 7.
+  bool admit(const ClientRequestPtr& relayed) {
+    out.clear();
+    return admit_request(view(), agent(2), relayed, 7, context, service, accusations, out);
+  }
+  template <class Kind>
+  const Kind& only_event() const {
+    REQUIRE(out.effects().size() == 1);
+    const Kind* event = std::get<Emit>(out.effects().front()).event->template as<Kind>();
+    REQUIRE(event);
+    return *event;
+  }
+
+  Roster roster;
+  Random random{Stream(1, "admission")};
+  KeyRing keys{SignatureScheme::modelled, 1, 6};
+  Crypto crypto{keys, agent(0), {}};
+  std::shared_ptr<const DataContext> context = std::make_shared<RefusesOneSize>();
+  Service service;
+  Accusations accusations;
+  Outbox out;
+};
+
+}  // namespace
+
+TEST_CASE("a replica admits a request only if it is new, valid and signed by its client") {
+  AdmittingReplica replica;
+  const ClientRequestPtr waiting = replica.request(2);
+  CHECK(replica.admit(waiting));
+  CHECK_FALSE(replica.admit(replica.request(1)));
+  CHECK(replica.out.empty());
+
+  CHECK_FALSE(replica.admit(replica.request(3, kRefusedBytes)));
+  CHECK(replica.only_event<ProposalRefused>().reason == "unlucky");
+  CHECK(replica.only_event<ProposalRefused>().view == 7);
+
+  CHECK_FALSE(replica.admit(replica.request(3, 0, 5)));
+  CHECK(replica.only_event<Accused>().accused == agent(2));
+  CHECK(replica.service.oldest() == waiting);
+}
