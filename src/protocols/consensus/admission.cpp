@@ -17,4 +17,15 @@ bool admit_request(const View& view, AgentId from, const ClientRequestPtr& reque
   return admission == Service::Admission::kept;
 }
 
+BatchFault find_batch_fault(const View& view, const Batch& batch, const std::shared_ptr<const DataContext>& context,
+                            const Service& service, std::optional<BatchLimit> limit) {
+  using Kind = BatchFault::Kind;
+  for (const ClientRequestPtr& request : batch.requests)
+    if (!service.authentic(view, request)) return {Kind::unsigned_request, "a request that its client has not signed"};
+  if (limit && batch.requests.size() > limit->requests) return {Kind::too_many_requests, std::string(limit->reason)};
+  if (std::string reason = refusal(context, batch); !reason.empty())
+    return {Kind::refused_by_context, std::move(reason)};
+  return {};
+}
+
 }  // namespace conclave

@@ -69,3 +69,20 @@ TEST_CASE("a replica admits a request only if it is new, valid and signed by its
   CHECK(replica.only_event<Accused>().accused == agent(2));
   CHECK(replica.service.oldest() == waiting);
 }
+
+TEST_CASE("a batch is checked for signatures, then against the limit, and then by the context") {
+  using Kind = BatchFault::Kind;
+  AdmittingReplica replica;
+  const auto fault_of = [&](std::vector<ClientRequestPtr> requests, std::optional<BatchLimit> limit) {
+    return find_batch_fault(replica.view(), Batch{.requests = std::move(requests)}, replica.context, replica.service,
+                            limit);
+  };
+  const ClientRequestPtr good = replica.request(1), refused = replica.request(2, kRefusedBytes);
+  const BatchLimit two{2, "too many"};
+  CHECK(fault_of({good, good}, two).kind == Kind::none);
+  CHECK(fault_of({good, good, good}, std::nullopt).kind == Kind::none);
+  CHECK(fault_of({good, refused}, two).reason == "unlucky");
+  CHECK(fault_of({good, refused, good}, two).reason == "too many");
+  CHECK_FALSE(fault_of({good, refused, good}, two).transferable());
+  CHECK(fault_of({good, refused, replica.request(3, 0, 5)}, two).transferable());
+}

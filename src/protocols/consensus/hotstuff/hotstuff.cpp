@@ -245,16 +245,11 @@ void HotStuff::send_vote(const View& view, Outbox& out) {
 
 /// True if its requests are what replicas are willing to order, and their clients' own.
 bool HotStuff::sound(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out) {
-  const auto& requests = block->batch->requests;
-  const bool signed_all = std::all_of(requests.begin(), requests.end(), [&](const ClientRequestPtr& request) {
-    return service_.authentic(view, request);
-  });
-  std::string reason = !signed_all                    ? "a request that its client has not signed"
-                       : requests.size() > batch_max_ ? "more requests than a block may hold"
-                                                      : refusal(context_, *block->batch);
-  if (reason.empty()) return true;
-  refuse(view, *block, name, std::move(reason), out);
-  accuse(leader(view, block->view), Offence::invalid_proposal, *block, {block}, !signed_all, out);
+  const BatchLimit limit{batch_max_, "more requests than a block may hold"};
+  const BatchFault fault = find_batch_fault(view, *block->batch, context_, service_, limit);
+  if (fault.reason.empty()) return true;
+  refuse(view, *block, name, fault.reason, out);
+  accuse(leader(view, block->view), Offence::invalid_proposal, *block, {block}, fault.transferable(), out);
   return false;
 }
 

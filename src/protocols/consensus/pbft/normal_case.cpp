@@ -118,16 +118,11 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
     accuse_sender(Offence::invalid_proposal, from, proposal.pledge(), body, out);
     return refused("the batch is not the one that it names");
   }
-  for (const ClientRequestPtr& request : message.batch->requests) {
-    if (service_.authentic(view, request)) continue;
-    accuse(Offence::invalid_proposal, primary(), proposal.pledge(), {body}, true, out);
-    return refused("a request that its client has not signed");
-  }
-  if (std::string reason = refusal(context_, *message.batch); !reason.empty()) {
-    accuse(Offence::invalid_proposal, primary(), proposal.pledge(), {body}, false, out);
-    return refused(std::move(reason));
-  }
-  return true;
+  // Unlike in the other protocols, the option `batch` binds only the primary.
+  BatchFault fault = find_batch_fault(view, *message.batch, context_, service_, /*limit=*/std::nullopt);
+  if (fault.reason.empty()) return true;
+  accuse(Offence::invalid_proposal, primary(), proposal.pledge(), {body}, fault.transferable(), out);
+  return refused(std::move(fault.reason));
 }
 
 /// Stands behind a proposal of this view. The batch may be null where a new view has named what others have.

@@ -250,16 +250,12 @@ void Simplex::on_proposal(const View& view, AgentId from, const SimplexProposalP
 
 /// Why the block is invalid; empty if it is valid. All honest replicas judge alike.
 std::string Simplex::fault_of(const View& view, const SimplexBlockPtr& block, Outbox& out) {
-  const auto& requests = block->batch->requests;
-  const bool signed_all =
-      std::ranges::all_of(requests, [&](const ClientRequestPtr& request) { return service_.authentic(view, request); });
-  std::string fault = !signed_all                        ? "a request that its client has not signed"
-                      : requests.size() > options_.batch ? "more requests than a block may hold"
-                                                         : refusal(context_, *block->batch);
-  if (!fault.empty())
+  const BatchLimit limit{options_.batch, "more requests than a block may hold"};
+  const BatchFault fault = find_batch_fault(view, *block->batch, context_, service_, limit);
+  if (!fault.reason.empty())
     accusations_.accuse(leader(block->view), Offence::invalid_proposal, block->view, block->height, {block},
-                        !signed_all, out);
-  return fault;
+                        fault.transferable(), out);
+  return fault.reason;
 }
 
 void Simplex::keep_proposal(const View& view, const SimplexProposalPtr& proposal, Outbox& out) {

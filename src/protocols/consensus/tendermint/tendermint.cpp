@@ -188,18 +188,16 @@ void Tendermint::on_proposal(const View& view, AgentId from, const TendermintPro
 
 /// Why the value is not the paper's valid(v); empty if it is. All honest replicas judge alike.
 std::string Tendermint::fault_of(const View& view, const TendermintProposalPtr& proposal, Outbox& out) {
-  const auto& requests = proposal->value->batch->requests;
-  const bool signed_all = std::all_of(requests.begin(), requests.end(), [&](const ClientRequestPtr& request) {
-    return service_.authentic(view, request);
-  });
-  std::string fault = !signed_all                        ? "a request that its client has not signed"
-                      : requests.size() > options_.batch ? "more requests than a value may hold"
-                      : !is_planned(*proposal->value)    ? "a change of members that is not planned"
-                                                         : refusal(context_, *proposal->value->batch);
-  if (!fault.empty())
+  const BatchLimit limit{options_.batch, "more requests than a value may hold"};
+  const BatchFault fault = find_batch_fault(view, *proposal->value->batch, context_, service_, limit);
+  // An unplanned change is reported after a missing signature and the limit, but before a refusal by the context.
+  const bool unplanned = !is_planned(*proposal->value) &&
+                         (fault.kind == BatchFault::Kind::none || fault.kind == BatchFault::Kind::refused_by_context);
+  std::string reason = unplanned ? "a change of members that is not planned" : fault.reason;
+  if (!reason.empty())
     accuse(proposer(view, proposal->height, proposal->round), Offence::invalid_proposal, *proposal, {proposal},
-           !signed_all, out);
-  return fault;
+           fault.transferable(), out);
+  return reason;
 }
 
 void Tendermint::on_vote(const View& view, AgentId from, const TendermintVotePtr& vote, Outbox& out) {
