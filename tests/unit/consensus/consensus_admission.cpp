@@ -4,6 +4,7 @@
 
 #include "core/component.hpp"
 #include "protocols/consensus/admission.hpp"
+#include "protocols/consensus/attached_request.hpp"
 
 using namespace conclave;
 
@@ -85,4 +86,24 @@ TEST_CASE("a batch is checked for signatures, then against the limit, and then b
   CHECK(fault_of({good, refused, good}, two).reason == "too many");
   CHECK_FALSE(fault_of({good, refused, good}, two).transferable());
   CHECK(fault_of({good, refused, replica.request(3, 0, 5)}, two).transferable());
+}
+
+TEST_CASE("a waiting request is attached to a timeout if it is small, and announced ever more rarely if it is large") {
+  AdmittingReplica replica;
+  const Deployment deployment{replica.roster, replica.roster.groups()[0], agent(0)};
+  const RetransmitPacing pacing(RetransmitMode::paced, std::chrono::seconds(1), deployment, deployment.group);
+  const auto attached = [&](std::uint64_t attempt) {
+    replica.out.clear();
+    return request_to_attach(replica.view(), attempt, replica.service, pacing, replica.out);
+  };
+  const ClientRequestPtr small = replica.request(1);
+  replica.service.keep(small);
+  CHECK(attached(3) == small);
+
+  replica.service.keep(replica.request(2, 100'000));
+  CHECK_FALSE(attached(3));
+  CHECK(replica.out.empty());
+  CHECK_FALSE(attached(4));
+  REQUIRE(replica.out.effects().size() == 1);
+  CHECK(std::get<Send>(replica.out.effects().front()).body->as<RequestNotice>());
 }

@@ -90,7 +90,6 @@ class HotStuff final : public Protocol {
   void enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   void announce_view(const View& view, Outbox& out) const;
   void enter_after(const View& view, AgentId from, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
-  ClientRequestPtr request_to_attach(const View& view, Outbox& out);
   AgentId awaited_leader(const View& view) const;
   bool skip_absent_leader(const View& view, Outbox& out);
   void give_up(const View& view, Outbox& out);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/quorum.hpp"
+#include "protocols/consensus/attached_request.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 
 namespace conclave {
@@ -60,16 +61,6 @@ void HotStuff::enter_after(const View& view, AgentId from, const HotStuffTimeout
   enter(view, pacemaker_.after_timeout(after->view), after, out);
 }
 
-/// The request that goes with a timeout, or nullptr. A large one is announced instead.
-ClientRequestPtr HotStuff::request_to_attach(const View& view, Outbox& out) {
-  ClientRequestPtr request = service_.oldest();
-  timeouts_sent_++;
-  if (!request || !pacing_.repeats(timeouts_sent_, request->bytes())) return nullptr;
-  if (!is_announced(request->bytes(), pacing_)) return pacing_.relays(view, request->bytes()) ? request : nullptr;
-  out.broadcast(view.peers, RequestRelay::notice(*request));
-  return nullptr;
-}
-
 /// The leader of the current view or, after a vote in it, the next leader, who collects the votes.
 AgentId HotStuff::awaited_leader(const View& view) const {
   const std::uint64_t number = pacemaker_.view();
@@ -100,7 +91,8 @@ void HotStuff::give_up(const View& view, Outbox& out) {
     timeouts_sent_ = 0;
     voted_ = std::max(voted_, number);  // the certificate that it tells of is the highest it will have voted on
   }
-  const ClientRequestPtr request = request_to_attach(view, out);
+  timeouts_sent_++;
+  const ClientRequestPtr request = request_to_attach(view, timeouts_sent_, service_, pacing_, out);
   const RecordPtr news = share(HotStuffNewView{
       .view = number, .high = high_, .after = pacemaker_.after(), .timeout = timeout_said_, .request = request});
   again ? pacing_.broadcast_again(view, view.peers, news, stated_at_, out) : out.broadcast(view.peers, news);

@@ -125,7 +125,6 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   std::vector<RecordPtr> open_votes() const;
   std::vector<RecordPtr> latest_certificates(std::uint64_t above_finalized, std::uint64_t above_view) const;
   SimplexStatus status() const;
-  ClientRequestPtr request_to_attach(const View& view, Outbox& out) const;
   void ask_peers(const View& view, SimplexStatus status, bool again, Outbox& out);
   void ask_for_certificates(const View& view, std::uint64_t missing, Outbox& out);
   void on_status(const View& view, AgentId from, const SimplexStatus& status, Outbox& out);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/backoff.hpp"
+#include "protocols/consensus/attached_request.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 
 namespace conclave {
@@ -24,7 +25,7 @@ void Simplex::resend(const View& view, Outbox& out) {
   if (!pacing_.congested(view)) {
     for (const RecordPtr& vote : votes) pacing_.broadcast_again(view, replicas_, vote, stated_at_, out);
     SimplexStatus sent = status();
-    sent.request = request_to_attach(view, out);
+    sent.request = request_to_attach(view, resends_, service_, pacing_, out);
     ask_peers(view, std::move(sent), true, out);
     stated_at_ = view.now;
   }
@@ -66,15 +67,6 @@ SimplexStatus Simplex::status() const {
           .missing_view = has_proposal ? missing_view(*round->proposal->block) : parent_to_extend().missing_view,
           .has_proposal = has_proposal,
           .certificates = latest_certificates(0, 0)};
-}
-
-/// The leader may not know the request that this replica waits for. A large one is announced instead.
-ClientRequestPtr Simplex::request_to_attach(const View& view, Outbox& out) const {
-  ClientRequestPtr request = service_.oldest();
-  if (!request || !pacing_.repeats(resends_, request->bytes())) return nullptr;
-  if (!is_announced(request->bytes(), pacing_)) return pacing_.relays(view, request->bytes()) ? request : nullptr;
-  out.broadcast(replicas_, RequestRelay::notice(*request));
-  return nullptr;
 }
 
 AgentId Simplex::next_peer(const View& view) {
