@@ -1,6 +1,6 @@
 # A replica has a vote for every candidate.
 set(source src/protocols/consensus/raft/elections.cpp)
-replace([[question.term == term_ && (voted_for_ == kNobody || voted_for_ == from);]]
-        [[question.term == term_;]])
+replace([[ && term_.may_vote_for(from);]]
+        [[;]])
 set(scenario tests/mutants/consensus/raft_two_candidates.yaml)
 set(checker agreement)

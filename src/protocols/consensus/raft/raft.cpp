@@ -42,6 +42,7 @@
 //   reads.cpp         ReadIndex and leases: section 6.4 of the thesis
 //   storage.cpp       writes to the disk, and recovery from it
 //   reconfiguration.cpp   joint consensus, and newcomers that catch up: section 6
+//   detail/term.hpp   the term, the vote and the role, which change together
 //   timing.hpp        continuous timers, or etcd's ticks
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
@@ -87,10 +88,10 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
       });
   steps_since_heartbeat_++;
   if (is_heartbeat_overdue(view)) on_heartbeat(view, out);
-  if (role_ == Role::leader) note_work(view, input, log_.last_index() - last_index, executed_ - executed);
+  if (term_.leads()) note_work(view, input, log_.last_index() - last_index, executed_ - executed);
   if (is_too_slow(view)) {
-    out.emit(PhaseTimedOut{.phase = "heartbeat", .view = term_});
-    follow(view, term_, out);
+    out.emit(PhaseTimedOut{.phase = "heartbeat", .view = term_.number()});
+    follow(view, term_.number(), out);
   }
   if (plan_) advance_plan(view, out);
   // Only committed entries are executed, and only executed entries are discarded.
@@ -128,8 +129,8 @@ void Raft::on_message(const View& view, const Message& message, Outbox& out) {
 // Term, vote and log were on disk, and so was the state: what is lost is who leads and what was known of others.
 
 void Raft::on_restart(const View& view, Outbox& out) {
-  role_ = Role::follower;
-  leader_ = kNobody;
+  term_.step_down();
+  term_.forget_leader();
   heard_leader_.reset();
   transfers_.clear();
   incoming_bytes_ = 0;
@@ -157,17 +158,15 @@ void Raft::await_first_election(const View& view, Outbox& out) {
 
 /// Somebody is in a later term, or leads this one.
 void Raft::follow(const View& view, std::uint64_t term, Outbox& out) {
-  const bool led = role_ == Role::leader;
-  role_ = Role::follower;
-  if (term > term_) {
-    term_ = term;
-    voted_for_ = leader_ = kNobody;
+  const bool led = term_.leads();
+  term_.step_down();
+  if (term > term_.number()) {
+    term_.advance(term);
     store_term(view, out);
-    out.emit(ViewEntered{.view = term_});
+    out.emit(ViewEntered{.view = term_.number()});
   }
   if (!led) return;
   transfers_.clear();
-  leader_ = kNobody;
   out.cancel_timer(kHeartbeat);
   await_leader(view, out);
 }

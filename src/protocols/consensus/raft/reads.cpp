@@ -30,8 +30,8 @@ constexpr std::size_t kChecksKeptMax = 1024;
 
 void Raft::on_read(const View& view, const ClientQueryPtr& query, Outbox& out) {
   if (options_.reads.value_or(RaftReads::log) == RaftReads::log) return;
-  if (role_ != Role::leader && leader_ != kNobody) {
-    if (relays(view, query->operation.bytes + kRequestOverheadBytes)) out.send(leader_, query);
+  if (!term_.leads() && term_.leader() != kNobody) {
+    if (relays(view, query->operation.bytes + kRequestOverheadBytes)) out.send(term_.leader(), query);
     return;
   }
   // A retry adds nothing: a check that began after the first copy arrived also began after the client issued the read.
@@ -39,10 +39,10 @@ void Raft::on_read(const View& view, const ClientQueryPtr& query, Outbox& out) {
   if (const auto known = open_reads_.find(session);
       known != open_reads_.end() && known->second->number >= query->number)
     return;
-  if (role_ == Role::leader && !view.crypto.verify(*query, query->client)) return;
-  if (role_ == Role::leader && lease_holds(view) && knows_commit_index()) return serve(view, *query, "lease", out);
+  if (term_.leads() && !view.crypto.verify(*query, query->client)) return;
+  if (term_.leads() && lease_holds(view) && knows_commit_index()) return serve(view, *query, "lease", out);
   open_reads_[session] = query;
-  if (role_ != Role::leader) return;
+  if (!term_.leads()) return;
   read_queue_.push_back({query, confirmed_check_ + checks_.size() + 1});
   if (checks_.size() < kChecksInFlightMax) check_leadership(view, out);
 }
@@ -53,7 +53,7 @@ bool Raft::lease_holds(const View& view) const {
 
 /// Until then the commit index can be behind that of an earlier leader.
 bool Raft::knows_commit_index() const {
-  return log_.term_at(commit_) == term_;
+  return log_.term_at(commit_) == term_.number();
 }
 
 /// Handles again the reads that this replica kept while it knew no leader, or had not answered when it lost its term.
@@ -79,21 +79,22 @@ void Raft::check_leadership(const View& view, Outbox& out) {
   if (checks_.size() < kChecksKeptMax) checks_.push_back({.sent = view.now});
   const std::uint64_t number = confirmed_check_ + checks_.size();
   if (n_ > 1)
-    send_to_members(view, configured_.stage, configured_.stage, share(RaftLeaderCheck{.term = term_, .number = number}),
-                    out);
+    send_to_members(view, configured_.stage, configured_.stage,
+                    share(RaftLeaderCheck{.term = term_.number(), .number = number}), out);
   note_check(view, view.self, number, out);
 }
 
 /// The reply says only that this replica has not left the term, which depends on no write.
 void Raft::on_leader_check(const View& view, AgentId from, const RaftLeaderCheck& check, Outbox& out) {
-  if (check.term >= term_) hear_leader(view, from, check.term, out);
-  const std::uint64_t number = check.term == term_ ? check.number : 0;
-  Disk(view, out).send_unheld(Recipients::one(from), share(RaftLeaderCheckReply{.term = term_, .number = number}));
+  if (check.term >= term_.number()) hear_leader(view, from, check.term, out);
+  const std::uint64_t number = check.term == term_.number() ? check.number : 0;
+  Disk(view, out).send_unheld(Recipients::one(from),
+                              share(RaftLeaderCheckReply{.term = term_.number(), .number = number}));
 }
 
 void Raft::on_leader_check_reply(const View& view, AgentId from, const RaftLeaderCheckReply& reply, Outbox& out) {
-  if (reply.term > term_) return follow(view, reply.term, out);
-  if (role_ != Role::leader || reply.term < term_ || reply.number > confirmed_check_ + checks_.size()) return;
+  if (reply.term > term_.number()) return follow(view, reply.term, out);
+  if (!term_.leads() || reply.term < term_.number() || reply.number > confirmed_check_ + checks_.size()) return;
   note_check(view, from, reply.number, out);
   const bool unchecked = !read_queue_.empty() && read_queue_.back().check > confirmed_check_ + checks_.size();
   if (unchecked && checks_.size() < kChecksInFlightMax) check_leadership(view, out);
@@ -124,7 +125,7 @@ void Raft::serve_confirmed(const View& view, Outbox& out) {
 void Raft::serve(const View& view, const ClientQuery& query, std::string_view basis, Outbox& out) const {
   out.emit(ReadServed{.client = query.client,
                       .request = ClientSession::plain(query.number) & ~kUnorderedReadBit,
-                      .view = term_,
+                      .view = term_.number(),
                       .sequence = executed_,
                       .basis = std::string(basis)});
   out.send(query.client,

@@ -89,7 +89,7 @@ bool Raft::reject_removed(const View& view, AgentId candidate, const RaftRequest
 void Raft::on_removed(const View& view, const RaftRemoved& removed, Outbox& out) {
   if (!plan_ || removed.stage < configured_.stage) return;
   removed_in_ = std::max(removed_in_.value_or(0), removed.stage);
-  follow(view, term_, out);
+  follow(view, term_.number(), out);
 }
 
 // The leader.
@@ -111,7 +111,7 @@ void Raft::await_change(const View& view, Outbox& out) const {
 
 /// Runs after each input.
 void Raft::advance_plan(const View& view, Outbox& out) {
-  while (role_ == Role::leader && configured_.index <= commit_ && knows_commit_index()) {
+  while (term_.leads() && configured_.index <= commit_ && knows_commit_index()) {
     const PlanStage stage = configured_.stage;
     if (served_stage_ < stage) {
       finish_change(view, out);
@@ -155,7 +155,7 @@ bool Raft::newcomers_caught_up(const View& view) {
 
 void Raft::append_stage(const View& view, PlanStage stage, Outbox& out) {
   CONCLAVE_ASSERT(configured_.stage < stage && stage <= plan_->last_stage());
-  propose(view, {.term = term_, .stage = stage}, out);
+  propose(view, {.term = term_.number(), .stage = stage}, out);
   replicate(view, false, out);
 }
 
@@ -166,7 +166,7 @@ void Raft::finish_change(const View& view, Outbox& out) {
   replicate(view, true, out);
   served_stage_ = configured_.stage;
   std::erase_if(transfers_, [this](const auto& transfer) { return !replicates_to(transfer.first); });
-  if (!plan_->is_member(view.peers.rank(view.self), configured_.stage)) follow(view, term_, out);
+  if (!plan_->is_member(view.peers.rank(view.self), configured_.stage)) follow(view, term_.number(), out);
 }
 
 }  // namespace conclave

@@ -16,6 +16,7 @@
 #include "core/member_plan.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
+#include "protocols/consensus/raft/detail/term.hpp"
 #include "protocols/consensus/raft/follower.hpp"
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/consensus/raft/messages.hpp"
@@ -90,7 +91,7 @@ class Raft final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum class Role { follower, pre_candidate, candidate, leader };
+  using Role = RaftTerm::Role;
 
   /// The last request of a client's session that was executed, and what it gave.
   struct Answered {
@@ -146,7 +147,7 @@ class Raft final : public Protocol {
   void elect_first_leader(const View& view, Outbox& out);
   void on_election_timeout(const View& view, Outbox& out);
   void campaign(const View& view, Role as, Outbox& out);
-  void vote_for(const View& view, AgentId candidate, Outbox& out);
+  void store_vote(const View& view, Outbox& out) const;
   void announce_vote(const View& view, Outbox& out) const;
   void on_request_vote(const View& view, AgentId from, const RaftRequestVote& question, Outbox& out);
   bool hears_leader(const View& view) const;
@@ -258,8 +259,7 @@ class Raft final : public Protocol {
   RelayBudget relay_budget_;
 
   // Kept over a restart, or rebuilt from the disk.
-  std::uint64_t term_ = 0;
-  AgentId voted_for_ = kNobody;  ///< in this term
+  RaftTerm term_;  ///< A restart keeps its number and its vote, but not the role or the leader.
   RaftLog log_;
   std::uint64_t commit_ = 0;    ///< no entry up to here can change any more
   std::uint64_t executed_ = 0;  ///< every entry up to here has been executed
@@ -267,8 +267,6 @@ class Raft final : public Protocol {
   std::map<ClientSession, Answered> answered_;
 
   // In memory.
-  Role role_ = Role::follower;
-  AgentId leader_ = kNobody;  ///< of this term, as far as known
   std::optional<Time> heard_leader_;
   Time heartbeat_due_{};                               ///< a leader's
   std::uint64_t steps_since_heartbeat_ = 0;            ///< a leader's

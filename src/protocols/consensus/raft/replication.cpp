@@ -14,8 +14,8 @@ namespace conclave {
 // Leading, section 5.3.
 
 void Raft::on_request(const View& view, const ClientRequestPtr& request, Outbox& out) {
-  if (role_ != Role::leader) {
-    leader_ == kNobody ? void(waiting_[request->session()] = request) : forward(view, request, out);
+  if (!term_.leads()) {
+    term_.leader() == kNobody ? void(waiting_[request->session()] = request) : forward(view, request, out);
     return;
   }
   append(view, request, out);
@@ -32,7 +32,7 @@ bool Raft::relays(const View& view, std::uint64_t bytes) {
 }
 
 void Raft::forward(const View& view, const ClientRequestPtr& request, Outbox& out) {
-  if (relays(view, request->bytes())) out.send(leader_, request);
+  if (relays(view, request->bytes())) out.send(term_.leader(), request);
 }
 
 /// Gives a request the next place in the log, unless it has one. No request is a no-op.
@@ -45,15 +45,15 @@ void Raft::append(const View& view, const ClientRequestPtr& request, Outbox& out
     if (request->number <= std::max(executed, appended)) return;
     appended = request->number;
   }
-  propose(view, {.term = term_, .request = request}, out);
+  propose(view, {.term = term_.number(), .request = request}, out);
 }
 
 void Raft::propose(const View& view, const RaftEntry& entry, Outbox& out) {
   // Log Matching: only the leader of a term creates entries of that term.
-  CONCLAVE_ASSERT(role_ == Role::leader && entry.term == term_);
+  CONCLAVE_ASSERT(term_.leads() && entry.term == term_.number());
   const std::uint64_t index = log_.append(entry);
   configure(out);
-  out.emit(Proposed{.view = term_, .sequence = index, .digest = log_.at(index).digest});
+  out.emit(Proposed{.view = term_.number(), .sequence = index, .digest = log_.at(index).digest});
   accepted(view, index, out);
   if (options_.leader_sync == RaftLeaderSync::before_send) make_durable(view, out);
   if (!await_sync(view, {.name = kEntrySynced, .id = index}, out)) note_holder(view, view.self, index, out);
@@ -89,14 +89,14 @@ void Raft::note_work(const View& view, const Input& input, std::uint64_t appende
 /// The replies to such heartbeats may take at most half of the steps.
 bool Raft::is_heartbeat_overdue(const View& view) const {
   const Duration delay = view.now - heartbeat_due_;
-  return role_ == Role::leader && pacing_.paced() && delay > backlog_limit() &&
+  return term_.leads() && pacing_.paced() && delay > backlog_limit() &&
          delay <= work_since_due_ + work_since_due_ / 4 && steps_since_heartbeat_ >= 2 * followers_.size();
 }
 
 /// Silence counts from the latest heartbeat at most, so that none from before the election does.
 void Raft::note_append(const View& view) {
   const Time before = std::max(std::exchange(appended_at_, view.now), heartbeat_due_ - options_.heartbeat);
-  if (view.now - before > options_.election_timeout + options_.election_spread) silent_term_ = term_;
+  if (view.now - before > options_.election_timeout + options_.election_spread) silent_term_ = term_.number();
 }
 
 /// Under load the appends of a slow leader satisfy its followers, however long its queue grows. So it steps down if its
@@ -104,9 +104,9 @@ void Raft::note_append(const View& view) {
 /// After a long silence it need not, because they have begun an election.
 bool Raft::is_too_slow(const View& view) const {
   constexpr std::uint64_t kTimeoutsMax = 3;  // A shorter queue is not worth an election.
-  if (role_ != Role::leader || !pacing_.paced() || view.now <= heartbeat_due_) return false;
+  if (!term_.leads() || !pacing_.paced() || view.now <= heartbeat_due_) return false;
   const Duration timeout = options_.election_timeout + options_.election_spread;
-  if (silent_term_ == term_ || view.now - appended_at_ > timeout) return false;
+  if (silent_term_ == term_.number() || view.now - appended_at_ > timeout) return false;
   const Duration work = work_since_due_ + repeated(costs_.sign + costs_.verify, layers_ * steps_since_heartbeat_);
   if (view.now - heartbeat_due_ <= repeated(work, 2) + repeated(timeout, kTimeoutsMax)) return false;
   VoteSet answering;
@@ -179,7 +179,7 @@ std::uint32_t Raft::entries_for(const RaftFollower& follower, bool congested) co
 }
 
 RecordPtr Raft::append_from(std::uint64_t next, std::uint32_t count) const {
-  return share(RaftAppendEntries{.term = term_,
+  return share(RaftAppendEntries{.term = term_.number(),
                                  .previous_index = next - 1,
                                  .previous_term = log_.term_at(next - 1),
                                  .commit = commit_,
@@ -187,9 +187,9 @@ RecordPtr Raft::append_from(std::uint64_t next, std::uint32_t count) const {
 }
 
 void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntriesReply& reply, Outbox& out) {
-  if (role_ == Role::leader && !replicates_to(view.peers.rank(from))) return;
-  if (reply.term > term_) return follow(view, reply.term, out);
-  if (role_ != Role::leader || reply.term < term_) return;
+  if (term_.leads() && !replicates_to(view.peers.rank(from))) return;
+  if (reply.term > term_.number()) return follow(view, reply.term, out);
+  if (!term_.leads() || reply.term < term_.number()) return;
   if (reply.match > log_.last_index()) return;  // nobody has more of this log than there is: bits were flipped
   RaftFollower& follower = followers_[view.peers.rank(from)];
   follower.heard = view.now;
@@ -217,8 +217,8 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
 // Following: the entries that come are the log, whatever stood there before.
 
 void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out) {
-  RaftAppendEntriesReply reply{.term = std::max(term_, append.term), .previous_index = append.previous_index};
-  if (append.term < term_) return out.send(from, share(std::move(reply)));
+  RaftAppendEntriesReply reply{.term = std::max(term_.number(), append.term), .previous_index = append.previous_index};
+  if (append.term < term_.number()) return out.send(from, share(std::move(reply)));
   hear_leader(view, from, append.term, out);
   report_snapshot_write(view, from, out);
   reply.success = log_.holds(append.previous_index, append.previous_term);
@@ -240,12 +240,12 @@ void Raft::hear_leader(const View& view, AgentId leader, std::uint64_t term, Out
   follow(view, term, out);
   heard_leader_ = view.now;
   await_leader(view, out);
-  if (leader_ != leader) meet_leader(view, leader, out);
+  if (term_.leader() != leader) meet_leader(view, leader, out);
 }
 
 void Raft::meet_leader(const View& view, AgentId leader, Outbox& out) {
-  leader_ = leader;
-  out.emit(ViewEntered{.view = term_, .leader = leader});
+  term_.note_leader(leader);
+  out.emit(ViewEntered{.view = term_.number(), .leader = leader});
   for (const auto& [session, request] : std::exchange(waiting_, {})) forward(view, request, out);
   resume_reads(view, out);
 }
@@ -254,7 +254,7 @@ void Raft::meet_leader(const View& view, AgentId leader, Outbox& out) {
 /// too: the message may be old.
 std::uint64_t Raft::take_over(const View& view, const RaftAppendEntries& append, Outbox& out) {
   // Leader Append-Only: a leader never overwrites its own log.
-  CONCLAVE_ASSERT(role_ == Role::follower && append.term == term_);
+  CONCLAVE_ASSERT(term_.role() == Role::follower && append.term == term_.number());
   std::uint64_t index = append.previous_index;
   for (const RaftEntry& entry : append.entries) {
     index++;
@@ -279,7 +279,7 @@ void Raft::note_holder(const View& view, AgentId holder, std::uint64_t match, Ou
   for (std::uint64_t index = std::max(commit_, known) + 1; index <= match; index++) {
     VoteSet& holders = holders_[index];
     holders.add(rank, n_);
-    if (is_quorum(holders) && log_.term_at(index) == term_) committed = index;
+    if (is_quorum(holders) && log_.term_at(index) == term_.number()) committed = index;
   }
   if (committed == commit_) return;
   for (std::uint64_t index = commit_ + 1; index <= committed; index++) certify(view, index, out);
@@ -322,13 +322,13 @@ void Raft::execute(const View& view, const RaftLog::Slot& slot, Outbox& out) {
                     .request_digest = slot.digest,
                     .result = state_});
   if (request.subject) out.emit(MessageRecorded{.sender = request.client, .message = *request.subject});
-  if (role_ == Role::leader) reply(view, request, out);
+  if (term_.leads()) reply(view, request, out);
 }
 
 /// Modulo n this is the leader's rank, counted from `first_leader`, and later terms have higher numbers: clients need
 /// to know no more.
 std::uint64_t Raft::numbered_view(const View& view) const {
-  return term_ * n_ + (view.peers.rank(view.self) + n_ - options_.first_leader.value_or(0)) % n_;
+  return term_.number() * n_ + (view.peers.rank(view.self) + n_ - options_.first_leader.value_or(0)) % n_;
 }
 
 /// Requires that the request is the last of its session that was executed.

@@ -89,7 +89,7 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
   const std::uint64_t left = options_.state.bytes - transfer.acknowledged;
   const std::uint64_t most = options_.batch_bytes ? std::min(options_.batch_bytes->bytes, left) * (n_ - 1) : left;
   const std::uint64_t bytes = std::min(left, std::max(most, kChunkBytesMin));
-  out.send(to, share(RaftInstallSnapshot{.term = term_,
+  out.send(to, share(RaftInstallSnapshot{.term = term_.number(),
                                          .last_index = transfer.index,
                                          .last_term = transfer.term,
                                          .offset = transfer.acknowledged,
@@ -100,8 +100,8 @@ void Raft::send_chunk(const View& view, AgentId to, Transfer& transfer, Outbox& 
 }
 
 void Raft::on_snapshot_reply(const View& view, AgentId from, const RaftInstallSnapshotReply& reply, Outbox& out) {
-  if (reply.term > term_) return follow(view, reply.term, out);
-  if (role_ != Role::leader || reply.term < term_) return;
+  if (reply.term > term_.number()) return follow(view, reply.term, out);
+  if (!term_.leads() || reply.term < term_.number()) return;
   const auto known = transfers_.find(view.peers.rank(from));
   // A follower with a disk can still be writing the snapshot of an earlier leader.
   if (known != transfers_.end() || view.disk) followers_[view.peers.rank(from)].heard = view.now;
@@ -117,7 +117,7 @@ void Raft::on_snapshot_reply(const View& view, AgentId from, const RaftInstallSn
 // The follower.
 
 void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot& snapshot, Outbox& out) {
-  if (snapshot.term < term_) return out.send(from, share(RaftInstallSnapshotReply{.term = term_}));
+  if (snapshot.term < term_.number()) return out.send(from, share(RaftInstallSnapshotReply{.term = term_.number()}));
   hear_leader(view, from, snapshot.term, out);
   const std::uint64_t index = snapshot.last_index;
   if (index > commit_ && !log_.holds(index, snapshot.last_term)) {
@@ -126,8 +126,8 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
     const bool next = snapshot.offset == incoming_bytes_;
     if (!next || !snapshot.state) {
       if (next) incoming_bytes_ += snapshot.chunk.bytes;
-      return out.send(from,
-                      share(RaftInstallSnapshotReply{.term = term_, .last_index = index, .received = incoming_bytes_}));
+      return out.send(from, share(RaftInstallSnapshotReply{
+                                .term = term_.number(), .last_index = index, .received = incoming_bytes_}));
     }
     install(index, snapshot.last_term, *snapshot.state, snapshot.stage, out);
     store_snapshot(view, options_.state, out);
@@ -136,8 +136,8 @@ void Raft::on_snapshot(const View& view, AgentId from, const RaftInstallSnapshot
   commit_ = std::max(commit_, index);
   execute_committed(view, out);
   make_durable(view, out);
-  out.send(from,
-           share(RaftAppendEntriesReply{.term = term_, .success = true, .previous_index = index, .match = index}));
+  out.send(from, share(RaftAppendEntriesReply{
+                     .term = term_.number(), .success = true, .previous_index = index, .match = index}));
 }
 
 /// The log does not hold the snapshot's last entry, so none of its later entries can be committed.

@@ -22,7 +22,7 @@
 namespace conclave {
 
 void Raft::store_term(const View& view, Outbox& out) const {
-  if (view.disk) Disk(view, out).write(RaftStoredTerm{.term = term_, .voted_for = voted_for_});
+  if (view.disk) Disk(view, out).write(RaftStoredTerm{.term = term_.number(), .voted_for = term_.voted_for()});
 }
 
 void Raft::store_entry(const View& view, std::uint64_t index, Outbox& out) const {
@@ -39,7 +39,7 @@ void Raft::store_snapshot(const View& view, ByteCount application_state, Outbox&
                                .state = service_state(),
                                .application_state = {static_cast<std::uint32_t>(application_state.bytes)},
                                .stage = snapshot_stage(executed_)}),
-      share(RaftStoredTerm{.term = term_, .voted_for = voted_for_})};
+      share(RaftStoredTerm{.term = term_.number(), .voted_for = term_.voted_for()})};
   for (std::uint64_t index = executed_ + 1; index <= log_.last_index(); index++)
     records.push_back(share(RaftStoredEntry{.index = index, .entry = log_.at(index).entry}));
   Disk(view, out).compact(std::move(records));
@@ -55,7 +55,8 @@ void Raft::await_snapshot_sync(const View& view, Outbox& out) {
 /// would consider the follower down: it would discard the entries after the snapshot, or fail its CheckQuorum.
 void Raft::report_snapshot_write(const View& view, AgentId leader, Outbox& out) const {
   if (!unsynced_snapshot_) return;
-  RaftInstallSnapshotReply reply{.term = term_, .last_index = *unsynced_snapshot_, .received = options_.state.bytes};
+  RaftInstallSnapshotReply reply{
+      .term = term_.number(), .last_index = *unsynced_snapshot_, .received = options_.state.bytes};
   Disk(view, out).send_unheld(Recipients::one(leader), share(std::move(reply)));
 }
 
@@ -79,8 +80,9 @@ bool Raft::await_sync(const View& view, WorkKey key, Outbox& out) const {
 /// Syncs finish in order, and a replica leads only after the sync of its own vote. So a sync of entries that ends at a
 /// leader is one of its current term.
 void Raft::on_synced(const View& view, WorkKey key, Outbox& out) {
-  if (key.name == kVoteSynced && role_ == Role::candidate && key.id == term_) count_vote(view, view.self, out);
-  if (key.name == kEntrySynced && role_ == Role::leader) note_holder(view, view.self, key.id, out);
+  if (key.name == kVoteSynced && term_.role() == Role::candidate && key.id == term_.number())
+    count_vote(view, view.self, out);
+  if (key.name == kEntrySynced && term_.leads()) note_holder(view, view.self, key.id, out);
   if (key.name == kSnapshotSynced && unsynced_snapshot_ == key.id) unsynced_snapshot_.reset();
 }
 
@@ -98,8 +100,7 @@ void Raft::recover(const View& view, Outbox& out) {
       log_.truncate(stored->index);
       log_.append(stored->entry);
     } else if (const auto* term = record->as<RaftStoredTerm>()) {
-      term_ = term->term;
-      voted_for_ = term->voted_for;
+      term_.restore(term->term, term->voted_for);
     } else if (const auto* snapshot = record->as<RaftStoredSnapshot>(); snapshot && snapshot->last_index > 0) {
       install(snapshot->last_index, snapshot->last_term, *snapshot->state, snapshot->stage, out);
       commit_ = executed_;
@@ -110,7 +111,7 @@ void Raft::recover(const View& view, Outbox& out) {
   out.emit(LogRecovered{.sequence = log_.last_index()});
   // After a process kill the last records can be in the page cache only, and a vote among them was never announced.
   make_durable(view, out);
-  if (voted_for_ != kNobody) announce_vote(view, out);
+  if (term_.voted_for() != kNobody) announce_vote(view, out);
 }
 
 }  // namespace conclave
