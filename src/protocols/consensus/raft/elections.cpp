@@ -123,7 +123,7 @@ void Raft::lead(const View& view, Outbox& out) {
   out.cancel_timer(kElection);
   if (options_.check_quorum) out.set_timer(kElection, options_.election_timeout);
   await_heartbeat(view, out);
-  read_queue_.clear();
+  reads_.begin_term(view.now);
   served_stage_ = needed_stage();
   await_change(view, out);
   append(view, nullptr, out);

@@ -26,7 +26,7 @@ struct RaftFollower {
   bool answered = true;                  ///< the last probe
   Time heard{};                          ///< when it last answered
   Time succeeded{};                      ///< when it last accepted a message
-  std::uint64_t check = 0;               ///< the latest leader check that it has acknowledged
+  std::uint64_t check = 0;               ///< Unused: RaftReadIndex counts who has acknowledged a leader check.
   std::vector<std::uint64_t> appends{};  ///< the first entry of each unacknowledged message, while streaming
 
   bool full(std::uint32_t window) const { return !probing && next > match + window; }

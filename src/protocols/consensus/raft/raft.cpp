@@ -43,6 +43,7 @@
 //   storage.cpp       writes to the disk, and recovery from it
 //   reconfiguration.cpp   joint consensus, and newcomers that catch up: section 6
 //   detail/term.hpp   the term, the vote and the role, which change together
+//   detail/read_index.hpp   unanswered reads, and the leader checks that confirm them
 //   timing.hpp        continuous timers, or etcd's ticks
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
@@ -61,12 +62,12 @@ Raft::Raft(const Options& options, const Deployment& deployment)
       n_(deployment.group.agents.count),
       majority_(crash_quorum(n_)),
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
-      lease_(options.lease.value_or(options.safe_lease(options.max_drift.share().value()))),
       first_incarnation_(deployment.instance == 0),
       costs_(deployment.estimate.of(deployment.group.agents)),
       layers_(stack_layers(deployment.estimate, deployment.group).size()),
       timing_(options.tick),
-      relay_budget_(options.retransmit, backlog_limit(), deployment) {}
+      relay_budget_(options.retransmit, backlog_limit(), deployment),
+      reads_(n_, options.lease.value_or(options.safe_lease(options.max_drift.share().value()))) {}
 
 void Raft::step(const View& view, const Input& input, Outbox& out) {
   if (view.disk && !std::holds_alternative<Start>(input)) compact_disk(view, out);

@@ -10,23 +10,13 @@
 // So no other leader exists for that long after the check was *sent*, less the drift between the clocks. The leader
 // renews the lease at each heartbeat and tests it at each read. Without a valid lease it falls back to ReadIndex.
 
-#include <algorithm>
-#include <utility>
+#include <string>
 
 #include "core/disk.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
-
-namespace {
-
-/// With this many checks unconfirmed, further reads share the check that follows the next confirmation or heartbeat.
-constexpr std::size_t kChecksInFlightMax = 8;
-/// With this many checks unconfirmed, heartbeats repeat the latest one.
-constexpr std::size_t kChecksKeptMax = 1024;
-
-}  // namespace
 
 void Raft::on_read(const View& view, const ClientQueryPtr& query, Outbox& out) {
   if (options_.reads.value_or(RaftReads::log) == RaftReads::log) return;
@@ -35,20 +25,16 @@ void Raft::on_read(const View& view, const ClientQueryPtr& query, Outbox& out) {
     return;
   }
   // A retry adds nothing: a check that began after the first copy arrived also began after the client issued the read.
-  const ClientSession session = ClientSession::of(query->client, query->number);
-  if (const auto known = open_reads_.find(session);
-      known != open_reads_.end() && known->second->number >= query->number)
-    return;
+  if (reads_.is_open(*query)) return;
   if (term_.leads() && !view.crypto.verify(*query, query->client)) return;
   if (term_.leads() && lease_holds(view) && knows_commit_index()) return serve(view, *query, "lease", out);
-  open_reads_[session] = query;
-  if (!term_.leads()) return;
-  read_queue_.push_back({query, confirmed_check_ + checks_.size() + 1});
-  if (checks_.size() < kChecksInFlightMax) check_leadership(view, out);
+  if (!term_.leads()) return reads_.keep(query);
+  reads_.enqueue(query);
+  if (reads_.wants_check()) check_leadership(view, out);
 }
 
 bool Raft::lease_holds(const View& view) const {
-  return options_.reads == RaftReads::lease && view.now < lease_until_;
+  return options_.reads == RaftReads::lease && reads_.lease_holds(view.now);
 }
 
 /// Until then the commit index can be behind that of an earlier leader.
@@ -58,26 +44,20 @@ bool Raft::knows_commit_index() const {
 
 /// Handles again the reads that this replica kept while it knew no leader, or had not answered when it lost its term.
 void Raft::resume_reads(const View& view, Outbox& out) {
-  read_queue_.clear();
-  for (const auto& [session, query] : std::exchange(open_reads_, {})) on_read(view, query, out);
+  for (const auto& [session, query] : reads_.take_open_reads()) on_read(view, query, out);
 }
 
 void Raft::begin_reads(const View& view, Outbox& out) {
-  checks_.clear();
-  confirmed_check_ = 0;
-  lease_until_ = view.now;
   resume_reads(view, out);
-  if (checks_.empty()) renew_leadership(view, out);
+  if (!reads_.has_check_in_flight()) renew_leadership(view, out);
 }
 
 void Raft::renew_leadership(const View& view, Outbox& out) {
-  const bool awaited = !read_queue_.empty() && read_queue_.back().check > confirmed_check_;
-  if (awaited || options_.reads == RaftReads::lease) check_leadership(view, out);
+  if (reads_.has_unconfirmed_read() || options_.reads == RaftReads::lease) check_leadership(view, out);
 }
 
 void Raft::check_leadership(const View& view, Outbox& out) {
-  if (checks_.size() < kChecksKeptMax) checks_.push_back({.sent = view.now});
-  const std::uint64_t number = confirmed_check_ + checks_.size();
+  const std::uint64_t number = reads_.begin_check(view.now);
   if (n_ > 1)
     send_to_members(view, configured_.stage, configured_.stage,
                     share(RaftLeaderCheck{.term = term_.number(), .number = number}), out);
@@ -94,32 +74,19 @@ void Raft::on_leader_check(const View& view, AgentId from, const RaftLeaderCheck
 
 void Raft::on_leader_check_reply(const View& view, AgentId from, const RaftLeaderCheckReply& reply, Outbox& out) {
   if (reply.term > term_.number()) return follow(view, reply.term, out);
-  if (!term_.leads() || reply.term < term_.number() || reply.number > confirmed_check_ + checks_.size()) return;
+  if (!term_.leads() || reply.term < term_.number() || reply.number > reads_.latest_check()) return;
   note_check(view, from, reply.number, out);
-  const bool unchecked = !read_queue_.empty() && read_queue_.back().check > confirmed_check_ + checks_.size();
-  if (unchecked && checks_.size() < kChecksInFlightMax) check_leadership(view, out);
+  if (reads_.wants_check()) check_leadership(view, out);
 }
 
-/// `replica` has acknowledged this check, which stands for all earlier ones too.
 void Raft::note_check(const View& view, AgentId replica, std::uint64_t number, Outbox& out) {
-  std::uint64_t& acknowledged = followers_[view.peers.rank(replica)].check;
-  for (acknowledged = std::max(acknowledged, confirmed_check_); acknowledged < number; acknowledged++)
-    checks_[acknowledged - confirmed_check_].acknowledged.add(view.peers.rank(replica), n_);
-  for (; !checks_.empty() && is_quorum(checks_.front().acknowledged); confirmed_check_++) {
-    lease_until_ = checks_.front().sent + lease_;
-    checks_.pop_front();
-  }
+  reads_.acknowledge(view.peers.rank(replica), number, [this](const VoteSet& voters) { return is_quorum(voters); });
   serve_confirmed(view, out);
 }
 
 void Raft::serve_confirmed(const View& view, Outbox& out) {
-  while (!read_queue_.empty() && read_queue_.front().check <= confirmed_check_ && knows_commit_index()) {
-    const ClientQueryPtr query = std::move(read_queue_.front().query);
-    read_queue_.pop_front();
-    const auto open = open_reads_.find(ClientSession::of(query->client, query->number));
-    if (open != open_reads_.end() && open->second == query) open_reads_.erase(open);
-    serve(view, *query, "read_index", out);
-  }
+  while (reads_.has_confirmed_read() && knows_commit_index())
+    serve(view, *reads_.take_confirmed_read(), "read_index", out);
 }
 
 void Raft::serve(const View& view, const ClientQuery& query, std::string_view basis, Outbox& out) const {

@@ -16,6 +16,7 @@
 #include "core/member_plan.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
+#include "protocols/consensus/raft/detail/read_index.hpp"
 #include "protocols/consensus/raft/detail/term.hpp"
 #include "protocols/consensus/raft/follower.hpp"
 #include "protocols/consensus/raft/log.hpp"
@@ -111,15 +112,6 @@ class Raft final : public Protocol {
 
   using ClientQueryPtr = std::shared_ptr<const ClientQuery>;
 
-  /// A leader check that no majority has acknowledged yet.
-  struct LeaderCheck {
-    Time sent{};
-    VoteSet acknowledged{};
-  };
-  struct QueuedRead {
-    ClientQueryPtr query;
-    std::uint64_t check = 0;  ///< the first one that is sent after the read arrived
-  };
   /// Newcomers receive the entries that the leader had when the round began.
   struct CatchUpRound {
     Time began{};
@@ -251,7 +243,6 @@ class Raft final : public Protocol {
   const std::uint32_t n_;
   const std::uint32_t majority_;
   const RetransmitPacing pacing_;
-  const Duration lease_;
   const bool first_incarnation_;
   const AgentsEstimate costs_;  ///< The processing costs of a replica without faults.
   const std::uint64_t layers_;
@@ -284,12 +275,7 @@ class Raft final : public Protocol {
   std::uint64_t incoming_bytes_ = 0;
   std::optional<std::uint64_t> unsynced_snapshot_;  ///< last index of an installed snapshot that is being written
 
-  // Reads. All but the first are a leader's.
-  std::map<ClientSession, ClientQueryPtr> open_reads_;  ///< the latest unanswered read of each
-  std::deque<QueuedRead> read_queue_;                   ///< in the order of arrival
-  std::uint64_t confirmed_check_ = 0;                   ///< the latest that a majority has acknowledged
-  std::deque<LeaderCheck> checks_;                      ///< those after it
-  Time lease_until_{};
+  RaftReadIndex reads_;
 
   // Reconfiguration.
   RaftStage configured_;                 ///< the latest in the log
