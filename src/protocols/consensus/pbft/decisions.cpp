@@ -26,7 +26,7 @@ namespace conclave {
 /// The primary still sends its batches to a replica that has left the view, which then need not fetch them.
 void Pbft::keep_batch_of_left_view(const View& view, AgentId from, const PbftPrePrepare& message, Outbox& out) {
   const std::uint64_t sequence = message.proposal->sequence;
-  const bool follows = !active_ && executed_ > executed_at_view_change_ + kSlotsAgainMax;
+  const bool follows = !view_.active() && executed_ > executed_at_view_change_ + kSlotsAgainMax;
   if (!follows || from != group_.primary(message.proposal->view)) return;
   PbftSlot* slot = slot_at(sequence);
   if (!slot || !slot->batches.empty()) return;
@@ -48,7 +48,7 @@ void Pbft::send_decisions(const View& view, AgentId to, std::uint64_t after, std
 }
 
 void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out) {
-  if (active_ && !catch_up_ && !transfer_) return;  // it has not asked for them
+  if (view_.active() && !catch_up_ && !transfer_) return;  // it has not asked for them
   if (decisions.digests.size() > std::max<std::uint64_t>(checkpoints_.window(), kSlotsAgainMax)) return;
   if (decisions.first > checkpoints_.high()) return;
   if (decisions.first + decisions.digests.size() <= executed_ + 1) return;
@@ -74,7 +74,7 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
   }
   execute_in_order(view, out);
   if (learned == 0 || (catch_up_ && catch_up_->source != kNobody)) return;
-  if (catch_up_ || active_) return continue_catch_up(view, out);
+  if (catch_up_ || view_.active()) return continue_catch_up(view, out);
   if (learned >= kSlotsAgainMax) return start_catch_up(view, out);  // the answers to its STATUS were full
   if (first_without_batch == executed_ + 1) tell_status(view, out);
 }

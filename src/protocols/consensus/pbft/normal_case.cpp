@@ -30,10 +30,11 @@ namespace conclave {
 // Request: the primary proposes what is new, a backup passes it on; an answer already given is given again.
 
 void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (!admit_request(view, from, request, view_, context_, service_, accusations_, out)) return;
-  if (!active_ || leads(view) || from == primary()) return;
+  if (!admit_request(view, from, request, view_.number(), context_, service_, accusations_, out)) return;
+  if (!view_.active() || leads(view) || from == primary()) return;
   // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
-  if (group_.first_view_of(view.self) < view_ || pacing_.relays(view, request->bytes())) out.send(primary(), request);
+  if (group_.first_view_of(view.self) < view_.number() || pacing_.relays(view, request->bytes()))
+    out.send(primary(), request);
 }
 
 /// Proposes batches as long as there is room in the pipeline and between the watermarks.
@@ -54,8 +55,8 @@ std::uint64_t Pbft::propose(const View& view, Outbox& out) {
   filled.requests = proposer_.take_batch(service_, out);
   if (filled.requests.empty()) return 0;
   const BatchPtr batch = share(std::move(filled));
-  const PbftProposalPtr proposal =
-      view.crypto.sign(PbftProposal{.view = view_, .sequence = proposer_.next_slot(), .digest = batch->digest()});
+  const PbftProposalPtr proposal = view.crypto.sign(
+      PbftProposal{.view = view_.number(), .sequence = proposer_.next_slot(), .digest = batch->digest()});
   proposal->prepares.open(proposal->digest, n_);
   proposal->commits.open(proposal->digest, n_);
   if (view.disk) store_accepted(view, proposal, batch, out);
@@ -78,9 +79,9 @@ void Pbft::on_pre_prepare(const View& view, AgentId from, const RecordPtr& body,
   const auto& message = static_cast<const PbftPrePrepare&>(*body);
   if (!message.proposal || !message.batch || !message.batch->complete()) return;
   const PbftProposalPtr& proposal = message.proposal;
-  if (proposal->view > view_ || (proposal->view == view_ && !active_)) return hold(from, body, proposal->view);
-  if (proposal->view == view_ && leads(view) && recovering_) return relearn_proposal(view, from, body, out);
-  if (proposal->view < view_) return keep_batch_of_left_view(view, from, message, out);
+  if (view_.is_ahead(proposal->view)) return hold(from, body, proposal->view);
+  if (proposal->view == view_.number() && leads(view) && recovering_) return relearn_proposal(view, from, body, out);
+  if (proposal->view < view_.number()) return keep_batch_of_left_view(view, from, message, out);
   if (leads(view)) return;
   const PbftSlot* slot = slot_at(proposal->sequence);
   if (slot && slot->proposal && slot->proposal->digest == proposal->digest)  // sent again, or named by NEW-VIEW
@@ -128,7 +129,7 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
 /// Stands behind a proposal of this view. The batch may be null where a new view has named what others have.
 void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out) {
   // A replica that has sent VIEW-CHANGE votes no more in the old view.
-  CONCLAVE_ASSERT(active_ && proposal->view == view_);
+  CONCLAVE_ASSERT(view_.is_active_in(proposal->view));
   if (view.disk && !leads(view)) store_accepted(view, proposal, batch, out);
   PbftSlot& slot = *slot_at(proposal->sequence);
   slot.proposal = proposal;
@@ -139,10 +140,11 @@ void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const Batch
   accepted_ = std::max(accepted_, proposal->sequence);
   if (!leads(view)) {
     emit_when_durable(
-        view, Voted{.phase = "prepare", .view = view_, .sequence = proposal->sequence, .digest = proposal->digest},
+        view,
+        Voted{.phase = "prepare", .view = view_.number(), .sequence = proposal->sequence, .digest = proposal->digest},
         out);
-    const auto prepare =
-        view.crypto.sign(PbftPrepare{.view = view_, .sequence = proposal->sequence, .digest = proposal->digest});
+    const auto prepare = view.crypto.sign(
+        PbftPrepare{.view = view_.number(), .sequence = proposal->sequence, .digest = proposal->digest});
     prepare->mark.set(proposal->prepares.get());
     out.broadcast(view.peers, prepare);
     view.disk ? unsynced_.add(view, prepare, out) : void(slot.prepares.add(view.peers.rank(view.self), n_, prepare));
@@ -156,8 +158,8 @@ void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const Batch
 
 void Pbft::on_prepare(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto& prepare = static_cast<const PbftPrepare&>(*body);
-  if (prepare.view > view_ || (prepare.view == view_ && !active_)) return hold(from, body, prepare.view);
-  if (prepare.view < view_ || from == primary()) return;
+  if (view_.is_ahead(prepare.view)) return hold(from, body, prepare.view);
+  if (prepare.view < view_.number() || from == primary()) return;
   const std::uint32_t rank = view.peers.rank(from);
   note_heard(rank, prepare.sequence);
   PbftSlot* slot = slot_at(prepare.sequence);
@@ -197,8 +199,8 @@ void Pbft::try_prepare(const View& view, PbftSlot& slot, Outbox& out) {
 
 void Pbft::on_commit(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto& commit = static_cast<const PbftCommit&>(*body);
-  if (commit.view > view_ || (commit.view == view_ && !active_)) return hold(from, body, commit.view);
-  if (commit.view < view_) return;
+  if (view_.is_ahead(commit.view)) return hold(from, body, commit.view);
+  if (commit.view < view_.number()) return;
   const std::uint32_t rank = view.peers.rank(from);
   note_heard(rank, commit.sequence);
   PbftSlot* slot = slot_at(commit.sequence);
@@ -285,7 +287,7 @@ std::size_t Pbft::absorb(std::span<const Ballot> run) {
 Pbft::Count Pbft::count_of(std::uint32_t tally) {
   constexpr int kSlotsLookedAt = 16;  // votes for older ones are rare, and can be read one by one
   const Count none{.tally = tally};
-  if (!active_) return none;
+  if (!view_.active()) return none;
   int looked_at = 0;
   for (auto at = slots_.rbegin(); at != slots_.rend() && looked_at < kSlotsLookedAt; ++at, ++looked_at) {
     auto& [sequence, slot] = *at;
@@ -298,7 +300,7 @@ Pbft::Count Pbft::count_of(std::uint32_t tally) {
     if (prepares) {  // Without the proposal no vote completes anything. And where it is there, it is a vote, too.
       count.voters = slot.prepares.book_voters();
       count.most = slot.prepared || !slot.proposal ? n_ : group_.quorum - 2;
-      count.excluded = primary_;
+      count.excluded = primary();
     } else {
       count.voters = slot.commits.book_voters();
       count.most = slot.committed || !slot.prepared ? n_ : group_.quorum - 1;
@@ -323,7 +325,7 @@ void Pbft::execute_in_order(const View& view, Outbox& out) {
     // Once its own commit is durable, a restart cannot make it answer reads from an earlier state.
     const bool durable = view.disk && slot->commits.voters(*slot->decided).contains(view.peers.rank(view.self));
     Outbox replies;
-    service_.execute(view, view_, executed_, *slot->decided, batch->requests, durable ? replies : out);
+    service_.execute(view, view_.number(), executed_, *slot->decided, batch->requests, durable ? replies : out);
     if (durable) put_unheld(view, replies, out);
     if (view_timer_.awaited() && view_timer_.awaited() == service_.oldest_arrival())
       view_timer_.on_overtaken(view.now, *batch);

@@ -14,6 +14,7 @@
 //   catch_up.cpp      a replica that is far behind replays the log
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   accusations.hpp   who lies, and what proves it
+//   detail/view.hpp   the view and its primary, and whether the replica is active in it
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
 //
@@ -118,7 +119,8 @@ void Pbft::hear(const View& view, const Message& message, Outbox& out) {
   } else if (message.body->as<ClientRequest>()) {
     on_request(view, message.from, std::static_pointer_cast<const ClientRequest>(message.body), out);
   } else if (const auto* query = message.body->as<ClientQuery>()) {
-    if (executed_ >= reads_from_ && view.crypto.verify(*query, message.from)) service_.answer(view, view_, *query, out);
+    if (executed_ >= reads_from_ && view.crypto.verify(*query, message.from))
+      service_.answer(view, view_.number(), *query, out);
   }
 }
 
@@ -159,11 +161,11 @@ void Pbft::hear_replica(const View& view, const Message& message, Outbox& out) {
 // nothing to do, no timer runs.
 
 void Pbft::keep_time(const View& view, Outbox& out) {
-  if (active_) {
+  if (view_.active()) {
     const auto awaited = leads(view) ? std::nullopt : service_.oldest_arrival();
     if (awaited != view_timer_.awaited()) view_timer_.await_request(view.now, awaited, out);
   }
-  const bool idle = active_ && !recovering_ && !checkpoints_.target() && !service_.waiting() &&
+  const bool idle = view_.active() && !recovering_ && !checkpoints_.target() && !service_.waiting() &&
                     std::max(heard_most_, accepted_) <= executed_;
   if (idle == resend_timer_.running()) watch(!idle, view, out);
 }

@@ -71,9 +71,10 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
       records.push_back(share(PbftContent{.sequence = sequence, .batch = batch}));
     if (slot.proposal) records.push_back(share(PbftPrePrepare{.proposal = slot.proposal}));
     if (slot.certificate) records.push_back(slot.certificate);
-    if (slot.decided) records.push_back(share(Decided{.view = view_, .sequence = sequence, .digest = *slot.decided}));
+    if (slot.decided)
+      records.push_back(share(Decided{.view = view_.number(), .sequence = sequence, .digest = *slot.decided}));
   }
-  if (!active_) records.push_back(changes_.of(view.peers.rank(view.self)));
+  if (!view_.active()) records.push_back(changes_.of(view.peers.rank(view.self)));
   compacted_records_ = records.size();
   Disk disk(view, out);
   disk.compact(std::move(records));
@@ -91,7 +92,7 @@ void Pbft::bound_log(const View& view, Outbox& out) {
 void Pbft::on_synced(const View& view, const RecordPtr& vote, Outbox& out) {
   const std::uint32_t self = view.peers.rank(view.self);
   const auto slot_of = [this](const auto& own) {
-    return own.view == view_ && active_ ? slot_at(own.sequence) : nullptr;
+    return view_.is_active_in(own.view) ? slot_at(own.sequence) : nullptr;
   };
   if (const auto* commit = vote->as<PbftCommit>()) {
     PbftSlot* slot = slot_of(*commit);
@@ -122,7 +123,7 @@ void Pbft::recover(const View& view, Outbox& out) {
       for (const ClientRequestPtr& request : batch->requests) service_.keep(request);
     if (slot.proposal) vote_again(view, slot, out);
   }
-  out.emit(ViewEntered{.view = view_, .leader = active_ ? primary() : kNobody});
+  out.emit(ViewEntered{.view = view_.number(), .leader = view_.active() ? primary() : kNobody});
   if (new_view_.full) adopt_checkpoint(view, *new_view_.full, obligation(new_view_.full->view_changes), out);
   count_view_changes(view, out);
   tell_status(view, out);
@@ -169,9 +170,7 @@ void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPt
 void Pbft::restore_view(std::uint64_t number, bool active) {
   for (auto& [sequence, slot] : slots_) slot.leave_view();
   accepted_ = 0;
-  view_ = number;
-  primary_ = group_.primary(number);
-  active_ = active;
+  view_.restore(number, active);
 }
 
 void Pbft::restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& batch) {
@@ -189,13 +188,14 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
   const bool open = proposal.sequence > executed_;
   const auto voted = [&](const char* phase) {
     emit_when_durable(
-        view, Voted{.phase = phase, .view = view_, .sequence = proposal.sequence, .digest = proposal.digest}, out);
+        view, Voted{.phase = phase, .view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest},
+        out);
   };
-  slot.prepared = slot.certificate && slot.certificate->proposal->view == view_;
+  slot.prepared = slot.certificate && slot.certificate->proposal->view == view_.number();
   voted("prepare");
   if (!leads(view)) {
     const auto prepare =
-        view.crypto.sign(PbftPrepare{.view = view_, .sequence = proposal.sequence, .digest = proposal.digest});
+        view.crypto.sign(PbftPrepare{.view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest});
     if (open) out.broadcast(view.peers, prepare);
     unsynced_.add(view, prepare, out);
   } else if (const BatchPtr batch = open ? slot.find_batch(proposal.digest) : nullptr) {
@@ -205,7 +205,7 @@ void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
   }
   if (!slot.prepared) return;
   voted("commit");
-  PbftCommit statement{.view = view_, .sequence = proposal.sequence, .digest = proposal.digest};
+  PbftCommit statement{.view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest};
   slot.own_commit = macs_ ? share(std::move(statement)) : view.crypto.sign(std::move(statement));
   if (open) out.broadcast(view.peers, on_the_wire(slot.own_commit, n_ - 1, out));
   unsynced_.add(view, slot.own_commit, out);

@@ -49,7 +49,7 @@ void Pbft::note_heard(std::uint32_t rank, std::uint64_t sequence) {
 /// The resend timer has fired. If nothing has moved since it was set, asks for what is missing.
 void Pbft::resend(const View& view, Outbox& out) {
   resend_timer_.on_expiry();
-  const bool moved = resend_timer_.moved_to({view_, executed_});
+  const bool moved = resend_timer_.moved_to({view_.number(), executed_});
   // Under load there is always progress. The view, the checkpoint and a window of slots take this many answers at most.
   const std::uint64_t rounds_max = 2 + checkpoints_.window() / kSlotsAgainMax;
   if (recovering_ && moved && recovery_rounds_++ < rounds_max) {
@@ -74,14 +74,14 @@ void Pbft::resend(const View& view, Outbox& out) {
     progressed(view);
   } else if (!quiet) {
     // While the others go on without it, its first STATUS is only a query for their decisions.
-    if (!active_ && (executed_ <= executed_at_view_change_ + kSlotsAgainMax || resend_timer_.attempt() > 0))
+    if (!view_.active() && (executed_ <= executed_at_view_change_ + kSlotsAgainMax || resend_timer_.attempt() > 0))
       pacing_.broadcast_again(view, view.peers, view_change_again(view, resend_timer_.attempt()), stated_at_, out);
     tell_status(view, out);
     resend_timer_.on_attempt();
   }
   // A quorum has just formed this view, so it is reachable. If both timers doubled, each longer timeout would add only
   // one attempt, and under heavy loss one view after another would fail.
-  resend_timer_.set(pacing_, out, !(active_ && view_timer_.has_failed_repeatedly()));
+  resend_timer_.set(pacing_, out, !(view_.active() && view_timer_.has_failed_repeatedly()));
 }
 
 /// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.
@@ -95,11 +95,13 @@ RecordPtr Pbft::view_change_again(const View& view, std::uint64_t attempt) const
 
 void Pbft::on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const {
   const PbftViewChangePtr& known = changes_.of(group_.replicas.rank(from));
-  if (!is_past(notice.view) && (!known || known->view < notice.view)) out.send(from, share(PbftViewChangeFetch{}));
+  if (view_.is_ahead(notice.view) && (!known || known->view < notice.view))
+    out.send(from, share(PbftViewChangeFetch{}));
 }
 
 bool Pbft::stuck() const {
-  if (!active_ || recovering_ || checkpoints_.target() || service_.waiting() || accepted_ > executed_) return true;
+  if (!view_.active() || recovering_ || checkpoints_.target() || service_.waiting() || accepted_ > executed_)
+    return true;
   return heard_.reached() > executed_;
 }
 
@@ -125,8 +127,8 @@ std::vector<PbftStatus::Missing> Pbft::missing_batches(std::size_t most) const {
 }
 
 void Pbft::tell_status(const View& view, Outbox& out) {
-  PbftStatus status{.view = view_,
-                    .active = active_,
+  PbftStatus status{.view = view_.number(),
+                    .active = view_.active(),
                     .stable = low(),
                     .executed = executed_,
                     .highest = std::max(accepted_, executed_),
@@ -155,19 +157,19 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
   const Turn turn = turn_of(view, from, status.attempt);
   ByteBudget budget(pacing_.answer_bytes());
 
-  if (status.view < view_ || (status.view == view_ && !status.active))
+  if (status.view < view_.number() || (status.view == view_.number() && !status.active))
     send_view_again(view, from, status.attempt, turn, budget, out);
   if (status.executed < low() && transfer_)  // a large state is its last resort
     return on_decision_fetch(view, from, {.stable = status.stable, .executed = status.executed}, out);
   if (status.executed < low() && turn.small) out.send(from, checkpoints_.stable());
   for (const auto& [sequence, votes] : checkpoints_.votes())
     if (const auto& own = votes.of(view.peers.rank(view.self)); own && sequence > status.stable) out.send(from, own);
-  if (status.view == view_ && active_ && status.active) {
+  if (view_.is_active_in(status.view) && status.active) {
     send_slots_again(view, from, status, turn, budget, out);
     ask_for_laggard(view, status, out);
   }
   const bool knows_next_digest = !status.missing.empty() && status.missing.front().sequence == status.executed + 1;
-  if (status.view > view_ && active_ && !status.active && !knows_next_digest)
+  if (status.view > view_.number() && view_.active() && !status.active && !knows_next_digest)
     send_decisions(view, from, status.executed, kSlotsAgainMax, out);
   std::uint64_t sent = 0;
   for (const PbftStatus::Missing& missing : status.missing) {
@@ -184,7 +186,7 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
 void Pbft::send_view_again(const View& view, AgentId to, std::uint64_t attempt, Turn turn, ByteBudget& budget,
                            Outbox& out) const {
   if (pacing_.queued(view, to, view_stated_at_)) return;
-  if (!active_) {
+  if (!view_.active()) {
     out.send(to, view_change_again(view, attempt));
   } else if (new_view_.full && (passes_on(turn, new_view_.bytes()) || primary() == view.self)) {
     if (budget.take(new_view_.bytes())) out.send(to, new_view_.message());
@@ -222,8 +224,8 @@ void Pbft::ask_for_laggard(const View& view, const PbftStatus& status, Outbox& o
     auto& [sequence, slot] = *entry;
     if (slot.prepared || (slot.proposal && slot.decided != slot.proposal->digest)) continue;
     if (view.now - slot.stated_at < pacing_.period() / 2) return;
-    const RecordPtr query = share(
-        PbftStatus{.view = view_, .active = true, .stable = low(), .executed = sequence - 1, .highest = sequence - 1});
+    const RecordPtr query = share(PbftStatus{
+        .view = view_.number(), .active = true, .stable = low(), .executed = sequence - 1, .highest = sequence - 1});
     return pacing_.broadcast_again(view, view.peers, query, std::exchange(slot.stated_at, view.now), out);
   }
 }

@@ -17,6 +17,7 @@
 #include "protocols/consensus/pbft/archive.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 #include "protocols/consensus/pbft/checkpoints.hpp"
+#include "protocols/consensus/pbft/detail/view.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
 #include "protocols/consensus/pbft/log.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
@@ -97,8 +98,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_restart(const View& view, Outbox& out);
   void keep_time(const View& view, Outbox& out);
   void watch(bool busy, const View& view, Outbox& out);
-  AgentId primary() const { return primary_; }
-  bool leads(const View& view) const { return active_ && primary_ == view.self; }
+  AgentId primary() const { return view_.primary(); }
+  bool leads(const View& view) const { return view_.active() && primary() == view.self; }
 
   // normal_case.cpp
   void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
@@ -155,7 +156,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out);
   void adopt_checkpoint(const View& view, const PbftNewView& news, const PbftObligation& obliged, Outbox& out);
-  bool is_past(std::uint64_t number) const { return number < view_ || (number == view_ && active_); }
   void hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted);
   void release(const View& view, Outbox& out);
 
@@ -191,7 +191,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   RecordPtr view_change_again(const View& view, std::uint64_t attempt) const;
   void on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const;
   void resend(const View& view, Outbox& out);
-  void progressed(const View& view) { resend_timer_.on_progress(view.now, {view_, executed_}); }
+  void progressed(const View& view) { resend_timer_.on_progress(view.now, {view_.number(), executed_}); }
   bool stuck() const;
   void relearn_proposal(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   std::vector<PbftStatus::Missing> missing_batches(std::size_t most) const;
@@ -282,9 +282,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint64_t executed_ = 0;  ///< every slot up to here has been executed
 
   // The view.
-  std::uint64_t view_ = 0;
-  AgentId primary_ = group_.primary(0);      ///< its primary
-  bool active_ = true;                       ///< false from giving up on a view until the next one's NEW-VIEW
+  PbftView view_{group_};
   std::map<std::uint64_t, PbftSlot> slots_;  ///< above the low watermark, up to the high one
   std::uint64_t accepted_ = 0;               ///< highest slot with a proposal in this view
   PbftCheckpoints checkpoints_;

@@ -44,8 +44,8 @@ void Pbft::on_short_new_view(const View& view, AgentId from, const RecordPtr& bo
   if (!short_new_views_) return;
   const AgentId leader = group_.primary(news->view);
   const auto assembled = assemblies_.find(news->view);
-  if (is_past(news->view) || assembled != assemblies_.end()) {
-    const PbftShortNewViewPtr& first = is_past(news->view) ? new_view_.shortened : assembled->second.news;
+  if (!view_.is_ahead(news->view) || assembled != assemblies_.end()) {
+    const PbftShortNewViewPtr& first = view_.is_ahead(news->view) ? assembled->second.news : new_view_.shortened;
     if (first && first->view == news->view && first->pledge().content != news->pledge().content &&
         view.crypto.verify(*news, leader))
       accuse_of_two(leader, first, news, out);
@@ -81,7 +81,7 @@ void Pbft::assemble(const View& view, const PbftViewChangePtr& change, Outbox& o
 
 void Pbft::finish_assembly(const View& view, std::uint64_t number, Outbox& out) {
   Assembly assembly = std::move(assemblies_.extract(number).mapped());
-  if (is_past(number)) return;
+  if (!view_.is_ahead(number)) return;
   const PbftNewViewPtr news = share(
       PbftNewView{.view = number, .view_changes = std::move(assembly.found), .proposals = assembly.news->proposals});
   if (!proposes_as_obliged(*news, group_, view.crypto))
@@ -95,7 +95,7 @@ void Pbft::finish_assembly(const View& view, std::uint64_t number, Outbox& out) 
 /// Asks a peer first, so that the primary does not have to serve all backups. Only the primary is sure to have V.
 void Pbft::fetch_view_changes(const View& view, Outbox& out) {
   std::erase_if(assemblies_,
-                [&](const auto& each) { return is_past(each.first) || each.second.fetches == kFetchesMax; });
+                [&](const auto& each) { return !view_.is_ahead(each.first) || each.second.fetches == kFetchesMax; });
   std::size_t most_missing = 0;
   for (auto& [number, assembly] : assemblies_) {
     PbftViewChangeFetch fetch;
@@ -114,7 +114,7 @@ void Pbft::fetch_view_changes(const View& view, Outbox& out) {
 
 void Pbft::on_view_change_fetch(const View& view, AgentId from, const PbftViewChangeFetch& fetch, Outbox& out) const {
   if (fetch.names.empty()) {  // provoked by its own notices, which are paced
-    if (!active_) out.send(from, changes_.of(view.peers.rank(view.self)));
+    if (!view_.active()) out.send(from, changes_.of(view.peers.rank(view.self)));
     return;
   }
   if (pacing_.congested_to(view, from) || fetch.names.size() > n_) return;

@@ -26,7 +26,6 @@
 
 #include <algorithm>
 
-#include "core/assert.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
@@ -36,7 +35,7 @@ namespace conclave {
 void Pbft::on_view_timer(const View& view, Outbox& out) {
   if (view_timer_.postpone(view.now, out)) return;
   const bool lacks_state = checkpoints_.target() && checkpoints_.target()->sequence > executed_;
-  if (active_ && (lacks_state || lacks_next_batch() || (catch_up_ && caught_up_recently(view))))
+  if (view_.active() && (lacks_state || lacks_next_batch() || (catch_up_ && caught_up_recently(view))))
     return view_timer_.await_request(view.now, view_timer_.awaited(), out);
   give_up(view, out);
 }
@@ -45,19 +44,20 @@ void Pbft::on_view_timer(const View& view, Outbox& out) {
 void Pbft::give_up(const View& view, Outbox& out) {
   const auto slot = slots_.find(executed_ + 1);
   const bool proposed = slot != slots_.end() && slot->second.proposal;
-  const char* phase = !active_ ? "new_view" : !proposed ? "pre_prepare" : slot->second.prepared ? "commit" : "prepare";
-  out.emit(PhaseTimedOut{.phase = phase, .view = view_, .sequence = executed_ + 1});
-  change_view(view, view_ + 1, out);
+  const char* phase = !view_.active()         ? "new_view"
+                      : !proposed             ? "pre_prepare"
+                      : slot->second.prepared ? "commit"
+                                              : "prepare";
+  out.emit(PhaseTimedOut{.phase = phase, .view = view_.number(), .sequence = executed_ + 1});
+  change_view(view, view_.number() + 1, out);
 }
 
 /// Gives up on all views before `next`, and says what it did in them.
 void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   leave_view(view);
-  view_timer_.leave_views(next - view_, out);
+  view_timer_.leave_views(next - view_.number(), out);
   proposer_.end_batch_delay(out);
-  view_ = next;
-  primary_ = group_.primary(view_);
-  active_ = false;
+  view_.await(next);
   executed_at_view_change_ = executed_;
   PbftViewChange change{.view = next, .stable = checkpoints_.stable()};
   for (const auto& [sequence, slot] : slots_)
@@ -92,7 +92,7 @@ PbftPreparedPtr Pbft::certificate_of(const View& view, const PbftSlot& slot) con
 
 void Pbft::on_view_change(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto change = std::static_pointer_cast<const PbftViewChange>(body);
-  if (is_past(change->view)) {
+  if (!view_.is_ahead(change->view)) {
     // The sender may have missed the NEW-VIEW. More often its copy is on the way, so a large one waits for a STATUS.
     if (leads(view) && new_view_.full && pacing_.small(new_view_.bytes())) out.send(from, new_view_.message());
     return;
@@ -114,19 +114,20 @@ void Pbft::on_view_change(const View& view, AgentId from, const RecordPtr& body,
 
 /// One honest replica has given up on this view when f + 1 have: enough to follow, to the lowest of their views.
 void Pbft::join_others(const View& view, Outbox& out) {
-  if (changes_.count_above(view_) >= honest_witness(f_)) change_view(view, changes_.lowest_above(view_), out);
+  if (changes_.count_above(view_.number()) >= honest_witness(f_))
+    change_view(view, changes_.lowest_above(view_.number()), out);
 }
 
 /// A quorum for the view that this replica waits for: its primary begins it, the others start to wait. Who wants a
 /// later view has given up on this one as well, and counts for the waiting: its message for this one may have been
 /// lost, and it says no more than its latest. Were it not counted, nobody here would ever time out and follow.
 void Pbft::count_view_changes(const View& view, Outbox& out) {
-  if (active_) return;
-  const std::uint32_t for_this = changes_.count_for(view_);
+  if (view_.active()) return;
+  const std::uint32_t for_this = changes_.count_for(view_.number());
   if (primary() == view.self && for_this >= group_.quorum)
-    return make_new_view(view, changes_.first_for(view_, group_.quorum), out);
-  if (view_timer_.awaits_new_view() || for_this + changes_.count_above(view_) < group_.quorum) return;
-  const auto cost = PbftViewChangeCost::of(changes_.first_for(view_, n_));
+    return make_new_view(view, changes_.first_for(view_.number(), group_.quorum), out);
+  if (view_timer_.awaits_new_view() || for_this + changes_.count_above(view_.number()) < group_.quorum) return;
+  const auto cost = PbftViewChangeCost::of(changes_.first_for(view_.number(), n_));
   const Duration transfer = cost.exchange(path_) + cost.new_view(path_, group_.quorum, short_new_views_);
   expect_transfer(view, transfer);
   view_timer_.await_new_view(view.now, transfer, out);
@@ -134,10 +135,11 @@ void Pbft::count_view_changes(const View& view, Outbox& out) {
 
 void Pbft::make_new_view(const View& view, std::vector<PbftViewChangePtr> changes, Outbox& out) {
   const PbftObligation obliged = obligation(changes);
-  PbftNewView news{.view = view_, .view_changes = std::move(changes)};
+  PbftNewView news{.view = view_.number(), .view_changes = std::move(changes)};
   for (const Digest& digest : obliged.digests) {
     const std::uint64_t sequence = obliged.first() + news.proposals.size();
-    news.proposals.push_back(view.crypto.sign(PbftProposal{.view = view_, .sequence = sequence, .digest = digest}));
+    news.proposals.push_back(
+        view.crypto.sign(PbftProposal{.view = view_.number(), .sequence = sequence, .digest = digest}));
     news.proposals.back()->prepares.open(digest, n_);
     news.proposals.back()->commits.open(digest, n_);
   }
@@ -157,9 +159,10 @@ void Pbft::make_new_view(const View& view, std::vector<PbftViewChangePtr> change
 void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto news = std::static_pointer_cast<const PbftNewView>(body);
   if (short_new_views_) return;
-  if (is_past(news->view)) {
-    if (news->view == view_ && new_view_.full && news != new_view_.full && news->signature.signer == primary() &&
-        news->pledge().content != new_view_.full->pledge().content && view.crypto.verify(*news, primary()))
+  if (!view_.is_ahead(news->view)) {
+    if (news->view == view_.number() && new_view_.full && news != new_view_.full &&
+        news->signature.signer == primary() && news->pledge().content != new_view_.full->pledge().content &&
+        view.crypto.verify(*news, primary()))
       accuse_of_two(primary(), new_view_.full, news, out);
     return;
   }
@@ -175,20 +178,17 @@ void Pbft::on_new_view(const View& view, AgentId from, const RecordPtr& body, Ou
 
 /// Requires a valid NEW-VIEW and that the view before has been left. `shortened` is null if it came in full.
 void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out) {
-  CONCLAVE_ASSERT(!is_past(news->view));  // views are entered in ascending order, each once
-  view_ = news->view;
-  primary_ = group_.primary(view_);
-  active_ = true;
+  view_.enter(news->view);
   view_stated_at_ = view.now;
   new_view_ = {news, shortened};
-  assemblies_.erase(assemblies_.begin(), assemblies_.upper_bound(view_));
+  assemblies_.erase(assemblies_.begin(), assemblies_.upper_bound(view_.number()));
   // The first replica to enter waits for the last one, and then all vote again on the slots of O.
   const auto cost = PbftViewChangeCost::of(news->view_changes);
   const Duration transfer = cost.new_view(path_, group_.quorum, short_new_views_) + cost.repeated_votes(path_);
   resend_timer_.end_transfer();
   expect_transfer(view, transfer);
   view_timer_.enter_view(view.now, transfer, out);
-  out.emit(ViewEntered{.view = view_, .leader = primary()});
+  out.emit(ViewEntered{.view = view_.number(), .leader = primary()});
   const PbftObligation obliged = obligation(news->view_changes);
   adopt_checkpoint(view, *news, obliged, out);
   proposer_.enter_view(std::max(low(), obliged.first() - 1 + obliged.digests.size()));
@@ -220,7 +220,7 @@ void Pbft::hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted) 
 
 void Pbft::release(const View& view, Outbox& out) {
   for (const PbftHeldMessages::Held& message : held_.take_all())
-    if (message.view >= view_) hear_replica(view, Message{message.from, message.body}, out);
+    if (message.view >= view_.number()) hear_replica(view, Message{message.from, message.body}, out);
 }
 
 }  // namespace conclave
