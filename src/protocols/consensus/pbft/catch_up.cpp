@@ -10,7 +10,6 @@
 // The primary is asked last, because its link carries the load. Meanwhile the replica votes on the new slots in its
 // window, and its peers keep the slots that it needs (archive.hpp). For older ones it gets the state (checkpoints.cpp).
 
-#include <algorithm>
 #include <utility>
 
 #include "core/backoff.hpp"
@@ -20,8 +19,6 @@ namespace conclave {
 
 namespace {
 
-/// After this many fetches without progress, a replica waits for its resend timer, which backs off.
-constexpr std::uint32_t kFailedFetchesMax = 4;
 /// Slots are kept for a silent peer for this many periods, which cover two of its longest waits.
 constexpr std::uint64_t kReservedPeriods = 40;
 
@@ -35,66 +32,52 @@ bool Pbft::lacks_next_batch() const {
 }
 
 bool Pbft::caught_up_recently(const View& view) const {
-  return caught_up_at_ && view.now - *caught_up_at_ < repeated(pacing_.period(), 4);
+  return catch_up_.progressed_within(repeated(pacing_.period(), 4), view.now);
 }
 
 void Pbft::start_catch_up(const View& view, Outbox& out) {
-  if (catch_up_ || n_ == 1) return;
-  catch_up_ = CatchUp();
+  if (catch_up_.running() || n_ == 1) return;
+  catch_up_.start();
   fetch_next(view, out);
 }
 
 /// An answer has brought progress.
 void Pbft::continue_catch_up(const View& view, Outbox& out) {
-  caught_up_at_ = view.now;
+  catch_up_.note_progress(view.now);
   if (!lacks_next_batch() && !lags_behind(heard_.reached())) return end_catch_up(out);
-  if (!catch_up_) return start_catch_up(view, out);
-  catch_up_->failures = catch_up_->silences = 0;
-  fetch_next(view, out);
+  catch_up_.running() ? fetch_next(view, out) : start_catch_up(view, out);
 }
 
 void Pbft::retry_catch_up(const View& view, bool timed_out, Outbox& out) {
-  if (!catch_up_) return;
-  sources_tried_++;
-  if (++catch_up_->failures == kFailedFetchesMax || !lacks_next_batch()) return end_catch_up(out);
-  if (timed_out) {  // the answer may have been too large for the connection
-    catch_up_->silences++;
-    catch_up_->batches = std::max<std::size_t>(catch_up_->batches / 4, 1);
-  }
+  if (!catch_up_.running()) return;
+  if (!catch_up_.note_failure(timed_out) || !lacks_next_batch()) return end_catch_up(out);
   fetch_next(view, out);
 }
 
 void Pbft::end_catch_up(Outbox& out) {
-  if (std::exchange(catch_up_, std::nullopt)) out.cancel_timer({kPbftCatchUpTimer});
+  if (catch_up_.running()) out.cancel_timer({kPbftCatchUpTimer});
+  catch_up_.stop();
 }
 
 void Pbft::fetch_next(const View& view, Outbox& out) {
-  if (!catch_up_) return;
   if (lacks_next_batch()) {
-    catch_up_->source = batch_source(view, catch_up_->failures < 2 && n_ > 2);
-    out.send(catch_up_->source, share(PbftBatchFetch{.missing = missing_batches(catch_up_->batches)}));
+    const AgentId last_active_primary = group_.primary(new_view_.full ? new_view_.full->view : 0);
+    const AgentId source = catch_up_.await_batches(view.peers, view.self, last_active_primary, rotation_);
+    out.send(source, share(PbftBatchFetch{.missing = missing_batches(catch_up_.batches_wanted())}));
   } else {
-    catch_up_->source = kNobody;
+    catch_up_.await_decisions();
     out.broadcast(view.peers, share(PbftDecisionFetch{.stable = low(), .executed = executed_}));
   }
-  pacing_.set_timer({kPbftCatchUpTimer}, backed_off(pacing_.period() + path_.round_trip(), catch_up_->silences), out);
-}
-
-AgentId Pbft::batch_source(const View& view, bool spares_primary) {
-  const AgentId busy = group_.primary(new_view_.full ? new_view_.full->view : 0);
-  for (;; sources_tried_++) {
-    const AgentId peer = view.peers[(view.peers.rank(view.self) + rotation_.at(sources_tried_)) % n_];
-    if (peer != view.self && !(spares_primary && peer == busy)) return peer;
-  }
+  pacing_.set_timer({kPbftCatchUpTimer}, backed_off(pacing_.period() + path_.round_trip(), catch_up_.timeouts()), out);
 }
 
 void Pbft::on_batches(const View& view, AgentId from, const PbftBatches& answer, Outbox& out) {
   const std::uint64_t before = executed_;
   for (const auto& content : answer.contents)
     if (content) on_content(view, *content, out);
-  if (!catch_up_ || from != catch_up_->source) return;
+  if (!catch_up_.awaits_batches_from(from)) return;
   if (executed_ == before) return retry_catch_up(view, false, out);
-  catch_up_->batches = std::min<std::size_t>(2 * answer.contents.size(), checkpoints_.window());
+  catch_up_.note_batches(answer.contents.size(), checkpoints_.window());
   continue_catch_up(view, out);
 }
 

@@ -48,7 +48,7 @@ void Pbft::send_decisions(const View& view, AgentId to, std::uint64_t after, std
 }
 
 void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out) {
-  if (view_.active() && !catch_up_ && !transfer_) return;  // it has not asked for them
+  if (view_.active() && !catch_up_.running() && !transfer_) return;  // it has not asked for them
   if (decisions.digests.size() > std::max<std::uint64_t>(checkpoints_.window(), kSlotsAgainMax)) return;
   if (decisions.first > checkpoints_.high()) return;
   if (decisions.first + decisions.digests.size() <= executed_ + 1) return;
@@ -73,8 +73,8 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
     if (first_without_batch == 0 && !slot->find_batch(digest)) first_without_batch = sequence;
   }
   execute_in_order(view, out);
-  if (learned == 0 || (catch_up_ && catch_up_->source != kNobody)) return;
-  if (catch_up_ || view_.active()) return continue_catch_up(view, out);
+  if (learned == 0 || catch_up_.awaits_batches()) return;
+  if (catch_up_.running() || view_.active()) return continue_catch_up(view, out);
   if (learned >= kSlotsAgainMax) return start_catch_up(view, out);  // the answers to its STATUS were full
   if (first_without_batch == executed_ + 1) tell_status(view, out);
 }

@@ -15,6 +15,7 @@
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   accusations.hpp   who lies, and what proves it
 //   detail/view.hpp   the view and its primary, and whether the replica is active in it
+//   detail/catch_up.hpp   whom a replica that is behind asks, and when it stops
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
 //
@@ -182,7 +183,7 @@ void Pbft::on_restart(const View& view, Outbox& out) {
   proposer_.on_restart();
   checkpoints_.end_fetch();
   assemblies_.clear();
-  catch_up_.reset();
+  catch_up_.stop();
   if (transfer_) transfer_->restart();
   view_timer_.on_restart(view.now, out);
   tell_status(view, out);

@@ -133,7 +133,7 @@ void Pbft::tell_status(const View& view, Outbox& out) {
                     .executed = executed_,
                     .highest = std::max(accepted_, executed_),
                     .attempt = resend_timer_.attempt()};
-  if (!catch_up_ || catch_up_->source == kNobody) status.missing = missing_batches(kSlotsAgainMax);
+  if (!catch_up_.awaits_batches()) status.missing = missing_batches(kSlotsAgainMax);
   pacing_.broadcast_again(view, view.peers, share(std::move(status)), std::exchange(stated_at_, view.now), out);
 }
 

@@ -17,6 +17,7 @@
 #include "protocols/consensus/pbft/archive.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 #include "protocols/consensus/pbft/checkpoints.hpp"
+#include "protocols/consensus/pbft/detail/catch_up.hpp"
 #include "protocols/consensus/pbft/detail/view.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
 #include "protocols/consensus/pbft/log.hpp"
@@ -211,12 +212,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out);
 
   // catch_up.cpp
-  struct CatchUp {
-    AgentId source = kNobody;    ///< whose batches it awaits; nobody while it awaits decisions
-    std::uint32_t failures = 0;  ///< fetches in a row without progress
-    std::uint32_t silences = 0;  ///< those of them that timed out
-    std::size_t batches = 4;     ///< that the next fetch names
-  };
   bool lacks_next_batch() const;
   bool lags_behind(std::uint64_t sequence) const { return sequence > executed_ + kSlotsAgainMax; }
   bool caught_up_recently(const View& view) const;
@@ -225,7 +220,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void retry_catch_up(const View& view, bool timed_out, Outbox& out);
   void end_catch_up(Outbox& out);
   void fetch_next(const View& view, Outbox& out);
-  AgentId batch_source(const View& view, bool spares_primary);
   void reserve_slots(const View& view, AgentId peer, std::uint64_t executed);
   BatchPtr find_batch(const PbftStatus::Missing& wanted) const;
   void on_decision_fetch(const View& view, AgentId from, const PbftDecisionFetch& fetch, Outbox& out);
@@ -307,10 +301,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint64_t executed_at_view_change_ = 0;
 
   // Catching up.
-  std::optional<CatchUp> catch_up_;
-  std::optional<Time> caught_up_at_;  ///< when that last brought progress
-  std::uint64_t heard_before_ = 0;    ///< how far the others were at the last expiry of the resend timer
-  std::uint64_t sources_tried_ = 0;
+  PbftCatchUp catch_up_;
+  std::uint64_t heard_before_ = 0;  ///< how far the others were at the last expiry of the resend timer
   RecentAnswers batch_answers_;
   PbftArchive archive_;
   std::unique_ptr<StateTransfer> transfer_;  ///< null if the state fits into one message

@@ -35,7 +35,7 @@ namespace conclave {
 void Pbft::on_view_timer(const View& view, Outbox& out) {
   if (view_timer_.postpone(view.now, out)) return;
   const bool lacks_state = checkpoints_.target() && checkpoints_.target()->sequence > executed_;
-  if (view_.active() && (lacks_state || lacks_next_batch() || (catch_up_ && caught_up_recently(view))))
+  if (view_.active() && (lacks_state || lacks_next_batch() || (catch_up_.running() && caught_up_recently(view))))
     return view_timer_.await_request(view.now, view_timer_.awaited(), out);
   give_up(view, out);
 }
