@@ -1,6 +1,6 @@
 # A replica prevotes for what is proposed, whatever it is locked on.
 set(source src/protocols/consensus/tendermint/algorithm.cpp)
-replace([[!locked_round_ || locked_value_ == proposed.digest]]
-        [[true || locked_value_ == proposed.digest]])
+replace([[lock_.allows(proposed.digest, valid_round)]]
+        [[true]])
 set(scenario tests/mutants/consensus/tendermint_locked.yaml)
 set(checker agreement)

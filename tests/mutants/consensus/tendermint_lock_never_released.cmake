@@ -1,6 +1,6 @@
 # A replica holds on to its lock, whatever polka has been seen since.
 set(source src/protocols/consensus/tendermint/algorithm.cpp)
-replace([[ || (valid_round && *locked_round_ <= *valid_round);]]
-        [[;]])
+replace([[lock_.allows(proposed.digest, valid_round)]]
+        [[lock_.allows(proposed.digest, std::nullopt)]])
 set(scenario scenarios/schedules/tendermint_unlock.yaml)
 set(checker progress)

@@ -29,20 +29,20 @@ void Tendermint::announce_round(const View& view, Outbox& out) const {
 bool Tendermint::begin_round(const View& view, Outbox& out) {
   if (begun_ || step_ != Step::propose || (round_ == 0 && (pausing_ || !has_work()))) return false;
   begun_ = true;
-  const bool proposes = proposer(view, height_, round_) == view.self && (valid_value_ || has_work());
+  const bool proposes = proposer(view, height_, round_) == view.self && (lock_.valid_value() || has_work());
   proposes ? propose(view, out) : out.set_timer({kPropose}, patience(options_.timeout_propose));
   return true;
 }
 
 void Tendermint::propose(const View& view, Outbox& out) {
-  CONCLAVE_ASSERT(step_ == Step::propose && (valid_value_ != nullptr) == valid_round_.has_value());
-  TendermintValuePtr value = valid_value_;
+  CONCLAVE_ASSERT(step_ == Step::propose);
+  TendermintValuePtr value = lock_.valid_value();
   if (!value) {
     Batch batch{.requests = service_.batch(options_.batch, {}, ByteBudget(options_.batch_bytes))};
     value = share(TendermintValue{.height = height_, .batch = share(std::move(batch)), .stage = wanted_stage()});
   }
   const TendermintProposalPtr proposal = view.crypto.sign(
-      TendermintProposal{.height = height_, .round = round_, .valid_round = valid_round_, .value = value});
+      TendermintProposal{.height = height_, .round = round_, .valid_round = lock_.valid_round(), .value = value});
   const Digest digest = value->digest();
   proposal->prevotes.open(digest, n_);
   proposal->precommits.open(digest, n_);
@@ -62,7 +62,7 @@ Duration Tendermint::patience(std::optional<Duration> of_phase) const {
 void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Digest> value, Outbox& out) {
   // In each round a replica prevotes once and then precommits once, and it precommits no value without locking it.
   CONCLAVE_ASSERT(step_ == (phase == TendermintPhase::prevote ? Step::propose : Step::prevote));
-  CONCLAVE_ASSERT(phase == TendermintPhase::prevote || !value || (locked_value_ == value && locked_round_ == round_));
+  CONCLAVE_ASSERT(phase == TendermintPhase::prevote || !value || lock_.is_locked_on(*value, round_));
   step_ = phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
   if (only_follows(view)) return;
   const TendermintVotePtr vote =
@@ -90,8 +90,7 @@ bool Tendermint::prevote_proposal(const View& view, Outbox& out) {
   const TendermintRound::Proposed& proposed = current().proposals.front();
   const std::optional<std::uint32_t> valid_round = proposed.proposal->valid_round;
   if (valid_round && rounds_[*valid_round].prevotes.weight(proposed.digest) < quorum_) return false;
-  const bool lock_allows =
-      !locked_round_ || locked_value_ == proposed.digest || (valid_round && *locked_round_ <= *valid_round);
+  const bool lock_allows = lock_.allows(proposed.digest, valid_round);
   if (!proposed.valid()) refuse(view, proposed, proposed.fault, out);
   if (!lock_allows) refuse(view, proposed, "conflicts with the lock", out);
   out.cancel_timer({kPropose});
@@ -110,11 +109,9 @@ bool Tendermint::handle_polka(const View& view, Outbox& out) {
   if (!proposed || !proposed->valid()) return false;
   round.polka_handled = true;
   certify(view, TendermintPhase::prevote, round_, *polka, out);
-  valid_value_ = proposed->proposal->value;
-  valid_round_ = round_;
+  lock_.note_polka(proposed->proposal->value, round_);
   if (step_ != Step::prevote) return true;
-  locked_value_ = proposed->digest;
-  locked_round_ = round_;
+  lock_.lock(proposed->digest, round_);
   vote(view, TendermintPhase::precommit, proposed->digest, out);
   return true;
 }
@@ -211,9 +208,7 @@ void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& ou
   later_.erase(later_.begin(), later_.lower_bound(height_));
   auto next = later_.extract(height_);
   rounds_ = next ? std::move(next.mapped()) : TendermintRounds{};
-  locked_round_ = valid_round_ = std::nullopt;
-  locked_value_ = std::nullopt;
-  valid_value_ = nullptr;
+  lock_ = {};
   stored_ = {};
   furthest_.assign(n_, 0);
   furthest_of_all_ = 0;

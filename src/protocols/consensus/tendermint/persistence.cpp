@@ -96,10 +96,7 @@ bool Tendermint::restore_step(const View& view, const TendermintStoredStep& step
   round_ = own ? own->round : step.own_proposal->round;
   step_ = !own ? Step::propose : own->phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
   begun_ = true;
-  if (step_ == Step::precommit && own->value) {
-    locked_value_ = own->value;
-    locked_round_ = round_;
-  }
+  if (step_ == Step::precommit && own->value) lock_.lock(*own->value, round_);
   for (const TendermintVotePtr& vote : step.votes) on_vote(view, view.self, vote, out);
   for (const TendermintProposalPtr& proposal : step.proposals) on_proposal(view, view.self, proposal, out);
   on_proposal(view, view.self, step.own_proposal, out);
@@ -142,9 +139,7 @@ void Tendermint::restore_valid_value() {
     if (number > round_ || (number == round_ && step_ == Step::propose)) return;
     const TendermintTally::Ballot* polka = round.prevotes.with(quorum_);
     const TendermintRound::Proposed* proposed = polka && polka->value ? round.find(*polka->value) : nullptr;
-    if (!proposed || !proposed->valid()) continue;
-    valid_value_ = proposed->proposal->value;
-    valid_round_ = number;
+    if (proposed && proposed->valid()) lock_.note_polka(proposed->proposal->value, number);
   }
 }
 

@@ -19,6 +19,7 @@
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
+#include "protocols/consensus/tendermint/detail/lock.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 #include "protocols/consensus/tendermint/options.hpp"
 #include "protocols/consensus/tendermint/persistence.hpp"
@@ -156,10 +157,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   std::uint64_t height_ = 1;
   std::uint32_t round_ = 0;
   Step step_ = Step::propose;
-  std::optional<Digest> locked_value_;
-  std::optional<std::uint32_t> locked_round_;
-  TendermintValuePtr valid_value_;
-  std::optional<std::uint32_t> valid_round_;
+  TendermintLock lock_;
   bool begun_ = false;  ///< the current round has been proposed in, or its proposal is waited for
   bool pausing_ = false;  ///< `timeout_commit` has not passed since the last decision
 

@@ -37,6 +37,7 @@
 //   persistence.cpp  what a replica writes to its disk, and how it restarts from it
 //   reconfiguration.cpp  how the validators change
 //   evidence.cpp     what proves that somebody lies
+//   detail/lock.hpp  the locked and the valid value, and the prevotes that the lock allows
 
 #include <algorithm>
 #include <array>
