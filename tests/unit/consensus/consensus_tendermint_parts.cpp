@@ -5,6 +5,7 @@
 #include <stdexcept>
 
 #include "protocols/consensus/tendermint/detail/lock.hpp"
+#include "protocols/consensus/tendermint/detail/round_state.hpp"
 
 using namespace conclave;
 
@@ -29,4 +30,25 @@ TEST_CASE("tendermint's valid value comes with its round, and locks nothing") {
   CHECK(lock.valid_value() == value);
   CHECK(lock.valid_round() == 3U);
   CHECK(lock.allows(Digest::of("other"), std::nullopt));
+}
+
+TEST_CASE("tendermint's round allows one prevote and then one precommit, also across a restart") {
+  TendermintRoundState round;
+  round.begin();
+  CHECK_THROWS_AS(round.begin(), std::logic_error);
+  CHECK_THROWS_AS(round.note_vote(TendermintPhase::precommit), std::logic_error);
+  round.note_vote(TendermintPhase::prevote);
+  round.forget_beginning();
+  CHECK_THROWS_AS(round.note_vote(TendermintPhase::prevote), std::logic_error);
+  round.note_vote(TendermintPhase::precommit);
+  CHECK_THROWS_AS(round.note_vote(TendermintPhase::precommit), std::logic_error);
+
+  round.restore_vote(4, TendermintPhase::prevote);
+  CHECK(round.number() == 4);
+  CHECK(round.begun());
+  CHECK_THROWS_AS(round.note_vote(TendermintPhase::prevote), std::logic_error);
+
+  round.enter(5);
+  CHECK_FALSE(round.begun());
+  CHECK_NOTHROW(round.note_vote(TendermintPhase::prevote));
 }

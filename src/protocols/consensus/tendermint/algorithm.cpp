@@ -13,60 +13,57 @@ namespace conclave {
 // Line 11: start a round.
 
 void Tendermint::start_round(const View& view, std::uint32_t round, Outbox& out) {
-  round_ = round;
-  step_ = Step::propose;
-  begun_ = false;
+  round_.enter(round);
   for (const Timer timer : {kPropose, kPrevote, kPrecommit}) out.cancel_timer({timer});
   announce_round(view, out);
 }
 
 void Tendermint::announce_round(const View& view, Outbox& out) const {
-  out.emit(ViewEntered{.view = round_, .leader = proposer(view, height_, round_)});
+  out.emit(ViewEntered{.view = round_.number(), .leader = proposer(view, height_, round_.number())});
 }
 
 /// Lines 14 to 21. Round 0 begins when there is a request; a proposer that has nothing to propose waits like the rest.
 /// The pause after a decision delays only this rule: as in CometBFT, a proposal that arrives earlier gets a prevote.
 bool Tendermint::begin_round(const View& view, Outbox& out) {
-  if (begun_ || step_ != Step::propose || (round_ == 0 && (pausing_ || !has_work()))) return false;
-  begun_ = true;
-  const bool proposes = proposer(view, height_, round_) == view.self && (lock_.valid_value() || has_work());
+  if (round_.begun() || round_.step() != Step::propose || (round_.number() == 0 && (pausing_ || !has_work())))
+    return false;
+  round_.begin();
+  const bool proposes = proposer(view, height_, round_.number()) == view.self && (lock_.valid_value() || has_work());
   proposes ? propose(view, out) : out.set_timer({kPropose}, patience(options_.timeout_propose));
   return true;
 }
 
 void Tendermint::propose(const View& view, Outbox& out) {
-  CONCLAVE_ASSERT(step_ == Step::propose);
   TendermintValuePtr value = lock_.valid_value();
   if (!value) {
     Batch batch{.requests = service_.batch(options_.batch, {}, ByteBudget(options_.batch_bytes))};
     value = share(TendermintValue{.height = height_, .batch = share(std::move(batch)), .stage = wanted_stage()});
   }
-  const TendermintProposalPtr proposal = view.crypto.sign(
-      TendermintProposal{.height = height_, .round = round_, .valid_round = lock_.valid_round(), .value = value});
+  const TendermintProposalPtr proposal = view.crypto.sign(TendermintProposal{
+      .height = height_, .round = round_.number(), .valid_round = lock_.valid_round(), .value = value});
   const Digest digest = value->digest();
   proposal->prevotes.open(digest, n_);
   proposal->precommits.open(digest, n_);
   if (view.disk) store_step(view, {.own_proposal = proposal}, out);
-  emit_when_durable(view, Proposed{.view = round_, .sequence = height_, .digest = digest}, out);
+  emit_when_durable(view, Proposed{.view = round_.number(), .sequence = height_, .digest = digest}, out);
   out.broadcast(view.peers, proposal);
   stated_at_ = view.now;
   on_proposal(view, view.self, proposal, out);
 }
 
 Duration Tendermint::patience(std::optional<Duration> of_phase) const {
-  const Duration grown = grown_timeout(of_phase.value_or(options_.timeout), options_.backoff, round_);
-  return std::min(grown + options_.timeout_step * static_cast<std::int64_t>(round_), options_.timeout_max);
+  const Duration grown = grown_timeout(of_phase.value_or(options_.timeout), options_.backoff, round_.number());
+  return std::min(grown + options_.timeout_step * static_cast<std::int64_t>(round_.number()), options_.timeout_max);
 }
 
 /// Without a value it is a vote for nil, announced with a digest of zeros.
 void Tendermint::vote(const View& view, TendermintPhase phase, std::optional<Digest> value, Outbox& out) {
-  // In each round a replica prevotes once and then precommits once, and it precommits no value without locking it.
-  CONCLAVE_ASSERT(step_ == (phase == TendermintPhase::prevote ? Step::propose : Step::prevote));
-  CONCLAVE_ASSERT(phase == TendermintPhase::prevote || !value || lock_.is_locked_on(*value, round_));
-  step_ = phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
+  // A replica precommits no value without locking it.
+  CONCLAVE_ASSERT(phase == TendermintPhase::prevote || !value || lock_.is_locked_on(*value, round_.number()));
+  round_.note_vote(phase);
   if (only_follows(view)) return;
-  const TendermintVotePtr vote =
-      view.crypto.sign(TendermintVote{.phase = phase, .height = height_, .round = round_, .value = std::move(value)});
+  const TendermintVotePtr vote = view.crypto.sign(
+      TendermintVote{.phase = phase, .height = height_, .round = round_.number(), .value = std::move(value)});
   if (const auto* proposed = vote->value ? current().find(*vote->value) : nullptr)
     vote->mark.set(proposed->book(phase));
   if (view.disk) store_step(view, {.own_vote = vote}, out);
@@ -86,7 +83,7 @@ bool Tendermint::apply_a_rule(const View& view, Outbox& out) {
 
 /// Lines 22 and 28: prevote for a proposal that the lock allows.
 bool Tendermint::prevote_proposal(const View& view, Outbox& out) {
-  if (step_ != Step::propose || current().proposals.empty()) return false;
+  if (round_.step() != Step::propose || current().proposals.empty()) return false;
   const TendermintRound::Proposed& proposed = current().proposals.front();
   const std::optional<std::uint32_t> valid_round = proposed.proposal->valid_round;
   if (valid_round && rounds_[*valid_round].prevotes.weight(proposed.digest) < quorum_) return false;
@@ -102,47 +99,47 @@ bool Tendermint::prevote_proposal(const View& view, Outbox& out) {
 /// Line 36: a polka locks the value, if it is not too late for that, and makes it the one to propose.
 bool Tendermint::handle_polka(const View& view, Outbox& out) {
   TendermintRound& round = current();
-  if (step_ == Step::propose || round.polka_handled) return false;
+  if (round_.step() == Step::propose || round.polka_handled) return false;
   const TendermintTally::Ballot* polka = round.prevotes.with(quorum_);
   if (!polka || !polka->value) return false;
   const TendermintRound::Proposed* proposed = round.find(*polka->value);
   if (!proposed || !proposed->valid()) return false;
   round.polka_handled = true;
-  certify(view, TendermintPhase::prevote, round_, *polka, out);
-  lock_.note_polka(proposed->proposal->value, round_);
-  if (step_ != Step::prevote) return true;
-  lock_.lock(proposed->digest, round_);
+  certify(view, TendermintPhase::prevote, round_.number(), *polka, out);
+  lock_.note_polka(proposed->proposal->value, round_.number());
+  if (round_.step() != Step::prevote) return true;
+  lock_.lock(proposed->digest, round_.number());
   vote(view, TendermintPhase::precommit, proposed->digest, out);
   return true;
 }
 
 /// Line 44: a quorum does not want the proposal.
 bool Tendermint::precommit_nil(const View& view, Outbox& out) {
-  if (step_ != Step::prevote || current().prevotes.weight(std::nullopt) < quorum_) return false;
+  if (round_.step() != Step::prevote || current().prevotes.weight(std::nullopt) < quorum_) return false;
   vote(view, TendermintPhase::precommit, std::nullopt, out);
   return true;
 }
 
 /// Lines 57 and 65 without their timeouts. A round in which a quorum has precommitted nil decides nothing.
 bool Tendermint::skip_absent_proposer(const View& view, Outbox& out) {
-  if (!options_.skip_absent_leaders || !begun_) return false;
-  const AgentId leader = proposer(view, height_, round_);
+  if (!options_.skip_absent_leaders || !round_.begun()) return false;
+  const AgentId leader = proposer(view, height_, round_.number());
   if (!absent_.contains(leader)) return false;
-  if (step_ == Step::propose) {
-    out.emit(LeaderSkipped{.view = round_, .sequence = height_, .leader = leader});
+  if (round_.step() == Step::propose) {
+    out.emit(LeaderSkipped{.view = round_.number(), .sequence = height_, .leader = leader});
     out.cancel_timer({kPropose});
     vote(view, TendermintPhase::prevote, std::nullopt, out);
     return true;
   }
   if (current().precommits.weight(std::nullopt) < quorum_) return false;
-  start_round(view, round_ + 1, out);
+  start_round(view, round_.number() + 1, out);
   return true;
 }
 
 /// Lines 34 and 47: a quorum has voted, though not for the same: wait for the others, but not for ever.
 bool Tendermint::wait_for_votes(Outbox& out) {
   TendermintRound& round = current();
-  if (step_ == Step::prevote && !round.prevote_waited && round.prevotes.weight() >= quorum_) {
+  if (round_.step() == Step::prevote && !round.prevote_waited && round.prevotes.weight() >= quorum_) {
     round.prevote_waited = true;
     out.set_timer({kPrevote}, patience(options_.timeout_prevote));
   }
@@ -221,15 +218,15 @@ void Tendermint::start_height(const View& view, std::uint64_t height, Outbox& ou
 
 /// Line 55: f + 1 are in a later round, so an honest one is.
 bool Tendermint::skip_ahead(const View& view, Outbox& out) {
-  for (auto round = rounds_.rbegin(); round != rounds_.rend() && round->first > round_; ++round) {
+  for (auto round = rounds_.rbegin(); round != rounds_.rend() && round->first > round_.number(); ++round) {
     if (round->second.heard_weight < witness_) continue;
     start_round(view, round->first, out);
     return true;
   }
   // Rounds too far ahead to be kept: who has fallen so far behind goes where f + 1 have got to at least.
-  if (furthest_of_all_ <= round_ + kRoundsAheadMax) return false;
+  if (furthest_of_all_ <= round_.number() + kRoundsAheadMax) return false;
   const std::uint32_t reached = furthest_witnessed();
-  if (reached <= round_ + kRoundsAheadMax) return false;
+  if (reached <= round_.number() + kRoundsAheadMax) return false;
   start_round(view, reached, out);
   return true;
 }
@@ -238,7 +235,7 @@ bool Tendermint::skip_ahead(const View& view, Outbox& out) {
 std::uint32_t Tendermint::furthest_witnessed() const {
   std::map<std::uint32_t, std::uint64_t, std::greater<>> weights;  // by round
   for (std::uint32_t rank = 0; rank < n_; rank++)
-    if (furthest_[rank] > round_ + kRoundsAheadMax) weights[furthest_[rank]] += stake_.weight(rank);
+    if (furthest_[rank] > round_.number() + kRoundsAheadMax) weights[furthest_[rank]] += stake_.weight(rank);
   std::uint64_t sum = 0;
   for (const auto& [round, weight] : weights) {
     sum += weight;
@@ -254,15 +251,15 @@ void Tendermint::on_timer(const View& view, Timer timer, Outbox& out) {
   if (timer == kCommitPause) return void(pausing_ = false);
   if (timer == kChange) return await_change(view, out);
   if (timer == kTransfer) return transfer_.on_timer(view, height_ - 1, out);
-  const bool late = (timer == kPropose && step_ == Step::propose) || (timer == kPrevote && step_ == Step::prevote) ||
-                    timer == kPrecommit;
+  const bool late = (timer == kPropose && round_.step() == Step::propose) ||
+                    (timer == kPrevote && round_.step() == Step::prevote) || timer == kPrecommit;
   if (!late) return;
   constexpr std::string_view kPhases[] = {"propose", "prevote", "precommit"};
-  out.emit(PhaseTimedOut{.phase = std::string(kPhases[timer]), .view = round_, .sequence = height_});
-  if (timer == kPropose) absent_.on_timeout(proposer(view, height_, round_));
+  out.emit(PhaseTimedOut{.phase = std::string(kPhases[timer]), .view = round_.number(), .sequence = height_});
+  if (timer == kPropose) absent_.on_timeout(proposer(view, height_, round_.number()));
   if (timer == kPropose) vote(view, TendermintPhase::prevote, std::nullopt, out);
   if (timer == kPrevote) vote(view, TendermintPhase::precommit, std::nullopt, out);
-  if (timer == kPrecommit) start_round(view, round_ + 1, out);
+  if (timer == kPrecommit) start_round(view, round_.number() + 1, out);
 }
 
 void Tendermint::certify(const View& view, TendermintPhase phase, std::uint32_t round,
@@ -277,8 +274,8 @@ void Tendermint::certify(const View& view, TendermintPhase phase, std::uint32_t 
 
 void Tendermint::refuse(const View& view, const TendermintRound::Proposed& proposed, std::string reason,
                         Outbox& out) const {
-  out.emit(ProposalRefused{.proposer = proposer(view, height_, round_),
-                           .view = round_,
+  out.emit(ProposalRefused{.proposer = proposer(view, height_, round_.number()),
+                           .view = round_.number(),
                            .sequence = height_,
                            .digest = proposed.digest,
                            .reason = std::move(reason)});

@@ -40,7 +40,7 @@ void Tendermint::collect_unstored(TendermintStoredStep& step) {
 
 void Tendermint::store_step(const View& view, TendermintStoredStep step, Outbox& out) {
   collect_unstored(step);
-  if (step.own_proposal) stored_.proposals.emplace(round_, step.own_proposal->value->digest());
+  if (step.own_proposal) stored_.proposals.emplace(round_.number(), step.own_proposal->value->digest());
   Disk disk(view, out);
   disk.write(std::move(step));
   disk.barrier();
@@ -80,11 +80,11 @@ void Tendermint::recover(const View& view, Outbox& out) {
   out.emit(LogRecovered{.sequence = stored_.proposals.empty() ? height_ - 1 : height_});
   Disk(view, out).barrier();
   for (const TendermintStoredStep* step : steps) {
-    if (step->own_proposal && step->own_proposal->round == round_ && step_ != Step::precommit)
+    if (step->own_proposal && step->own_proposal->round == round_.number() && round_.step() != Step::precommit)
       out.broadcast(view.peers, step->own_proposal);
     if (!step->own_vote) continue;
     emit_when_durable(view, step->own_vote->event(), out);
-    if (step->own_vote->round == round_) out.broadcast(view.peers, step->own_vote);
+    if (step->own_vote->round == round_.number()) out.broadcast(view.peers, step->own_vote);
     unsynced_.add(view, step->own_vote, out);
   }
 }
@@ -93,10 +93,8 @@ void Tendermint::recover(const View& view, Outbox& out) {
 bool Tendermint::restore_step(const View& view, const TendermintStoredStep& step, Outbox& out) {
   const TendermintVotePtr& own = step.own_vote;
   if ((own ? own->height : step.own_proposal->height) != height_) return false;
-  round_ = own ? own->round : step.own_proposal->round;
-  step_ = !own ? Step::propose : own->phase == TendermintPhase::prevote ? Step::prevote : Step::precommit;
-  begun_ = true;
-  if (step_ == Step::precommit && own->value) lock_.lock(*own->value, round_);
+  own ? round_.restore_vote(own->round, own->phase) : round_.restore_proposal(step.own_proposal->round);
+  if (round_.step() == Step::precommit && own->value) lock_.lock(*own->value, round_.number());
   for (const TendermintVotePtr& vote : step.votes) on_vote(view, view.self, vote, out);
   for (const TendermintProposalPtr& proposal : step.proposals) on_proposal(view, view.self, proposal, out);
   on_proposal(view, view.self, step.own_proposal, out);
@@ -136,7 +134,7 @@ bool Tendermint::restore_height(const View& view, const RecordPtr& record, Outbo
 /// The value of the latest polka, as line 36 would have set it.
 void Tendermint::restore_valid_value() {
   for (const auto& [number, round] : rounds_) {
-    if (number > round_ || (number == round_ && step_ == Step::propose)) return;
+    if (number > round_.number() || (number == round_.number() && round_.step() == Step::propose)) return;
     const TendermintTally::Ballot* polka = round.prevotes.with(quorum_);
     const TendermintRound::Proposed* proposed = polka && polka->value ? round.find(*polka->value) : nullptr;
     if (proposed && proposed->valid()) lock_.note_polka(proposed->proposal->value, number);

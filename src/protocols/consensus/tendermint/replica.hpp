@@ -20,6 +20,7 @@
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
 #include "protocols/consensus/tendermint/detail/lock.hpp"
+#include "protocols/consensus/tendermint/detail/round_state.hpp"
 #include "protocols/consensus/tendermint/messages.hpp"
 #include "protocols/consensus/tendermint/options.hpp"
 #include "protocols/consensus/tendermint/persistence.hpp"
@@ -46,7 +47,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   enum Timer : std::uint32_t { kPropose, kPrevote, kPrecommit, kAsk, kTransfer, kCommitPause, kChange };
 
  private:
-  enum class Step { propose, prevote, precommit };
+  using Step = TendermintRoundState::Step;
 
   /// Messages for heights and rounds further ahead than this are not kept: whoever lies may send no more.
   static constexpr std::uint64_t kHeightsAheadMax = 8;
@@ -77,7 +78,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool only_follows(const View& view) const { return validators_ && stake_.weight(view.peers.rank(view.self)) == 0; }
   /// True if a height is needed.
   bool has_work() const { return service_.waiting() || wanted_stage(); }
-  TendermintRound& current() { return rounds_[round_]; }
+  TendermintRound& current() { return rounds_[round_.number()]; }
   template <class Statement>
   // NOLINTNEXTLINE(performance-unnecessary-value-param): `evidence` is moved
   void accuse(AgentId accused, Offence offence, const Statement& statement, std::vector<RecordPtr> evidence,
@@ -155,10 +156,8 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
 
   // The paper's variables, line 1. Locks and valid values are of the current height.
   std::uint64_t height_ = 1;
-  std::uint32_t round_ = 0;
-  Step step_ = Step::propose;
+  TendermintRoundState round_;
   TendermintLock lock_;
-  bool begun_ = false;  ///< the current round has been proposed in, or its proposal is waited for
   bool pausing_ = false;  ///< `timeout_commit` has not passed since the last decision
 
   TendermintRounds rounds_;                          ///< what was heard of this height

@@ -37,6 +37,7 @@
 //   persistence.cpp  what a replica writes to its disk, and how it restarts from it
 //   reconfiguration.cpp  how the validators change
 //   evidence.cpp     what proves that somebody lies
+//   detail/round_state.hpp  the round and the step, which allow one vote in each phase
 //   detail/lock.hpp  the locked and the valid value, and the prevotes that the lock allows
 
 #include <algorithm>
@@ -124,14 +125,14 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void Tendermint::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  admit_request(view, from, request, round_, context_, service_, accusations_, out);
+  admit_request(view, from, request, round_.number(), context_, service_, accusations_, out);
 }
 
 /// Votes, locks and proposals are kept; timers are set again as the rules find their conditions again.
 void Tendermint::on_restart(const View& view, Outbox& out) {
   TendermintRound& round = current();
   round.prevote_waited = round.precommit_waited = false;
-  begun_ = begun_ && !round.proposals.empty();
+  if (round.proposals.empty()) round_.forget_beginning();
   asking_ = pausing_ = false;
   behind_ = true;
   transfer_.restart();
@@ -141,7 +142,7 @@ void Tendermint::on_restart(const View& view, Outbox& out) {
 // What arrives is kept, if it is not too old or too far ahead; the rules look at it.
 
 bool Tendermint::too_far_ahead(std::uint64_t height, std::uint32_t round) const {
-  const std::uint32_t base = height == height_ ? round_ : 0;
+  const std::uint32_t base = height == height_ ? round_.number() : 0;
   return height > height_ + kHeightsAheadMax || round > base + kRoundsAheadMax;
 }
 
@@ -238,7 +239,7 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
     const auto completes = [&](std::uint64_t before) { return before < quorum_ && before + weight >= quorum_; };
     if (!count.ballot || completes(count.votes->weight()) || completes(count.ballot->weight)) break;
     if (count.votes->ballots().size() > 1 && count.votes->contains(rank)) break;  // it may have voted for two values
-    if (round_ > 0) furthest_[rank] = std::max(furthest_[rank], round_);
+    if (round_.number() > 0) furthest_[rank] = std::max(furthest_[rank], round_.number());
     count.round->hear(rank, n_, weight);
     count.votes->count(*count.ballot, rank, n_, weight);
   }
@@ -248,7 +249,7 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
 }
 
 Tendermint::Count Tendermint::count_of(std::uint32_t tally) {
-  const auto found = rounds_.find(round_);
+  const auto found = rounds_.find(round_.number());
   if (found == rounds_.end() || found->second.proposals.size() != 1) return {tally};
   TendermintRound& round = found->second;
   for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit}) {
