@@ -1,12 +1,6 @@
 # The lock is the block that gets committed, not the one above it.
 set(source src/protocols/consensus/hotstuff/hotstuff.cpp)
-replace([[if (b1->view > locked_view_) {
-    locked_view_ = b1->view;
-    locked_ = b2->justify->block;
-  }]]
-        [[if (const auto below = tree_.find(b1->justify->block); below && below->view > locked_view_) {
-    locked_view_ = below->view;
-    locked_ = b1->justify->block;
-  }]])
+replace([[lock_.raise(b2->justify->block, b1->view);]]
+        [[if (const auto below = tree_.find(b1->justify->block)) lock_.raise(b1->justify->block, below->view);]])
 set(scenario scenarios/schedules/hotstuff_low_lock.yaml)
 set(checker agreement)

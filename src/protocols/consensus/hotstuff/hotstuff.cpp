@@ -33,6 +33,7 @@
 //   retransmission.cpp   proposals and votes that the network has lost
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   evidence.cpp   what proves that somebody lies
+//   detail/lock.hpp   the lock, and the blocks that it allows
 //
 // Here as in DiemBFT, a block's parent is the block that it certifies, so parent links are certificate links, and the
 // paper's dummy nodes are gaps between the views of parent and child. A leader without requests rests; one with a
@@ -111,7 +112,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         if (const RecordPtr vote = unsynced_.take(sync))
           on_vote(view, view.self, std::static_pointer_cast<const HotStuffVote>(vote), out);
       },
-      [&](const Restarted&) {  // what was promised is kept: voted_, locked_, high_
+      [&](const Restarted&) {  // what was promised is kept: voted_, lock_, high_
         timer_running_ = false;
         fetch_.reset();
         awaited_.reset();
@@ -219,7 +220,7 @@ void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlo
   add_block(view, name, block, out);
   if (block->justify->view >= untold_) untold_ = 0;
   if (block->view <= voted_) return;
-  if (!tree_.extends(name, locked_) && block->justify->view <= locked_view_)
+  if (!lock_.allows(tree_, name, block->justify->view))
     return refuse(view, *block, name, "conflicts with the lock", out);
   voted_ = block->view;
   sent_vote_ = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
@@ -320,10 +321,7 @@ void HotStuff::update(const View& view, const HotStuffCertificate& certificate, 
   }
   const HotStuffBlockPtr& b1 = tree_.find(b2->justify->block);
   if (!b1) return;  // committed long ago
-  if (b1->view > locked_view_) {
-    locked_view_ = b1->view;
-    locked_ = b2->justify->block;
-  }
+  lock_.raise(b2->justify->block, b1->view);
   const HotStuffBlockPtr& b0 = tree_.find(b1->justify->block);
   if (!b0 || b0->height <= tree_.root().height) return;
   if (b2->view == b1->view + 1 && b1->view == b0->view + 1) commit(view, b1->justify->block, certificate.view, out);

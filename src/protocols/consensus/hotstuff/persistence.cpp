@@ -56,8 +56,8 @@ struct HotStuffStoredState : RecordOf<HotStuffStoredState> {
 RecordPtr HotStuff::stored_state() const {
   return share(HotStuffStoredState{.vote = sent_vote_,
                                    .may_have_proposed = std::max(reserved_, proposed_),
-                                   .locked = locked_,
-                                   .locked_view = locked_view_,
+                                   .locked = lock_.block(),
+                                   .locked_view = lock_.view(),
                                    .committed = tree_.root(),
                                    .high = high_,
                                    .after = pacemaker_.after()});
@@ -151,10 +151,7 @@ void HotStuff::restore_state(const View& view, const HotStuffStoredState& state,
   sent_vote_ = state.vote;
   if (sent_vote_) voted_ = sent_vote_->view;
   proposed_ = reserved_ = state.may_have_proposed;
-  if (state.locked_view > locked_view_) {
-    locked_ = state.locked;
-    locked_view_ = state.locked_view;
-  }
+  lock_.raise(state.locked, state.locked_view);
   if (state.committed.height > tree_.root().height) commit(view, state.committed, 0, out);
   if (state.high->view > high_->view) high_ = state.high;
   pacemaker_.enter(high_->view + 1, nullptr);

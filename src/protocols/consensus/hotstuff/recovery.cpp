@@ -199,10 +199,7 @@ HotStuffBlockPtr HotStuff::adopt_orphans(const View& view, AgentId from, Outbox&
 void HotStuff::install(const View& view, const StateSnapshot& snapshot, AgentId from, Outbox& out) {
   service_.restore(*snapshot.state);
   tree_.reset({snapshot.height, snapshot.decision}, snapshot.view);
-  if (snapshot.view > locked_view_) {
-    locked_ = tree_.root();
-    locked_view_ = snapshot.view;
-  }
+  lock_.raise(tree_.root(), snapshot.view);
   pacemaker_.progressed();
   enter(view, snapshot.view + 1, nullptr, out);
   awaited_.reset();

@@ -13,6 +13,7 @@
 #include "core/protocol.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/announcements.hpp"
+#include "protocols/consensus/hotstuff/detail/lock.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/hotstuff/options.hpp"
 #include "protocols/consensus/hotstuff/pacemaker.hpp"
@@ -148,8 +149,7 @@ class HotStuff final : public Protocol {
   // Safety.
   HotStuffTree tree_;
   std::uint64_t voted_ = 0;  ///< the paper's vheight: no vote in this view or below it
-  BlockName locked_;         ///< the paper's b_lock
-  std::uint64_t locked_view_ = 0;
+  HotStuffLock lock_;
 
   // Progress.
   HotStuffPacemaker pacemaker_;
