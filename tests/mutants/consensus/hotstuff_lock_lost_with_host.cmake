@@ -1,6 +1,6 @@
 # Locks and certificates are in memory only: a replica that comes back knows in which views it has voted, and no more.
 set(source src/protocols/consensus/hotstuff/hotstuff.cpp)
-replace([[[&](const Restarted&) {  // what was promised is kept: voted_, lock_, high_]]
+replace([[[&](const Restarted&) {  // what was promised is kept: own_votes_, lock_, high_]]
         [[[&](const Restarted&) {
         lock_ = {};
         high_ = share(HotStuffCertificate{});]])

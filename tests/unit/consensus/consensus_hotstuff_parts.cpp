@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "protocols/consensus/hotstuff/detail/lock.hpp"
+#include "protocols/consensus/hotstuff/detail/own_votes.hpp"
 
 using namespace conclave;
 
@@ -27,4 +28,21 @@ TEST_CASE("hotstuff's lock only rises, and yields only to a higher certificate")
   CHECK(lock.allows(tree, child, 2));
   CHECK_FALSE(lock.allows(tree, rival, 2));
   CHECK(lock.allows(tree, rival, 3));
+}
+
+TEST_CASE("hotstuff's vote and its timeout each close their view and all earlier ones") {
+  HotStuffOwnVotes votes;
+  votes.note_vote(share(HotStuffVote{.view = 3}));
+  CHECK_FALSE(votes.may_vote_in(3));
+  CHECK(votes.may_vote_in(4));
+
+  votes.close(5);
+  votes.close(4);
+  CHECK_FALSE(votes.may_vote_in(5));
+  CHECK(votes.latest_is_in(3));
+
+  HotStuffOwnVotes restarted;
+  restarted.restore(votes.latest());
+  CHECK_FALSE(restarted.may_vote_in(3));
+  CHECK(restarted.may_vote_in(4));
 }

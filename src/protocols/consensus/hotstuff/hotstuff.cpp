@@ -33,6 +33,7 @@
 //   retransmission.cpp   proposals and votes that the network has lost
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   evidence.cpp   what proves that somebody lies
+//   detail/own_votes.hpp   the latest vote, and the views that are closed for voting
 //   detail/lock.hpp   the lock, and the blocks that it allows
 //
 // Here as in DiemBFT, a block's parent is the block that it certifies, so parent links are certificate links, and the
@@ -112,7 +113,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         if (const RecordPtr vote = unsynced_.take(sync))
           on_vote(view, view.self, std::static_pointer_cast<const HotStuffVote>(vote), out);
       },
-      [&](const Restarted&) {  // what was promised is kept: voted_, lock_, high_
+      [&](const Restarted&) {  // what was promised is kept: own_votes_, lock_, high_
         timer_running_ = false;
         fetch_.reset();
         awaited_.reset();
@@ -122,7 +123,6 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   do {
     while (leads_with_work(view)) propose(view, out);
   } while (skip_absent_leader(view, out));
-  CONCLAVE_ASSERT(!sent_vote_ || sent_vote_->view <= voted_);  // or it could vote in that view again
   send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
   pacing_.record(view, out);
@@ -219,11 +219,10 @@ void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlo
   for (const ClientRequestPtr& request : block->batch->requests) service_.keep(request);
   add_block(view, name, block, out);
   if (block->justify->view >= untold_) untold_ = 0;
-  if (block->view <= voted_) return;
+  if (!own_votes_.may_vote_in(block->view)) return;
   if (!lock_.allows(tree_, name, block->justify->view))
     return refuse(view, *block, name, "conflicts with the lock", out);
-  voted_ = block->view;
-  sent_vote_ = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
+  own_votes_.note_vote(view.crypto.sign(HotStuffVote{.view = block->view, .block = name}));
   if (view.disk) store_vote(view, out);
   Disk(view, out).emit_held(block->voted());
   allow_for_slow_proposal(view, out);
@@ -237,7 +236,7 @@ void HotStuff::add_block(const View& view, const BlockName& name, const HotStuff
 
 /// Sends its latest vote to the leader of the next view.
 void HotStuff::send_vote(const View& view, Outbox& out) {
-  const auto vote = sent_vote_;
+  const auto vote = own_votes_.latest();
   stated_at_ = view.now;
   const AgentId collector = leader(view, vote->view + 1);
   if (collector != view.self) return out.send(collector, vote);

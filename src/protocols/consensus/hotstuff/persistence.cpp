@@ -54,7 +54,7 @@ struct HotStuffStoredState : RecordOf<HotStuffStoredState> {
 // Writing. Each function requires a disk.
 
 RecordPtr HotStuff::stored_state() const {
-  return share(HotStuffStoredState{.vote = sent_vote_,
+  return share(HotStuffStoredState{.vote = own_votes_.latest(),
                                    .may_have_proposed = std::max(reserved_, proposed_),
                                    .locked = lock_.block(),
                                    .locked_view = lock_.view(),
@@ -65,7 +65,8 @@ RecordPtr HotStuff::stored_state() const {
 
 /// True if the current view began with the certificate of the block that this replica has last voted for.
 bool HotStuff::follows_own_vote() const {
-  return sent_vote_ && sent_vote_->view + 1 == pacemaker_.view() && sent_vote_->block == high_->block;
+  const auto& vote = own_votes_.latest();
+  return vote && vote->view + 1 == pacemaker_.view() && vote->block == high_->block;
 }
 
 void HotStuff::store_proposal(const View& view, const HotStuffBlock& block, Outbox& out) {
@@ -79,8 +80,9 @@ void HotStuff::store_vote(const View& view, Outbox& out) {
   // Views that commit nothing would otherwise let the log grow without limit.
   constexpr std::size_t kRecordsPerBlock = 4;
   const std::size_t blocks = tree_.root().height - transfer_.snapshot_height() + tree_.size() + kStrayBlocksMax;
-  if (leader(view, voted_ + 1) == view.self && !service_.batch(1, under_way(sent_vote_->block)).empty())
-    reserved_ = std::max(reserved_, voted_ + 1);
+  const HotStuffVote& vote = *own_votes_.latest();
+  if (leader(view, vote.view + 1) == view.self && !service_.batch(1, under_way(vote.block)).empty())
+    reserved_ = std::max(reserved_, vote.view + 1);
   Disk disk(view, out);
   disk.records() > kRecordsPerBlock* blocks ? compact_log(view, false, out) : disk.write(stored_state());
   disk.barrier();
@@ -117,12 +119,12 @@ void HotStuff::recover(const View& view, Outbox& out) {
   out.emit(LogRecovered{.sequence = uncommitted.empty() ? tree_.root().height : uncommitted.back()->height});
   Disk(view, out).barrier();
   // Only these blocks are known to be valid: a quorum, or this replica, has voted for them.
-  for (const BlockName& tip : {high_->block, sent_vote_ ? sent_vote_->block : BlockName{}})
+  for (const BlockName& tip : {high_->block, own_votes_.latest() ? own_votes_.latest()->block : BlockName{}})
     for (const HotStuffBlockPtr& block : tree_.path(tip))
       for (const ClientRequestPtr& request : block->batch->requests) service_.keep(request);
   update(view, *high_, view.peers[(view.peers.rank(view.self) + 1) % n_], out);
-  if (!sent_vote_) return;
-  const HotStuffVote& vote = *sent_vote_;
+  if (!own_votes_.latest()) return;
+  const HotStuffVote& vote = *own_votes_.latest();
   empty_view_ = vote.view + 1;
   const HotStuffBlockPtr block = tree_.find(vote.block);
   if (block && block->view == pacemaker_.view() && leader(view, block->view) == view.self)
@@ -148,8 +150,7 @@ void HotStuff::restore(const View& view, const RecordPtr& record, Outbox& out) {
 }
 
 void HotStuff::restore_state(const View& view, const HotStuffStoredState& state, Outbox& out) {
-  sent_vote_ = state.vote;
-  if (sent_vote_) voted_ = sent_vote_->view;
+  own_votes_.restore(state.vote);
   proposed_ = reserved_ = state.may_have_proposed;
   lock_.raise(state.locked, state.locked_view);
   if (state.committed.height > tree_.root().height) commit(view, state.committed, 0, out);

@@ -63,10 +63,11 @@ void HotStuff::fetch(const View& view, const BlockName& wanted, AgentId from, Ou
 /// The height of its latest vote, if the uncommitted blocks up to there are too large to be sent again; otherwise 0.
 /// Should they be on another branch, the answer does not help, and the next peer is asked for all blocks.
 std::uint64_t HotStuff::height_of_large_blocks() const {
-  if (!sent_vote_ || !tree_.find(sent_vote_->block)) return 0;
+  const auto& vote = own_votes_.latest();
+  if (!vote || !tree_.find(vote->block)) return 0;
   std::uint64_t bytes = 0;
-  for (const HotStuffBlockPtr& block : tree_.path(sent_vote_->block)) bytes += block->batch->bytes();
-  return pacing_.small(bytes) || pacing_.fits_packet(bytes) ? 0 : sent_vote_->block.height;
+  for (const HotStuffBlockPtr& block : tree_.path(vote->block)) bytes += block->batch->bytes();
+  return pacing_.small(bytes) || pacing_.fits_packet(bytes) ? 0 : vote->block.height;
 }
 
 void HotStuff::ask(Outbox& out) {

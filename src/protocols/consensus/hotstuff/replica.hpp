@@ -14,6 +14,7 @@
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/announcements.hpp"
 #include "protocols/consensus/hotstuff/detail/lock.hpp"
+#include "protocols/consensus/hotstuff/detail/own_votes.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/hotstuff/options.hpp"
 #include "protocols/consensus/hotstuff/pacemaker.hpp"
@@ -148,7 +149,7 @@ class HotStuff final : public Protocol {
 
   // Safety.
   HotStuffTree tree_;
-  std::uint64_t voted_ = 0;  ///< the paper's vheight: no vote in this view or below it
+  HotStuffOwnVotes own_votes_;
   HotStuffLock lock_;
 
   // Progress.
@@ -168,7 +169,6 @@ class HotStuff final : public Protocol {
 
   // Retransmission within a view.
   SentProposal sent_proposal_;
-  std::shared_ptr<const HotStuffVote> sent_vote_;  ///< the latest
   Time stated_at_{};                               ///< when it last sent a vote, a status or a timeout
   RecentAnswers recent_answers_;
 

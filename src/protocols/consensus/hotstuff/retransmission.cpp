@@ -32,13 +32,13 @@ bool HotStuff::has_proposal(std::uint64_t number) const {
 void HotStuff::resend(const View& view, Outbox& out) {
   if (timeout_said_) return;  // the view timer repeats the NEW-VIEW message instead
   const std::uint64_t number = pacemaker_.view();
-  const bool voted = sent_vote_ && sent_vote_->view == number;
+  const bool voted = own_votes_.latest_is_in(number);
   const std::uint64_t wanted = voted ? number + 1 : number;
   const AgentId proposer = leader(view, wanted);
   if (proposer != view.self && !has_proposal(wanted) && !pacing_.congested_to(view, proposer) &&
       !pacing_.queued(view, proposer, stated_at_)) {
     stated_at_ = view.now;
-    if (voted) out.send(proposer, sent_vote_);
+    if (voted) out.send(proposer, own_votes_.latest());
     out.send(proposer, share(HotStuffStatus{.view = wanted, .after = voted ? nullptr : pacemaker_.after()}));
   }
   // The interval grows with the timeout, which limits a view to 8 attempts.
@@ -65,8 +65,8 @@ void HotStuff::rejoin(const View& view, Outbox& out) const {
 void HotStuff::on_rejoin(const View& view, AgentId from, const HotStuffRejoin& rejoin, Outbox& out) const {
   if (rejoin.view < pacemaker_.view())
     out.send(from, share(HotStuffNewView{.view = pacemaker_.view(), .high = high_, .after = pacemaker_.after()}));
-  if (sent_vote_ && sent_vote_->view > high_->view && leader(view, sent_vote_->view + 1) == from)
-    out.send(from, sent_vote_);
+  const auto& vote = own_votes_.latest();
+  if (vote && vote->view > high_->view && leader(view, vote->view + 1) == from) out.send(from, vote);
 }
 
 }  // namespace conclave

@@ -64,7 +64,7 @@ void HotStuff::enter_after(const View& view, AgentId from, const HotStuffTimeout
 /// The leader of the current view or, after a vote in it, the next leader, who collects the votes.
 AgentId HotStuff::awaited_leader(const View& view) const {
   const std::uint64_t number = pacemaker_.view();
-  return leader(view, sent_vote_ && sent_vote_->view == number ? number + 1 : number);
+  return leader(view, own_votes_.latest_is_in(number) ? number + 1 : number);
 }
 
 bool HotStuff::skip_absent_leader(const View& view, Outbox& out) {
@@ -89,7 +89,7 @@ void HotStuff::give_up(const View& view, Outbox& out) {
     absent_.on_timeout(awaited);
     timeout_said_ = view.crypto.sign(HotStuffTimeout{.view = number});
     timeouts_sent_ = 0;
-    voted_ = std::max(voted_, number);  // the certificate that it tells of is the highest it will have voted on
+    own_votes_.close(number);  // the certificate that it tells of is the highest it will have voted on
   }
   timeouts_sent_++;
   const ClientRequestPtr request = request_to_attach(view, timeouts_sent_, service_, pacing_, out);
