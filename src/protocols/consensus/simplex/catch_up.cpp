@@ -13,29 +13,30 @@ namespace conclave {
 namespace {
 
 constexpr std::size_t kBlocksPerFetch = 64;
-/// Peers that are asked in a row without waiting, if each of them refuses.
-constexpr std::uint32_t kRefusalsMax = 8;
 
 }  // namespace
 
 /// Votes can overtake a large block, but by less than a quarter of `timeout`. So it waits that long first.
 void Simplex::keep_fetching(const View& view, bool at_once, Outbox& out) {
   const bool wanted = chain_.missing() && replicas_.count > 1;
-  if (std::exchange(fetching_, wanted) == wanted) return;
-  if (!wanted) return out.cancel_timer({kFetchTimer});
-  fetched_from_ = kNobody;
+  if (wanted == block_fetch_.running()) return;
+  if (!wanted) {
+    block_fetch_.stop();
+    return out.cancel_timer({kFetchTimer});
+  }
+  block_fetch_.start();
   at_once ? on_fetch_timer(view, out) : out.set_timer({kFetchTimer}, options_.timeout / 4);
 }
 
 void Simplex::on_fetch_timer(const View& view, Outbox& out) {
-  refusals_ = 0;
+  block_fetch_.forget_refusals();
   fetch(view, next_peer(view), out);
 }
 
 void Simplex::fetch(const View& view, AgentId from, Outbox& out) {
   const std::optional<SimplexBlockName>& missing = chain_.missing();
   if (!missing || from == view.self) return;
-  fetched_from_ = from;
+  block_fetch_.note_request(from);
   out.send(from, share(SimplexFetch{.block = *missing, .above = chain_.height_below_missing()}));
   pacing_.set_timer({kFetchTimer}, std::max(pacing_.period() / 2, round_trip_) + round_trip_, out);
 }
@@ -69,10 +70,10 @@ void Simplex::on_blocks(const View& view, AgentId from, const SimplexBlocks& ans
     next = block->parent();
   }
   if (helped) {
-    refusals_ = 0;
+    block_fetch_.forget_refusals();
     execute(view, out);
     fetch(view, from, out);
-  } else if (from == fetched_from_ && ++refusals_ < std::min(kRefusalsMax, replicas_.count - 1)) {
+  } else if (block_fetch_.note_refusal(from)) {
     fetch(view, next_peer(view), out);
   }
 }
@@ -84,7 +85,7 @@ void Simplex::install(const View& view, const StateSnapshot& snapshot, Outbox& o
   close_views(chain_.root());
   if (view.disk) compact_log(view, true, out);
   execute(view, out);
-  refusals_ = 0;
+  block_fetch_.forget_refusals();
   fetch(view, next_peer(view), out);
 }
 

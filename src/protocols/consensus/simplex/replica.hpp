@@ -19,6 +19,7 @@
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
+#include "protocols/consensus/simplex/block_fetch.hpp"
 #include "protocols/consensus/simplex/chain.hpp"
 #include "protocols/consensus/simplex/messages.hpp"
 #include "protocols/consensus/simplex/options.hpp"
@@ -181,9 +182,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   Time stated_at_{};  ///< when it last sent or repeated its votes
   RecentAnswers recent_answers_;
   RequestRelay relay_;
-  bool fetching_ = false;  ///< the fetch timer runs
-  AgentId fetched_from_ = kNobody;
-  std::uint32_t refusals_ = 0;  ///< of fetches, since the last block or timer
+  SimplexBlockFetch block_fetch_;
   StateTransfer transfer_;
 
   std::vector<Tallies> batched_;  ///< of the latest proposals, the newest first

@@ -116,7 +116,7 @@ void Simplex::resend_proposal(const View& view, AgentId to, Outbox& out) {
 /// After a restart its timers are gone, its last statements may not have left, and the group may have moved on.
 void Simplex::rejoin(const View& view, Outbox& out) {
   timed_view_ = asked_for_view_ = parent_awaited_in_ = 0;
-  fetching_ = false;
+  block_fetch_.stop();
   transfer_.restart();
   const SimplexRound* round = round_of(view_);
   if (leader(view_) == view.self && round && round->proposal) statements_.push_back(round->proposal);

@@ -29,6 +29,7 @@
 //   options.cpp          the options and their derived defaults
 //   retransmission.cpp   lost proposals, votes and certificates
 //   catch_up.cpp         missing blocks and state
+//   block_fetch.hpp      when the next peer is asked for a missing block
 //   persistence.cpp      the disk
 //   batching.cpp         vote batching
 //   forensics.cpp        what proves a replica guilty
@@ -55,6 +56,7 @@ Simplex::Simplex(const Options& options, const Deployment& deployment)
       service_(options.reply),
       accusations_(deployment),
       absent_(options.skip_absent_leaders, replicas_, deployment.self),
+      block_fetch_(replicas_.count - 1),
       transfer_({most_faulty(replicas_.count), options.history, options.state, {kTransferTimer}}, pacing_, deployment) {
 }
 
