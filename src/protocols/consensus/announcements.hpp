@@ -29,7 +29,9 @@ class SourceChoice {
  private:
   std::uint64_t position_ = 0;
   Time waits_until_{};
-  std::optional<Time> repeats_from_;  ///< set when a peer was passed over and no other has been chosen since
+  /// The time from which a peer may be asked a second time. It is set when the announcement of a peer that has been
+  /// asked is passed over, and cleared when a peer is chosen.
+  std::optional<Time> repeats_from_;
   std::set<AgentId> asked_;
 };
 

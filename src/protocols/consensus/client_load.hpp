@@ -14,31 +14,46 @@
 namespace conclave {
 
 struct ClientLoad {
-  std::uint64_t request_bytes = 0;  ///< of the largest request
+  /// The size of the largest request.
+  std::uint64_t request_bytes = 0;
   /// Requests that the offered load keeps outstanding at once, as far as timers allow for them; at least 1.
   std::uint64_t sessions = 1;
-  Duration request_broadcast{};  ///< until the slowest client's request has reached every replica
+  /// The time until the slowest client's request has reached every replica.
+  Duration request_broadcast{};
   /// For one replica to receive and verify the requests that arrive together, latency excluded. Without an open loop
   /// these are one of every session.
   Duration burst{};
-  Duration queue{};                      ///< the same for the requests that queue at it without a fault
-  Duration writing{};                    ///< for the disks to write the requests of open loops that arrive together
-  std::uint64_t mean_request_bytes = 0;  ///< of the group with the largest requests
-  std::uint64_t sessions_max = 0;        ///< that the clients can open, for example during a long fault
-  std::uint64_t per_round = 0;           ///< requests of open loops that batch() makes room for; see ViewBatches
-  std::optional<BulkEstimate> bulk{};    ///< if a layer relays the leader's large proposals
-  std::uint64_t direct_bytes = 0;        ///< up to which the timers must then let a proposal grow to be relayed
-  bool open_loop = false;                ///< some requests arrive whether or not earlier ones have completed
-  std::uint64_t closed_sessions = 0;     ///< the part of `sessions` that belongs to no open loop
+  /// The time for one replica to receive and verify the requests that queue at it without a fault.
+  Duration queue{};
+  /// The time for the disks to write the requests of open loops that arrive together.
+  Duration writing{};
+  /// The mean size of a request, in the group of clients in which that mean is highest.
+  std::uint64_t mean_request_bytes = 0;
+  /// The most sessions that the clients can open, for example during a long fault.
+  std::uint64_t sessions_max = 0;
+  /// The number of requests of open loops that batch() makes room for; see ViewBatches.
+  std::uint64_t per_round = 0;
+  /// The cost of relaying, if a layer relays the leader's large proposals.
+  std::optional<BulkEstimate> bulk{};
+  /// The size up to which the timers must let a proposal grow, so that such a layer relays it.
+  std::uint64_t direct_bytes = 0;
+  /// True if some requests arrive whether or not earlier ones have completed.
+  bool open_loop = false;
+  /// The part of `sessions` that belongs to no open loop.
+  std::uint64_t closed_sessions = 0;
   /// The share of the busiest link, processor or disk that open loops take while their mean rate is highest. It is
   /// limited, because no timer suits an overload.
   double utilisation = 0;
-  double arrivals_per_s = 0;            ///< of open loops, reduced in proportion if `utilisation` is limited
-  std::uint64_t arrival_bytes = 0;      ///< their mean size
-  Duration latency_under_open_loops{};  ///< of a request without faults
-  std::uint64_t slow_start_bytes = 0;   ///< The part of a batch with all closed loops that TCP sends in slow start.
+  /// The rate of the requests of open loops, reduced in proportion if `utilisation` is limited.
+  double arrivals_per_s = 0;
+  /// The mean size of the requests of open loops.
+  std::uint64_t arrival_bytes = 0;
+  /// The latency of a request at `utilisation`, without faults.
+  Duration latency_under_open_loops{};
+  /// The part of a batch with all closed loops that TCP sends in slow start.
+  std::uint64_t slow_start_bytes = 0;
 
-  /// The same load, but batch() includes `slow_start_bytes`.
+  /// A copy of this load whose batch() includes `slow_start_bytes`.
   ClientLoad in_slow_start() const;
   /// The largest batch that a leader proposes, given its limits. Without a byte limit this is a single request or
   /// `per_round` of them, because the limit is then derived from the timers and not the other way round.

@@ -87,7 +87,8 @@ class AbsentLeaders {
 
   AgentRange replicas_;
   AgentId self_;
-  std::vector<bool> absent_;  ///< by rank
+  /// Whether each replica is absent, by rank. It is empty if no leader is ever skipped.
+  std::vector<bool> absent_;
 };
 
 }  // namespace conclave

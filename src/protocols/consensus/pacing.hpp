@@ -73,7 +73,8 @@ class SendHistory {
 
   struct Sent {
     Time at;
-    Time link_free;  ///< when the messages of earlier steps have left the link
+    /// The time at which the messages of earlier steps have left the link.
+    Time link_free;
     Send send;
   };
   std::vector<Sent> sends_;
@@ -138,7 +139,8 @@ class RetransmitPacing {
   std::uint64_t sessions_max_ = 1;
   std::uint64_t small_bytes_;
   std::uint64_t answer_bytes_;
-  std::uint64_t relay_one_in_ = 1;  ///< the share of the requests that the leader's processor lets a replica pass on
+  /// The leader's processor lets a replica pass on one in this many requests.
+  std::uint64_t relay_one_in_ = 1;
   SendHistory history_;
 };
 
@@ -152,9 +154,11 @@ class RelayBudget {
   bool take(Time now);
 
  private:
-  Duration interval_{};  ///< in which one request is earned
+  /// The time in which a replica earns the right to pass on one request, or zero if there is no limit.
+  Duration interval_{};
   Duration credit_;
-  Time earned_at_{};  ///< when all requests so far will have been earned
+  /// The time at which all requests that have been passed on will have been earned.
+  Time earned_at_{};
 };
 
 /// The last answer above one packet that each peer was given. A reliable layer can hold back a peer's retries during a

@@ -47,10 +47,13 @@ class ReplicaChoice {
   const Duration retry_;
   const Stake* members_ = nullptr;
   std::uint64_t turn_;
-  std::vector<bool> avoided_;  ///< by rank
+  /// Whether the client avoids each replica, by rank.
+  std::vector<bool> avoided_;
   std::uint32_t avoided_count_ = 0;
-  std::map<std::uint32_t, Timeouts> timeouts_;  ///< of the replicas that have timed out
-  std::vector<std::uint32_t> nearest_;          ///< of those not avoided; empty if it must be computed again
+  /// The timeouts of each replica that has had one, by rank.
+  std::map<std::uint32_t, Timeouts> timeouts_;
+  /// The ranks of the nearest replicas that are not avoided. It is empty if it must be computed again.
+  std::vector<std::uint32_t> nearest_;
 };
 
 }  // namespace conclave

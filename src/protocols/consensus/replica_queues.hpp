@@ -48,7 +48,8 @@ class ReplicaQueues {
 
   Duration patience_;
   std::vector<std::uint32_t> lengths_;
-  std::vector<std::optional<Served>> served_;  ///< the last completed request, by rank
+  /// The request that each replica has completed last, by rank.
+  std::vector<std::optional<Served>> served_;
   bool disturbed_ = false;
 };
 

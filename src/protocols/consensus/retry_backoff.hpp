@@ -36,7 +36,8 @@ class RetryBackoff {
   Duration retry_;
   Duration longest_;
   Duration patience_{};
-  std::uint64_t probes_ = 0;  ///< since the last result
+  /// The retries of the probe since the last result.
+  std::uint64_t probes_ = 0;
 };
 
 }  // namespace conclave

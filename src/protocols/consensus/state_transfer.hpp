@@ -60,10 +60,13 @@ struct SnapshotName {
 struct StateSnapshot : RecordOf<StateSnapshot> {
   static constexpr std::string_view kName = "state_snapshot";
   std::uint64_t height = 0;
-  std::uint64_t view = 0;  ///< of the block at that height, if all replicas agree on it; otherwise 0
-  Digest decision;         ///< at that height
+  /// The view of the block at `height` if all replicas agree on it, and otherwise 0.
+  std::uint64_t view = 0;
+  /// The digest that was decided at `height`.
+  Digest decision;
   ServiceStatePtr state;
-  Memo<Digest> digest_memo{};  ///< not a field: it follows from them
+  /// Caches the digest of the fields, and is not encoded.
+  Memo<Digest> digest_memo{};
   /// The heights that have decided changes of members, if any has.
   std::optional<std::vector<std::uint64_t>> changes{};
   static void fields(auto& self, auto& field) {
@@ -146,10 +149,13 @@ bool snapshot_is_faster(std::uint64_t decision_bytes, ByteCount state, const Ret
 class StateTransfer {
  public:
   struct Settings {
-    std::uint32_t f;        ///< not used if the group has stake
-    std::uint32_t history;  ///< decisions that the protocol keeps
+    /// The number of Byzantine replicas to tolerate. It is not used if the group has stake.
+    std::uint32_t f;
+    /// The number of decisions that the protocol keeps.
+    std::uint32_t history;
     ByteCount state;
-    TimerKey timer;  ///< the protocol passes its expiry to on_timer()
+    /// The timer whose expiry the protocol passes to on_timer().
+    TimerKey timer;
   };
   StateTransfer(const Settings& settings, const RetransmitPacing& pacing, const Deployment& deployment);
 
@@ -192,22 +198,29 @@ class StateTransfer {
  private:
   /// A transfer to this replica.
   struct Search {
-    std::uint64_t height = 0;  ///< of this replica when it asked
+    /// The height that this replica had executed when it sent the query.
+    std::uint64_t height = 0;
     std::uint32_t queries = 0;
     VoteSet answered{};
     std::map<SnapshotName, std::vector<AgentId>> offers{};
     std::map<SnapshotName, WeightedVotes> offered_by{};
     std::optional<SnapshotName> chosen{};
-    AgentId source = kNobody;     ///< one of the peers that have offered the chosen snapshot
-    std::size_t next_source = 0;  ///< index into those peers
-    std::size_t fetches = 0;      ///< peers asked since the last chunk, its sender included
-    std::uint32_t retries = 0;    ///< left before the source is replaced
-    std::uint64_t received = 0;   ///< bytes
+    /// The peer that is being asked, which is one of those that have offered the chosen snapshot.
+    AgentId source = kNobody;
+    /// The position of the next source among the peers that have offered the chosen snapshot.
+    std::size_t next_source = 0;
+    /// The number of peers that have been asked since the last chunk, including its sender.
+    std::size_t fetches = 0;
+    /// The retries that are left before the source is replaced.
+    std::uint32_t retries = 0;
+    /// The bytes of the snapshot that have arrived.
+    std::uint64_t received = 0;
   };
 
   /// The bytes of the decisions between two successive snapshots.
   struct Interval {
-    std::uint64_t after = 0;  ///< the height of the first
+    /// The height of the earlier snapshot.
+    std::uint64_t after = 0;
     std::uint64_t bytes = 0;
   };
 
@@ -223,24 +236,35 @@ class StateTransfer {
 
   Settings settings_;
   Stake stake_;
-  std::shared_ptr<const MemberPlan> plan_;  ///< null if the members are fixed
+  /// The plan of members, or null if the members are fixed.
+  std::shared_ptr<const MemberPlan> plan_;
   RetransmitPacing pacing_;
   std::uint64_t chunk_bytes_ = 0;
-  Duration fetch_timeout_;  ///< for one chunk
-  Duration retention_{};    ///< of the decisions after a snapshot, from the time when a chunk of it is sent
-  std::map<std::uint64_t, Time> retained_until_;              ///< by the height of the snapshot
-  std::vector<StateSnapshotPtr> snapshots_;                   ///< the latest ones, by height
-  std::map<AgentId, std::vector<StateSnapshotPtr>> offered_;  ///< kept until that peer's next query
+  /// The time to wait for one chunk.
+  Duration fetch_timeout_;
+  /// How long the decisions after a snapshot are kept once a chunk of it has been sent.
+  Duration retention_{};
+  /// Until when the decisions after a snapshot are kept, by the height of that snapshot.
+  std::map<std::uint64_t, Time> retained_until_;
+  /// The latest snapshots, the lowest first.
+  std::vector<StateSnapshotPtr> snapshots_;
+  /// The snapshots that this replica had when it last made each peer an offer. That peer can still fetch them.
+  std::map<AgentId, std::vector<StateSnapshotPtr>> offered_;
   RecentAnswers answers_;
   std::optional<Search> search_;
-  std::optional<std::uint64_t> wanted_;  ///< as of seek()
+  /// The height that seek() has last asked for.
+  std::optional<std::uint64_t> wanted_;
   AgentId busy_ = kNobody;
-  StateSnapshotPtr stored_;         ///< those that large decisions cause are not written to the disk
-  std::deque<Interval> intervals_;  ///< the latest ones that together are faster to replay than the state to send
+  /// The latest snapshot for the disk. The further snapshots that large decisions cause are not stored.
+  StateSnapshotPtr stored_;
+  /// The latest intervals whose decisions together are faster to replay than the state is to send.
+  std::deque<Interval> intervals_;
   std::uint64_t intervals_bytes_ = 0;
   Interval open_interval_;
-  std::uint64_t counted_bytes_ = 0;  ///< of Service::executed_bytes()
-  std::uint64_t replayed_from_ = 0;  ///< for a peer below this height, a snapshot is faster
+  /// The part of Service::executed_bytes() that has been added to an interval.
+  std::uint64_t counted_bytes_ = 0;
+  /// For a peer below this height, a snapshot is faster than the decisions.
+  std::uint64_t replayed_from_ = 0;
 };
 
 }  // namespace conclave

@@ -13,7 +13,8 @@ namespace conclave {
 struct CommandSubmitted : RecordOf<CommandSubmitted> {
   static constexpr std::string_view kName = "command_submitted";
   std::uint64_t request = 0;
-  AgentId group_first = kNobody;  ///< the first replica of the group
+  /// The first replica of the group that receives the command.
+  AgentId group_first = kNobody;
   RecordPtr command;
   static void fields(auto& self, auto& field) {
     field("request", self.request);

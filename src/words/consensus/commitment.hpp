@@ -53,8 +53,10 @@ struct MessageRecorded : RecordOf<MessageRecorded> {
 /// A sender releases a message, because the replicas have agreed on it.
 struct MessageCommitted : RecordOf<MessageCommitted> {
   static constexpr std::string_view kName = "message_committed";
-  std::uint64_t request = 0;  ///< the sender's number for the request that recorded the message
-  std::string kind;           ///< of the message
+  /// The sender's number for the request that recorded the message.
+  std::uint64_t request = 0;
+  /// The name of the message's type.
+  std::string kind;
   Digest message;
   static void fields(auto& self, auto& field) {
     field("request", self.request);

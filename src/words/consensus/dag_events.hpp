@@ -17,8 +17,10 @@ struct DagBlockMade : RecordOf<DagBlockMade> {
   std::uint64_t round = 0;
   Digest digest;
   std::uint64_t requests = 0;
-  std::vector<std::uint32_t> parents;  ///< the ranks of the authors of its parents in the previous round
-  std::uint64_t older_parents = 0;     ///< the number of its other parents
+  /// The ranks of the authors of the block's parents in the previous round.
+  std::vector<std::uint32_t> parents;
+  /// The number of the block's parents in earlier rounds than that.
+  std::uint64_t older_parents = 0;
   static void fields(auto& self, auto& field) {
     field("round", self.round);
     field("digest", self.digest);
@@ -34,9 +36,12 @@ struct DagLeaderDecided : RecordOf<DagLeaderDecided> {
   std::uint64_t round = 0;
   std::uint64_t sequence = 0;
   AgentId leader = kNobody;
-  bool committed = false;    ///< otherwise skipped
-  bool direct = false;       ///< otherwise through a later leader
-  std::uint64_t blocks = 0;  ///< that the commit has ordered
+  /// True if the leader's block is committed, and false if the slot is skipped.
+  bool committed = false;
+  /// True if the direct rule has decided the slot, and false if a later leader has.
+  bool direct = false;
+  /// The number of blocks that the commit has ordered.
+  std::uint64_t blocks = 0;
   static void fields(auto& self, auto& field) {
     field("round", self.round);
     field("sequence", self.sequence);

@@ -16,9 +16,11 @@ namespace conclave {
 /// A client has asked the group to execute an operation. Later events identify the request by this digest.
 struct RequestIssued : RecordOf<RequestIssued> {
   static constexpr std::string_view kName = "request_issued";
-  std::uint64_t request = 0;  ///< the client's own number, from 1
+  /// The client's own number for the request, from 1.
+  std::uint64_t request = 0;
   Digest digest;
-  bool read_only = false;  ///< the request changes no state, so it need not be ordered
+  /// True if the request changes no state, so that it need not be ordered.
+  bool read_only = false;
   static void fields(auto& self, auto& field) {
     field("request", self.request);
     field("digest", self.digest);
@@ -78,8 +80,10 @@ struct Certified : RecordOf<Certified> {
   std::uint64_t view = 0;
   std::uint64_t sequence = 0;
   Digest digest;
-  AgentId group_first = kNobody;      ///< first agent of the group whose votes these are
-  std::vector<std::uint64_t> voters;  ///< as VoteSet::words(): bit r is the agent of rank r in the group
+  /// The first agent of the group that has voted.
+  AgentId group_first = kNobody;
+  /// The voters in the form of VoteSet::words(): bit r is the agent of rank r in the group.
+  std::vector<std::uint64_t> voters;
   static void fields(auto& self, auto& field) {
     field("phase", self.phase);
     field("view", self.view);
@@ -219,7 +223,8 @@ struct ReadServed : RecordOf<ReadServed> {
   std::uint64_t request = 0;
   std::uint64_t view = 0;
   std::uint64_t sequence = 0;
-  std::string basis;  ///< how it knew that it still led: `read_index` or `lease`
+  /// How the leader knew that it still led: `read_index` or `lease`.
+  std::string basis;
   static void fields(auto& self, auto& field) {
     field("client", self.client);
     field("request", self.request);

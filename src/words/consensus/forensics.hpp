@@ -62,7 +62,8 @@ class Statements {
   void accuse(std::map<AgentId, Accused>& accused) const;
 
  private:
-  using Place = std::tuple<std::uint64_t, std::uint64_t, std::string_view>;  ///< sequence, view, domain
+  /// The sequence, the view and the domain of a pledge.
+  using Place = std::tuple<std::uint64_t, std::uint64_t, std::string_view>;
   struct Said {
     Digest content;
     RecordPtr statement;

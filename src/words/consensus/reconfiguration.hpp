@@ -13,7 +13,8 @@ namespace conclave {
 struct StageConfigured : RecordOf<StageConfigured> {
   static constexpr std::string_view kName = "stage_configured";
   std::uint32_t stage = 0;
-  std::uint64_t sequence = 0;  ///< the slot that holds the stage; 0 for stage 0
+  /// The slot that holds the stage, or 0 for stage 0.
+  std::uint64_t sequence = 0;
   static void fields(auto& self, auto& field) {
     field("stage", self.stage);
     field("sequence", self.sequence);

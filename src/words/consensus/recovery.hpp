@@ -18,7 +18,8 @@ namespace conclave {
 /// A replica has read its disk after a restart. Neither its log nor its snapshot holds a value for a later slot.
 struct LogRecovered : RecordOf<LogRecovered> {
   static constexpr std::string_view kName = "log_recovered";
-  std::uint64_t sequence = 0;  ///< the highest slot that it holds, decided or not; 0 if there is none
+  /// The highest slot that the replica holds, decided or not, or 0 if there is none.
+  std::uint64_t sequence = 0;
   static void fields(auto& self, auto& field) { field("sequence", self.sequence); }
 };
 

@@ -13,7 +13,8 @@ namespace conclave {
 struct RequestQueued : RecordOf<RequestQueued> {
   static constexpr std::string_view kName = "request_queued";
   std::uint64_t request = 0;
-  std::optional<std::uint64_t> offered_ns{};  ///< by default the time of this event
+  /// The time at which the request was offered. By default it is the time of this event.
+  std::optional<std::uint64_t> offered_ns{};
   static void fields(auto& self, auto& field) {
     field("request", self.request);
     field("offered_ns", self.offered_ns);

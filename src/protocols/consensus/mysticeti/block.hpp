@@ -34,16 +34,19 @@ inline constexpr std::uint64_t kMysticetiBlockOverheadBytes = 100;
 
 struct MysticetiBlock : RecordOf<MysticetiBlock> {
   static constexpr std::string_view kName = "mysticeti_block";
-  std::uint64_t round = 0;  ///< from 1; the blocks of round 1 have no parents
+  /// Rounds count from 1. The blocks of round 1 have no parents.
+  std::uint64_t round = 0;
   std::uint32_t author = 0;
-  std::uint64_t slot = 0;  ///< the first one that its author leads in this round; 0 if there is none
-  /// By round, then author. Several blocks of one round and author are in the order in which they arrived.
+  /// The first slot that the author leads in this round, or 0 if it leads none.
+  std::uint64_t slot = 0;
+  /// The parents are sorted by round, then author. Those of one round and author are in the order of their arrival.
   std::vector<MysticetiRef> parents;
   std::vector<ClientRequestPtr> requests;
   Signature signature;
-  Memo<Digest> digest_memo{};  ///< not fields: they follow from them
+  /// The two memos cache what follows from the fields, and are not encoded.
+  Memo<Digest> digest_memo{};
   Memo<bool> well_formed_memo{};
-  /// Not a field. Its holder lacks the operations, and may send or store only its header (header.hpp).
+  /// True if the holder lacks the operations, and may send or store only the header (header.hpp). It is not encoded.
   bool header_only = false;
   static void fields(auto& self, auto& field) {
     field("round", self.round);

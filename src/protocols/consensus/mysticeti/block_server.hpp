@@ -18,8 +18,10 @@ class MysticetiBlockServer {
 
   /// What a peer still lacks after an answer.
   struct Remainder {
-    bool discarded = false;   ///< it needs blocks or operations that the validator does not keep
-    std::uint64_t bytes = 0;  ///< of the whole blocks that did not fit
+    /// True if the peer needs blocks or operations that this validator does not keep.
+    bool discarded = false;
+    /// The size of the whole blocks that did not fit into the answer.
+    std::uint64_t bytes = 0;
   };
   /// Sends the requested blocks that the DAG has, and only the headers of those up to the slot `executed`.
   /// An answer delays the next block, so a validator that is `backlogged` with transactions sends less of a gap.

@@ -23,9 +23,11 @@ class MysticetiCommitter {
  public:
   struct Decision {
     std::uint64_t slot = 0;
-    std::optional<MysticetiRef> leader;  ///< nothing if the slot is skipped
+    /// The committed block of the leader, or nothing if the slot is skipped.
+    std::optional<MysticetiRef> leader;
     bool direct = false;
-    VoteSet certifiers{};  ///< of a direct commit
+    /// The validators whose blocks certify the leader's, if the commit is direct.
+    VoteSet certifiers{};
   };
 
   explicit MysticetiCommitter(MysticetiSchedule schedule) : schedule_(std::move(schedule)) {}

@@ -19,8 +19,10 @@ class MysticetiDag {
  public:
   struct Vertex {
     Digest digest;
-    MysticetiBlockPtr block;    ///< null while the author has no block in this round
-    std::uint64_t arrival = 0;  ///< counts accepted blocks, from 1
+    /// The block, or null while its author has none in this round.
+    MysticetiBlockPtr block;
+    /// The position of the block in the order of acceptance, from 1.
+    std::uint64_t arrival = 0;
     std::uint64_t first_child_round = std::numeric_limits<std::uint64_t>::max();
     /// All its requests are executed after this slot. The maximum while that is unknown.
     std::uint64_t executed_in = std::numeric_limits<std::uint64_t>::max();
@@ -86,11 +88,13 @@ class MysticetiDag {
   }
 
   Stake stake_;
-  std::deque<Round> rounds_;  ///< from discarded_ + 1 on
+  /// The rounds that are kept. The first is `discarded_` + 1.
+  std::deque<Round> rounds_;
   std::vector<std::uint64_t> latest_;
   std::uint64_t discarded_ = 0;
   std::uint64_t collected_ = 0;
-  std::uint64_t covered_ = 0;  ///< all blocks up to this round have been taken as parents, or have a child
+  /// All blocks up to this round have been taken as parents, or have a child.
+  std::uint64_t covered_ = 0;
   std::uint64_t arrivals_ = 0;
   std::uint64_t unordered_with_requests_ = 0;
 };

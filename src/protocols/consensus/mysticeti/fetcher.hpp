@@ -77,7 +77,8 @@ class MysticetiFetcher {
  private:
   struct Suspended {
     MysticetiBlockPtr block;
-    std::size_t missing;  ///< the index of the parent that it waits for
+    /// The index of the parent that the block waits for.
+    std::size_t missing;
     std::uint32_t source;
   };
   struct Query {
@@ -122,31 +123,43 @@ class MysticetiFetcher {
   Timers timers_;
   Duration fetch_delay_;
   std::uint32_t n_;
-  std::uint64_t suspended_max_;  ///< blocks per author, apart from awaited ones
+  /// The most suspended blocks of one author. Only awaited blocks can exceed it.
+  std::uint64_t suspended_max_;
   PeerRotation rotation_;
 
   SuspendedBlocks suspended_;
-  std::multimap<MysticetiRef, MysticetiRef> children_;  ///< suspended blocks, by the parent that they wait for
-  std::vector<std::uint64_t> suspended_of_;             ///< by author
+  /// The suspended blocks, by the parent that each waits for.
+  std::multimap<MysticetiRef, MysticetiRef> children_;
+  /// The number of suspended blocks of each author.
+  std::vector<std::uint64_t> suspended_of_;
   std::vector<MysticetiBlockPtr> ready_;
-  MysticetiBlockPtr taken_;  ///< its children have not been released yet
+  /// The block that take_ready() has returned last. Its children have not been released yet.
+  MysticetiBlockPtr taken_;
   std::vector<std::uint64_t> received_;
-  std::vector<DirectBlock> streams_;  ///< by author
+  /// The highest block that each author has sent directly.
+  std::vector<DirectBlock> streams_;
 
   // The stages of a suspended block. They may also list blocks that are no longer suspended.
-  std::vector<MysticetiRef> young_;    ///< suspended while the fetch timer was running
-  std::vector<MysticetiRef> delayed_;  ///< due when that timer fires
-  std::set<MysticetiRef> due_;         ///< its parents are to be requested, once the DAG has come near it
-  std::set<MysticetiRef> served_;      ///< due again at the next retry
+  /// The blocks that were suspended while the fetch timer was running.
+  std::vector<MysticetiRef> young_;
+  /// The blocks that become due when the fetch timer fires.
+  std::vector<MysticetiRef> delayed_;
+  /// The blocks whose parents are to be requested, once the DAG has come near them.
+  std::set<MysticetiRef> due_;
+  /// The blocks whose parents have been requested. They become due again at the next retry.
+  std::set<MysticetiRef> served_;
   /// The highest block that has become due since the last query for gaps. Without this limit, each answer with blocks
   /// that are far ahead would cause another query.
   std::optional<MysticetiRef> newly_due_;
 
   std::map<MysticetiRef, Query> requested_;
-  std::optional<Query> gaps_query_;  ///< until it is answered or replaced
-  Duration patience_;                ///< until a query is overdue; it follows the time that answers take
+  /// The latest query for gaps, until it is answered or replaced.
+  std::optional<Query> gaps_query_;
+  /// The time after which a query is overdue. It follows the time that answers take.
+  Duration patience_;
   std::uint64_t peers_asked_ = 0;
-  std::optional<std::uint32_t> snapshot_source_;  ///< until it has sent all that follows the snapshot
+  /// The peer that has sent a snapshot, until it has sent all blocks that follow the snapshot.
+  std::optional<std::uint32_t> snapshot_source_;
   std::set<std::uint32_t> equivocators_;
   Installed installed_;
   bool paused_ = false;
@@ -154,8 +167,10 @@ class MysticetiFetcher {
   bool fetch_timer_set_ = false;
   bool retry_timer_set_ = false;
   bool progressed_ = false;
-  std::uint64_t attempts_ = 0;               ///< retries since the last progress
-  std::uint32_t retries_for_suspended_ = 0;  ///< left to a validator that is not busy
+  /// The retries since the last progress.
+  std::uint64_t attempts_ = 0;
+  /// The retries that a validator which is not busy has left for its suspended blocks.
+  std::uint32_t retries_for_suspended_ = 0;
   std::uint32_t retries_after_restart_ = 0;
 };
 

@@ -14,9 +14,12 @@ namespace conclave {
 /// The sender makes no progress. Each of the two sends its latest block if the other has not received it.
 struct MysticetiStatus : RecordOf<MysticetiStatus> {
   static constexpr std::string_view kName = "mysticeti_status";
-  std::uint64_t made = 0;      ///< the round of the sender's latest block
-  std::uint64_t received = 0;  ///< the highest round in which it has received a block of the receiver
-  bool reply = false;          ///< to a status, so that it gets no status in return
+  /// The round of the sender's latest block.
+  std::uint64_t made = 0;
+  /// The highest round in which the sender has received a block of the receiver.
+  std::uint64_t received = 0;
+  /// True if this status answers another one, so that it gets no status in return.
+  bool reply = false;
   static void fields(auto& self, auto& field) {
     field("made", self.made);
     field("received", self.received);
@@ -31,8 +34,10 @@ struct MysticetiFetch : RecordOf<MysticetiFetch> {
   /// `below`, 0 sets no limit.
   std::vector<std::uint64_t> above;
   std::vector<std::uint64_t> below;
-  std::uint64_t reached = 0;   ///< the highest round in the sender's DAG
-  std::uint64_t asked_ns = 0;  ///< by the sender's clock
+  /// The highest round in the sender's DAG.
+  std::uint64_t reached = 0;
+  /// The time of the fetch, by the sender's clock.
+  std::uint64_t asked_ns = 0;
   static void fields(auto& self, auto& field) {
     field("blocks", self.blocks);
     field("above", self.above);
@@ -50,8 +55,10 @@ struct MysticetiFetch : RecordOf<MysticetiFetch> {
 struct MysticetiBlocks : RecordOf<MysticetiBlocks> {
   static constexpr std::string_view kName = "mysticeti_blocks";
   std::vector<MysticetiBlockPtr> blocks;
-  bool more = false;           ///< the limit of an answer has left blocks out
-  std::uint64_t asked_ns = 0;  ///< of the fetch
+  /// True if the limit of an answer has left blocks out.
+  bool more = false;
+  /// The `asked_ns` of the fetch that this message answers.
+  std::uint64_t asked_ns = 0;
   static void fields(auto& self, auto& field) {
     field("blocks", self.blocks);
     field("more", self.more);
@@ -63,19 +70,22 @@ struct MysticetiBlocks : RecordOf<MysticetiBlocks> {
 /// A fetch by a validator whose snapshot has executed some of the blocks that it lacks.
 struct MysticetiHeaderFetch : RecordOf<MysticetiHeaderFetch> {
   static constexpr std::string_view kName = "mysticeti_header_fetch";
-  std::uint64_t executed = 0;  ///< headers suffice for the blocks that the slots up to this one have ordered
-  RecordPtr body;              ///< a MysticetiFetch
+  /// Headers suffice for the blocks that the slots up to this one have ordered.
+  std::uint64_t executed = 0;
+  /// The MysticetiFetch that names the wanted blocks.
+  RecordPtr body;
   static void fields(auto& self, auto& field) {
     field("executed", self.executed);
     field("body", self.body);
   }
 };
 
-/// The answer to that.
+/// The answer to a MysticetiHeaderFetch.
 struct MysticetiHeaders : RecordOf<MysticetiHeaders> {
   static constexpr std::string_view kName = "mysticeti_headers";
   std::vector<MysticetiHeader> headers;
-  RecordPtr body;  ///< a MysticetiBlocks with the other blocks
+  /// A MysticetiBlocks with the blocks that are sent whole.
+  RecordPtr body;
   static void fields(auto& self, auto& field) {
     field("headers", self.headers);
     field("body", self.body);

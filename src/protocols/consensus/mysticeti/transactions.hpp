@@ -16,7 +16,8 @@ namespace conclave {
 
 struct MysticetiBundle {
   ClientRequestPtr request;
-  std::vector<std::uint64_t> transactions;  ///< their numbers in the workload
+  /// The numbers that the bundled transactions have in the workload.
+  std::vector<std::uint64_t> transactions;
   static void fields(auto& self, auto& field) {
     field("request", self.request);
     field("transactions", self.transactions);
@@ -48,7 +49,8 @@ class MysticetiTransactions {
     std::uint32_t bytes;
   };
   struct Session {
-    MysticetiBundle bundle;  ///< without a request if the session is idle
+    /// The bundle of this session. It has no request while the session is idle.
+    MysticetiBundle bundle;
     bool issued = false;
   };
 

@@ -81,7 +81,8 @@ class Mysticeti final : public Protocol {
 
   const Options options_;
   const AgentRange validators_;
-  const std::uint32_t self_;  ///< its rank
+  /// The rank of this validator.
+  const std::uint32_t self_;
   const MysticetiSchedule schedule_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
@@ -95,21 +96,31 @@ class Mysticeti final : public Protocol {
   StateTransfer transfer_;
   Accusations accusations_;
 
-  MysticetiBlockPtr own_;  ///< its latest block
+  /// This validator's latest block.
+  MysticetiBlockPtr own_;
   std::uint64_t own_round_ = 0;
   Time own_sent_at_{};
-  std::deque<MadeBlock> recent_;     ///< its blocks of the last `timeout`
-  std::uint64_t overdue_round_ = 0;  ///< of its last block before those
-  std::set<RequestName> in_blocks_;  ///< requests that recent blocks carry, and that need no further one
-  bool lagging_ = false;             ///< its blocks have been collected instead of ordered
-  bool backlogged_ = false;          ///< its latest block could not hold all its transactions
+  /// The blocks that this validator has made during the last `timeout`.
+  std::deque<MadeBlock> recent_;
+  /// The round of this validator's last block before those in `recent_`.
+  std::uint64_t overdue_round_ = 0;
+  /// The requests that recent blocks carry, and that therefore need no further block.
+  std::set<RequestName> in_blocks_;
+  /// True if this validator's blocks are collected before they can be ordered.
+  bool lagging_ = false;
+  /// True if this validator's latest block could not hold all its transactions.
+  bool backlogged_ = false;
   LeaderWait wait_ = LeaderWait::not_begun;
-  bool delaying_ = false;  ///< `round_delay` has not passed since its latest block
-  AbsentLeaders absent_;   ///< only a new and timely block shows that a validator is back
+  /// True until `round_delay` has passed since this validator's latest block.
+  bool delaying_ = false;
+  /// The validators that are not waited for. Only a new and timely block shows that one is back.
+  AbsentLeaders absent_;
 
   // With a disk.
-  bool unsynced_ = false;                    ///< its latest block is not durable, and not in the DAG
-  std::vector<MysticetiBlockPtr> unstored_;  ///< accepted since its latest block was written
+  /// True while this validator's latest block is not durable, and therefore not in the DAG.
+  bool unsynced_ = false;
+  /// The blocks that have been accepted since this validator's latest block was written.
+  std::vector<MysticetiBlockPtr> unstored_;
   std::uint64_t compacted_round_ = 0;
 };
 

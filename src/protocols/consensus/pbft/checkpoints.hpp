@@ -59,7 +59,8 @@ class PbftCheckpoints {
   std::uint32_t interval_;
   bool fetching_ = false;
   Votes votes_;
-  std::map<std::uint64_t, ServiceStatePtr> states_;  ///< this replica's, from the low watermark on
+  /// This replica's state at each checkpoint from the low watermark on.
+  std::map<std::uint64_t, ServiceStatePtr> states_;
 };
 
 }  // namespace conclave

@@ -74,11 +74,15 @@ class PbftProposer {
 
  private:
   Rules rules_;
-  std::uint64_t proposed_ = 0;  ///< the last slot that has a proposal
-  std::uint64_t cursor_ = 0;    ///< waiting requests that arrived before it have been proposed
+  /// The last slot that has a proposal.
+  std::uint64_t proposed_ = 0;
+  /// The waiting requests with a lower arrival number than this have been proposed.
+  std::uint64_t cursor_ = 0;
   std::set<RequestName> under_way_;
-  bool batch_timer_ = false;  ///< a batch may still grow
-  bool batch_due_ = false;    ///< its delay is over
+  /// True while the batch timer runs, during which the next batch may still grow.
+  bool batch_timer_ = false;
+  /// True if the batch timer has expired, so that the next batch need not be full.
+  bool batch_due_ = false;
   bool link_busy_ = false;
 };
 

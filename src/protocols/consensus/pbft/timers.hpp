@@ -95,7 +95,8 @@ class PbftViewTimer {
   struct Overtaking {
     std::set<ClientSession> sessions;
     std::optional<Time> last;
-    bool unfair = false;  ///< a session was served twice
+    /// True if a session has been served twice.
+    bool unfair = false;
   };
 
   Duration patience() const { return grown_timeout(timeout_, backoff_, std::min(given_up_, kDoublingsMax)); }
@@ -115,8 +116,10 @@ class PbftViewTimer {
   Overtaking overtaking_;
   Duration timeout_;
   Factor backoff_;
-  Time extended_until_{};       ///< no timeout before: the view change is still under way
-  std::uint32_t given_up_ = 0;  ///< The steps of the backoff.
+  /// The timer does not expire before this time, because the view change is still under way.
+  Time extended_until_{};
+  /// The steps of the backoff.
+  std::uint32_t given_up_ = 0;
   bool new_view_due_ = false;
   bool extends_;
 };

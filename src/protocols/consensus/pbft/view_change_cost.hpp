@@ -10,8 +10,10 @@
 namespace conclave {
 
 struct PbftViewChangeCost {
-  MessageEstimate change;   ///< one VIEW-CHANGE
-  std::uint64_t slots = 0;  ///< that it holds certificates for
+  /// The size and the signatures of one VIEW-CHANGE.
+  MessageEstimate change;
+  /// The number of slots for which that VIEW-CHANGE holds a certificate.
+  std::uint64_t slots = 0;
 
   /// Requires a valid view change.
   static PbftViewChangeCost of(const PbftViewChange& change);

@@ -48,8 +48,10 @@ class PbftViewChangeTable {
 
  private:
   std::uint32_t replicas_;
-  std::vector<PbftViewChangePtr> latest_;          ///< by rank; empty until the first view change
-  std::map<std::uint64_t, std::uint32_t> counts_;  ///< by view
+  /// The latest view change of each replica, by rank. It is empty until the first view change.
+  std::vector<PbftViewChangePtr> latest_;
+  /// The number of entries of `latest_` for each view.
+  std::map<std::uint64_t, std::uint32_t> counts_;
 };
 
 }  // namespace conclave

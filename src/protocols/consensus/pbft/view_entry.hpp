@@ -47,8 +47,10 @@ class PbftHeldMessages {
 
 /// The NEW-VIEW with which the last active view began. Both forms are null in view 0.
 struct PbftViewStart {
-  PbftNewViewPtr full;            ///< unsigned if it came in the short form
-  PbftShortNewViewPtr shortened;  ///< null if it came in full
+  /// The NEW-VIEW with its view changes. It is unsigned if it came in the short form.
+  PbftNewViewPtr full;
+  /// The short form of the NEW-VIEW, or null if it came in full.
+  PbftShortNewViewPtr shortened;
 
   /// The form in which it is sent, and its size. Both require `full`.
   RecordPtr message() const { return shortened ? RecordPtr(shortened) : full; }

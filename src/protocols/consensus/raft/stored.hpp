@@ -39,7 +39,8 @@ struct RaftStoredSnapshot : RecordOf<RaftStoredSnapshot> {
   std::uint64_t last_term = 0;
   ServiceStatePtr state;
   Filler application_state;
-  std::optional<RaftStage> stage{};  ///< at last_index, if the group has a plan
+  /// The stage that is in force at `last_index`, if the group has a plan.
+  std::optional<RaftStage> stage{};
   static void fields(auto& self, auto& field) {
     field("last_index", self.last_index);
     field("last_term", self.last_term);

@@ -47,7 +47,8 @@ class RaftTiming {
   Time last_tick(Time at) const { return at - (at - origin_) % *tick_; }
 
   std::optional<Duration> tick_;
-  Time origin_{};  ///< of a tick that is not after the latest start
+  /// The time of a tick that is not after the latest start.
+  Time origin_{};
 };
 
 }  // namespace conclave

@@ -53,7 +53,8 @@ class SimplexChain {
   SimplexBlockName root_;
   std::deque<SimplexBlockPtr> history_;
   std::map<SimplexBlockName, SimplexBlockPtr> open_;
-  std::vector<SimplexBlockPtr> path_;  ///< from the goal down to the child of the missing block
+  /// The blocks that advance() has found, from its goal down to the child of the missing block.
+  std::vector<SimplexBlockPtr> path_;
   std::optional<SimplexBlockName> missing_;
 };
 

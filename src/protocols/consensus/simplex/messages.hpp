@@ -45,7 +45,8 @@ struct SimplexBlock : RecordOf<SimplexBlock> {
   Digest parent_digest;
   BatchPtr batch;
   Signature signature;
-  Memo<Digest> digest_memo{};  ///< not fields: they follow from them
+  /// The two memos cache what follows from the fields, and are not encoded.
+  Memo<Digest> digest_memo{};
   Memo<RecordPtr> decided_memo{};
   static void fields(auto& self, auto& field) {
     field("view", self.view);
@@ -186,7 +187,8 @@ struct SimplexProposal : RecordOf<SimplexProposal> {
   static constexpr std::string_view kName = "simplex_proposal";
   SimplexBlockPtr block;
   std::vector<RecordPtr> certificates;
-  BookOf<SimplexNotarize> notarizes;  ///< not fields: see batching.cpp
+  /// The books and the tallies serve vote batching (batching.cpp), and are not encoded.
+  BookOf<SimplexNotarize> notarizes;
   BookOf<SimplexFinalize> finalizes;
   Memo<std::uint32_t> notarization_tally{}, finalization_tally{};
   static void fields(auto& self, auto& field) {
@@ -205,10 +207,13 @@ struct SimplexStatus : RecordOf<SimplexStatus> {
   static constexpr std::string_view kName = "simplex_status";
   std::uint64_t view = 0;
   std::uint64_t finalized_view = 0;
-  std::uint64_t missing_view = 0;  ///< the highest earlier view whose certificate it needs, or 0
+  /// The highest earlier view whose certificate the sender needs, or 0.
+  std::uint64_t missing_view = 0;
   bool has_proposal = false;
-  std::vector<RecordPtr> certificates;  ///< its highest finalization, and the one that began its view
-  ClientRequestPtr request;             ///< that it waits for, or null
+  /// The sender's highest finalization, and the certificate that began its view.
+  std::vector<RecordPtr> certificates;
+  /// A request that the sender waits for, or null.
+  ClientRequestPtr request;
   static void fields(auto& self, auto& field) {
     field("view", self.view);
     field("finalized_view", self.finalized_view);
@@ -223,7 +228,8 @@ struct SimplexStatus : RecordOf<SimplexStatus> {
 /// The answer to a status.
 struct SimplexCertificates : RecordOf<SimplexCertificates> {
   static constexpr std::string_view kName = "simplex_certificates";
-  std::uint64_t view = 0;  ///< of the sender
+  /// The sender's current view.
+  std::uint64_t view = 0;
   std::vector<RecordPtr> certificates;
   static void fields(auto& self, auto& field) {
     field("view", self.view);

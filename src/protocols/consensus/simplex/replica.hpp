@@ -152,40 +152,55 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   const std::uint64_t quorum_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
-  const PeerRotation rotation_;  ///< of the other replicas, counted from the next rank
-  const Duration round_trip_;    ///< between the two most distant replicas
+  /// The order in which the other replicas are asked, counted from the next rank.
+  const PeerRotation rotation_;
+  /// The round trip between the two most distant replicas.
+  const Duration round_trip_;
   const Duration resend_;
 
   std::uint64_t view_ = 1;
-  SimplexBlockName finalized_;  ///< the highest finalized block that it knows of, whether or not it has the block
-  SimplexCertificatePtr<SimplexPhase::finalize> finalization_;  ///< the highest; older than that after a snapshot
-  std::map<std::uint64_t, SimplexRound> rounds_;                ///< of the views after finalized_
+  /// The highest finalized block that this replica knows of, whether or not it has the block.
+  SimplexBlockName finalized_;
+  /// The highest finalization that this replica holds. After a snapshot it can be older than `finalized_`.
+  SimplexCertificatePtr<SimplexPhase::finalize> finalization_;
+  /// What this replica has heard and said in each view after that of `finalized_`.
+  std::map<std::uint64_t, SimplexRound> rounds_;
   SimplexChain chain_;
   Service service_;
-  std::vector<RecordPtr> statements_;  ///< its own proposals and votes of this step, not yet sent
-  Outbox answers_;                     ///< the effects of this step's executions
+  /// This replica's proposals and votes of the current step that have not been sent yet.
+  std::vector<RecordPtr> statements_;
+  /// The effects of the current step's executions.
+  Outbox answers_;
   Accusations accusations_;
 
   // Timers.
-  std::uint64_t timed_view_ = 0;         ///< for which the timers run; 0 while no request waits
-  std::uint64_t backoffs_ = 0;           ///< of the timeout
-  std::uint64_t resends_ = 0;            ///< in this view
-  std::uint64_t parent_awaited_in_ = 0;  ///< the view for which the parent timer was last set
+  /// The view for which the timers run, or 0 while no request waits.
+  std::uint64_t timed_view_ = 0;
+  /// The number of times that `backoff` multiplies the timeout.
+  std::uint64_t backoffs_ = 0;
+  /// The expiries of the resend timer since it was started for the current view.
+  std::uint64_t resends_ = 0;
+  /// The view for which the parent timer was last set.
+  std::uint64_t parent_awaited_in_ = 0;
   bool parent_overdue_ = false;
   AbsentLeaders absent_;
 
   // Retransmission and catching up.
   std::uint64_t peers_asked_ = 0;
-  std::uint64_t asked_for_view_ = 0;  ///< the missing certificate that it has last asked for in this view
-  Time proposal_in_flight_until_{};   ///< an earlier status may have been sent before its proposal arrived
+  /// The view whose certificate this replica has last asked for during the current view, or 0.
+  std::uint64_t asked_for_view_ = 0;
+  /// A status that arrives before this time may have been sent before this replica's proposal arrived.
+  Time proposal_in_flight_until_{};
   Time proposed_at_{};
-  Time stated_at_{};  ///< when it last sent or repeated its votes
+  /// When this replica last sent or repeated its votes.
+  Time stated_at_{};
   RecentAnswers recent_answers_;
   RequestRelay relay_;
   SimplexBlockFetch block_fetch_;
   StateTransfer transfer_;
 
-  std::vector<Tallies> batched_;  ///< of the latest proposals, the newest first
+  /// The tallies of the latest proposals, the newest first.
+  std::vector<Tallies> batched_;
   UnsyncedVotes unsynced_;
 };
 

@@ -63,10 +63,14 @@ class SimplexVoting {
 };
 
 struct SimplexRound {
-  SimplexProposalPtr proposal;  ///< the leader's first
-  std::string fault;            ///< why the leader gets no vote; empty if nothing is known against it
-  bool refused = false;         ///< the replica has reported that fault
-  bool timed_out = false;       ///< and no late message has lengthened the timeout for it yet
+  /// The leader's first proposal.
+  SimplexProposalPtr proposal;
+  /// Why the proposal gets no vote. It is empty if nothing is known against the proposal.
+  std::string fault;
+  /// True if the replica has reported `fault`.
+  bool refused = false;
+  /// True if the view has timed out, and no late message has lengthened the timeout for it yet.
+  bool timed_out = false;
   SimplexVoting<SimplexPhase::notarize> notarize;
   SimplexVoting<SimplexPhase::finalize> finalize;
   SimplexVoting<SimplexPhase::nullify> nullify;

@@ -19,7 +19,8 @@ struct TendermintStoredStep : RecordOf<TendermintStoredStep> {
   static constexpr std::string_view kName = "tendermint_stored_step";
   std::vector<TendermintVotePtr> votes;
   std::vector<TendermintProposalPtr> proposals;
-  TendermintProposalPtr own_proposal;  ///< exactly one of these two is set
+  /// Exactly one of `own_proposal` and `own_vote` is set.
+  TendermintProposalPtr own_proposal;
   TendermintVotePtr own_vote;
   static void fields(auto& self, auto& field) {
     field("votes", self.votes);
@@ -44,8 +45,10 @@ struct TendermintStoredDecision : RecordOf<TendermintStoredDecision> {
 
 /// Which messages of the current height have been written.
 struct TendermintStoredMessages {
-  std::map<std::uint32_t, std::array<std::size_t, 2>> votes;  ///< by round and phase: how many, in order of arrival
-  std::set<std::pair<std::uint32_t, Digest>> proposals;       ///< by round and value
+  /// The number of written votes, by round and phase. Votes are written in the order of their arrival.
+  std::map<std::uint32_t, std::array<std::size_t, 2>> votes;
+  /// The round and the value of each written proposal.
+  std::set<std::pair<std::uint32_t, Digest>> proposals;
 };
 
 }  // namespace conclave

@@ -51,7 +51,8 @@ class TendermintValidators {
 
   std::shared_ptr<const MemberPlan> plan_;
   std::vector<std::uint64_t> changes_;
-  Turn current_;  ///< round 0 of the current height
+  /// The turn of round 0 of the current height.
+  Turn current_;
 };
 
 }  // namespace conclave
