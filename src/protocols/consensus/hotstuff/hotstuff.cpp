@@ -33,6 +33,8 @@
 //   retransmission.cpp   proposals and votes that the network has lost
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   evidence.cpp   what proves that somebody lies
+//   detail/own_votes.hpp   the latest vote, and the views that are closed for voting
+//   detail/lock.hpp   the lock, and the blocks that it allows
 //
 // Here as in DiemBFT, a block's parent is the block that it certifies, so parent links are certificate links, and the
 // paper's dummy nodes are gaps between the views of parent and child. A leader without requests rests; one with a
@@ -49,6 +51,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/hotstuff/replica.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -110,7 +113,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
         if (const RecordPtr vote = unsynced_.take(sync))
           on_vote(view, view.self, std::static_pointer_cast<const HotStuffVote>(vote), out);
       },
-      [&](const Restarted&) {  // what was promised is kept: voted_, locked_, high_
+      [&](const Restarted&) {  // what was promised is kept: own_votes_, lock_, high_
         timer_running_ = false;
         fetch_.reset();
         awaited_.reset();
@@ -120,7 +123,6 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   do {
     while (leads_with_work(view)) propose(view, out);
   } while (skip_absent_leader(view, out));
-  CONCLAVE_ASSERT(!sent_vote_ || sent_vote_->view <= voted_);  // or it could vote in that view again
   send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
   pacing_.record(view, out);
@@ -162,11 +164,7 @@ void HotStuff::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void HotStuff::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, pacemaker_.view(), std::move(reason)));
-  const Service::Admission admission = service_.admit(view, request, out);
-  if (admission == Service::Admission::forged) accusations_.report_invalid_signature(from, request, out);
-  if (admission != Service::Admission::kept) return;
+  if (!admit_request(view, from, request, pacemaker_.view(), context_, service_, accusations_, out)) return;
   if (awaited_ && awaited_->note(request->digest())) complete_awaited(view, out);
 }
 
@@ -221,11 +219,10 @@ void HotStuff::accept(const View& view, const BlockName& name, const HotStuffBlo
   for (const ClientRequestPtr& request : block->batch->requests) service_.keep(request);
   add_block(view, name, block, out);
   if (block->justify->view >= untold_) untold_ = 0;
-  if (block->view <= voted_) return;
-  if (!tree_.extends(name, locked_) && block->justify->view <= locked_view_)
+  if (!own_votes_.may_vote_in(block->view)) return;
+  if (!lock_.allows(tree_, name, block->justify->view))
     return refuse(view, *block, name, "conflicts with the lock", out);
-  voted_ = block->view;
-  sent_vote_ = view.crypto.sign(HotStuffVote{.view = voted_, .block = name});
+  own_votes_.note_vote(view.crypto.sign(HotStuffVote{.view = block->view, .block = name}));
   if (view.disk) store_vote(view, out);
   Disk(view, out).emit_held(block->voted());
   allow_for_slow_proposal(view, out);
@@ -239,7 +236,7 @@ void HotStuff::add_block(const View& view, const BlockName& name, const HotStuff
 
 /// Sends its latest vote to the leader of the next view.
 void HotStuff::send_vote(const View& view, Outbox& out) {
-  const auto vote = sent_vote_;
+  const auto vote = own_votes_.latest();
   stated_at_ = view.now;
   const AgentId collector = leader(view, vote->view + 1);
   if (collector != view.self) return out.send(collector, vote);
@@ -248,16 +245,11 @@ void HotStuff::send_vote(const View& view, Outbox& out) {
 
 /// True if its requests are what replicas are willing to order, and their clients' own.
 bool HotStuff::sound(const View& view, const BlockName& name, const HotStuffBlockPtr& block, Outbox& out) {
-  const auto& requests = block->batch->requests;
-  const bool signed_all = std::all_of(requests.begin(), requests.end(), [&](const ClientRequestPtr& request) {
-    return service_.authentic(view, request);
-  });
-  std::string reason = !signed_all                    ? "a request that its client has not signed"
-                       : requests.size() > batch_max_ ? "more requests than a block may hold"
-                                                      : refusal(context_, *block->batch);
-  if (reason.empty()) return true;
-  refuse(view, *block, name, std::move(reason), out);
-  accuse(leader(view, block->view), Offence::invalid_proposal, *block, {block}, !signed_all, out);
+  const BatchLimit limit{batch_max_, "more requests than a block may hold"};
+  const BatchFault fault = find_batch_fault(view, *block->batch, context_, service_, limit);
+  if (fault.reason.empty()) return true;
+  refuse(view, *block, name, fault.reason, out);
+  accuse(leader(view, block->view), Offence::invalid_proposal, *block, {block}, fault.transferable(), out);
   return false;
 }
 
@@ -328,10 +320,7 @@ void HotStuff::update(const View& view, const HotStuffCertificate& certificate, 
   }
   const HotStuffBlockPtr& b1 = tree_.find(b2->justify->block);
   if (!b1) return;  // committed long ago
-  if (b1->view > locked_view_) {
-    locked_view_ = b1->view;
-    locked_ = b2->justify->block;
-  }
+  lock_.raise(b2->justify->block, b1->view);
   const HotStuffBlockPtr& b0 = tree_.find(b1->justify->block);
   if (!b0 || b0->height <= tree_.root().height) return;
   if (b2->view == b1->view + 1 && b1->view == b0->view + 1) commit(view, b1->justify->block, certificate.view, out);

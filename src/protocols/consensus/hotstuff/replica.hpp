@@ -13,6 +13,8 @@
 #include "core/protocol.hpp"
 #include "protocols/consensus/accusations.hpp"
 #include "protocols/consensus/announcements.hpp"
+#include "protocols/consensus/hotstuff/detail/lock.hpp"
+#include "protocols/consensus/hotstuff/detail/own_votes.hpp"
 #include "protocols/consensus/hotstuff/messages.hpp"
 #include "protocols/consensus/hotstuff/options.hpp"
 #include "protocols/consensus/hotstuff/pacemaker.hpp"
@@ -90,7 +92,6 @@ class HotStuff final : public Protocol {
   void enter(const View& view, std::uint64_t number, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
   void announce_view(const View& view, Outbox& out) const;
   void enter_after(const View& view, AgentId from, const HotStuffTimeoutCertificatePtr& after, Outbox& out);
-  ClientRequestPtr request_to_attach(const View& view, Outbox& out);
   AgentId awaited_leader(const View& view) const;
   bool skip_absent_leader(const View& view, Outbox& out);
   void give_up(const View& view, Outbox& out);
@@ -148,9 +149,8 @@ class HotStuff final : public Protocol {
 
   // Safety.
   HotStuffTree tree_;
-  std::uint64_t voted_ = 0;  ///< the paper's vheight: no vote in this view or below it
-  BlockName locked_;         ///< the paper's b_lock
-  std::uint64_t locked_view_ = 0;
+  HotStuffOwnVotes own_votes_;
+  HotStuffLock lock_;
 
   // Progress.
   HotStuffPacemaker pacemaker_;
@@ -169,7 +169,6 @@ class HotStuff final : public Protocol {
 
   // Retransmission within a view.
   SentProposal sent_proposal_;
-  std::shared_ptr<const HotStuffVote> sent_vote_;  ///< the latest
   Time stated_at_{};                               ///< when it last sent a vote, a status or a timeout
   RecentAnswers recent_answers_;
 

@@ -22,6 +22,7 @@
 
 #include "core/assert.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/pbft/accusations.hpp"
 
 namespace conclave {
@@ -29,17 +30,11 @@ namespace conclave {
 // Request: the primary proposes what is new, a backup passes it on; an answer already given is given again.
 
 void Pbft::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, view_, std::move(reason)));
-  switch (service_.admit(view, request, out)) {
-    case Service::Admission::forged: return accuse_sender(Offence::invalid_signature, from, {}, request, out);
-    case Service::Admission::known: return;
-    case Service::Admission::kept:
-      if (!active_ || leads(view) || from == primary()) return;
-      // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
-      if (group_.first_view_of(view.self) < view_ || pacing_.relays(view, request->bytes()))
-        out.send(primary(), request);
-  }
+  if (!admit_request(view, from, request, view_.number(), context_, service_, accusations_, out)) return;
+  if (!view_.active() || leads(view) || from == primary()) return;
+  // A client sends a new request to a former primary, and a retry to all: of those only some need to pass it on.
+  if (group_.first_view_of(view.self) < view_.number() || pacing_.relays(view, request->bytes()))
+    out.send(primary(), request);
 }
 
 /// Proposes batches as long as there is room in the pipeline and between the watermarks.
@@ -60,8 +55,8 @@ std::uint64_t Pbft::propose(const View& view, Outbox& out) {
   filled.requests = proposer_.take_batch(service_, out);
   if (filled.requests.empty()) return 0;
   const BatchPtr batch = share(std::move(filled));
-  const PbftProposalPtr proposal =
-      view.crypto.sign(PbftProposal{.view = view_, .sequence = proposer_.next_slot(), .digest = batch->digest()});
+  const PbftProposalPtr proposal = view.crypto.sign(
+      PbftProposal{.view = view_.number(), .sequence = proposer_.next_slot(), .digest = batch->digest()});
   proposal->prepares.open(proposal->digest, n_);
   proposal->commits.open(proposal->digest, n_);
   if (view.disk) store_accepted(view, proposal, batch, out);
@@ -84,9 +79,9 @@ void Pbft::on_pre_prepare(const View& view, AgentId from, const RecordPtr& body,
   const auto& message = static_cast<const PbftPrePrepare&>(*body);
   if (!message.proposal || !message.batch || !message.batch->complete()) return;
   const PbftProposalPtr& proposal = message.proposal;
-  if (proposal->view > view_ || (proposal->view == view_ && !active_)) return hold(from, body, proposal->view);
-  if (proposal->view == view_ && leads(view) && recovering_) return relearn_proposal(view, from, body, out);
-  if (proposal->view < view_) return keep_batch_of_left_view(view, from, message, out);
+  if (view_.is_ahead(proposal->view)) return hold(from, body, proposal->view);
+  if (proposal->view == view_.number() && leads(view) && recovering_) return relearn_proposal(view, from, body, out);
+  if (proposal->view < view_.number()) return keep_batch_of_left_view(view, from, message, out);
   if (leads(view)) return;
   const PbftSlot* slot = slot_at(proposal->sequence);
   if (slot && slot->proposal && slot->proposal->digest == proposal->digest)  // sent again, or named by NEW-VIEW
@@ -124,22 +119,17 @@ bool Pbft::is_sound(const View& view, AgentId from, const RecordPtr& body, Outbo
     accuse_sender(Offence::invalid_proposal, from, proposal.pledge(), body, out);
     return refused("the batch is not the one that it names");
   }
-  for (const ClientRequestPtr& request : message.batch->requests) {
-    if (service_.authentic(view, request)) continue;
-    accuse(Offence::invalid_proposal, primary(), proposal.pledge(), {body}, true, out);
-    return refused("a request that its client has not signed");
-  }
-  if (std::string reason = refusal(context_, *message.batch); !reason.empty()) {
-    accuse(Offence::invalid_proposal, primary(), proposal.pledge(), {body}, false, out);
-    return refused(std::move(reason));
-  }
-  return true;
+  // Unlike in the other protocols, the option `batch` binds only the primary.
+  BatchFault fault = find_batch_fault(view, *message.batch, context_, service_, /*limit=*/std::nullopt);
+  if (fault.reason.empty()) return true;
+  accuse(Offence::invalid_proposal, primary(), proposal.pledge(), {body}, fault.transferable(), out);
+  return refused(std::move(fault.reason));
 }
 
 /// Stands behind a proposal of this view. The batch may be null where a new view has named what others have.
 void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const BatchPtr& batch, Outbox& out) {
   // A replica that has sent VIEW-CHANGE votes no more in the old view.
-  CONCLAVE_ASSERT(active_ && proposal->view == view_);
+  CONCLAVE_ASSERT(view_.is_active_in(proposal->view));
   if (view.disk && !leads(view)) store_accepted(view, proposal, batch, out);
   PbftSlot& slot = *slot_at(proposal->sequence);
   slot.proposal = proposal;
@@ -150,10 +140,11 @@ void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const Batch
   accepted_ = std::max(accepted_, proposal->sequence);
   if (!leads(view)) {
     emit_when_durable(
-        view, Voted{.phase = "prepare", .view = view_, .sequence = proposal->sequence, .digest = proposal->digest},
+        view,
+        Voted{.phase = "prepare", .view = view_.number(), .sequence = proposal->sequence, .digest = proposal->digest},
         out);
-    const auto prepare =
-        view.crypto.sign(PbftPrepare{.view = view_, .sequence = proposal->sequence, .digest = proposal->digest});
+    const auto prepare = view.crypto.sign(
+        PbftPrepare{.view = view_.number(), .sequence = proposal->sequence, .digest = proposal->digest});
     prepare->mark.set(proposal->prepares.get());
     out.broadcast(view.peers, prepare);
     view.disk ? unsynced_.add(view, prepare, out) : void(slot.prepares.add(view.peers.rank(view.self), n_, prepare));
@@ -167,8 +158,8 @@ void Pbft::accept(const View& view, const PbftProposalPtr& proposal, const Batch
 
 void Pbft::on_prepare(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto& prepare = static_cast<const PbftPrepare&>(*body);
-  if (prepare.view > view_ || (prepare.view == view_ && !active_)) return hold(from, body, prepare.view);
-  if (prepare.view < view_ || from == primary()) return;
+  if (view_.is_ahead(prepare.view)) return hold(from, body, prepare.view);
+  if (prepare.view < view_.number() || from == primary()) return;
   const std::uint32_t rank = view.peers.rank(from);
   note_heard(rank, prepare.sequence);
   PbftSlot* slot = slot_at(prepare.sequence);
@@ -208,8 +199,8 @@ void Pbft::try_prepare(const View& view, PbftSlot& slot, Outbox& out) {
 
 void Pbft::on_commit(const View& view, AgentId from, const RecordPtr& body, Outbox& out) {
   const auto& commit = static_cast<const PbftCommit&>(*body);
-  if (commit.view > view_ || (commit.view == view_ && !active_)) return hold(from, body, commit.view);
-  if (commit.view < view_) return;
+  if (view_.is_ahead(commit.view)) return hold(from, body, commit.view);
+  if (commit.view < view_.number()) return;
   const std::uint32_t rank = view.peers.rank(from);
   note_heard(rank, commit.sequence);
   PbftSlot* slot = slot_at(commit.sequence);
@@ -296,7 +287,7 @@ std::size_t Pbft::absorb(std::span<const Ballot> run) {
 Pbft::Count Pbft::count_of(std::uint32_t tally) {
   constexpr int kSlotsLookedAt = 16;  // votes for older ones are rare, and can be read one by one
   const Count none{.tally = tally};
-  if (!active_) return none;
+  if (!view_.active()) return none;
   int looked_at = 0;
   for (auto at = slots_.rbegin(); at != slots_.rend() && looked_at < kSlotsLookedAt; ++at, ++looked_at) {
     auto& [sequence, slot] = *at;
@@ -309,7 +300,7 @@ Pbft::Count Pbft::count_of(std::uint32_t tally) {
     if (prepares) {  // Without the proposal no vote completes anything. And where it is there, it is a vote, too.
       count.voters = slot.prepares.book_voters();
       count.most = slot.prepared || !slot.proposal ? n_ : group_.quorum - 2;
-      count.excluded = primary_;
+      count.excluded = primary();
     } else {
       count.voters = slot.commits.book_voters();
       count.most = slot.committed || !slot.prepared ? n_ : group_.quorum - 1;
@@ -334,7 +325,7 @@ void Pbft::execute_in_order(const View& view, Outbox& out) {
     // Once its own commit is durable, a restart cannot make it answer reads from an earlier state.
     const bool durable = view.disk && slot->commits.voters(*slot->decided).contains(view.peers.rank(view.self));
     Outbox replies;
-    service_.execute(view, view_, executed_, *slot->decided, batch->requests, durable ? replies : out);
+    service_.execute(view, view_.number(), executed_, *slot->decided, batch->requests, durable ? replies : out);
     if (durable) put_unheld(view, replies, out);
     if (view_timer_.awaited() && view_timer_.awaited() == service_.oldest_arrival())
       view_timer_.on_overtaken(view.now, *batch);

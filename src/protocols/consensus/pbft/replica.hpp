@@ -17,6 +17,8 @@
 #include "protocols/consensus/pbft/archive.hpp"
 #include "protocols/consensus/pbft/certificates.hpp"
 #include "protocols/consensus/pbft/checkpoints.hpp"
+#include "protocols/consensus/pbft/detail/catch_up.hpp"
+#include "protocols/consensus/pbft/detail/view.hpp"
 #include "protocols/consensus/pbft/heard.hpp"
 #include "protocols/consensus/pbft/log.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
@@ -97,8 +99,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_restart(const View& view, Outbox& out);
   void keep_time(const View& view, Outbox& out);
   void watch(bool busy, const View& view, Outbox& out);
-  AgentId primary() const { return primary_; }
-  bool leads(const View& view) const { return active_ && primary_ == view.self; }
+  AgentId primary() const { return view_.primary(); }
+  bool leads(const View& view) const { return view_.active() && primary() == view.self; }
 
   // normal_case.cpp
   void on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out);
@@ -155,7 +157,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_new_view(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   void enter_view(const View& view, const PbftNewViewPtr& news, const PbftShortNewViewPtr& shortened, Outbox& out);
   void adopt_checkpoint(const View& view, const PbftNewView& news, const PbftObligation& obliged, Outbox& out);
-  bool is_past(std::uint64_t number) const { return number < view_ || (number == view_ && active_); }
   void hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted);
   void release(const View& view, Outbox& out);
 
@@ -191,7 +192,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   RecordPtr view_change_again(const View& view, std::uint64_t attempt) const;
   void on_view_change_notice(AgentId from, const PbftViewChangeNotice& notice, Outbox& out) const;
   void resend(const View& view, Outbox& out);
-  void progressed(const View& view) { resend_timer_.on_progress(view.now, {view_, executed_}); }
+  void progressed(const View& view) { resend_timer_.on_progress(view.now, {view_.number(), executed_}); }
   bool stuck() const;
   void relearn_proposal(const View& view, AgentId from, const RecordPtr& body, Outbox& out);
   std::vector<PbftStatus::Missing> missing_batches(std::size_t most) const;
@@ -211,12 +212,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void on_decisions(const View& view, AgentId from, const PbftDecisions& decisions, Outbox& out);
 
   // catch_up.cpp
-  struct CatchUp {
-    AgentId source = kNobody;    ///< whose batches it awaits; nobody while it awaits decisions
-    std::uint32_t failures = 0;  ///< fetches in a row without progress
-    std::uint32_t silences = 0;  ///< those of them that timed out
-    std::size_t batches = 4;     ///< that the next fetch names
-  };
   bool lacks_next_batch() const;
   bool lags_behind(std::uint64_t sequence) const { return sequence > executed_ + kSlotsAgainMax; }
   bool caught_up_recently(const View& view) const;
@@ -225,7 +220,6 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   void retry_catch_up(const View& view, bool timed_out, Outbox& out);
   void end_catch_up(Outbox& out);
   void fetch_next(const View& view, Outbox& out);
-  AgentId batch_source(const View& view, bool spares_primary);
   void reserve_slots(const View& view, AgentId peer, std::uint64_t executed);
   BatchPtr find_batch(const PbftStatus::Missing& wanted) const;
   void on_decision_fetch(const View& view, AgentId from, const PbftDecisionFetch& fetch, Outbox& out);
@@ -282,9 +276,7 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint64_t executed_ = 0;  ///< every slot up to here has been executed
 
   // The view.
-  std::uint64_t view_ = 0;
-  AgentId primary_ = group_.primary(0);      ///< its primary
-  bool active_ = true;                       ///< false from giving up on a view until the next one's NEW-VIEW
+  PbftView view_{group_};
   std::map<std::uint64_t, PbftSlot> slots_;  ///< above the low watermark, up to the high one
   std::uint64_t accepted_ = 0;               ///< highest slot with a proposal in this view
   PbftCheckpoints checkpoints_;
@@ -309,10 +301,8 @@ class Pbft final : public Protocol, public VerifyingAbsorber {
   std::uint64_t executed_at_view_change_ = 0;
 
   // Catching up.
-  std::optional<CatchUp> catch_up_;
-  std::optional<Time> caught_up_at_;  ///< when that last brought progress
-  std::uint64_t heard_before_ = 0;    ///< how far the others were at the last expiry of the resend timer
-  std::uint64_t sources_tried_ = 0;
+  PbftCatchUp catch_up_;
+  std::uint64_t heard_before_ = 0;  ///< how far the others were at the last expiry of the resend timer
   RecentAnswers batch_answers_;
   PbftArchive archive_;
   std::unique_ptr<StateTransfer> transfer_;  ///< null if the state fits into one message

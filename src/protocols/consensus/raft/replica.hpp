@@ -16,6 +16,8 @@
 #include "core/member_plan.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
+#include "protocols/consensus/raft/detail/read_index.hpp"
+#include "protocols/consensus/raft/detail/term.hpp"
 #include "protocols/consensus/raft/follower.hpp"
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/consensus/raft/messages.hpp"
@@ -90,7 +92,7 @@ class Raft final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum class Role { follower, pre_candidate, candidate, leader };
+  using Role = RaftTerm::Role;
 
   /// The last request of a client's session that was executed, and what it gave.
   struct Answered {
@@ -110,15 +112,6 @@ class Raft final : public Protocol {
 
   using ClientQueryPtr = std::shared_ptr<const ClientQuery>;
 
-  /// A leader check that no majority has acknowledged yet.
-  struct LeaderCheck {
-    Time sent{};
-    VoteSet acknowledged{};
-  };
-  struct QueuedRead {
-    ClientQueryPtr query;
-    std::uint64_t check = 0;  ///< the first one that is sent after the read arrived
-  };
   /// Newcomers receive the entries that the leader had when the round began.
   struct CatchUpRound {
     Time began{};
@@ -146,7 +139,7 @@ class Raft final : public Protocol {
   void elect_first_leader(const View& view, Outbox& out);
   void on_election_timeout(const View& view, Outbox& out);
   void campaign(const View& view, Role as, Outbox& out);
-  void vote_for(const View& view, AgentId candidate, Outbox& out);
+  void store_vote(const View& view, Outbox& out) const;
   void announce_vote(const View& view, Outbox& out) const;
   void on_request_vote(const View& view, AgentId from, const RaftRequestVote& question, Outbox& out);
   bool hears_leader(const View& view) const;
@@ -250,7 +243,6 @@ class Raft final : public Protocol {
   const std::uint32_t n_;
   const std::uint32_t majority_;
   const RetransmitPacing pacing_;
-  const Duration lease_;
   const bool first_incarnation_;
   const AgentsEstimate costs_;  ///< The processing costs of a replica without faults.
   const std::uint64_t layers_;
@@ -258,8 +250,7 @@ class Raft final : public Protocol {
   RelayBudget relay_budget_;
 
   // Kept over a restart, or rebuilt from the disk.
-  std::uint64_t term_ = 0;
-  AgentId voted_for_ = kNobody;  ///< in this term
+  RaftTerm term_;  ///< A restart keeps its number and its vote, but not the role or the leader.
   RaftLog log_;
   std::uint64_t commit_ = 0;    ///< no entry up to here can change any more
   std::uint64_t executed_ = 0;  ///< every entry up to here has been executed
@@ -267,8 +258,6 @@ class Raft final : public Protocol {
   std::map<ClientSession, Answered> answered_;
 
   // In memory.
-  Role role_ = Role::follower;
-  AgentId leader_ = kNobody;  ///< of this term, as far as known
   std::optional<Time> heard_leader_;
   Time heartbeat_due_{};                               ///< a leader's
   std::uint64_t steps_since_heartbeat_ = 0;            ///< a leader's
@@ -286,12 +275,7 @@ class Raft final : public Protocol {
   std::uint64_t incoming_bytes_ = 0;
   std::optional<std::uint64_t> unsynced_snapshot_;  ///< last index of an installed snapshot that is being written
 
-  // Reads. All but the first are a leader's.
-  std::map<ClientSession, ClientQueryPtr> open_reads_;  ///< the latest unanswered read of each
-  std::deque<QueuedRead> read_queue_;                   ///< in the order of arrival
-  std::uint64_t confirmed_check_ = 0;                   ///< the latest that a majority has acknowledged
-  std::deque<LeaderCheck> checks_;                      ///< those after it
-  Time lease_until_{};
+  RaftReadIndex reads_;
 
   // Reconfiguration.
   RaftStage configured_;                 ///< the latest in the log

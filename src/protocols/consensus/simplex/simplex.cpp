@@ -29,6 +29,7 @@
 //   options.cpp          the options and their derived defaults
 //   retransmission.cpp   lost proposals, votes and certificates
 //   catch_up.cpp         missing blocks and state
+//   block_fetch.hpp      when the next peer is asked for a missing block
 //   persistence.cpp      the disk
 //   batching.cpp         vote batching
 //   forensics.cpp        what proves a replica guilty
@@ -36,6 +37,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/simplex/replica.hpp"
 
 namespace conclave {
@@ -54,6 +56,7 @@ Simplex::Simplex(const Options& options, const Deployment& deployment)
       service_(options.reply),
       accusations_(deployment),
       absent_(options.skip_absent_leaders, replicas_, deployment.self),
+      block_fetch_(replicas_.count - 1),
       transfer_({most_faulty(replicas_.count), options.history, options.state, {kTransferTimer}}, pacing_, deployment) {
 }
 
@@ -113,10 +116,7 @@ void Simplex::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void Simplex::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, view_, std::move(reason)));
-  if (service_.admit(view, request, out) == Service::Admission::forged)
-    accusations_.report_invalid_signature(from, request, out);
+  admit_request(view, from, request, view_, context_, service_, accusations_, out);
 }
 
 // Views and their timer.
@@ -252,16 +252,12 @@ void Simplex::on_proposal(const View& view, AgentId from, const SimplexProposalP
 
 /// Why the block is invalid; empty if it is valid. All honest replicas judge alike.
 std::string Simplex::fault_of(const View& view, const SimplexBlockPtr& block, Outbox& out) {
-  const auto& requests = block->batch->requests;
-  const bool signed_all =
-      std::ranges::all_of(requests, [&](const ClientRequestPtr& request) { return service_.authentic(view, request); });
-  std::string fault = !signed_all                        ? "a request that its client has not signed"
-                      : requests.size() > options_.batch ? "more requests than a block may hold"
-                                                         : refusal(context_, *block->batch);
-  if (!fault.empty())
+  const BatchLimit limit{options_.batch, "more requests than a block may hold"};
+  const BatchFault fault = find_batch_fault(view, *block->batch, context_, service_, limit);
+  if (!fault.reason.empty())
     accusations_.accuse(leader(block->view), Offence::invalid_proposal, block->view, block->height, {block},
-                        !signed_all, out);
-  return fault;
+                        fault.transferable(), out);
+  return fault.reason;
 }
 
 void Simplex::keep_proposal(const View& view, const SimplexProposalPtr& proposal, Outbox& out) {

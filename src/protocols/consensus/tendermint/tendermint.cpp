@@ -37,6 +37,8 @@
 //   persistence.cpp  what a replica writes to its disk, and how it restarts from it
 //   reconfiguration.cpp  how the validators change
 //   evidence.cpp     what proves that somebody lies
+//   detail/round_state.hpp  the round and the step, which allow one vote in each phase
+//   detail/lock.hpp  the locked and the valid value, and the prevotes that the lock allows
 
 #include <algorithm>
 #include <array>
@@ -44,6 +46,7 @@
 #include "core/catalog.hpp"
 #include "core/promises.hpp"
 #include "core/quorum.hpp"
+#include "protocols/consensus/admission.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/leaders.hpp"
 #include "protocols/consensus/resilience.hpp"
@@ -122,17 +125,14 @@ void Tendermint::hear(const View& view, const Message& message, Outbox& out) {
 }
 
 void Tendermint::on_request(const View& view, AgentId from, const ClientRequestPtr& request, Outbox& out) {
-  if (std::string reason = refusal(context_, *request); !reason.empty())
-    return out.emit(refused_request(*request, round_, std::move(reason)));
-  if (service_.admit(view, request, out) == Service::Admission::forged)
-    accusations_.report_invalid_signature(from, request, out);
+  admit_request(view, from, request, round_.number(), context_, service_, accusations_, out);
 }
 
 /// Votes, locks and proposals are kept; timers are set again as the rules find their conditions again.
 void Tendermint::on_restart(const View& view, Outbox& out) {
   TendermintRound& round = current();
   round.prevote_waited = round.precommit_waited = false;
-  begun_ = begun_ && !round.proposals.empty();
+  if (round.proposals.empty()) round_.forget_beginning();
   asking_ = pausing_ = false;
   behind_ = true;
   transfer_.restart();
@@ -142,7 +142,7 @@ void Tendermint::on_restart(const View& view, Outbox& out) {
 // What arrives is kept, if it is not too old or too far ahead; the rules look at it.
 
 bool Tendermint::too_far_ahead(std::uint64_t height, std::uint32_t round) const {
-  const std::uint32_t base = height == height_ ? round_ : 0;
+  const std::uint32_t base = height == height_ ? round_.number() : 0;
   return height > height_ + kHeightsAheadMax || round > base + kRoundsAheadMax;
 }
 
@@ -190,18 +190,16 @@ void Tendermint::on_proposal(const View& view, AgentId from, const TendermintPro
 
 /// Why the value is not the paper's valid(v); empty if it is. All honest replicas judge alike.
 std::string Tendermint::fault_of(const View& view, const TendermintProposalPtr& proposal, Outbox& out) {
-  const auto& requests = proposal->value->batch->requests;
-  const bool signed_all = std::all_of(requests.begin(), requests.end(), [&](const ClientRequestPtr& request) {
-    return service_.authentic(view, request);
-  });
-  std::string fault = !signed_all                        ? "a request that its client has not signed"
-                      : requests.size() > options_.batch ? "more requests than a value may hold"
-                      : !is_planned(*proposal->value)    ? "a change of members that is not planned"
-                                                         : refusal(context_, *proposal->value->batch);
-  if (!fault.empty())
+  const BatchLimit limit{options_.batch, "more requests than a value may hold"};
+  const BatchFault fault = find_batch_fault(view, *proposal->value->batch, context_, service_, limit);
+  // An unplanned change is reported after a missing signature and the limit, but before a refusal by the context.
+  const bool unplanned = !is_planned(*proposal->value) &&
+                         (fault.kind == BatchFault::Kind::none || fault.kind == BatchFault::Kind::refused_by_context);
+  std::string reason = unplanned ? "a change of members that is not planned" : fault.reason;
+  if (!reason.empty())
     accuse(proposer(view, proposal->height, proposal->round), Offence::invalid_proposal, *proposal, {proposal},
-           !signed_all, out);
-  return fault;
+           fault.transferable(), out);
+  return reason;
 }
 
 void Tendermint::on_vote(const View& view, AgentId from, const TendermintVotePtr& vote, Outbox& out) {
@@ -241,7 +239,7 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
     const auto completes = [&](std::uint64_t before) { return before < quorum_ && before + weight >= quorum_; };
     if (!count.ballot || completes(count.votes->weight()) || completes(count.ballot->weight)) break;
     if (count.votes->ballots().size() > 1 && count.votes->contains(rank)) break;  // it may have voted for two values
-    if (round_ > 0) furthest_[rank] = std::max(furthest_[rank], round_);
+    if (round_.number() > 0) furthest_[rank] = std::max(furthest_[rank], round_.number());
     count.round->hear(rank, n_, weight);
     count.votes->count(*count.ballot, rank, n_, weight);
   }
@@ -251,7 +249,7 @@ std::size_t Tendermint::absorb(std::span<const Ballot> run) {
 }
 
 Tendermint::Count Tendermint::count_of(std::uint32_t tally) {
-  const auto found = rounds_.find(round_);
+  const auto found = rounds_.find(round_.number());
   if (found == rounds_.end() || found->second.proposals.size() != 1) return {tally};
   TendermintRound& round = found->second;
   for (const TendermintPhase phase : {TendermintPhase::prevote, TendermintPhase::precommit}) {
