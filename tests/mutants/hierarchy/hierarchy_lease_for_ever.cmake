@@ -1,6 +1,6 @@
 # A root never gives up its lease.
 set(source src/protocols/hierarchy/member/leadership.cpp)
 replace([[  lease_.extend_to(end);]]
-        [[  if (leads_) return;]])
+        [[  if (leadership_.leads()) return;]])
 set(scenario scenarios/hierarchy/split_lease.yaml)
 set(checker role_holder)

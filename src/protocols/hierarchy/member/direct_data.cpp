@@ -9,7 +9,7 @@ void HierarchyMember::request_inputs(const HierarchyDelegate& order, Outbox& out
   HierarchyLocate locate;
   locate.name = order.name;
   locate.inputs = labour_.missing_inputs(order);
-  if (placed() && !locate.inputs.empty()) out.send(succession_.owner(place_.epoch()), share(std::move(locate)));
+  if (placed() && !locate.inputs.empty()) out.send(leadership_.owner_of(place_.epoch()), share(std::move(locate)));
 }
 
 /// False if the message is of another kind.
@@ -21,7 +21,7 @@ bool HierarchyMember::hear_data(const View& view, const Message& message, Outbox
                          [&](const HierarchyLocate& locate) {
                            if (!rooted() || place_.new_term())
                              return;  // the results of the last term are still coming in
-                           office_.locate(view, known_, from, locate, team_, out);
+                           office_.locate(view, leadership_.known(), from, locate, team_, out);
                            give_out(view, out);
                          },
                          [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
@@ -31,7 +31,7 @@ bool HierarchyMember::hear_data(const View& view, const Message& message, Outbox
 }
 
 void HierarchyMember::on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out) {
-  if (!elector(from) || !view.peers.contains(fetch.to) || fetch.bytes > kResultBytesMax) return;
+  if (!leadership_.is_elector(from) || !view.peers.contains(fetch.to) || fetch.bytes > kResultBytesMax) return;
   if (!labour_.done(fetch.name)) {
     HierarchyDataLost lost;
     lost.name = fetch.name;

@@ -20,7 +20,8 @@ void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
   supervision_.set_reports(reports);
   std::set<AgentId> wanted(reports.begin(), reports.end());
   if (place_.manager() != kNobody) wanted.insert(place_.manager());
-  if (elector(view.self) && !leads_ && root_ != kNobody) wanted.insert(root_);
+  if (leadership_.is_elector(view.self) && !leadership_.leads() && leadership_.root() != kNobody)
+    wanted.insert(leadership_.root());
   for (const AgentId agent : oversight_.watched())
     if (!wanted.contains(agent)) oversight_.unwatch(agent, out);
   for (const AgentId agent : wanted) oversight_.watch(view, agent, out);
@@ -51,9 +52,9 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
 HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) const {
   HierarchyBeat beat;
   beat.lag = heartbeats_.lag();
-  beat.epoch = leads_ ? known_ : place_.epoch();
+  beat.epoch = leadership_.leads() ? leadership_.known() : place_.epoch();
   beat.sent = view.now;
-  beat.echo = root_said_;
+  beat.echo = leadership_.confirmable_heartbeat();
   beat.under = place_.manager();
   if (to_manager) beat.held = held();
   return beat;
@@ -65,8 +66,8 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   const auto add = [&](AgentId agent) {
     if (const auto at = std::ranges::lower_bound(to, agent); at == to.end() || *at != agent) to.insert(at, agent);
   };
-  if (leads_) std::ranges::for_each(succession_.electors(), add);
-  if (elector(view.self) && root_ != kNobody) add(root_);
+  if (leadership_.leads()) std::ranges::for_each(succession_.electors(), add);
+  if (leadership_.is_elector(view.self) && leadership_.root() != kNobody) add(leadership_.root());
   std::erase_if(to, [&](AgentId agent) { return agent == view.self || agent == place_.manager(); });
   if (!to.empty()) out.multicast(std::move(to), share(heartbeat(view, false)));
   if (place_.manager() != kNobody) out.send(place_.manager(), share(heartbeat(view, true)));
@@ -74,7 +75,7 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   contact_.on_heartbeat(view.now, from);
-  if (elector(view.self) && elector(from)) on_elector_beat(view, from, beat, out);
+  if (leadership_.is_elector(view.self) && leadership_.is_elector(from)) on_elector_beat(view, from, beat, out);
   team_.has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
 }
 
@@ -97,7 +98,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
     const auto obsolete = [&](TaskName name) {
       return office_.closed(name.job) || (at_once && office_.needs_no_worker(name));
     };
-    team_.recall_obsolete(from, obsolete, known_, out);
+    team_.recall_obsolete(from, obsolete, leadership_.known(), out);
   }
   retransmit_to(view, from, beat, out);
 }
@@ -119,8 +120,8 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
   if (team_.has(agent) && awaits_nobody()) in_place(view, out);
   if (agent == place_.manager()) out.set_timer({.name = kOrphan}, options_.join_within);
-  if (elector(view.self) && agent == root_ && !leads_) {
-    root_ = kNobody;
+  if (leadership_.is_elector(view.self) && agent == leadership_.root() && !leadership_.leads()) {
+    leadership_.forget_root();
     call_election(view, out);
   }
 }
@@ -158,7 +159,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
 /// they reach no further worker before the root has decided.
 void HierarchyMember::blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out) {
   if (rooted()) {
-    office_.count_lost_worker(view, known_, {view.self, worker}, running, team_, out);
+    office_.count_lost_worker(view, leadership_.known(), {view.self, worker}, running, team_, out);
     close_jobs(view, out);
     return;
   }
@@ -207,7 +208,7 @@ void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLos
   if (gone == place_.nodes().size() || gone == 0 || place_.nodes()[place_.nodes()[gone].parent].holder != loss.manager)
     return;
   if (loss.running) {
-    office_.count_lost_worker(view, known_, {loss.manager, loss.gone}, *loss.running, team_, out);
+    office_.count_lost_worker(view, leadership_.known(), {loss.manager, loss.gone}, *loss.running, team_, out);
     close_jobs(view, out);
   }
   remove(view, loss.gone, loss.manager, loss.reason, out);
@@ -238,13 +239,13 @@ void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, Lo
 void HierarchyMember::apply_removals(const View& view, Outbox& out) {
   if (!staffing_.has_removals() || !rooted()) return;
   std::vector<OrgNode> nodes = without_removed(out);
-  known_.revision++;
+  leadership_.begin_revision();
   enact(view, std::move(nodes), out);
 }
 
 /// The organisation after the pending removals. The caller must enact it, or a new design, as the next revision.
 std::vector<OrgNode> HierarchyMember::without_removed(Outbox& out) {
-  const Epoch next{known_.term, known_.revision + 1};
+  const Epoch next{leadership_.known().term, leadership_.known().revision + 1};
   staffing_.request_review(office_.open_jobs());
   std::vector<OrgNode> nodes = place_.nodes();
   for (const auto& [gone, reason] : staffing_.take_removals()) {

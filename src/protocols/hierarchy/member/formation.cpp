@@ -62,9 +62,12 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
 }
 
 void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out) {
-  if (view.peers.contains(from) || (leads_ && office_.tell_again(from, job->job, known_, out))) return;
+  if (view.peers.contains(from) ||
+      (leadership_.leads() && office_.tell_again(from, job->job, leadership_.known(), out)))
+    return;
   const bool fresh = office_.note_job(from, with_call_times(with_kinds_of(options_.roles, job)));
-  if (leads_ && (fresh || !oversight_.on())) office_.ask_owners(view, known_, out);  // or at the next heartbeat
+  if (leadership_.leads() && (fresh || !oversight_.on()))
+    office_.ask_owners(view, leadership_.known(), out);  // or at the next heartbeat
   if (!fresh) return;
   staffing_.note_job();
   if (!rooted()) return found(view, out);
@@ -72,17 +75,17 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
   staffing_.waiting().empty() ? reconsider(view, out) : found(view, out);
   if (place_.ready()) refill_roles(view, out);
   if (place_.ready()) {
-    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
+    office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
     close_jobs(view, out);
   }
   give_out(view, out);
 }
 
 void HierarchyMember::on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out) {
-  if (!leads_) return;
-  office_.note_open_jobs(view, known_, from, answer, team_, out);
+  if (!leadership_.leads()) return;
+  office_.note_open_jobs(view, leadership_.known(), from, answer, team_, out);
   if (!placed() || (!place_.ready() && !place_.new_term())) return;
-  office_.begin_jobs(view, known_, place_.nodes(), team_, out);
+  office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
   close_jobs(view, out);
   give_out(view, out);
 }
@@ -94,13 +97,13 @@ void HierarchyMember::registration_over(const View& view, Outbox& out) {
 
 /// Designs the first organisation of a term, or redesigns it for newcomers that found no room.
 void HierarchyMember::found(const View& view, Outbox& out) {
-  if (!staffing_.registration_closed() || !leads_ || (!placed() && !office_.can_plan())) return;
-  if (placed() && place_.epoch().term == known_.term) {  // a place from an earlier term is only one branch
+  if (!staffing_.registration_closed() || !leadership_.leads() || (!placed() && !office_.can_plan())) return;
+  if (placed() && place_.epoch().term == leadership_.known().term) {  // a place from an earlier term is only one branch
     if (staffing_.waiting().empty()) return;
     if (!may_change(view)) return out.set_timer({.name = kRegister}, staffing_.calm_left(view.now));
     staffing_.note_change(view.now);
-    known_.revision++;
-    out.emit(Reorganised{.epoch = known_,
+    leadership_.begin_revision();
+    out.emit(Reorganised{.epoch = leadership_.known(),
                          .reason = "there is no room for those who have come",
                          .about = *staffing_.waiting().begin(),
                          .forced = true});
@@ -108,13 +111,13 @@ void HierarchyMember::found(const View& view, Outbox& out) {
   } else {
     office_.choose_staff(view, {}, team_, out);
   }
-  enact(view, office_.found(view, known_, out), out);
+  enact(view, office_.found(view, leadership_.known(), out), out);
 }
 
 /// Places the members that registered since the last call. Redesigns the organisation if one of them finds no room.
 /// The same revision removes the members that have left meanwhile.
 void HierarchyMember::admit(const View& view, Outbox& out) {
-  if (!place_.ready() && known_.revision > 1) return;  // in_place() sets the timer again
+  if (!place_.ready() && leadership_.known().revision > 1) return;  // in_place() sets the timer again
   const bool removes = staffing_.has_removals();
   std::vector<OrgNode> nodes = removes ? without_removed(out) : place_.nodes();
   AgentId about = kNobody;
@@ -137,7 +140,7 @@ void HierarchyMember::admit(const View& view, Outbox& out) {
   if (about != kNobody) {
     reorganise(view, std::move(nodes), "somebody has come", about, out);
   } else if (removes) {
-    known_.revision++;
+    leadership_.begin_revision();
     enact(view, std::move(nodes), out);
   }
   found(view, out);  // schedules the redesign if newcomers still wait
@@ -162,8 +165,8 @@ std::vector<OrgNode> HierarchyMember::with_newcomer(std::vector<OrgNode> nodes, 
 /// Enacts a forced change, such as one for a newcomer or a new root, under the next revision.
 void HierarchyMember::reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about,
                                  Outbox& out) {
-  known_.revision++;
-  out.emit(Reorganised{.epoch = known_, .reason = std::move(reason), .about = about, .forced = true});
+  leadership_.begin_revision();
+  out.emit(Reorganised{.epoch = leadership_.known(), .reason = std::move(reason), .about = about, .forced = true});
   enact(view, std::move(nodes), out);
 }
 
@@ -174,22 +177,23 @@ void HierarchyMember::reconsider(const View& view, Outbox& out) {
   const auto change = office_.better_design(view, place_.nodes(), options_.hysteresis);
   if (!change) return;
   staffing_.note_change(view.now);
-  known_.revision++;
-  out.emit(Reorganised{.epoch = known_,
+  leadership_.begin_revision();
+  out.emit(Reorganised{.epoch = leadership_.known(),
                        .reason = "another shape suits the new job",
                        .about = kNobody,
                        .forced = false,
                        .gain = change->gain,
                        .price = change->price});
-  enact(view, office_.found(view, known_, out), out);
+  enact(view, office_.found(view, leadership_.known(), out), out);
 }
 
 /// Redesigns with more members if the deadlines need them. Returns true if it does.
 bool HierarchyMember::add_spares(const View& view, Outbox& out) {
   if (!office_.choose_staff(view, place_.nodes(), team_, out)) return false;
-  known_.revision++;
-  out.emit(Reorganised{.epoch = known_, .reason = "a deadline needs more members", .about = kNobody, .forced = true});
-  std::vector<OrgNode> nodes = office_.found(view, known_, out);
+  leadership_.begin_revision();
+  out.emit(Reorganised{
+      .epoch = leadership_.known(), .reason = "a deadline needs more members", .about = kNobody, .forced = true});
+  std::vector<OrgNode> nodes = office_.found(view, leadership_.known(), out);
   for (const OrgNode& node : nodes) staffing_.accept(node.holder);
   staffing_.clear_waiting();
   enact(view, std::move(nodes), out);
@@ -216,14 +220,14 @@ void HierarchyMember::review_roles(const View& view, Outbox& out) {
 void HierarchyMember::divide_roles(const View& view, const RootOffice::Change& change, Outbox& out) {
   staffing_.note_review(true);
   staffing_.note_change(view.now);
-  known_.revision++;
-  out.emit(Reorganised{.epoch = known_,
+  leadership_.begin_revision();
+  out.emit(Reorganised{.epoch = leadership_.known(),
                        .reason = "another mix of roles suits the open jobs",
                        .about = kNobody,
                        .forced = false,
                        .gain = change.gain,
                        .price = change.price});
-  enact(view, office_.found(view, known_, out), out);
+  enact(view, office_.found(view, leadership_.known(), out), out);
 }
 
 /// Relieves overloaded managers, which show as late heartbeats. The root halves the span if the lag has persisted for
@@ -236,35 +240,35 @@ void HierarchyMember::ease(const View& view, Duration lag, Outbox& out) {
   if (most < 4 || lag <= price) return;
   pulse_.relieved();
   staffing_.note_change(view.now);
-  known_.revision++;
-  out.emit(Reorganised{.epoch = known_,
+  leadership_.begin_revision();
+  out.emit(Reorganised{.epoch = leadership_.known(),
                        .reason = "a manager is overloaded",
                        .about = kNobody,
                        .forced = false,
                        .gain = lag,
                        .price = price});
   office_.narrow(most / 2);
-  enact(view, office_.found(view, known_, out), out);
+  enact(view, office_.found(view, leadership_.known(), out), out);
 }
 
 /// Makes `nodes` the organisation: appoints the managers that lack an appointment, and sends the electors a copy.
 void HierarchyMember::enact(const View& view, std::vector<OrgNode> nodes, Outbox& out) {
   if (office_.can_refill(view.self, nodes)) {
-    nodes = office_.found(view, known_, out);
+    nodes = office_.found(view, leadership_.known(), out);
     if (!team_.held().empty()) staffing_.note_review(true);
     staffing_.clear_waiting();
   }
-  office_.appoint(view, known_, nodes, constitution_, out);
+  office_.appoint(view, leadership_.known(), nodes, constitution_, out);
   teams_ = office_.in_teams();
   if (succession_.electors().size() > 1) out.multicast(succession_.electors(), constitution(nodes, constitution_));
   constitution_ = nodes;
-  take_place(view, kNobody, known_, std::move(nodes), {}, out);
+  take_place(view, kNobody, leadership_.known(), std::move(nodes), {}, out);
 }
 
 /// The message that gives the organisation to electors which have `base`.
 RecordPtr HierarchyMember::constitution(std::vector<OrgNode> nodes, const std::vector<OrgNode>& base) const {
   HierarchyConstitution copy;
-  copy.epoch = known_;
+  copy.epoch = leadership_.known();
   copy.span = office_.span(nodes);
   copy.teams = teams_;
   std::optional<HierarchyAmendment> amendment = extract_amendment(base, nodes);
@@ -274,7 +278,7 @@ RecordPtr HierarchyMember::constitution(std::vector<OrgNode> nodes, const std::v
 
 void HierarchyMember::on_constitution(AgentId from, const HierarchyConstitution& copy,
                                       const HierarchyAmendment* amendment, Outbox& out) {
-  if (from != succession_.owner(copy.epoch) || copy.epoch < root_epoch_) return;
+  if (from != leadership_.owner_of(copy.epoch) || copy.epoch < leadership_.root_epoch()) return;
   std::vector<OrgNode> nodes = amendment ? apply_amendment(*amendment, constitution_, copy.nodes) : copy.nodes;
   if (amendment && nodes.empty()) return out.send(from, share(HierarchyCopyRequest{.epoch = copy.epoch}));
   constitution_ = std::move(nodes);

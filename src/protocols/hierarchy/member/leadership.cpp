@@ -10,23 +10,21 @@ namespace conclave {
 void HierarchyMember::call_election(const View& view, Outbox& out) {
   if (succession_.under_way()) return;
   for (const auto& [kind, text] : Choices<ElectionKind>::kNames)
-    if (kind == succession_.kind()) out.emit(ElectionCalled{.known = known_, .method = std::string(text)});
-  if (const auto won = succession_.call(view, known_, out)) lead(view, *won, out);
+    if (kind == succession_.kind()) out.emit(ElectionCalled{.known = leadership_.known(), .method = std::string(text)});
+  if (const auto won = succession_.call(view, leadership_.known(), out)) lead(view, *won, out);
 }
 
 /// Takes over as root after winning an election. Every member gets a new charter.
 void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
-  if (epoch < known_) return;
-  leads_ = true;
+  if (epoch < leadership_.known()) return;
+  leadership_.take_over(view.self, epoch);
   staffing_.close_registration();
-  known_ = root_epoch_ = epoch;
-  root_ = view.self;
   lease_.begin(view, succession_.electors(), succession_.lease_start(view.now));
   out.emit(LeaderElected{.epoch = epoch});
   keep_lease(view, out);
   place_.forget_manager();
   office_.doubt_jobs(options_.answer_within);
-  office_.ask_owners(view, known_, out);
+  office_.ask_owners(view, leadership_.known(), out);
   if (constitution_.empty()) {
     found(view, out);
   } else {
@@ -40,10 +38,10 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
     office_.forget_all_but(nodes);  // members outside the tree may have crashed; live ones register again
     reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
     // The office keeps the results of a job that waits for its owner's answer.
-    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
+    office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
     for (const auto& [name, done] : labour_.all_done()) {
       team_.withdraw(name);
-      office_.settle(view, known_, *done, team_, out);
+      office_.settle(view, leadership_.known(), *done, team_, out);
     }
     close_jobs(view, out);
     if (options_.staffing == StaffingPolicy::fewest) call_roll(view, out);  // finds the spares that are alive
@@ -53,26 +51,26 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
 
 /// No rival can have been elected while this root's lease lasts, so it ignores such a claim.
 void HierarchyMember::follow(const View& view, AgentId root, Epoch epoch, Outbox& out) {
-  if (epoch < root_epoch_ || root == view.self || (leads_ && lease_.excludes_rivals(view.now))) return;
-  root_ = root;
-  root_epoch_ = epoch;
-  root_said_ = {};
+  if (epoch < leadership_.root_epoch() || root == view.self ||
+      (leadership_.leads() && lease_.excludes_rivals(view.now)))
+    return;
+  leadership_.follow(root, epoch);
   succession_.settled(out);
   succession_.renew(epoch, view.now);
-  if (leads_) step_down(view, "somebody else leads", out);
-  known_ = std::max(known_, Epoch{epoch.term, 0});
+  if (leadership_.leads()) step_down(view, "somebody else leads", out);
+  leadership_.learn_term(epoch);
   neighbours_changed(view, out);
 }
 
 void HierarchyMember::step_down(const View& view, std::string reason, Outbox& out) {
-  if (!leads_) return;
+  if (!leadership_.leads()) return;
   resign(out);
-  const bool alone = root_ == view.self;
-  if (alone) root_ = kNobody;
+  const bool alone = leadership_.root() == view.self;
+  if (alone) leadership_.forget_root();
   if (placed()) {
     leave_place(view, std::move(reason), out);
   } else {
-    out.emit(PlaceLeft{.epoch = known_, .position = 0, .reason = std::move(reason)});
+    out.emit(PlaceLeft{.epoch = leadership_.known(), .position = 0, .reason = std::move(reason)});
     neighbours_changed(view, out);
   }
   if (alone) call_election(view, out);
@@ -80,7 +78,7 @@ void HierarchyMember::step_down(const View& view, std::string reason, Outbox& ou
 
 /// Stops leading, and discards the root's record of the jobs' progress.
 void HierarchyMember::resign(Outbox& out) {
-  leads_ = false;
+  leadership_.resign();
   staffing_.resign();
   out.cancel_timer({.name = kLease});
   office_.forget_progress();
@@ -90,12 +88,12 @@ void HierarchyMember::resign(Outbox& out) {
 /// of, and cannot place the members that obeyed the successor. A member that the successor still serves does not
 /// report, so two live roots do not depose each other in turn.
 void HierarchyMember::report_later_term(Epoch refused, Outbox& out) const {
-  const bool has_root = root_ != kNobody && root_epoch_.term == known_.term;
-  if (refused.term == known_.term || placed() || has_root) return;
+  const bool has_root = leadership_.root() != kNobody && leadership_.root_epoch().term == leadership_.known().term;
+  if (refused.term == leadership_.known().term || placed() || has_root) return;
   HierarchySuperseded superseded;
-  superseded.epoch = known_;
+  superseded.epoch = leadership_.known();
   superseded.proof = obeyed_;
-  out.send(succession_.owner(refused), share(std::move(superseded)));
+  out.send(leadership_.owner_of(refused), share(std::move(superseded)));
 }
 
 /// Steps down, so that the next election is for a term above the reported one. Senders other than electors and job
@@ -103,13 +101,13 @@ void HierarchyMember::report_later_term(Epoch refused, Outbox& out) const {
 void HierarchyMember::on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded,
                                     Outbox& out) {
   const Epoch later{superseded.epoch.term, 0};
-  if (!leads_ || later.term <= known_.term) return;
+  if (!leadership_.leads() || later.term <= leadership_.known().term) return;
   const AppointmentPtr& proof = superseded.proof;
   const auto proven = [&] {
-    return proof && proof->epoch.term == later.term && view.crypto.verify(*proof, succession_.owner(later));
+    return proof && proof->epoch.term == later.term && view.crypto.verify(*proof, leadership_.owner_of(later));
   };
-  if (!elector(from) && !owns_jobs(view.roster, from) && !proven()) return;
-  known_ = later;
+  if (!leadership_.is_elector(from) && !owns_jobs(view.roster, from) && !proven()) return;
+  leadership_.learn_term(later);
   step_down(view, "a later term has begun", out);
 }
 
@@ -126,16 +124,16 @@ void HierarchyMember::keep_lease(const View& view, Outbox& out) {
 }
 
 void HierarchyMember::on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
-  if (leads_ && lease_.confirm(from, beat.echo, view.now)) keep_lease(view, out);
-  const bool as_root = from == succession_.owner(beat.epoch) && beat.under == kNobody && beat.epoch.term > 0 &&
-                       beat.epoch.term >= root_epoch_.term;
+  if (leadership_.leads() && lease_.confirm(from, beat.echo, view.now)) keep_lease(view, out);
+  const bool as_root = from == leadership_.owner_of(beat.epoch) && beat.under == kNobody && beat.epoch.term > 0 &&
+                       beat.epoch.term >= leadership_.root_epoch().term;
   // An elector that has falsely claimed to lead is never silent, so the failure detector would not suspect it.
-  if (!as_root && from == root_ && succession_.doubt_root()) suspect(view, from, out);
-  if (!as_root || beat.epoch < root_epoch_) return;
-  if (from != root_ || beat.epoch.term > root_epoch_.term) follow(view, from, beat.epoch, out);
-  if (from != root_) return;
-  root_epoch_ = beat.epoch;
-  if (succession_.may_confirm(beat.epoch, view.now)) root_said_ = std::max(root_said_, beat.sent);
+  if (!as_root && from == leadership_.root() && succession_.doubt_root()) suspect(view, from, out);
+  if (!as_root || beat.epoch < leadership_.root_epoch()) return;
+  if (from != leadership_.root() || beat.epoch.term > leadership_.root_epoch().term)
+    follow(view, from, beat.epoch, out);
+  if (from != leadership_.root()) return;
+  leadership_.note_root_heartbeat(beat.epoch, beat.sent, succession_.may_confirm(beat.epoch, view.now));
   succession_.renew(beat.epoch, view.now);
 }
 

@@ -80,11 +80,11 @@ std::unique_ptr<ModelCaller> make_caller(const MemberOptions& options, const Dep
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
       profile_(own_profile(options, deployment)),
-      electors_{deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)},
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
       replay_(deployment.estimate.of(deployment.group.agents)),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
+      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}),
       team_(new_team()),
       exchange_(options.data == DataPath::direct),
       caller_(make_caller(options, deployment)),
@@ -108,7 +108,6 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                options.data == DataPath::direct, options.all_cores,
                prediction_limits(options, deployment, scheduler_->chooses())},
               options.retries, scheduler_.get(), options.job_order),
-      root_(succession_.electors().front()),
       staffing_(options.calm) {
   office_.limit_jobs(options.job_limit);
   office_.set_policy({.keeps_spares = options.staffing == StaffingPolicy::fewest,
@@ -143,7 +142,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
   send_queue_.observe(view, 2 * (options_.heartbeat + transit_));
   // After a pause, other inputs can come before the overdue timer. Only a heartbeat may still renew the lease.
-  if (leads_ && lease_.expired(view.now) && !std::holds_alternative<Restarted>(input)) {
+  if (leadership_.leads() && lease_.expired(view.now) && !std::holds_alternative<Restarted>(input)) {
     const auto* message = std::get_if<Message>(&input);
     if (!message || !message->body->as<HierarchyBeat>()) step_down(view, "its lease has run out", out);
   }
@@ -165,18 +164,17 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   if (labour_.cores() > 1)
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
                          .note = share(CoresNote{.member = view.self, .cores = labour_.cores()})});
-  if (elector(view.self)) {
+  if (leadership_.is_elector(view.self)) {
     office_.note_profile(view.self, profile_);
     out.set_timer({.name = kRegister}, options_.register_for);
   }
   declare(out);
   const bool late = true_time(view) > kStartOfRun;
-  if (oversight_.on() && (late || view.self != root_)) succession_.promise_at_start(view.now);
+  if (oversight_.on() && (late || view.self != leadership_.root())) succession_.promise_at_start(view.now);
   if (late) {
     start_without_state(view, out);
-  } else if (view.self == root_) {
-    leads_ = true;
-    known_ = root_epoch_ = {succession_.electors().size(), 1};  // round 1 of the elector of rank 0
+  } else if (view.self == leadership_.root()) {
+    leadership_.take_over(view.self, {succession_.electors().size(), 1});  // round 1 of the elector of rank 0
     lease_.begin(view, succession_.electors());
     keep_lease(view, out);
   }
@@ -187,8 +185,8 @@ void HierarchyMember::start(const View& view, Outbox& out) {
 void HierarchyMember::start_without_state(const View& view, Outbox& out) {
   place_.leave();  // the root may believe that it has had a place
   succession_.skip_used_terms(true_time(view));
-  if (view.self != root_) return;
-  root_ = kNobody;  // it has used the first term already
+  if (view.self != leadership_.root()) return;
+  leadership_.forget_root();  // it has used the first term already
   // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
   const bool listens =
       succession_.kind() != ElectionKind::lease && succession_.electors().size() > 1 && oversight_.on();
@@ -201,15 +199,15 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   for (const AgentId agent : oversight_.watched()) oversight_.unwatch(agent, out);
   neighbours_changed(view, out);
   set_beat(view, out);
-  if (elector(view.self)) out.set_timer({.name = kRegister}, options_.register_for);
-  if (leads_) keep_lease(view, out);
+  if (leadership_.is_elector(view.self)) out.set_timer({.name = kRegister}, options_.register_for);
+  if (leadership_.leads()) keep_lease(view, out);
   if (!placed()) declare(out);
   if (staffing_.has_removals()) out.set_timer({.name = kRemoval}, Duration());
   if (placed() && !place_.ready()) out.set_timer({.name = kJoin}, options_.join_within);
   idle_since_ = view.now;
   outgoing_.clear();
   exchange_.restart();
-  if (elector(view.self) && root_ == kNobody && !succession_.under_way())
+  if (leadership_.is_elector(view.self) && leadership_.root() == kNobody && !succession_.under_way())
     out.set_timer({.name = kRootSearch}, 2 * options_.timeout);
   team_.restart(view);
   labour_.restart(view, out);
@@ -226,7 +224,7 @@ void HierarchyMember::declare(Outbox& out) const {
   mine.roles_max = profile_.roles_max;
   mine.machine = profile_.machine;
   mine.heard = contact_.heard();
-  out.multicast(succession_.electors(), share(std::move(mine)));
+  out.multicast(leadership_.elector_list(), share(std::move(mine)));
 }
 
 void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
@@ -239,9 +237,9 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
     case kLease: return on_lease_timer(view, out);
     case kBackoff: return resume(view, key.id, out);
     case kRemoval: return apply_removals(view, out);
-    case kRootSearch: return root_ == kNobody ? call_election(view, out) : void();
+    case kRootSearch: return leadership_.root() == kNobody ? call_election(view, out) : void();
     default:
-      if (const auto won = succession_.on_timer(view, key, known_, out)) lead(view, *won, out);
+      if (const auto won = succession_.on_timer(view, key, leadership_.known(), out)) lead(view, *won, out);
   }
 }
 
@@ -289,7 +287,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
     return on_amendment(view, from, *amendment, out);
   if (known || hear_moves(view, message, out) || hear_data(view, message, out)) return;
-  if (elector(view.self)) hear_elector(view, message, out);
+  if (leadership_.is_elector(view.self)) hear_elector(view, message, out);
 }
 
 void HierarchyMember::hear_elector(const View& view, const Message& message, Outbox& out) {
@@ -302,17 +300,17 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
   if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
   if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
-  if (!elector(from)) return;
+  if (!leadership_.is_elector(from)) return;
   if (const auto* copy = message.body->as<HierarchyConstitution>()) {
     on_constitution(from, *copy, nullptr, out);
   } else if (message.body->as<HierarchyCopyRequest>()) {
     const bool is_sending = view.unacknowledged_bytes(from) > kBulkBytes || send_queue_.congested(view);
     if (rooted() && !is_sending) out.send(from, constitution(constitution_, {}));
   } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
-    if (from == root_ && closed->report) office_.note_closed(closed->report);
+    if (from == leadership_.root() && closed->report) office_.note_closed(closed->report);
   } else if (const auto* won = message.body->as<ElectionWon>()) {
-    if (from == succession_.owner(won->epoch)) follow(view, from, won->epoch, out);
-  } else if (const auto epoch = succession_.hear(view, message, known_, leads_, out)) {
+    if (from == leadership_.owner_of(won->epoch)) follow(view, from, won->epoch, out);
+  } else if (const auto epoch = succession_.hear(view, message, leadership_.known(), leadership_.leads(), out)) {
     lead(view, *epoch, out);
   }
 }

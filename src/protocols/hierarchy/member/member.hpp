@@ -11,6 +11,7 @@
 #include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
+#include "protocols/hierarchy/member/detail/leadership.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
 #include "protocols/hierarchy/member/heartbeats.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
@@ -96,10 +97,9 @@ class HierarchyMember final : public Protocol {
   void in_place(const View& view, Outbox& out);
   void leave_place(const View& view, std::string reason, Outbox& out);
   bool placed() const { return place_.placed(); }
-  bool rooted() const { return leads_ && placed(); }
+  bool rooted() const { return leadership_.leads() && placed(); }
   /// The epoch of the charters that this member sends to its subordinates. Requires that it is a manager.
   Epoch charter_epoch() const { return place_.nodes()[0].appointment->epoch; }
-  void refuse(AgentId from, Epoch sent, std::string_view message, Outbox& out) const;
 
   // work.cpp
   void on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out);
@@ -199,19 +199,17 @@ class HierarchyMember final : public Protocol {
   void on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded, Outbox& out);
   void keep_lease(const View& view, Outbox& out);
   void on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
-  bool elector(AgentId agent) const { return electors_.contains(agent); }
 
   // Configuration.
   const MemberOptions options_;
   const Profile profile_;
-  const AgentRange electors_;
   const Duration transit_;  ///< the largest one-way latency between members
   ResultReplay replay_;
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
   // The member's place in the organisation.
-  Epoch known_;            ///< the highest epoch that it has obeyed or heard of from a root
+  Leadership leadership_;
   AppointmentPtr obeyed_;  ///< from the last charter that it has obeyed; null before the first
   MemberPlace place_;
   ManagerContact contact_;
@@ -241,12 +239,8 @@ class HierarchyMember final : public Protocol {
   Succession succession_;
   RootOffice office_;
   std::vector<OrgNode> constitution_;  ///< the latest organisation that this elector knows
-  AgentId root_;                       ///< the root that it follows; kNobody while it knows none
-  Epoch root_epoch_;                   ///< the epoch of that root
-  Time root_said_;                     ///< the send time of the root's latest heartbeat that it may confirm
 
   // State that only the root uses.
-  bool leads_ = false;
   RootLease lease_;
   Staffing staffing_;
   std::set<AgentId> confirmed_idle_;  ///< the members that answered the latest idle queries

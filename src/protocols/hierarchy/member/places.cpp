@@ -71,10 +71,6 @@ std::vector<OrgNode> earlier_version(const std::vector<OrgNode>& branch, const M
 
 }  // namespace
 
-void HierarchyMember::refuse(AgentId from, Epoch sent, std::string_view message, Outbox& out) const {
-  out.emit(StaleRefused{.sender = from, .sent = sent, .known = known_, .message = std::string(message)});
-}
-
 void HierarchyMember::on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out) {
   if (charter.nodes.empty()) return;
   const auto reject = [&] {
@@ -83,16 +79,17 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
   if (!is_well_formed(view, from, charter)) return reject();
   // An elector may know a later term than that of its place. It may still confirm the place, because nothing changes.
   const bool repeated = placed() && charter.epoch == place_.epoch() && from == place_.manager();
-  if (charter.epoch < known_ && !repeated) {
-    refuse(from, charter.epoch, HierarchyCharter::kName, out);
+  if (charter.epoch < leadership_.known() && !repeated) {
+    out.emit(leadership_.refusal(from, charter.epoch, HierarchyCharter::kName));
     return report_later_term(charter.epoch, out);
   }
   if (!entitled(view, charter)) return reject();
-  if (leads_) resign(out);
+  if (leadership_.leads()) resign(out);
   if (repeated) {
     if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
     return;
   }
+  leadership_.obey(charter.epoch);
   obeyed_ = charter.manager;
   teams_ = charter.teams;
   take_place(view, from, charter.epoch, charter.nodes, charter.peers, out);
@@ -105,7 +102,7 @@ void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCo
 /// A charter that amends another version counts as lost, so the manager sends it whole after a heartbeat.
 void HierarchyMember::on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out) {
   if (!amendment.body) return;
-  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector(view.self))
+  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && leadership_.is_elector(view.self))
     return on_constitution(from, *copy, &amendment, out);
   std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
   if (!charter) return;
@@ -118,12 +115,11 @@ void HierarchyMember::on_amendment(const View& view, AgentId from, const Hierarc
 /// True if the elector that owns the term has signed the sender's appointment. Requires a well-formed charter.
 bool HierarchyMember::entitled(const View& view, const HierarchyCharter& charter) const {
   const AppointmentPtr& manager = charter.manager;
-  return view.crypto.verify(*manager, succession_.owner(charter.epoch));
+  return view.crypto.verify(*manager, leadership_.owner_of(charter.epoch));
 }
 
 void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                                  std::vector<AgentId> peers, Outbox& out) {
-  known_ = epoch;
   const bool new_manager = manager != place_.manager();
   if (new_manager) contact_.on_new_manager(view.now);
   out.cancel_timer({.name = kOrphan});
@@ -230,10 +226,10 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
 
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
   if (!team_.has(from)) return;
-  if (joined.epoch < charter_epoch()) return refuse(from, joined.epoch, HierarchyJoined::kName, out);
+  if (joined.epoch < charter_epoch()) return out.emit(leadership_.refusal(from, joined.epoch, HierarchyJoined::kName));
   // The answer may lack tasks that the subordinate has returned because their role is vacant, and overtake that return.
   if (team_.note_joined(view, from, joined.members, joined.held)) {
-    if (place_.new_term() && !leads_) team_.give_away_all();  // as in take_place()
+    if (place_.new_term() && !leadership_.leads()) team_.give_away_all();  // as in take_place()
     give_back(view, team_.take_hopeless(), out);
   }
   if (!place_.ready() && awaits_nobody()) in_place(view, out);
@@ -249,13 +245,13 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
   if (rooted()) {
     if (team_.members() == place_.nodes().size())
       for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
-    out.emit(StructureReady{.epoch = known_, .members = team_.members()});
+    out.emit(StructureReady{.epoch = leadership_.known(), .members = team_.members()});
     const bool has_arrivals = staffing_.has_newcomers() || !staffing_.waiting().empty();
-    if (staffing_.has_removals() || (has_arrivals && known_.revision > 1))
+    if (staffing_.has_removals() || (has_arrivals && leadership_.known().revision > 1))
       out.set_timer({.name = kRegister}, Duration());
     refill_roles(view, out);
     if (!place_.ready()) return;
-    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
+    office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
     close_jobs(view, out);
     return give_out(view, out);
   }
@@ -269,7 +265,7 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
 
 /// Gives up the place, and registers with the electors for a new one.
 void HierarchyMember::leave_place(const View& view, std::string reason, Outbox& out) {
-  if (!placed() || leads_) return;
+  if (!placed() || leadership_.leads()) return;
   out.emit(PlaceLeft{.epoch = place_.epoch(), .position = place_.nodes()[0].position, .reason = std::move(reason)});
   place_.leave();
   team_.disband();

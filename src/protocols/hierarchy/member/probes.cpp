@@ -15,7 +15,8 @@ void HierarchyMember::on_silence(const View& view, AgentId agent, Outbox& out) {
       view.now - oversight_.last_heard(agent) > 2 * oversight_.beat())
     idle_since_ = view.now;
   if (!oversight_.watches(agent) || !oversight_.wait_longer(view, agent, out)) return suspect(view, agent, out);
-  if (team_.joined(agent) || (elector(view.self) && agent == root_)) probe(view, agent, out);
+  if (team_.joined(agent) || (leadership_.is_elector(view.self) && agent == leadership_.root()))
+    probe(view, agent, out);
 }
 
 void HierarchyMember::on_lease_timer(const View& view, Outbox& out) {
@@ -37,7 +38,9 @@ void HierarchyMember::on_probe(const View& view, AgentId from, const HierarchyPr
   if (!beat) return;
   on_beat(view, from, *beat, out);
   // Only those answer who would send this member a heartbeat anyway.
-  const bool neighbour = from == place_.manager() || (elector(view.self) && from == root_) || (leads_ && elector(from));
+  const bool neighbour = from == place_.manager() ||
+                         (leadership_.is_elector(view.self) && from == leadership_.root()) ||
+                         (leadership_.leads() && leadership_.is_elector(from));
   if (neighbour && !send_queue_.congested(view)) out.send(from, share(heartbeat(view, from == place_.manager())));
 }
 

@@ -35,13 +35,13 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
       send_result(place_.manager(), done, out);
   exchange_.repeat(view, loan_retry(), place_.epoch(), out);
   retransmit_charters(view, out);
-  if (leads_) office_.ask_owners(view, known_, out);
+  if (leadership_.leads()) office_.ask_owners(view, leadership_.known(), out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
   staffing_.repeat_review();
   if (place_.homeless()) declare(out);
   if (options_.data == DataPath::direct)
     for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
-  if (leads_ && staffing_.registration_closed()) call_roll(view, out);
+  if (leadership_.leads() && staffing_.registration_closed()) call_roll(view, out);
 }
 
 Duration HierarchyMember::loan_retry() const {
@@ -90,7 +90,7 @@ void HierarchyMember::call_roll(const View& view, Outbox& out) {
       missing.push_back(member);
   if (!missing.empty()) {
     HierarchyRollCall call;
-    call.epoch = known_;
+    call.epoch = leadership_.known();
     out.multicast(std::move(missing), share(std::move(call)));
   }
   if (rooted() && !staffing_.waiting().empty() && may_change(view)) found(view, out);
@@ -98,7 +98,9 @@ void HierarchyMember::call_roll(const View& view, Outbox& out) {
 
 void HierarchyMember::on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const {
   // A member that has lost its place sends its profile periodically anyway.
-  if (from == succession_.owner(call.epoch) && !(call.epoch < known_) && !leads_ && !place_.homeless()) declare(out);
+  if (from == leadership_.owner_of(call.epoch) && !(call.epoch < leadership_.known()) && !leadership_.leads() &&
+      !place_.homeless())
+    declare(out);
 }
 
 }  // namespace conclave

@@ -78,14 +78,14 @@ void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& 
   queried_after_ = last;
   for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
     if (!team_.has_overtaken_transfer(view.now, each.worker))
-      out.multicast(each.idle,
-                    share(HierarchyIdleQuery{
-                        .epoch = known_, .manager = each.manager, .period = view.now - office_.done_since()}));
+      out.multicast(each.idle, share(HierarchyIdleQuery{.epoch = leadership_.known(),
+                                                        .manager = each.manager,
+                                                        .period = view.now - office_.done_since()}));
 }
 
 void HierarchyMember::on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query,
                                     Outbox& out) const {
-  if (!elector(from) || query.manager != place_.manager() || oversight_.suspects(query.manager)) return;
+  if (!leadership_.is_elector(from) || query.manager != place_.manager() || oversight_.suspects(query.manager)) return;
   if (held().empty() && view.now - idle_since_ >= query.period)
     out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
 }
@@ -93,7 +93,7 @@ void HierarchyMember::on_idle_query(const View& view, AgentId from, const Hierar
 /// Accuses a manager once enough of its workers confirm that they were idle. An honest manager gives a task to an idle
 /// subordinate rather than queue it at a busy one.
 void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out) {
-  if (!rooted() || idle.epoch != known_ || !confirmed_idle_.insert(from).second) return;
+  if (!rooted() || idle.epoch != leadership_.known() || !confirmed_idle_.insert(from).second) return;
   const auto confirmed = [&](AgentId agent) { return confirmed_idle_.contains(agent); };
   for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
     if (static_cast<std::size_t>(std::ranges::count_if(each.idle, confirmed)) >= each.idle_least)
@@ -128,7 +128,7 @@ void HierarchyMember::replace_unheard_manager(const View& view, AgentId came, Ti
 
 void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const {
   const HierarchyFalseAlarm& claim = contact_.false_alarm();
-  if (elector(from) && query.manager == claim.manager) out.send(from, share(HierarchyFalseAlarm(claim)));
+  if (leadership_.is_elector(from) && query.manager == claim.manager) out.send(from, share(HierarchyFalseAlarm(claim)));
 }
 
 void HierarchyMember::on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out) {

@@ -22,7 +22,7 @@ void HierarchyMember::on_order(const View& view, AgentId from, const OrderPtr& o
   const bool peer = exchange_.has(from);
   // Peers may know different revisions of the same term, so only their terms are compared.
   const bool stale = peer ? order->epoch.term < place_.epoch().term : order->epoch < place_.epoch();
-  if (stale) return refuse(from, order->epoch, HierarchyDelegate::kName, out);
+  if (stale) return out.emit(leadership_.refusal(from, order->epoch, HierarchyDelegate::kName));
   if ((from != place_.manager() && !peer) || !placed()) return;
   // An order that was rebuilt from its bytes has lost its calls. It counts as lost, and is sent again.
   if (const auto& calls = details_of(order->task).calls; calls && (!calls->plan || !caller_)) return;
@@ -145,7 +145,7 @@ void HierarchyMember::report(const View& view, const ResultPtr& result, Outbox& 
 
 /// Records a result at the root, closes finished jobs, and dispatches the tasks that have become ready.
 void HierarchyMember::settle(const View& view, const HierarchyResult& result, Outbox& out) {
-  office_.settle(view, known_, result, team_, out);
+  office_.settle(view, leadership_.known(), result, team_, out);
   if (close_jobs(view, out)) look_for_favours(view, result.name, out);
   move_unfit(view, out);
   give_out(view, out);
@@ -177,7 +177,7 @@ void HierarchyMember::give_back(const View& view, const std::vector<OrderPtr>& o
 
 /// A lost recall is sent again, because heartbeats still list the closed job's tasks.
 void HierarchyMember::recall_job(const View& view, std::uint64_t job, Outbox& out) {
-  team_.recall_job(view, job, known_, out);
+  team_.recall_job(view, job, leadership_.known(), out);
   std::vector<TaskName> own = labour_.held();
   std::erase_if(own, [&](TaskName name) { return name.job != job; });
   labour_.drop(view, own, out);
@@ -185,9 +185,10 @@ void HierarchyMember::recall_job(const View& view, std::uint64_t job, Outbox& ou
 
 /// Cancels a job for its owner.
 void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out) {
-  if (!leads_ || job >> 32 != index(from) || office_.tell_again(from, job, known_, out)) return;
+  if (!leadership_.leads() || job >> 32 != index(from) || office_.tell_again(from, job, leadership_.known(), out))
+    return;
   recall_job(view, job, out);
-  office_.end_without_result(known_, from, job, false, out);
+  office_.end_without_result(leadership_.known(), from, job, false, out);
   close_jobs(view, out);
   staffing_.request_review(office_.open_jobs());
   review_roles(view, out);
@@ -203,7 +204,7 @@ bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
     staffing_.note_job_end();
     team_.forget(view, report->job);
     HierarchyClosed closed;
-    closed.epoch = known_;
+    closed.epoch = leadership_.known();
     closed.report = report;
     if (succession_.electors().size() > 1) out.multicast(succession_.electors(), share(std::move(closed)));
   }
