@@ -6,8 +6,6 @@ namespace conclave {
 
 namespace {
 
-/// A subordinate is accused once it has kept a task too long this many times.
-constexpr std::uint32_t kStrikesMost = 2;
 /// A manager is accused after this many false alarms within kCalmsRemembered times `calm`.
 constexpr std::size_t kFalseAlarmsMost = 3;
 constexpr std::int64_t kCalmsRemembered = 4;
@@ -18,7 +16,7 @@ constexpr std::uint64_t kFailedPlacementsMost = 3;
 }  // namespace
 
 bool Discipline::strike(AgentId report) {
-  return ++strikes_[report] >= kStrikesMost;
+  return strikes_.add(report);
 }
 
 bool Discipline::blames_others(AgentId manager, std::size_t reports) {

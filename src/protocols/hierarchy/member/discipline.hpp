@@ -10,6 +10,7 @@
 
 #include "core/ids.hpp"
 #include "core/time.hpp"
+#include "protocols/hierarchy/member/detail/strike_count.hpp"
 
 namespace conclave {
 
@@ -25,7 +26,7 @@ class Discipline {
   /// Records that a subordinate has kept a task too long. Returns true if it has reached the limit.
   bool strike(AgentId report);
   /// Resets the count of a subordinate that has been accused.
-  void settle(AgentId report) { strikes_.erase(report); }
+  void settle(AgentId report) { strikes_.clear(report); }
 
   /// Counts a manager's complaint about a slow subordinate. Returns true, and resets the count, once the complaints
   /// exceed half of its `reports` subordinates. The first complaint is always believed.
@@ -65,10 +66,10 @@ class Discipline {
     std::uint64_t count = 0;
   };
   const Rules rules_;
+  StrikeCount strikes_;
   std::map<AgentId, FailedPlacements> failed_placements_;
   std::set<AgentId> demoted_;
   std::map<AgentId, AgentId> convicted_;              ///< by witness: the manager that was accused after its testimony
-  std::map<AgentId, std::uint32_t> strikes_;          ///< by subordinate
   std::map<AgentId, std::size_t> complaints_;         ///< by manager: the subordinates that it called slow
   std::map<AgentId, AgentId> found_slow_;             ///< by member: the manager that has complained first
   std::map<AgentId, Alarm> alarms_;                   ///< by suspected member, until it returns

@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/manager_audit.hpp"
 
 namespace conclave {
 
@@ -217,16 +218,8 @@ void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLos
 /// Removes a member at the root, and fills its place. Unless it was only silent, it gets no new place during
 /// `probation`.
 void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
-  const std::uint32_t place = place_of(place_.nodes(), manager);
-  const bool by_another = place > 0 && place < place_.nodes().size();
-  if (reason == LossReason::slow && by_another) {
-    const auto reports = std::count_if(place_.nodes().begin() + 1, place_.nodes().end(),
-                                       [&](const OrgNode& node) { return node.parent == place; });
-    if (discipline_.blames_others(manager, static_cast<std::size_t>(reports), gone))
-      return accuse(view, manager, "blame for others", {}, out);
-  }
-  if (reason != LossReason::silent) discipline_.dismiss(gone, view.now);
-  if (reason == LossReason::silent && by_another) discipline_.note_alarm(gone, manager, view.now);
+  if (const auto accusation = audit_->review_loss(gone, manager, reason, view.now))
+    return accuse(view, *accusation, out);
   // A worker's tasks are reassigned already, so its removal can wait for the revision in flight. Orphans cannot wait.
   const std::uint32_t vacated = place_of(place_.nodes(), gone);
   const bool leaves_orphans = vacated < place_.nodes().size() && place_.nodes()[vacated].skills == 0;

@@ -17,6 +17,7 @@
 
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/manager_audit.hpp"
 
 namespace conclave {
 
@@ -49,12 +50,16 @@ void HierarchyMember::on_profile(const View& view, AgentId from, const Hierarchy
   const bool bounded = std::all_of(profile.abilities.begin(), profile.abilities.end(),
                                    [](std::uint32_t ability) { return ability <= kAbilityMost; });
   if (!view.peers.contains(from) || !whole || !bounded) return;
-  if (rooted()) query_alarm(view, from, profile.heard, out);
-  if (rooted() && options_.demote_managers.value_or(false)) replace_unheard_manager(view, from, profile.heard, out);
-  if (discipline_.dismissed(from, view.now)) return;
+  if (rooted()) {
+    audit_->query_alarm(view, from, profile.heard, out);
+    const AgentId demoted =
+        options_.demote_managers.value_or(false) ? audit_->demote_unheard_manager(from, profile.heard) : kNobody;
+    if (demoted != kNobody) remove(view, demoted, kNobody, LossReason::silent, out);
+  }
+  if (audit_->is_dismissed(from, view.now)) return;
   staffing_.cancel_removal(from);
   Profile believed{profile.abilities, profile.capacity, profile.roles_max, profile.machine};
-  if (discipline_.demoted(from)) believed.abilities[kLead] = 0;  // or the next design would appoint it again
+  if (audit_->is_demoted(from)) believed.abilities[kLead] = 0;  // or the next design would appoint it again
   office_.note_profile(from, std::move(believed));
   if (!rooted()) return;
   if (staffing_.add_newcomer(from))

@@ -50,6 +50,7 @@
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
+#include "protocols/hierarchy/root/manager_audit.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -94,7 +95,6 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
               sells_work(deployment.estimate, deployment.group)),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
-      discipline_({options.heartbeat, options.calm, options.probation}),
       send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
       succession_({.kind = options.election,
                    .patience = options.answer_within,
@@ -108,7 +108,9 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                options.data == DataPath::direct, options.all_cores,
                prediction_limits(options, deployment, scheduler_->chooses())},
               options.retries, scheduler_.get(), options.job_order),
-      staffing_(options.calm) {
+      staffing_(options.calm),
+      audit_(std::make_unique<ManagerAudit>(ManagerAudit::Context{leadership_, place_, team_, clocks_},
+                                            Discipline::Rules{options.heartbeat, options.calm, options.probation})) {
   office_.limit_jobs(options.job_limit);
   office_.set_policy({.keeps_spares = options.staffing == StaffingPolicy::fewest,
                       .stops_failed_jobs = options.on_failure == FailurePolicy::stop_job,

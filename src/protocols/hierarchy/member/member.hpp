@@ -11,7 +11,9 @@
 #include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
+#include "protocols/hierarchy/member/detail/accusation.hpp"
 #include "protocols/hierarchy/member/detail/leadership.hpp"
+#include "protocols/hierarchy/member/detail/strike_count.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
 #include "protocols/hierarchy/member/heartbeats.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
@@ -28,6 +30,7 @@
 
 namespace conclave {
 
+class ManagerAudit;
 struct HierarchyAmendment;
 struct HierarchyIdle;
 struct HierarchyIdleQuery;
@@ -179,13 +182,10 @@ class HierarchyMember final : public Protocol {
   // trust.cpp
   void press(const View& view, Outbox& out);
   void take_back_loans(const View& view, Outbox& out);
-  void accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out);
-  void look_for_favours(const View& view, TaskName last, Outbox& out);
+  void accuse(const View& view, const MemberAccusation& accusation, Outbox& out);
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
   void on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query, Outbox& out) const;
   void on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out);
-  void query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const;
-  void replace_unheard_manager(const View& view, AgentId came, Time heard, Outbox& out);
   void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
   void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
 
@@ -230,7 +230,7 @@ class HierarchyMember final : public Protocol {
   Oversight oversight_;
   Supervision supervision_;
   Pulse pulse_;
-  Discipline discipline_;
+  StrikeCount strikes_;
   HeartbeatLog heartbeats_;
   SendQueue send_queue_;
   AgentMap<LostTasks> lost_tasks_;  ///< by subordinate, for repeated notices of its loss
@@ -243,8 +243,7 @@ class HierarchyMember final : public Protocol {
   // State that only the root uses.
   RootLease lease_;
   Staffing staffing_;
-  std::set<AgentId> confirmed_idle_;  ///< the members that answered the latest idle queries
-  TaskName queried_after_;            ///< the task whose result triggered those queries
+  const std::unique_ptr<ManagerAudit> audit_;
 };
 
 }  // namespace conclave

@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/manager_audit.hpp"
 
 namespace conclave {
 
@@ -86,7 +87,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
 void HierarchyMember::call_roll(const View& view, Outbox& out) {
   std::vector<AgentId> missing;
   for (const AgentId member : view.peers)
-    if (!office_.has_profile(member) && !staffing_.was_placed(member) && !discipline_.dismissed(member, view.now))
+    if (!office_.has_profile(member) && !staffing_.was_placed(member) && !audit_->is_dismissed(member, view.now))
       missing.push_back(member);
   if (!missing.empty()) {
     HierarchyRollCall call;

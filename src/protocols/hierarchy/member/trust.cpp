@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "protocols/hierarchy/member/fairness.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/manager_audit.hpp"
 
 namespace conclave {
 
@@ -26,13 +26,13 @@ void HierarchyMember::press(const View& view, Outbox& out) {
   for (const auto [report, levels] : heads) {
     const Duration most = repeated(options_.task_timeout, levels);
     if (const std::optional<TaskName> name = team_.check_silence(view, report, most, levels)) {
-      accuse(view, report, std::string(kKeptTooLong), *name, out);
+      accuse(view, {report, kKeptTooLong, *name, LossReason::slow}, out);
       continue;
     }
     team_.take_overdue(view, report, most);
     for (const TaskName name : team_.take_offences(view, report, most, levels, place_.epoch(), out)) {
-      if (!discipline_.strike(report)) continue;
-      accuse(view, report, std::string(kKeptTooLong), name, out);
+      if (!strikes_.add(report)) continue;
+      accuse(view, {report, kKeptTooLong, name, LossReason::slow}, out);
       break;
     }
   }
@@ -60,27 +60,15 @@ void HierarchyMember::take_back_loans(const View& view, Outbox& out) {
   }
 }
 
-void HierarchyMember::accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out) {
-  const LossReason reason = offence == kKeptTooLong ? LossReason::slow : LossReason::lied;
-  out.emit(MemberAccused{.accused = accused, .offence = std::move(offence), .job = name.job, .task = name.task});
+void HierarchyMember::accuse(const View& view, const MemberAccusation& accusation, Outbox& out) {
+  const auto& [accused, offence, task, reason] = accusation;
+  out.emit(MemberAccused{.accused = accused, .offence = std::string(offence), .job = task.job, .task = task.task});
   if (team_.has(accused)) {
-    discipline_.settle(accused);
+    strikes_.clear(accused);
     lose_report(view, accused, reason, out);
   } else if (rooted()) {
     remove(view, accused, kNobody, reason, out);
   }
-}
-
-/// Looks for favouritism at the end of a job. The root compares the tasks done by each manager's workers, and asks the
-/// workers that seem to have been left idle to confirm it.
-void HierarchyMember::look_for_favours(const View& view, TaskName last, Outbox& out) {
-  confirmed_idle_.clear();
-  queried_after_ = last;
-  for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
-    if (!team_.has_overtaken_transfer(view.now, each.worker))
-      out.multicast(each.idle, share(HierarchyIdleQuery{.epoch = leadership_.known(),
-                                                        .manager = each.manager,
-                                                        .period = view.now - office_.done_since()}));
 }
 
 void HierarchyMember::on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query,
@@ -90,14 +78,10 @@ void HierarchyMember::on_idle_query(const View& view, AgentId from, const Hierar
     out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
 }
 
-/// Accuses a manager once enough of its workers confirm that they were idle. An honest manager gives a task to an idle
-/// subordinate rather than queue it at a busy one.
 void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out) {
-  if (!rooted() || idle.epoch != leadership_.known() || !confirmed_idle_.insert(from).second) return;
-  const auto confirmed = [&](AgentId agent) { return confirmed_idle_.contains(agent); };
-  for (const FavourSuspicion& each : favour_suspicions(place_.nodes(), office_.done(), team_.queued()))
-    if (static_cast<std::size_t>(std::ranges::count_if(each.idle, confirmed)) >= each.idle_least)
-      return accuse(view, each.manager, "work for one report only", queried_after_, out);
+  if (!rooted()) return;
+  if (const auto accusation = audit_->on_idle(from, idle, {office_.done(), team_.queued(), office_.done_since()}))
+    accuse(view, *accusation, out);
 }
 
 /// Leaves the place. If the contact was never interrupted, the member notes that the manager may have raised a false
@@ -108,35 +92,14 @@ void HierarchyMember::on_released(const View& view, AgentId from, const Hierarch
   leave_place(view, "released", out);
 }
 
-/// Asks a member that returns soon after it was suspected whether the alarm was false. Its profile is not enough,
-/// because it does not name the manager: a member that was moved across a partition still hears from its old one.
-void HierarchyMember::query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const {
-  HierarchyAlarmQuery query;
-  query.manager = discipline_.doubtful_alarm(came, clocks_.earliest_monotonic(came, heard, view.self), view.now);
-  if (query.manager != kNobody) out.send(came, share(std::move(query)));
-}
-
-/// A manager that withholds its charters keeps members out of the tree, because its team always has room for them. A
-/// broken link looks the same, so the manager is not accused. It only loses its place, and returns as a worker.
-void HierarchyMember::replace_unheard_manager(const View& view, AgentId came, Time heard, Outbox& out) {
-  const AgentId manager = discipline_.unheard_manager(came, heard);
-  if (manager == kNobody) return;
-  discipline_.demote(manager);
-  if (place_of(place_.nodes(), manager) < place_.nodes().size())
-    remove(view, manager, kNobody, LossReason::silent, out);
-}
-
 void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const {
   const HierarchyFalseAlarm& claim = contact_.false_alarm();
   if (leadership_.is_elector(from) && query.manager == claim.manager) out.send(from, share(HierarchyFalseAlarm(claim)));
 }
 
 void HierarchyMember::on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out) {
-  const Time heard = clocks_.earliest_monotonic(from, alarm.heard, view.self);
-  if (!rooted() || discipline_.doubtful_alarm(from, heard, view.now) != alarm.manager) return;
-  const AgentId manager = discipline_.note_return(from, heard, view.now);
-  if (manager == kNobody || place_of(place_.nodes(), manager) == place_.nodes().size()) return;
-  accuse(view, manager, "false alarms", {}, out);
+  if (!rooted()) return;
+  if (const auto accusation = audit_->on_false_alarm(view, from, alarm)) accuse(view, *accusation, out);
 }
 
 }  // namespace conclave

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/manager_audit.hpp"
 
 namespace conclave {
 
@@ -120,11 +121,11 @@ void HierarchyMember::move_unfit(const View& view, Outbox& out) {
 bool HierarchyMember::believable(const View& view, AgentId from, const HierarchyResult& result, Outbox& out) {
   if (!result.completed) return true;
   if (!view.crypto.verify(result, result.worker)) {
-    accuse(view, from, "forged result", result.name, out);
+    accuse(view, {from, "forged result", result.name}, out);
     return false;
   }
   if (result.value == true_value(result.name)) return true;
-  accuse(view, team_.has(result.worker) || rooted() ? result.worker : from, "false result", result.name, out);
+  accuse(view, {team_.has(result.worker) || rooted() ? result.worker : from, "false result", result.name}, out);
   return false;
 }
 
@@ -146,7 +147,8 @@ void HierarchyMember::report(const View& view, const ResultPtr& result, Outbox& 
 /// Records a result at the root, closes finished jobs, and dispatches the tasks that have become ready.
 void HierarchyMember::settle(const View& view, const HierarchyResult& result, Outbox& out) {
   office_.settle(view, leadership_.known(), result, team_, out);
-  if (close_jobs(view, out)) look_for_favours(view, result.name, out);
+  if (close_jobs(view, out))
+    audit_->query_idle_workers(view, result.name, {office_.done(), team_.queued(), office_.done_since()}, out);
   move_unfit(view, out);
   give_out(view, out);
 }
