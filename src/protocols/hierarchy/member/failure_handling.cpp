@@ -11,7 +11,9 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/manager_audit.hpp"
+#include "protocols/hierarchy/root/reorganiser.hpp"
 
 namespace conclave {
 
@@ -30,13 +32,17 @@ void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
 
 void HierarchyMember::set_beat(const View& view, Outbox& out) {
   pulse_.expect(view.now + oversight_.beat());
-  if (oversight_.on()) out.set_timer({.name = kBeat}, oversight_.beat());
+  if (oversight_.on()) out.set_timer({.name = MemberTimer::kBeat}, oversight_.beat());
 }
 
 void HierarchyMember::beat(const View& view, Outbox& out) {
   const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team_.has(report); });
-  ease(view, lag, out);
-  review_roles(view, out);
+  if (!rooted() || !place_.ready() || options_.overload.count() == 0) {
+    pulse_.relieved();
+  } else if (pulse_.overloaded(lag, options_.overload) && reorganiser_->halve_span_if_worthwhile(view, lag, out)) {
+    pulse_.relieved();
+  }
+  reorganiser_->review_roles(view, out);
   const std::vector<AgentId> reports = team_.reports();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
     heartbeats_.on_send(view);
@@ -120,7 +126,7 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
   if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
   if (team_.has(agent) && awaits_nobody()) in_place(view, out);
-  if (agent == place_.manager()) out.set_timer({.name = kOrphan}, options_.join_within);
+  if (agent == place_.manager()) out.set_timer({.name = MemberTimer::kOrphan}, options_.join_within);
   if (leadership_.is_elector(view.self) && agent == leadership_.root() && !leadership_.leads()) {
     leadership_.forget_root();
     call_election(view, out);
@@ -151,7 +157,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   if (response.escalate) {
     give_up(view, response.incident, out);
   } else {
-    out.set_timer({.name = kBackoff, .id = response.incident}, response.backoff);
+    out.set_timer({.name = MemberTimer::kBackoff, .id = response.incident}, response.backoff);
   }
   tell_loss(view, report, reason, out);
 }
@@ -220,35 +226,7 @@ void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLos
 void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
   if (const auto accusation = audit_->review_loss(gone, manager, reason, view.now))
     return accuse(view, *accusation, out);
-  // A worker's tasks are reassigned already, so its removal can wait for the revision in flight. Orphans cannot wait.
-  const std::uint32_t vacated = place_of(place_.nodes(), gone);
-  const bool leaves_orphans = vacated < place_.nodes().size() && place_.nodes()[vacated].skills == 0;
-  const bool first = staffing_.add_removal(gone, reason);
-  if (!leaves_orphans && (!first || !place_.ready())) return;
-  if (!send_queue_.congested(view)) return apply_removals(view, out);
-  if (first) out.set_timer({.name = kRemoval}, view.backlog());
-}
-
-void HierarchyMember::apply_removals(const View& view, Outbox& out) {
-  if (!staffing_.has_removals() || !rooted()) return;
-  std::vector<OrgNode> nodes = without_removed(out);
-  leadership_.begin_revision();
-  enact(view, std::move(nodes), out);
-}
-
-/// The organisation after the pending removals. The caller must enact it, or a new design, as the next revision.
-std::vector<OrgNode> HierarchyMember::without_removed(Outbox& out) {
-  const Epoch next{leadership_.known().term, leadership_.known().revision + 1};
-  staffing_.request_review(office_.open_jobs());
-  std::vector<OrgNode> nodes = place_.nodes();
-  for (const auto& [gone, reason] : staffing_.take_removals()) {
-    const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), kRemovalReasons.size() - 1);
-    office_.forget(gone);
-    nodes = without(std::move(nodes), gone);
-    out.emit(Reorganised{.epoch = next, .reason = std::string(kRemovalReasons[why]), .about = gone, .forced = true});
-  }
-  for (const AgentId each : std::set<AgentId>(staffing_.waiting())) nodes = with_newcomer(std::move(nodes), each);
-  return nodes;
+  reorganiser_->remove_member(view, gone, reason, out);
 }
 
 }  // namespace conclave

@@ -3,7 +3,9 @@
 // costs new charters, the members' lists of tasks, and the retransmission of results.
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
+#include "protocols/hierarchy/root/reorganiser.hpp"
 
 namespace conclave {
 
@@ -18,25 +20,13 @@ void HierarchyMember::call_election(const View& view, Outbox& out) {
 void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   if (epoch < leadership_.known()) return;
   leadership_.take_over(view.self, epoch);
-  staffing_.close_registration();
   lease_.begin(view, succession_.electors(), succession_.lease_start(view.now));
   out.emit(LeaderElected{.epoch = epoch});
   keep_lease(view, out);
   place_.forget_manager();
   office_.doubt_jobs(options_.answer_within);
   office_.ask_owners(view, leadership_.known(), out);
-  if (constitution_.empty()) {
-    found(view, out);
-  } else {
-    const std::uint32_t ability = profile_.abilities[kLead];
-    office_.reopen(view, constitution_, ability);
-    staffing_.request_review(office_.open_jobs());
-    staffing_.note_placed(constitution_[0].holder);
-    std::vector<OrgNode> nodes = with_root(constitution_, view.self, ability);
-    // The new term has to reach every branch: it makes workers send their results again, and names their root.
-    for (OrgNode& node : nodes) node.appointment = nullptr;
-    office_.forget_all_but(nodes);  // members outside the tree may have crashed; live ones register again
-    reorganise(view, std::move(nodes), "somebody else leads", view.self, out);
+  if (reorganiser_->begin_term(view, profile_.abilities[kLead], out)) {
     // The office keeps the results of a job that waits for its owner's answer.
     office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
     for (const auto& [name, done] : labour_.all_done()) {
@@ -79,8 +69,8 @@ void HierarchyMember::step_down(const View& view, std::string reason, Outbox& ou
 /// Stops leading, and discards the root's record of the jobs' progress.
 void HierarchyMember::resign(Outbox& out) {
   leadership_.resign();
-  staffing_.resign();
-  out.cancel_timer({.name = kLease});
+  reorganiser_->end_term();
+  out.cancel_timer({.name = MemberTimer::kLease});
   office_.forget_progress();
 }
 
@@ -120,7 +110,7 @@ void HierarchyMember::keep_lease(const View& view, Outbox& out) {
   // Without losses, a heartbeat is confirmed within a round trip and two intervals.
   const Duration slack = options_.lease - oversight_.beat() * 9 / 4 - 2 * transit_;
   const Duration left = end - view.now, early = std::max(left - slack, oversight_.probe_interval());
-  out.set_timer({.name = kLease}, std::max(std::min(left, early), Duration(1)));
+  out.set_timer({.name = MemberTimer::kLease}, std::max(std::min(left, early), Duration(1)));
 }
 
 void HierarchyMember::on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {

@@ -49,8 +49,10 @@
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/owner_messages.hpp"
 #include "protocols/hierarchy/root/manager_audit.hpp"
+#include "protocols/hierarchy/root/reorganiser.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -93,7 +95,7 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
               options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct,
               caller_.get(), profile_model(options.profiles, deployment.group.agents.rank(deployment.self)),
               sells_work(deployment.estimate, deployment.group)),
-      oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, kSilence),
+      oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
       succession_({.kind = options.election,
@@ -102,13 +104,15 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                    .drift = lease_drift(clocks_.of(deployment.self)),
                    .ring = ring_of(std::min(options.electors, deployment.group.agents.count), options.ring,
                                    Stream(deployment.seed, "ring"))},
-                  electors_of(options, deployment.group.agents), kElection),
+                  electors_of(options, deployment.group.agents), MemberTimer::kElection),
       office_(planning_of(options),
               {options.latency, options.message_cost, bandwidth_of(options), options.speed,
                options.data == DataPath::direct, options.all_cores,
                prediction_limits(options, deployment, scheduler_->chooses())},
               options.retries, scheduler_.get(), options.job_order),
-      staffing_(options.calm),
+      reorganiser_(std::make_unique<Reorganiser>(
+          Reorganiser::Context{options_, place_, team_, send_queue_, leadership_, office_},
+          static_cast<ReorganiserCallbacks&>(*this))),
       audit_(std::make_unique<ManagerAudit>(ManagerAudit::Context{leadership_, place_, team_, clocks_},
                                             Discipline::Rules{options.heartbeat, options.calm, options.probation})) {
   office_.limit_jobs(options.job_limit);
@@ -168,7 +172,7 @@ void HierarchyMember::start(const View& view, Outbox& out) {
                          .note = share(CoresNote{.member = view.self, .cores = labour_.cores()})});
   if (leadership_.is_elector(view.self)) {
     office_.note_profile(view.self, profile_);
-    out.set_timer({.name = kRegister}, options_.register_for);
+    out.set_timer({.name = MemberTimer::kRegister}, options_.register_for);
   }
   declare(out);
   const bool late = true_time(view) > kStartOfRun;
@@ -192,7 +196,7 @@ void HierarchyMember::start_without_state(const View& view, Outbox& out) {
   // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
   const bool listens =
       succession_.kind() != ElectionKind::lease && succession_.electors().size() > 1 && oversight_.on();
-  listens ? out.set_timer({.name = kRootSearch}, 2 * options_.timeout) : call_election(view, out);
+  listens ? out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout) : call_election(view, out);
 }
 
 /// Sets the timers again, which were lost when the host went down. The state has survived but may be outdated, and
@@ -201,16 +205,16 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   for (const AgentId agent : oversight_.watched()) oversight_.unwatch(agent, out);
   neighbours_changed(view, out);
   set_beat(view, out);
-  if (leadership_.is_elector(view.self)) out.set_timer({.name = kRegister}, options_.register_for);
+  if (leadership_.is_elector(view.self)) out.set_timer({.name = MemberTimer::kRegister}, options_.register_for);
   if (leadership_.leads()) keep_lease(view, out);
   if (!placed()) declare(out);
-  if (staffing_.has_removals()) out.set_timer({.name = kRemoval}, Duration());
-  if (placed() && !place_.ready()) out.set_timer({.name = kJoin}, options_.join_within);
+  if (reorganiser_->has_removals()) out.set_timer({.name = MemberTimer::kRemoval}, Duration());
+  if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
   idle_since_ = view.now;
   outgoing_.clear();
   exchange_.restart();
   if (leadership_.is_elector(view.self) && leadership_.root() == kNobody && !succession_.under_way())
-    out.set_timer({.name = kRootSearch}, 2 * options_.timeout);
+    out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout);
   team_.restart(view);
   labour_.restart(view, out);
   give_out(view, out);
@@ -231,15 +235,15 @@ void HierarchyMember::declare(Outbox& out) const {
 
 void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
   switch (key.name) {
-    case kRegister: return registration_over(view, out);
-    case kJoin: return in_place(view, out);
-    case kBeat: return beat(view, out);
-    case kSilence: return on_silence(view, agent(key.id), out);
-    case kOrphan: return leave_place(view, "its manager is gone", out);
-    case kLease: return on_lease_timer(view, out);
-    case kBackoff: return resume(view, key.id, out);
-    case kRemoval: return apply_removals(view, out);
-    case kRootSearch: return leadership_.root() == kNobody ? call_election(view, out) : void();
+    case MemberTimer::kRegister: return reorganiser_->on_registration_timer(view, out);
+    case MemberTimer::kJoin: return in_place(view, out);
+    case MemberTimer::kBeat: return beat(view, out);
+    case MemberTimer::kSilence: return on_silence(view, agent(key.id), out);
+    case MemberTimer::kOrphan: return leave_place(view, "its manager is gone", out);
+    case MemberTimer::kLease: return on_lease_timer(view, out);
+    case MemberTimer::kBackoff: return resume(view, key.id, out);
+    case MemberTimer::kRemoval: return reorganiser_->apply_removals(view, out);
+    case MemberTimer::kRootSearch: return leadership_.root() == kNobody ? call_election(view, out) : void();
     default:
       if (const auto won = succession_.on_timer(view, key, leadership_.known(), out)) lead(view, *won, out);
   }
@@ -258,7 +262,7 @@ void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
-  if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = kOrphan});
+  if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = MemberTimer::kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
@@ -304,10 +308,9 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
   if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
   if (!leadership_.is_elector(from)) return;
   if (const auto* copy = message.body->as<HierarchyConstitution>()) {
-    on_constitution(from, *copy, nullptr, out);
+    reorganiser_->on_copy(from, *copy, nullptr, out);
   } else if (message.body->as<HierarchyCopyRequest>()) {
-    const bool is_sending = view.unacknowledged_bytes(from) > kBulkBytes || send_queue_.congested(view);
-    if (rooted() && !is_sending) out.send(from, constitution(constitution_, {}));
+    reorganiser_->on_copy_request(view, from, out);
   } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
     if (from == leadership_.root() && closed->report) office_.note_closed(closed->report);
   } else if (const auto* won = message.body->as<ElectionWon>()) {

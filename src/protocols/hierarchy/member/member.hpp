@@ -12,6 +12,7 @@
 #include "core/derivation.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/member/detail/accusation.hpp"
+#include "protocols/hierarchy/member/detail/callbacks.hpp"
 #include "protocols/hierarchy/member/detail/leadership.hpp"
 #include "protocols/hierarchy/member/detail/strike_count.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
@@ -31,11 +32,12 @@
 namespace conclave {
 
 class ManagerAudit;
+class Reorganiser;
 struct HierarchyAmendment;
 struct HierarchyIdle;
 struct HierarchyIdleQuery;
 
-class HierarchyMember final : public Protocol {
+class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
  public:
   using Options = MemberOptions;
   HierarchyMember(const Options& options, const Deployment& deployment);
@@ -46,10 +48,6 @@ class HierarchyMember final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum Timer : std::uint32_t { kRegister, kJoin, kBeat, kSilence, kOrphan, kLease, kBackoff, kElection };
-  static constexpr std::uint32_t kRemoval = kElection + 2;  // after the two timers of Succession
-  static constexpr std::uint32_t kRootSearch = kRemoval + 1;
-
   // member.cpp
   void handle(const View& view, const Input& input, Outbox& out);
   void start(const View& view, Outbox& out);
@@ -65,28 +63,13 @@ class HierarchyMember final : public Protocol {
   void on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out);
   void on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out);
   void on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out);
-  void registration_over(const View& view, Outbox& out);
-  void found(const View& view, Outbox& out);
-  void admit(const View& view, Outbox& out);
-  std::vector<OrgNode> with_newcomer(std::vector<OrgNode> nodes, AgentId agent);
-  void reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about, Outbox& out);
-  void reconsider(const View& view, Outbox& out);
-  bool add_spares(const View& view, Outbox& out);
-  void refill_roles(const View& view, Outbox& out);
-  void review_roles(const View& view, Outbox& out);
-  void divide_roles(const View& view, const RootOffice::Change& change, Outbox& out);
-  void ease(const View& view, Duration lag, Outbox& out);
-  bool may_change(const View& view) const { return staffing_.calm_left(view.now) == Duration::zero(); }
-  void enact(const View& view, std::vector<OrgNode> nodes, Outbox& out);
-  RecordPtr constitution(std::vector<OrgNode> nodes, const std::vector<OrgNode>& base) const;
-  void on_constitution(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment* amendment,
-                       Outbox& out);
 
   // places.cpp
   void on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out);
   void on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out);
   void on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out);
   bool entitled(const View& view, const HierarchyCharter& charter) const;
+  void take_root_place(const View& view, std::vector<OrgNode> nodes, bool in_teams, Outbox& out) override;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
   void keep_one_window();
@@ -112,7 +95,6 @@ class HierarchyMember final : public Protocol {
   void on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out);
   void on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out);
   void on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out);
-  void move_unfit(const View& view, Outbox& out);
   bool believable(const View& view, AgentId from, const HierarchyResult& result, Outbox& out);
   void report_own(const View& view, const ResultPtr& result, Outbox& out);
   void report(const View& view, const ResultPtr& result, Outbox& out);
@@ -162,8 +144,6 @@ class HierarchyMember final : public Protocol {
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
   void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
-  void apply_removals(const View& view, Outbox& out);
-  std::vector<OrgNode> without_removed(Outbox& out);
 
   // probes.cpp
   void on_silence(const View& view, AgentId agent, Outbox& out);
@@ -213,7 +193,6 @@ class HierarchyMember final : public Protocol {
   AppointmentPtr obeyed_;  ///< from the last charter that it has obeyed; null before the first
   MemberPlace place_;
   ManagerContact contact_;
-  bool teams_ = false;        ///< leaders of teams exchange work
   AgentMap<Time> chartered_;  ///< by subordinate: when its latest charter was sent
 
   // Tasks.
@@ -238,11 +217,10 @@ class HierarchyMember final : public Protocol {
   // State that only electors use.
   Succession succession_;
   RootOffice office_;
-  std::vector<OrgNode> constitution_;  ///< the latest organisation that this elector knows
 
   // State that only the root uses.
   RootLease lease_;
-  Staffing staffing_;
+  const std::unique_ptr<Reorganiser> reorganiser_;
   const std::unique_ptr<ManagerAudit> audit_;
 };
 

@@ -36,6 +36,8 @@ class MemberPlace {
   bool new_term() const { return new_term_; }
   /// True if the member has lost its place, or may have lost one in a restart.
   bool homeless() const { return homeless_; }
+  /// True if the organisation consists of teams whose leaders exchange tasks.
+  bool in_teams() const { return in_teams_; }
 
   /// Takes a new place, and returns the branches of the previous one.
   Branches take(AgentId manager, Epoch epoch, std::vector<OrgNode> nodes) {
@@ -53,6 +55,7 @@ class MemberPlace {
     }
     return before;
   }
+  void set_in_teams(bool in_teams) { in_teams_ = in_teams; }
   void become_ready() {
     ready_ = true;
     new_term_ = false;
@@ -74,6 +77,7 @@ class MemberPlace {
   bool ready_ = false;
   bool new_term_ = false;
   bool homeless_ = false;
+  bool in_teams_ = false;
   std::vector<OrgNode> nodes_;
   Branches branches_;
   std::vector<BranchHead> heads_;

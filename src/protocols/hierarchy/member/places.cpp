@@ -12,6 +12,8 @@
 
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
+#include "protocols/hierarchy/root/reorganiser.hpp"
 
 namespace conclave {
 
@@ -91,7 +93,7 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
   }
   leadership_.obey(charter.epoch);
   obeyed_ = charter.manager;
-  teams_ = charter.teams;
+  place_.set_in_teams(charter.teams);
   take_place(view, from, charter.epoch, charter.nodes, charter.peers, out);
 }
 
@@ -103,7 +105,7 @@ void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCo
 void HierarchyMember::on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out) {
   if (!amendment.body) return;
   if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && leadership_.is_elector(view.self))
-    return on_constitution(from, *copy, &amendment, out);
+    return reorganiser_->on_copy(from, *copy, &amendment, out);
   std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
   if (!charter) return;
   // A repeated charter changes nothing, so any version will do.
@@ -118,11 +120,16 @@ bool HierarchyMember::entitled(const View& view, const HierarchyCharter& charter
   return view.crypto.verify(*manager, leadership_.owner_of(charter.epoch));
 }
 
+void HierarchyMember::take_root_place(const View& view, std::vector<OrgNode> nodes, bool in_teams, Outbox& out) {
+  place_.set_in_teams(in_teams);
+  take_place(view, kNobody, leadership_.known(), std::move(nodes), {}, out);
+}
+
 void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                                  std::vector<AgentId> peers, Outbox& out) {
   const bool new_manager = manager != place_.manager();
   if (new_manager) contact_.on_new_manager(view.now);
-  out.cancel_timer({.name = kOrphan});
+  out.cancel_timer({.name = MemberTimer::kOrphan});
   const bool new_root = epoch.term != place_.epoch().term;
   const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
@@ -131,7 +138,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   const auto has_left = [&](AgentId report) { return !team_.has(report); };
   chartered_.erase_if(has_left), lost_tasks_.erase_if(has_left);
   // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
-  team_.set_window(teams_ && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
+  team_.set_window(place_.in_teams() && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
   // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
   // executing these tasks.
   if (new_root) team_.give_away_all(), exchange_.forget_loans();
@@ -157,7 +164,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
       send_result(manager, done, out);
   if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
   if (awaits_nobody()) return in_place(view, out);
-  if (!is_waiting) out.set_timer({.name = kJoin}, options_.join_within);
+  if (!is_waiting) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
 }
 
 bool HierarchyMember::awaits_nobody() const {
@@ -194,7 +201,7 @@ void HierarchyMember::take_own_tasks(const View& view, Outbox& out) {
 /// The subordinates that need no new charter: their branch is unchanged and, for team leaders, so are their peers.
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
   if (place_.new_term()) return {};  // a new root has to learn which results each worker holds
-  const bool same_peers = !teams_ || leaders_of(before) == leaders_of(place_.branches());
+  const bool same_peers = !place_.in_teams() || leaders_of(before) == leaders_of(place_.branches());
   std::map<AgentId, const std::vector<OrgNode>*> old;
   for (const auto& branch : before) old[branch[0].holder] = &branch;
   std::set<AgentId> kept;
@@ -215,8 +222,8 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
   charter.epoch = charter_epoch();
   charter.manager = place_.nodes()[0].appointment;
   charter.nodes = branch;
-  charter.teams = teams_;
-  if (teams_ && leads_team(branch)) {
+  charter.teams = place_.in_teams();
+  if (place_.in_teams() && leads_team(branch)) {
     charter.peers = leaders_of(place_.branches());
     std::erase(charter.peers, branch[0].holder);
   }
@@ -241,15 +248,9 @@ void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJ
 void HierarchyMember::in_place(const View& view, Outbox& out) {
   if (place_.ready() || !placed()) return;
   place_.become_ready();
-  out.cancel_timer({.name = kJoin});
+  out.cancel_timer({.name = MemberTimer::kJoin});
   if (rooted()) {
-    if (team_.members() == place_.nodes().size())
-      for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
-    out.emit(StructureReady{.epoch = leadership_.known(), .members = team_.members()});
-    const bool has_arrivals = staffing_.has_newcomers() || !staffing_.waiting().empty();
-    if (staffing_.has_removals() || (has_arrivals && leadership_.known().revision > 1))
-      out.set_timer({.name = kRegister}, Duration());
-    refill_roles(view, out);
+    reorganiser_->on_tree_ready(view, out);
     if (!place_.ready()) return;
     office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
     close_jobs(view, out);

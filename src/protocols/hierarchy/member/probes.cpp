@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
 
 namespace conclave {
 
@@ -23,7 +24,7 @@ void HierarchyMember::on_lease_timer(const View& view, Outbox& out) {
   if (view.now >= lease_.end()) return step_down(view, "its lease has run out", out);
   for (const AgentId each : succession_.electors())
     if (each != view.self) probe(view, each, out);
-  out.set_timer({.name = kLease}, std::min(lease_.end() - view.now, oversight_.probe_interval()));
+  out.set_timer({.name = MemberTimer::kLease}, std::min(lease_.end() - view.now, oversight_.probe_interval()));
 }
 
 void HierarchyMember::probe(const View& view, AgentId agent, Outbox& out) {

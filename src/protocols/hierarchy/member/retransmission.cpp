@@ -15,6 +15,7 @@
 
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/root/manager_audit.hpp"
+#include "protocols/hierarchy/root/reorganiser.hpp"
 
 namespace conclave {
 
@@ -29,7 +30,8 @@ constexpr std::int64_t kBeatsPerRetry = 10;
 void HierarchyMember::retransmit(const View& view, Outbox& out) {
   heartbeats_.count();
   if (send_queue_.congested(view)) return;
-  if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
+  if (options_.speculate && (!place_.in_teams() || leads_team(place_.nodes())))
+    team_.dispatch_again(view, place_.epoch(), out);
   move_waiting_tasks(view, out);
   if (place_.manager() != kNobody)
     for (const ResultPtr& done : replay_.take_due(labour_, view.now, options_.heartbeat))
@@ -38,11 +40,11 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   retransmit_charters(view, out);
   if (leadership_.leads()) office_.ask_owners(view, leadership_.known(), out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
-  staffing_.repeat_review();
+  reorganiser_->repeat_review();
   if (place_.homeless()) declare(out);
   if (options_.data == DataPath::direct)
     for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
-  if (leadership_.leads() && staffing_.registration_closed()) call_roll(view, out);
+  if (leadership_.leads() && reorganiser_->registration_closed()) call_roll(view, out);
 }
 
 Duration HierarchyMember::loan_retry() const {
@@ -87,14 +89,14 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
 void HierarchyMember::call_roll(const View& view, Outbox& out) {
   std::vector<AgentId> missing;
   for (const AgentId member : view.peers)
-    if (!office_.has_profile(member) && !staffing_.was_placed(member) && !audit_->is_dismissed(member, view.now))
+    if (!office_.has_profile(member) && !reorganiser_->was_placed(member) && !audit_->is_dismissed(member, view.now))
       missing.push_back(member);
   if (!missing.empty()) {
     HierarchyRollCall call;
     call.epoch = leadership_.known();
     out.multicast(std::move(missing), share(std::move(call)));
   }
-  if (rooted() && !staffing_.waiting().empty() && may_change(view)) found(view, out);
+  reorganiser_->place_waiting_members(view, out);
 }
 
 void HierarchyMember::on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const {

@@ -6,6 +6,7 @@
 
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/root/manager_audit.hpp"
+#include "protocols/hierarchy/root/reorganiser.hpp"
 
 namespace conclave {
 
@@ -104,16 +105,7 @@ void HierarchyMember::on_effort(const View& view, AgentId from, const ResultPtr&
   if (!team_.has(from) || !view.crypto.verify(*effort, effort->worker)) return;
   if (!rooted()) return place_.manager() == kNobody ? void() : out.send(place_.manager(), effort);
   office_.note_effort(*effort, out);
-  move_unfit(view, out);
-}
-
-/// Reassigns the workers that have proved unfit for their roles, if another role suits them.
-void HierarchyMember::move_unfit(const View& view, Outbox& out) {
-  for (const AgentId agent : office_.take_unfit()) {
-    staffing_.decline(agent);  // AbilityObserved already explains why it may get no place
-    reorganise(view, with_newcomer(without(place_.nodes(), agent), agent), "somebody cannot do what it works at", agent,
-               out);
-  }
+  reorganiser_->reassign_unfit_workers(view, out);
 }
 
 /// Verifies the signature and the value of a completed result. On failure it accuses the sender, which should have
@@ -149,7 +141,7 @@ void HierarchyMember::settle(const View& view, const HierarchyResult& result, Ou
   office_.settle(view, leadership_.known(), result, team_, out);
   if (close_jobs(view, out))
     audit_->query_idle_workers(view, result.name, {office_.done(), team_.queued(), office_.done_since()}, out);
-  move_unfit(view, out);
+  reorganiser_->reassign_unfit_workers(view, out);
   give_out(view, out);
 }
 
@@ -192,8 +184,7 @@ void HierarchyMember::on_cancel(const View& view, AgentId from, std::uint64_t jo
   recall_job(view, job, out);
   office_.end_without_result(leadership_.known(), from, job, false, out);
   close_jobs(view, out);
-  staffing_.request_review(office_.open_jobs());
-  review_roles(view, out);
+  reorganiser_->on_job_cancelled(view, out);
   if (placed()) give_out(view, out);
 }
 
@@ -203,7 +194,7 @@ bool HierarchyMember::close_jobs(const View& view, Outbox& out) {
   for (const ReportPtr& report : finished) {
     if (office_.is_abandoned(*report)) recall_job(view, report->job, out);
     office_.note_closed(report);
-    staffing_.note_job_end();
+    reorganiser_->on_job_closed();
     team_.forget(view, report->job);
     HierarchyClosed closed;
     closed.epoch = leadership_.known();
