@@ -1,36 +1,35 @@
 // Large results that go from worker to worker (data_messages.hpp). A worker asks for the inputs of a task as soon as it
 // has the order, and again with the other periodic retransmissions. Meanwhile it computes its other tasks.
 
-#include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/detail/task_flow.hpp"
 
 namespace conclave {
 
-void HierarchyMember::request_inputs(const HierarchyDelegate& order, Outbox& out) const {
+void TaskFlow::request_inputs(const HierarchyDelegate& order, Outbox& out) const {
   HierarchyLocate locate;
   locate.name = order.name;
   locate.inputs = labour_.missing_inputs(order);
-  if (placed() && !locate.inputs.empty()) out.send(leadership_.owner_of(place_.epoch()), share(std::move(locate)));
+  if (place_.placed() && !locate.inputs.empty())
+    out.send(leadership_.owner_of(place_.epoch()), share(std::move(locate)));
+}
+
+void TaskFlow::request_missing_inputs(Outbox& out) const {
+  if (options_.data != DataPath::direct) return;
+  for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
 }
 
 /// False if the message is of another kind.
-bool HierarchyMember::hear_data(const View& view, const Message& message, Outbox& out) {
+bool TaskFlow::on_data_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (options_.data != DataPath::direct || !view.peers.contains(from)) return false;
-  return dispatch<HierarchyLocate, HierarchyFetch, HierarchyData, HierarchyDataLost>(
+  return dispatch<HierarchyFetch, HierarchyData>(
       *message.body, Overload{
-                         [&](const HierarchyLocate& locate) {
-                           if (!rooted() || place_.new_term())
-                             return;  // the results of the last term are still coming in
-                           office_.locate(view, leadership_.known(), from, locate, team_, out);
-                           give_out(view, out);
-                         },
                          [&](const HierarchyFetch& fetch) { on_fetch(view, from, fetch, out); },
                          [&](const HierarchyData& data) { labour_.receive(view, data.name, out); },
-                         [&](const HierarchyDataLost& lost) { office_.forget_result(from, lost.name); },
                      });
 }
 
-void HierarchyMember::on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out) {
+void TaskFlow::on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out) {
   if (!leadership_.is_elector(from) || !view.peers.contains(fetch.to) || fetch.bytes > kResultBytesMax) return;
   if (!labour_.done(fetch.name)) {
     HierarchyDataLost lost;

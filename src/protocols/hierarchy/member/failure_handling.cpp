@@ -19,7 +19,7 @@ namespace conclave {
 
 /// Makes the failure detector watch the current manager and subordinates and, at an elector, the root.
 void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
-  const std::vector<AgentId> reports = team_.reports();
+  const std::vector<AgentId> reports = team().reports();
   supervision_.set_reports(reports);
   std::set<AgentId> wanted(reports.begin(), reports.end());
   if (place_.manager() != kNobody) wanted.insert(place_.manager());
@@ -36,22 +36,22 @@ void HierarchyMember::set_beat(const View& view, Outbox& out) {
 }
 
 void HierarchyMember::beat(const View& view, Outbox& out) {
-  const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team_.has(report); });
+  const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team().has(report); });
   if (!rooted() || !place_.ready() || options_.overload.count() == 0) {
     pulse_.relieved();
   } else if (pulse_.overloaded(lag, options_.overload) && reorganiser_->halve_span_if_worthwhile(view, lag, out)) {
     pulse_.relieved();
   }
   reorganiser_->review_roles(view, out);
-  const std::vector<AgentId> reports = team_.reports();
+  const std::vector<AgentId> reports = team().reports();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
     heartbeats_.on_send(view);
     send_beats(view, lag, out);
     for (const AgentId report : reports)
       if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // the notice may be lost
   }
-  press(view, out);
-  give_out(view, out);
+  tasks_.check_deadlines(view, loan_retry(), out);
+  tasks_.assign_tasks(view, out);
   retransmit(view, out);
   set_beat(view, out);
 }
@@ -63,13 +63,13 @@ HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) cons
   beat.sent = view.now;
   beat.echo = leadership_.confirmable_heartbeat();
   beat.under = place_.manager();
-  if (to_manager) beat.held = held();
+  if (to_manager) beat.held = tasks_.held();
   return beat;
 }
 
 void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   heartbeats_.note_lag(lag);
-  std::vector<AgentId> to = team_.reports();
+  std::vector<AgentId> to = team().reports();
   const auto add = [&](AgentId agent) {
     if (const auto at = std::ranges::lower_bound(to, agent); at == to.end() || *at != agent) to.insert(at, agent);
   };
@@ -83,21 +83,20 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   contact_.on_heartbeat(view.now, from);
   if (leadership_.is_elector(view.self) && leadership_.is_elector(from)) on_elector_beat(view, from, beat, out);
-  team_.has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
+  team().has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
 }
 
 void HierarchyMember::on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   // A new root with an outdated copy of the organisation has restored an older appointment, which this subordinate
   // rejects. Once released, it registers again, and the root renews the appointments above it.
-  if (beat.under == view.self && !team_.joined(from) && charter_epoch() < beat.epoch) {
+  if (beat.under == view.self && !team().joined(from) && charter_epoch() < beat.epoch) {
     HierarchyReleased released;
     released.epoch = beat.epoch;
     return out.send(from, share(std::move(released)));
   }
   if (beat.under == view.self) {
     pulse_.note(from, beat.lag);
-    team_.note_held(from, beat.held);
-    if (options_.task_timeout > Duration()) team_.note_backlog(view, from, beat.held);
+    tasks_.note_held(view, from, beat.held);
   }
   if (beat.under == view.self && rooted()) {
     // With a task timeout, copies go on until their job ends, so that a member that only claims to work is detected.
@@ -105,7 +104,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
     const auto obsolete = [&](TaskName name) {
       return office_.closed(name.job) || (at_once && office_.needs_no_worker(name));
     };
-    team_.recall_obsolete(from, obsolete, leadership_.known(), out);
+    tasks_.root_team().recall_obsolete(from, obsolete, leadership_.known(), out);
   }
   retransmit_to(view, from, beat, out);
 }
@@ -124,8 +123,8 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   oversight_.suspect(agent);
   const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
-  if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
-  if (team_.has(agent) && awaits_nobody()) in_place(view, out);
+  if (team().has(agent)) lose_report(view, agent, LossReason::silent, out);
+  if (team().has(agent) && awaits_nobody()) in_place(view, out);
   if (agent == place_.manager()) out.set_timer({.name = MemberTimer::kOrphan}, options_.join_within);
   if (leadership_.is_elector(view.self) && agent == leadership_.root() && !leadership_.leads()) {
     leadership_.forget_root();
@@ -139,11 +138,11 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   std::vector<TaskName> running;
   // A worker that had already missed a heartbeat when an order left was not lost to that task.
   if (options_.worker_loss_limit && reason == LossReason::silent)
-    running = team_.running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
-  team_.exclude(report);
+    running = team().running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
+  tasks_.exclude(report);
   const Supervision::Response response = supervision_.lost(view.now, report, rooted());
   for (const AgentId each : response.stop) {
-    const std::vector<TaskName> names = team_.take_back(view, each, response.incident);
+    const std::vector<TaskName> names = tasks_.suspend(view, each, response.incident);
     out.emit(WorkStopped{
         .incident = response.incident, .report = each, .order = supervision_.order_of(each), .tasks = names.size()});
     if (each == report || names.empty()) continue;
@@ -155,7 +154,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   supervision_.ended(report);
   if (!running.empty()) blame_tasks(view, report, {response.incident, std::move(running)}, out);
   if (response.escalate) {
-    give_up(view, response.incident, out);
+    tasks_.escalate(view, response.incident, out);
   } else {
     out.set_timer({.name = MemberTimer::kBackoff, .id = response.incident}, response.backoff);
   }
@@ -166,31 +165,20 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
 /// they reach no further worker before the root has decided.
 void HierarchyMember::blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out) {
   if (rooted()) {
-    office_.count_lost_worker(view, leadership_.known(), {view.self, worker}, running, team_, out);
+    office_.count_lost_worker(view, leadership_.known(), {view.self, worker}, running, tasks_.root_team(), out);
     close_jobs(view, out);
     return;
   }
   lost_tasks_[worker] = running;
   tell_loss(view, worker, LossReason::silent, out);
-  const auto is_blamed = [&](const HierarchyDelegate& order) {
-    return std::ranges::count(running.names, order.name) > 0;
-  };
-  give_back(view, team_.take_waiting(is_blamed, running.names.size()), out);
+  tasks_.return_waiting(view, running.names, out);
 }
 
 void HierarchyMember::resume(const View& view, std::uint64_t incident, Outbox& out) {
   out.emit(WorkRestarted{.incident = incident,
                          .strategy = std::string(name(supervision_.rules().strategy)),
                          .backoff = supervision_.resume(incident)});
-  team_.end_pause(incident);
-  give_out(view, out);
-}
-
-/// Escalates after too many incidents: returns all waiting tasks, untried, to the members that sent them.
-void HierarchyMember::give_up(const View& view, std::uint64_t incident, Outbox& out) {
-  const std::vector<OrderPtr> all = team_.give_away_all();
-  out.emit(Escalated{.incident = incident, .tasks = all.size()});
-  give_back(view, all, out);
+  tasks_.resume(view, incident, out);
 }
 
 void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reason, Outbox& out) {
@@ -205,8 +193,8 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
 }
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
-  if (!team_.has(from)) return;
-  if (loss.reason != LossReason::silent) team_.note_answer(from);  // it has found the cause of its silence
+  if (!team().has(from)) return;
+  if (loss.reason != LossReason::silent) tasks_.excuse_silence(from);  // it has found the cause of its silence
   if (!rooted()) {
     if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
     return;
@@ -215,7 +203,8 @@ void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLos
   if (gone == place_.nodes().size() || gone == 0 || place_.nodes()[place_.nodes()[gone].parent].holder != loss.manager)
     return;
   if (loss.running) {
-    office_.count_lost_worker(view, leadership_.known(), {loss.manager, loss.gone}, *loss.running, team_, out);
+    office_.count_lost_worker(view, leadership_.known(), {loss.manager, loss.gone}, *loss.running, tasks_.root_team(),
+                              out);
     close_jobs(view, out);
   }
   remove(view, loss.gone, loss.manager, loss.reason, out);

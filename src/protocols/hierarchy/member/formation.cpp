@@ -53,7 +53,7 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
   if (view.peers.contains(from) ||
       (leadership_.leads() && office_.tell_again(from, job->job, leadership_.known(), out)))
     return;
-  const bool fresh = office_.note_job(from, with_call_times(with_kinds_of(options_.roles, job)));
+  const bool fresh = office_.note_job(from, tasks_.with_call_times(with_kinds_of(options_.roles, job)));
   if (leadership_.leads() && (fresh || !oversight_.on()))
     office_.ask_owners(view, leadership_.known(), out);  // or at the next heartbeat
   if (!fresh) return;
@@ -61,19 +61,19 @@ void HierarchyMember::on_job(const View& view, AgentId from, const HierarchyJobP
   reorganiser_->on_new_job(view, out);
   if (!was_ready) return;
   if (place_.ready()) {
-    office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
+    office_.begin_jobs(view, leadership_.known(), place_.nodes(), tasks_.root_team(), out);
     close_jobs(view, out);
   }
-  give_out(view, out);
+  tasks_.assign_tasks(view, out);
 }
 
 void HierarchyMember::on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out) {
   if (!leadership_.leads()) return;
-  office_.note_open_jobs(view, leadership_.known(), from, answer, team_, out);
+  office_.note_open_jobs(view, leadership_.known(), from, answer, tasks_.root_team(), out);
   if (!placed() || (!place_.ready() && !place_.new_term())) return;
-  office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
+  office_.begin_jobs(view, leadership_.known(), place_.nodes(), tasks_.root_team(), out);
   close_jobs(view, out);
-  give_out(view, out);
+  tasks_.assign_tasks(view, out);
 }
 
 }  // namespace conclave

@@ -28,10 +28,10 @@ void HierarchyMember::lead(const View& view, Epoch epoch, Outbox& out) {
   office_.ask_owners(view, leadership_.known(), out);
   if (reorganiser_->begin_term(view, profile_.abilities[kLead], out)) {
     // The office keeps the results of a job that waits for its owner's answer.
-    office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
-    for (const auto& [name, done] : labour_.all_done()) {
-      team_.withdraw(name);
-      office_.settle(view, leadership_.known(), *done, team_, out);
+    office_.begin_jobs(view, leadership_.known(), place_.nodes(), tasks_.root_team(), out);
+    for (const auto& [name, done] : tasks_.own_results()) {
+      tasks_.root_team().withdraw(name);
+      office_.settle(view, leadership_.known(), *done, tasks_.root_team(), out);
     }
     close_jobs(view, out);
     if (options_.staffing == StaffingPolicy::fewest) call_roll(view, out);  // finds the spares that are alive

@@ -55,27 +55,15 @@
 #include "protocols/hierarchy/root/reorganiser.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
-#include "protocols/models/caller/model_caller.hpp"
 #include "words/hierarchy/cores_note.hpp"
 
 namespace conclave {
 
 namespace {
 
-/// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
-/// the `auctioned` layer works with no known speed.
-Profile labour_profile(Profile profile, const Deployment& deployment) {
-  if (sells_work(deployment.estimate, deployment.group)) profile.machine.speed = 0;
-  return profile;
-}
-
 /// The clock drift that a lease allows for, in thousandths: the default, or the declared drift if that is larger.
 std::uint32_t lease_drift(const ClockBounds& bounds) {
   return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
-}
-
-std::unique_ptr<ModelCaller> make_caller(const MemberOptions& options, const Deployment& deployment) {
-  return options.caller ? std::make_unique<ModelCaller>(*options.caller, deployment) : nullptr;
 }
 
 }  // namespace
@@ -84,17 +72,10 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
     : options_(options),
       profile_(own_profile(options, deployment)),
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
-      replay_(deployment.estimate.of(deployment.group.agents)),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
       leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}),
-      team_(new_team()),
-      exchange_(options.data == DataPath::direct),
-      caller_(make_caller(options, deployment)),
-      labour_(labour_profile(profile_, deployment), needs_of(options),
-              options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct,
-              caller_.get(), profile_model(options.profiles, deployment.group.agents.rank(deployment.self)),
-              sells_work(deployment.estimate, deployment.group)),
+      tasks_({options_, profile_, leadership_, place_}, *scheduler_, deployment, *this),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
       send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
@@ -111,16 +92,14 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
                prediction_limits(options, deployment, scheduler_->chooses())},
               options.retries, scheduler_.get(), options.job_order),
       reorganiser_(std::make_unique<Reorganiser>(
-          Reorganiser::Context{options_, place_, team_, send_queue_, leadership_, office_},
+          Reorganiser::Context{options_, place_, team(), send_queue_, leadership_, office_},
           static_cast<ReorganiserCallbacks&>(*this))),
-      audit_(std::make_unique<ManagerAudit>(ManagerAudit::Context{leadership_, place_, team_, clocks_},
+      audit_(std::make_unique<ManagerAudit>(ManagerAudit::Context{leadership_, place_, team(), clocks_},
                                             Discipline::Rules{options.heartbeat, options.calm, options.probation})) {
   office_.limit_jobs(options.job_limit);
   office_.set_policy({.keeps_spares = options.staffing == StaffingPolicy::fewest,
                       .stops_failed_jobs = options.on_failure == FailurePolicy::stop_job,
                       .worker_loss_limit = options.worker_loss_limit});
-  if (options.switch_roles) labour_.switch_among(options.roles);
-  if (options.single_computation) labour_.use_single_computations();
 }
 
 HierarchyMember::~HierarchyMember() = default;
@@ -152,24 +131,24 @@ void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
     const auto* message = std::get_if<Message>(&input);
     if (!message || !message->body->as<HierarchyBeat>()) step_down(view, "its lease has run out", out);
   }
-  if (!caller_ || !caller_->handle(view, input, out)) handle(view, input, out);
-  if (caller_) report_conversations(view, out);
+  if (!tasks_.has_caller() || !tasks_.on_caller_input(view, input, out)) handle(view, input, out);
+  if (tasks_.has_caller()) tasks_.report_conversations(view, out);
 }
 
 void HierarchyMember::handle(const View& view, const Input& input, Outbox& out) {
   match(
       input, [&](const Start&) { start(view, out); }, [&](const Restarted&) { restart(view, out); },
       [&](const TimerFired& timer) { on_timer(view, timer.key, out); },
-      [&](const WorkFinished& work) { on_work(view, work, out); },
+      [&](const WorkFinished& work) { tasks_.on_work(view, work, out); },
       [&](const Message& message) { hear(view, message, out); });
 }
 
 void HierarchyMember::start(const View& view, Outbox& out) {
   out.emit(
       ProfileDeclared{.abilities = profile_.abilities, .capacity = profile_.capacity, .roles_max = profile_.roles_max});
-  if (labour_.cores() > 1)
+  if (tasks_.cores() > 1)
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
-                         .note = share(CoresNote{.member = view.self, .cores = labour_.cores()})});
+                         .note = share(CoresNote{.member = view.self, .cores = tasks_.cores()})});
   if (leadership_.is_elector(view.self)) {
     office_.note_profile(view.self, profile_);
     out.set_timer({.name = MemberTimer::kRegister}, options_.register_for);
@@ -210,14 +189,9 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (!placed()) declare(out);
   if (reorganiser_->has_removals()) out.set_timer({.name = MemberTimer::kRemoval}, Duration());
   if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
-  idle_since_ = view.now;
-  outgoing_.clear();
-  exchange_.restart();
   if (leadership_.is_elector(view.self) && leadership_.root() == kNobody && !succession_.under_way())
     out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout);
-  team_.restart(view);
-  labour_.restart(view, out);
-  give_out(view, out);
+  tasks_.restart(view, out);
   if (!succession_.under_way()) return;
   succession_.settled(out);
   call_election(view, out);
@@ -249,50 +223,41 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
   }
 }
 
-void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox& out) {
-  switch (work.key.name) {
-    case kOrderSent: return team_.arrived(view, work, place_.epoch(), out);
-    case kLoanSent: return exchange_.arrived(work.key.id, work.completed);
-    case kResultSent:
-    case kDataSent: return outgoing_.finish(work.key.id);
-    default: return report_own(view, labour_.finish(view, work, out), out);
-  }
-}
-
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
-  if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
+  if (!team().empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
   if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = MemberTimer::kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
                               HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchyFinished, HierarchyRollCall,
                               HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyIdle, HierarchyCores>(
-      *message.body, Overload{
-                         [&](const HierarchyDelegate&) {
-                           on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
-                         },
-                         [&](const HierarchyResult&) {
-                           on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
-                         },
-                         [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
-                         [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
-                         [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
-                         [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
-                         [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
-                         [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
-                         [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
-                         [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
-                         [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
-                         [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
-                         [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
-                         [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
-                     });
+      *message.body,
+      Overload{
+          [&](const HierarchyDelegate&) {
+            tasks_.on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
+          },
+          [&](const HierarchyResult&) {
+            tasks_.on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
+          },
+          [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
+          [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+          [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
+          [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
+          [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
+          [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
+          [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
+          [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
+          [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
+          [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
+          [&](const HierarchyFinished& finished) { tasks_.on_finished(from, finished, out); },
+          [&](const HierarchyRecall& recall) { tasks_.on_recall(view, from, recall, out); },
+      });
   if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
     return on_probe(view, from, *probe, out);
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
     return on_amendment(view, from, *amendment, out);
-  if (known || hear_moves(view, message, out) || hear_data(view, message, out)) return;
+  if (known || tasks_.on_other_message(view, message, out)) return;
   if (leadership_.is_elector(view.self)) hear_elector(view, message, out);
 }
 
@@ -306,6 +271,14 @@ void HierarchyMember::hear_elector(const View& view, const Message& message, Out
     return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
   if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
   if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
+  if (options_.data == DataPath::direct && view.peers.contains(from)) {
+    if (const auto* lost = message.body->as<HierarchyDataLost>()) return office_.forget_result(from, lost->name);
+    if (const auto* locate = message.body->as<HierarchyLocate>()) {
+      if (!rooted() || place_.new_term()) return;  // the results of the last term are still coming in
+      office_.locate(view, leadership_.known(), from, *locate, tasks_.root_team(), out);
+      return tasks_.assign_tasks(view, out);
+    }
+  }
   if (!leadership_.is_elector(from)) return;
   if (const auto* copy = message.body->as<HierarchyConstitution>()) {
     reorganiser_->on_copy(from, *copy, nullptr, out);

@@ -14,7 +14,7 @@
 #include "protocols/hierarchy/member/detail/accusation.hpp"
 #include "protocols/hierarchy/member/detail/callbacks.hpp"
 #include "protocols/hierarchy/member/detail/leadership.hpp"
-#include "protocols/hierarchy/member/detail/strike_count.hpp"
+#include "protocols/hierarchy/member/detail/task_flow.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
 #include "protocols/hierarchy/member/heartbeats.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
@@ -37,7 +37,7 @@ struct HierarchyAmendment;
 struct HierarchyIdle;
 struct HierarchyIdleQuery;
 
-class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
+class HierarchyMember final : public Protocol, private TaskFlowCallbacks, private ReorganiserCallbacks {
  public:
   using Options = MemberOptions;
   HierarchyMember(const Options& options, const Deployment& deployment);
@@ -53,11 +53,11 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   void start(const View& view, Outbox& out);
   void restart(const View& view, Outbox& out);
   void on_timer(const View& view, TimerKey key, Outbox& out);
-  void on_work(const View& view, const WorkFinished& work, Outbox& out);
   void hear(const View& view, const Message& message, Outbox& out);
   void hear_elector(const View& view, const Message& message, Outbox& out);
   void start_without_state(const View& view, Outbox& out);
   void declare(Outbox& out) const;
+  const Team& team() const { return tasks_.team(); }
 
   // formation.cpp
   void on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out);
@@ -72,9 +72,6 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   void take_root_place(const View& view, std::vector<OrgNode> nodes, bool in_teams, Outbox& out) override;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
-  void keep_one_window();
-  void drop_waiting_tasks();
-  void take_own_tasks(const View& view, Outbox& out);
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
   void send_charter(const View& view, const std::vector<OrgNode>& branch, const std::vector<OrgNode>& base,
                     Outbox& out);
@@ -88,44 +85,11 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   Epoch charter_epoch() const { return place_.nodes()[0].appointment->epoch; }
 
   // work.cpp
-  void on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out);
-  void do_myself(const View& view, const OrderPtr& order, Outbox& out);
-  void give_out(const View& view, Outbox& out);
-  void on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out);
-  void on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out);
-  void on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out);
-  void on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out);
-  bool believable(const View& view, AgentId from, const HierarchyResult& result, Outbox& out);
-  void report_own(const View& view, const ResultPtr& result, Outbox& out);
-  void report(const View& view, const ResultPtr& result, Outbox& out);
-  void settle(const View& view, const HierarchyResult& result, Outbox& out);
-  void send_result(AgentId to, const ResultPtr& result, Outbox& out);
-  void give_back(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
+  void settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) override;
+  void note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) override;
+  std::uint32_t kinds_left_to_root() const override { return office_.own_kinds(); }
   void on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out);
-  void recall_job(const View& view, std::uint64_t job, Outbox& out);
   bool close_jobs(const View& view, Outbox& out);
-  std::vector<TaskName> held() const;
-  Team new_team() const;
-
-  // moves.cpp
-  void move_waiting_tasks(const View& view, Outbox& out);
-  void state_load(Outbox& out);
-  void on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out);
-  bool on_returned(const View& view, AgentId from, TaskName name, Outbox& out);
-  void lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out);
-  void seek_work(Outbox& out);
-  void on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out);
-  bool hear_moves(const View& view, const Message& message, Outbox& out);
-
-  // model_calls.cpp
-  HierarchyJobPtr with_call_times(const HierarchyJobPtr& job) const;
-  OrderPtr with_delegation_context(const OrderPtr& order) const;
-  void report_conversations(const View& view, Outbox& out);
-
-  // direct_data.cpp
-  void request_inputs(const HierarchyDelegate& order, Outbox& out) const;
-  bool hear_data(const View& view, const Message& message, Outbox& out);
-  void on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out);
 
   // failure_handling.cpp
   void neighbours_changed(const View& view, Outbox& out);
@@ -140,7 +104,6 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   void lose_report(const View& view, AgentId report, LossReason reason, Outbox& out);
   void blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out);
   void resume(const View& view, std::uint64_t incident, Outbox& out);
-  void give_up(const View& view, std::uint64_t incident, Outbox& out);
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
   void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
@@ -160,9 +123,7 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   void on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const;
 
   // trust.cpp
-  void press(const View& view, Outbox& out);
-  void take_back_loans(const View& view, Outbox& out);
-  void accuse(const View& view, const MemberAccusation& accusation, Outbox& out);
+  void accuse(const View& view, const MemberAccusation& accusation, Outbox& out) override;
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
   void on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query, Outbox& out) const;
   void on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out);
@@ -184,7 +145,6 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   const MemberOptions options_;
   const Profile profile_;
   const Duration transit_;  ///< the largest one-way latency between members
-  ResultReplay replay_;
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
@@ -196,20 +156,12 @@ class HierarchyMember final : public Protocol, private ReorganiserCallbacks {
   AgentMap<Time> chartered_;  ///< by subordinate: when its latest charter was sent
 
   // Tasks.
-  Team team_;
-  Exchange exchange_;
-  const std::unique_ptr<ModelCaller> caller_;  ///< null without the option `caller`
-  Labour labour_;
-  OutgoingResults outgoing_;
-  std::vector<TaskName> brought_;  ///< the tasks that it has from an earlier manager, ascending
-  bool load_stated_ = false;       ///< its manager believes that it has hidden load (team/load.hpp)
-  Time idle_since_;                ///< when it last had work, or may have missed an order
+  TaskFlow tasks_;
 
   // Detection of failures and misbehaviour.
   Oversight oversight_;
   Supervision supervision_;
   Pulse pulse_;
-  StrikeCount strikes_;
   HeartbeatLog heartbeats_;
   SendQueue send_queue_;
   AgentMap<LostTasks> lost_tasks_;  ///< by subordinate, for repeated notices of its loss

@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "protocols/hierarchy/job_script.hpp"
-#include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/detail/task_flow.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 
 namespace conclave {
 
 /// Roles and ranks are designed from work, so a task also gets the work that takes this member as long as its calls.
-HierarchyJobPtr HierarchyMember::with_call_times(const HierarchyJobPtr& job) const {
+HierarchyJobPtr TaskFlow::with_call_times(const HierarchyJobPtr& job) const {
   if (!caller_ || !has_calls(*job)) return job;
   const auto speed = static_cast<double>(profile_.machine.speed > 0 ? profile_.machine.speed : options_.speed.flops);
   HierarchyJob timed = *job;
@@ -32,17 +32,21 @@ HierarchyJobPtr HierarchyMember::with_call_times(const HierarchyJobPtr& job) con
   return share(std::move(timed));
 }
 
-OrderPtr HierarchyMember::with_delegation_context(const OrderPtr& order) const {
+OrderPtr TaskFlow::with_delegation_context(const OrderPtr& order) const {
   if (options_.delegation_tokens == 0 || !details_of(order->task).calls) return order;
   HierarchyDelegate longer = *order;
   longer.task.details->calls->context_tokens += options_.delegation_tokens;
   return share(std::move(longer));
 }
 
+bool TaskFlow::on_caller_input(const View& view, const Input& input, Outbox& out) {
+  return caller_->handle(view, input, out);
+}
+
 /// A report can start the next conversation, which a budget can end at once.
-void HierarchyMember::report_conversations(const View& view, Outbox& out) {
+void TaskFlow::report_conversations(const View& view, Outbox& out) {
   while (const std::optional<ConversationResult> ended = caller_->take_result())
-    report_own(view, labour_.finish(view, *ended, out), out);
+    report_own_result(view, labour_.finish(view, *ended, out), out);
 }
 
 }  // namespace conclave

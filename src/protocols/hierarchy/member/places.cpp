@@ -19,9 +19,6 @@ namespace conclave {
 
 namespace {
 
-/// A window that never limits, because no job has more tasks.
-constexpr std::uint32_t kNoWindow = kTasksMax;
-
 /// True if the charter names its sender and its receiver, and lists members with their appointed managers before them.
 /// Requires a node.
 bool is_well_formed(const View& view, AgentId from, const HierarchyCharter& charter) {
@@ -134,23 +131,10 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
-  team_.reset(view, place_.nodes(), kept);
-  const auto has_left = [&](AgentId report) { return !team_.has(report); };
+  tasks_.on_new_place(view,
+                      {.kept = kept, .peers = std::move(peers), .new_manager = new_manager, .new_root = new_root});
+  const auto has_left = [&](AgentId report) { return !team().has(report); };
   chartered_.erase_if(has_left), lost_tasks_.erase_if(has_left);
-  // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
-  team_.set_window(place_.in_teams() && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
-  // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
-  // executing these tasks.
-  if (new_root) team_.give_away_all(), exchange_.forget_loans();
-  if (!peers.empty()) exchange_.set_team(place_.nodes());
-  std::sort(peers.begin(), peers.end());
-  for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
-  if (team_.empty() && manager != kNobody) keep_one_window();
-  if (!team_.empty())  // a root that began a job alone has taken all of it
-    for (const OrderPtr& order : labour_.shed(std::size_t{options_.window} * labour_.cores())) team_.enqueue(order);
-  if (new_manager && manager != kNobody) drop_waiting_tasks();
-  labour_.renew(manager, epoch);
-  labour_.take_roles(place_.nodes()[0]);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = place_.nodes()[0].position,
                         .manager = manager,
@@ -158,44 +142,13 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   for (const auto& branch : place_.branches())
     if (!kept.contains(branch[0].holder)) send_charter(view, branch, earlier_version(branch, before), out);
   neighbours_changed(view, out);
-  // A new root has no record of finished tasks, so send their results again.
-  if (place_.new_term() && manager != kNobody)
-    for (const ResultPtr& done : replay_.begin(labour_, view.now, options_.lease - 2 * options_.heartbeat))
-      send_result(manager, done, out);
-  if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
+  tasks_.on_charters_sent(view, out);
   if (awaits_nobody()) return in_place(view, out);
   if (!is_waiting) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
 }
 
 bool HierarchyMember::awaits_nobody() const {
-  return team_.all_joined([&](AgentId report) { return oversight_.suspects(report); });
-}
-
-/// A manager that becomes a worker cannot do the tasks of its whole team. It drops the excess, which its own manager
-/// notices from its answer and gives to others.
-void HierarchyMember::keep_one_window() {
-  std::vector<OrderPtr> orders = team_.give_away_all();
-  orders.resize(std::min<std::size_t>(orders.size(), std::size_t{options_.window} * labour_.cores()));
-  for (const OrderPtr& order : orders) team_.enqueue(order);
-}
-
-/// The former manager gives this member's tasks to others, and the new one has no orders for them. If the member kept a
-/// long queue, two branches would work through it, or nobody could move it to idle workers.
-void HierarchyMember::drop_waiting_tasks() {
-  team_.give_away_all();
-  labour_.shed(std::size_t{options_.window} * labour_.cores());
-  brought_ = held();
-}
-
-/// Keeps the tasks that this manager or its subordinates began earlier from being assigned again. The root also
-/// executes the tasks for which no other member is qualified.
-void HierarchyMember::take_own_tasks(const View& view, Outbox& out) {
-  team_.adopt_inherited(view);
-  const std::vector<TaskName> own = labour_.held();
-  for (const TaskName name : own) team_.withdraw(name);
-  const std::size_t window = std::size_t{options_.window} * labour_.cores();
-  if (!rooted() || office_.own_kinds() == 0 || own.size() >= window) return;
-  for (const OrderPtr& order : team_.take_kinds(office_.own_kinds(), window - own.size())) do_myself(view, order, out);
+  return team().all_joined([&](AgentId report) { return oversight_.suspects(report); });
 }
 
 /// The subordinates that need no new charter: their branch is unchanged and, for team leaders, so are their peers.
@@ -208,7 +161,7 @@ std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector
   for (const auto& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
     const auto known = old.find(report);
-    if (known == old.end() || !team_.joined(report) || !same_branch(*known->second, branch)) continue;
+    if (known == old.end() || !team().joined(report) || !same_branch(*known->second, branch)) continue;
     if (same_peers || !leads_team(branch)) kept.insert(report);
   }
   return kept;
@@ -232,15 +185,11 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
 }
 
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
-  if (!team_.has(from)) return;
+  if (!team().has(from)) return;
   if (joined.epoch < charter_epoch()) return out.emit(leadership_.refusal(from, joined.epoch, HierarchyJoined::kName));
-  // The answer may lack tasks that the subordinate has returned because their role is vacant, and overtake that return.
-  if (team_.note_joined(view, from, joined.members, joined.held)) {
-    if (place_.new_term() && !leadership_.leads()) team_.give_away_all();  // as in take_place()
-    give_back(view, team_.take_hopeless(), out);
-  }
+  tasks_.on_joined(view, from, joined, out);
   if (!place_.ready() && awaits_nobody()) in_place(view, out);
-  give_out(view, out);
+  tasks_.assign_tasks(view, out);
 }
 
 /// Called when all subordinates have joined or `join_within` has expired. The root starts its jobs, and any other
@@ -252,16 +201,16 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
   if (rooted()) {
     reorganiser_->on_tree_ready(view, out);
     if (!place_.ready()) return;
-    office_.begin_jobs(view, leadership_.known(), place_.nodes(), team_, out);
+    office_.begin_jobs(view, leadership_.known(), place_.nodes(), tasks_.root_team(), out);
     close_jobs(view, out);
-    return give_out(view, out);
+    return tasks_.assign_tasks(view, out);
   }
   HierarchyJoined joined;
   joined.epoch = place_.epoch();
-  joined.members = team_.members();
-  joined.held = held();
+  joined.members = team().members();
+  joined.held = tasks_.held();
   out.send(place_.manager(), share(std::move(joined)));
-  give_out(view, out);
+  tasks_.assign_tasks(view, out);
 }
 
 /// Gives up the place, and registers with the electors for a new one.
@@ -269,8 +218,7 @@ void HierarchyMember::leave_place(const View& view, std::string reason, Outbox& 
   if (!placed() || leadership_.leads()) return;
   out.emit(PlaceLeft{.epoch = place_.epoch(), .position = place_.nodes()[0].position, .reason = std::move(reason)});
   place_.leave();
-  team_.disband();
-  exchange_.reset({});
+  tasks_.on_place_left();
   neighbours_changed(view, out);
   declare(out);
 }

@@ -14,9 +14,9 @@ namespace conclave {
 void HierarchyMember::on_silence(const View& view, AgentId agent, Outbox& out) {
   if (agent == place_.manager() && oversight_.watches(agent) &&
       view.now - oversight_.last_heard(agent) > 2 * oversight_.beat())
-    idle_since_ = view.now;
+    tasks_.note_contact_gap(view.now);
   if (!oversight_.watches(agent) || !oversight_.wait_longer(view, agent, out)) return suspect(view, agent, out);
-  if (team_.joined(agent) || (leadership_.is_elector(view.self) && agent == leadership_.root()))
+  if (team().joined(agent) || (leadership_.is_elector(view.self) && agent == leadership_.root()))
     probe(view, agent, out);
 }
 

@@ -30,20 +30,14 @@ constexpr std::int64_t kBeatsPerRetry = 10;
 void HierarchyMember::retransmit(const View& view, Outbox& out) {
   heartbeats_.count();
   if (send_queue_.congested(view)) return;
-  if (options_.speculate && (!place_.in_teams() || leads_team(place_.nodes())))
-    team_.dispatch_again(view, place_.epoch(), out);
-  move_waiting_tasks(view, out);
-  if (place_.manager() != kNobody)
-    for (const ResultPtr& done : replay_.take_due(labour_, view.now, options_.heartbeat))
-      send_result(place_.manager(), done, out);
-  exchange_.repeat(view, loan_retry(), place_.epoch(), out);
+  tasks_.rebalance(view, out);
+  tasks_.retransmit_loans_and_results(view, loan_retry(), out);
   retransmit_charters(view, out);
   if (leadership_.leads()) office_.ask_owners(view, leadership_.known(), out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
   reorganiser_->repeat_review();
   if (place_.homeless()) declare(out);
-  if (options_.data == DataPath::direct)
-    for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
+  tasks_.request_missing_inputs(out);
   if (leadership_.leads() && reorganiser_->registration_closed()) call_roll(view, out);
 }
 
@@ -53,10 +47,10 @@ Duration HierarchyMember::loan_retry() const {
 
 /// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.
 void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
-  if (team_.all_joined()) return;
+  if (team().all_joined()) return;
   for (const std::vector<OrgNode>& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
-    if (team_.joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
+    if (team().joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
     const Time sent = chartered_[report];
     const bool overdue = view.now - sent >= options_.answer_within + send_queue_.recent_delay();
     if (overdue && oversight_.last_heard(report) <= sent && view.unacknowledged_bytes(report) <= kBulkBytes)
@@ -68,7 +62,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   const Duration queued = send_queue_.recent_delay();
   const Time sent =
       clocks_.perfect() ? beat.sent : heartbeats_.clock_of(report).earliest_arrival(beat.sent, view.now) - transit_;
-  if (!team_.joined(report) && !send_queue_.congested(view)) {
+  if (!team().joined(report) && !send_queue_.congested(view)) {
     if (view.unacknowledged_bytes(report) > kBulkBytes) chartered_[report] = view.now;  // TCP is still sending it
     // On a slow network, many heartbeats cross the charter on its way.
     const bool crossed = sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
@@ -81,7 +75,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   }
   if (beat.under != view.self) return;
   const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
-  team_.replace_lost(view, report, beat.held, arrived_if_before, place_.epoch(), out);
+  tasks_.retransmit_orders(view, report, beat.held, arrived_if_before, out);
 }
 
 /// A member that has never had a place cannot tell whether its profile was lost or the root has no job for it. The root

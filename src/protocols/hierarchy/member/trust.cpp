@@ -1,8 +1,6 @@
-// Detects members that send heartbeats but misbehave: they withhold tasks, favour one worker, or raise false alarms.
-// These offences show only over time, whereas work.cpp detects forged and false results on arrival. Slow machines, long
-// tasks and large results are no offence.
+// Accusations, and the testimony that a member gives about its manager when the root asks (root/manager_audit.hpp).
 
-#include <algorithm>
+#include <string>
 
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/member/member.hpp"
@@ -10,61 +8,11 @@
 
 namespace conclave {
 
-namespace {
-
-constexpr std::string_view kKeptTooLong = "tasks kept too long";
-
-}  // namespace
-
-/// Takes back overdue tasks, and accuses a subordinate that repeatedly keeps tasks too long. The timeout is multiplied
-/// by the number of levels in the subordinate's branch.
-void HierarchyMember::press(const View& view, Outbox& out) {
-  if (options_.task_timeout.count() == 0) return;
-  take_back_loans(view, out);
-  // A copy, because an accusation may change the branches.
-  const std::vector<MemberPlace::BranchHead> heads = place_.heads();
-  for (const auto [report, levels] : heads) {
-    const Duration most = repeated(options_.task_timeout, levels);
-    if (const std::optional<TaskName> name = team_.check_silence(view, report, most, levels)) {
-      accuse(view, {report, kKeptTooLong, *name, LossReason::slow}, out);
-      continue;
-    }
-    team_.take_overdue(view, report, most);
-    for (const TaskName name : team_.take_offences(view, report, most, levels, place_.epoch(), out)) {
-      if (!strikes_.add(report)) continue;
-      accuse(view, {report, kKeptTooLong, name, LossReason::slow}, out);
-      break;
-    }
-  }
-}
-
-/// A leader answers for the tasks that it has lent, so a hung peer would otherwise get it accused. The recall also ends
-/// that peer's excuse for its own late tasks.
-void HierarchyMember::take_back_loans(const View& view, Outbox& out) {
-  if (!exchange_.has_loans()) return;
-  // A lost loan or result must have had time for its retransmission.
-  const Duration least = std::max(2 * options_.task_timeout, 3 * loan_retry());
-  const auto allowed = [&](const HierarchyDelegate& order, std::uint64_t speed) {
-    return team_.loan_allowance(order, speed, least);
-  };
-  const auto could_start = [&](const HierarchyDelegate& order) { return team_.has_idle_core_for(order); };
-  for (const auto& [peer, orders] :
-       exchange_.take_overdue({oversight_.beat(), view.now + options_.probation, allowed, could_start})) {
-    HierarchyRecall recall;
-    recall.epoch = place_.epoch();
-    for (const OrderPtr& order : orders) {
-      recall.names.push_back(order->name);
-      team_.enqueue(order);
-    }
-    out.send(peer, share(std::move(recall)));
-  }
-}
-
 void HierarchyMember::accuse(const View& view, const MemberAccusation& accusation, Outbox& out) {
   const auto& [accused, offence, task, reason] = accusation;
   out.emit(MemberAccused{.accused = accused, .offence = std::string(offence), .job = task.job, .task = task.task});
-  if (team_.has(accused)) {
-    strikes_.clear(accused);
+  if (team().has(accused)) {
+    tasks_.clear_strikes(accused);
     lose_report(view, accused, reason, out);
   } else if (rooted()) {
     remove(view, accused, kNobody, reason, out);
@@ -74,13 +22,12 @@ void HierarchyMember::accuse(const View& view, const MemberAccusation& accusatio
 void HierarchyMember::on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query,
                                     Outbox& out) const {
   if (!leadership_.is_elector(from) || query.manager != place_.manager() || oversight_.suspects(query.manager)) return;
-  if (held().empty() && view.now - idle_since_ >= query.period)
-    out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
+  if (tasks_.has_been_idle(view.now, query.period)) out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
 }
 
 void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out) {
   if (!rooted()) return;
-  if (const auto accusation = audit_->on_idle(from, idle, {office_.done(), team_.queued(), office_.done_since()}))
+  if (const auto accusation = audit_->on_idle(from, idle, {office_.done(), team().queued(), office_.done_since()}))
     accuse(view, *accusation, out);
 }
 

@@ -2,12 +2,32 @@
 // makes it: a result can cause a reorganisation, which assigns tasks. A unit test implements them to run a part alone.
 #pragma once
 
+#include <cstdint>
 #include <vector>
 
 #include "core/protocol.hpp"
+#include "protocols/hierarchy/member/detail/accusation.hpp"
 #include "protocols/hierarchy/messages.hpp"
 
 namespace conclave {
+
+class TaskFlowCallbacks {
+ public:
+  /// Reports an offence, and removes the accused if that is up to this member.
+  virtual void accuse(const View& view, const MemberAccusation& accusation, Outbox& out) = 0;
+
+  // The following calls are made only at the root.
+
+  /// Records the result of a task, which can end its job and make other tasks ready.
+  virtual void settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) = 0;
+  /// Records how much work a recalled task would have been for its worker.
+  virtual void note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) = 0;
+  /// The kinds of tasks, as bits, that the root executes itself because no worker holds their role.
+  virtual std::uint32_t kinds_left_to_root() const = 0;
+
+ protected:
+  ~TaskFlowCallbacks() = default;
+};
 
 class ReorganiserCallbacks {
  public:

@@ -5,29 +5,30 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/detail/task_flow.hpp"
 #include "protocols/hierarchy/team/load.hpp"
 #include "words/hierarchy/move_note.hpp"
 
 namespace conclave {
 
-/// Called at each heartbeat.
-void HierarchyMember::move_waiting_tasks(const View& view, Outbox& out) {
-  state_load(out);
-  if (team_.empty() || (rooted() && place_.new_term())) return;
-  if (team_.take_stranded() && !rooted()) give_back(view, team_.take_hopeless(), out);
+void TaskFlow::rebalance(const View& view, Outbox& out) {
+  if (options_.speculate && (!place_.in_teams() || leads_team(place_.nodes())))
+    team_.dispatch_again(view, place_.epoch(), out);
+  report_load(out);
+  if (team_.empty() || (is_root() && place_.new_term())) return;
+  if (team_.take_stranded() && !is_root()) return_untried(view, team_.take_hopeless(), out);
   team_.balance(view, place_.epoch(), out);
   if (!exchange_.has_peers()) return;
   exchange_.on_beat(team_.has_waiting(), place_.epoch(), out);
-  seek_work(out);
+  request_loans(out);
 }
 
 /// Reports the branch's true load while it may differ from the manager's count (team/load.hpp), and once more
 /// afterwards.
-void HierarchyMember::state_load(Outbox& out) {
+void TaskFlow::report_load(Outbox& out) {
   if (place_.manager() == kNobody) return;
-  const bool hides = !brought_.empty() || exchange_.has_loans() || team_.hides_load();
-  if (!std::exchange(load_stated_, hides) && !hides) return;
+  const bool hides = !earlier_managers_tasks_.empty() || exchange_.has_loans() || team_.hides_load();
+  if (!std::exchange(hidden_load_reported_, hides) && !hides) return;
   HierarchyLoad load;
   load.epoch = place_.epoch();
   load.names = team_.held();
@@ -38,11 +39,11 @@ void HierarchyMember::state_load(Outbox& out) {
   team_.add_load(load);
   if (team_.empty())
     for (const OrderPtr& order : labour_.orders()) load.add(order->task);
-  std::erase_if(brought_, [&](TaskName name) { return !std::ranges::binary_search(load.names, name); });
+  std::erase_if(earlier_managers_tasks_, [&](TaskName name) { return !std::ranges::binary_search(load.names, name); });
   out.send(place_.manager(), share(std::move(load)));
 }
 
-void HierarchyMember::on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out) {
+void TaskFlow::on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out) {
   if (from != place_.manager() && !exchange_.has(from)) return;
   const auto named = [&](const HierarchyDelegate& order) {
     return std::ranges::binary_search(request.names, order.name);
@@ -50,7 +51,7 @@ void HierarchyMember::on_reclaim(const View& view, AgentId from, const Hierarchy
   const std::vector<OrderPtr> orders =
       team_.empty() ? labour_.release(view, request, out) : team_.take_waiting(named, request.most);
   for (const OrderPtr& order : orders) note_task_move(order->name.job, order->name.task, out);
-  give_back(view, orders, out);
+  return_untried(view, orders, out);
   auto missing = static_cast<std::uint32_t>(request.most - orders.size());
   missing -= team_.forward_reclaim(request, missing, out);
   exchange_.forward_reclaim(request, missing, out);
@@ -58,7 +59,7 @@ void HierarchyMember::on_reclaim(const View& view, AgentId from, const Hierarchy
 
 /// Handles a task that was returned untried. Returns false if it must be passed on to the member that delegated it
 /// here.
-bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name, Outbox& out) {
+bool TaskFlow::on_returned(const View& view, AgentId from, TaskName name, Outbox& out) {
   if (const OrderPtr loan = exchange_.loan_to(from, name); loan && team_.has_idle_core_for(*loan)) {
     exchange_.settle(from, name);
     exchange_.note_loan();
@@ -75,21 +76,21 @@ bool HierarchyMember::on_returned(const View& view, AgentId from, TaskName name,
 }
 
 /// Lends a task to a peer. A task that was borrowed from that peer is returned instead, so that it can move again.
-void HierarchyMember::lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out) {
+void TaskFlow::lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out) {
   note_task_move(order->name.job, order->name.task, out);
-  if (exchange_.last_creditor(order->name) == peer) return give_back(view, {order}, out);
+  if (exchange_.last_creditor(order->name) == peer) return return_untried(view, {order}, out);
   exchange_.lend(view, peer, order, place_.epoch(), out);
 }
 
 /// Asks the peers for tasks for this team's idle cores. It is not called on an order, because while a job is being
 /// distributed a leader is idle only until its own share arrives.
-void HierarchyMember::seek_work(Outbox& out) {
+void TaskFlow::request_loans(Outbox& out) {
   if (!exchange_.may_seek() || !options_.rebalance.value_or(true)) return;
   const Team::IdleCores idle = team_.idle_cores();
   exchange_.seek(place_.epoch(), idle.skills, idle.cores, idle.speed, out);
 }
 
-void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
+void TaskFlow::on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out) {
   if (!exchange_.has(from) || steal.epoch.term != place_.epoch().term) return;
   const bool admitted = exchange_.admit(from, steal, view.now);
   const auto may_go = [&](TaskName name) { return admitted && !exchange_.loan_to(from, name); };
@@ -114,7 +115,7 @@ void HierarchyMember::on_steal(const View& view, AgentId from, const HierarchySt
 }
 
 /// False if the message is of another kind.
-bool HierarchyMember::hear_moves(const View& view, const Message& message, Outbox& out) {
+bool TaskFlow::on_move_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   return dispatch<HierarchyReclaim, HierarchySteal, HierarchyNothing, HierarchySpare, HierarchyLoad>(
       *message.body, Overload{
@@ -123,16 +124,16 @@ bool HierarchyMember::hear_moves(const View& view, const Message& message, Outbo
                          [&](const HierarchyNothing& answer) {
                            if (!exchange_.has(from)) return;
                            exchange_.note_answer(from, answer);
-                           seek_work(out);
+                           request_loans(out);
                          },
                          [&](const HierarchyLoad& load) {
                            // Forward it now, because waiting for a heartbeat on each level is too slow.
-                           if (team_.note_load(from, load)) state_load(out);
+                           if (team_.note_load(from, load)) report_load(out);
                          },
                          [&](const HierarchySpare&) {
                            if (!exchange_.has(from)) return;
                            exchange_.note_spare(from);
-                           seek_work(out);
+                           request_loans(out);
                          },
                      });
 }

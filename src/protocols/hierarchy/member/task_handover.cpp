@@ -1,0 +1,95 @@
+// What becomes of tasks when the member changes its place, or a subordinate joins or is lost. A task must not be lost,
+// and should not be executed twice, so the member drops the waiting tasks that another manager will assign again.
+
+#include <algorithm>
+#include <utility>
+
+#include "protocols/hierarchy/member/detail/task_flow.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A window that never limits, because no job has more tasks.
+constexpr std::uint32_t kNoWindow = kTasksMax;
+
+}  // namespace
+
+void TaskFlow::on_new_place(const View& view, PlaceChange change) {
+  CONCLAVE_ASSERT(place_.placed());
+  const AgentId manager = place_.manager();
+  team_.reset(view, place_.nodes(), change.kept);
+  // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
+  team_.set_window(place_.in_teams() && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
+  // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
+  // executing these tasks.
+  if (change.new_root) team_.give_away_all(), exchange_.forget_loans();
+  if (!change.peers.empty()) exchange_.set_team(place_.nodes());
+  std::sort(change.peers.begin(), change.peers.end());
+  for (const OrderPtr& order : exchange_.reset(std::move(change.peers))) team_.enqueue(order);
+  if (team_.empty() && manager != kNobody) keep_one_window();
+  if (!team_.empty())  // a root that began a job alone has taken all of it
+    for (const OrderPtr& order : labour_.shed(own_window())) team_.enqueue(order);
+  if (change.new_manager && manager != kNobody) drop_waiting_tasks();
+  labour_.renew(manager, place_.epoch());
+  labour_.take_roles(place_.nodes()[0]);
+}
+
+/// A manager that becomes a worker cannot do the tasks of its whole team. It drops the excess, which its own manager
+/// notices from its answer and gives to others.
+void TaskFlow::keep_one_window() {
+  std::vector<OrderPtr> orders = team_.give_away_all();
+  orders.resize(std::min<std::size_t>(orders.size(), own_window()));
+  for (const OrderPtr& order : orders) team_.enqueue(order);
+}
+
+/// The former manager gives this member's tasks to others, and the new one has no orders for them. If the member kept a
+/// long queue, two branches would work through it, or nobody could move it to idle workers.
+void TaskFlow::drop_waiting_tasks() {
+  team_.give_away_all();
+  labour_.shed(own_window());
+  earlier_managers_tasks_ = held();
+}
+
+void TaskFlow::on_charters_sent(const View& view, Outbox& out) {
+  // A new root has no record of finished tasks, so send their results again.
+  if (place_.new_term() && place_.manager() != kNobody)
+    for (const ResultPtr& done : replay_.begin(labour_, view.now, options_.lease - 2 * options_.heartbeat))
+      send_result(place_.manager(), done, out);
+  if (!team_.empty()) return_untried(view, team_.take_hopeless(), out);
+}
+
+void TaskFlow::on_place_left() {
+  CONCLAVE_ASSERT(!place_.placed());
+  team_.disband();
+  exchange_.reset({});
+}
+
+void TaskFlow::on_joined(const View& view, AgentId subordinate, const HierarchyJoined& joined, Outbox& out) {
+  // The answer may lack tasks that the subordinate has returned because their role is vacant, and overtake that return.
+  if (!team_.note_joined(view, subordinate, joined.members, joined.held)) return;
+  if (place_.new_term() && !leadership_.leads()) team_.give_away_all();  // as in on_new_place()
+  return_untried(view, team_.take_hopeless(), out);
+}
+
+std::vector<TaskName> TaskFlow::suspend(const View& view, AgentId subordinate, std::uint64_t incident) {
+  return team_.take_back(view, subordinate, incident);
+}
+
+void TaskFlow::resume(const View& view, std::uint64_t incident, Outbox& out) {
+  team_.end_pause(incident);
+  assign_tasks(view, out);
+}
+
+void TaskFlow::escalate(const View& view, std::uint64_t incident, Outbox& out) {
+  const std::vector<OrderPtr> all = team_.give_away_all();
+  out.emit(Escalated{.incident = incident, .tasks = all.size()});
+  return_untried(view, all, out);
+}
+
+void TaskFlow::return_waiting(const View& view, const std::vector<TaskName>& names, Outbox& out) {
+  const auto is_named = [&](const HierarchyDelegate& order) { return std::ranges::count(names, order.name) > 0; };
+  return_untried(view, team_.take_waiting(is_named, names.size()), out);
+}
+
+}  // namespace conclave
