@@ -1,7 +1,7 @@
 # The root answers a repeated offer of a finished job, but has a worker execute one of its tasks as well.
-set(source src/protocols/hierarchy/member/formation.cpp)
+set(source src/protocols/hierarchy/root/elector_jobs.cpp)
 replace([[  if (view.peers.contains(from) ||]]
-        [[  if (rooted() && office_.closed(job->job)) {
+        [[  if (is_root() && office_.closed(job->job)) {
     HierarchyDelegate order;
     order.name = {job->job, 0};
     order.task = job->tasks[0];

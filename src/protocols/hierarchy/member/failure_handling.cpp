@@ -4,7 +4,7 @@
 // - If a subordinate is suspected, its tasks are reassigned after a backoff. Its manager notifies the root, which fills
 //   the place. After too many failures within a period, the manager returns all its tasks.
 // - If a manager is suspected, each subordinate that gets no new one in time leaves its place and registers again.
-// - If the root is suspected, the electors elect another (leadership.cpp).
+// - If the root is suspected, the electors elect another (root/elector.cpp).
 //
 // A heartbeat to a manager lists the tasks that the sender holds, so the manager can retransmit lost orders.
 
@@ -12,8 +12,7 @@
 
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
-#include "protocols/hierarchy/root/manager_audit.hpp"
-#include "protocols/hierarchy/root/reorganiser.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
@@ -23,8 +22,7 @@ void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
   supervision_.set_reports(reports);
   std::set<AgentId> wanted(reports.begin(), reports.end());
   if (place_.manager() != kNobody) wanted.insert(place_.manager());
-  if (leadership_.is_elector(view.self) && !leadership_.leads() && leadership_.root() != kNobody)
-    wanted.insert(leadership_.root());
+  if (elector_ && !leadership_.leads() && leadership_.root() != kNobody) wanted.insert(leadership_.root());
   for (const AgentId agent : oversight_.watched())
     if (!wanted.contains(agent)) oversight_.unwatch(agent, out);
   for (const AgentId agent : wanted) oversight_.watch(view, agent, out);
@@ -39,10 +37,10 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
   const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team().has(report); });
   if (!rooted() || !place_.ready() || options_.overload.count() == 0) {
     pulse_.relieved();
-  } else if (pulse_.overloaded(lag, options_.overload) && reorganiser_->halve_span_if_worthwhile(view, lag, out)) {
+  } else if (pulse_.overloaded(lag, options_.overload) && elector_->on_overload(view, lag, out)) {
     pulse_.relieved();
   }
-  reorganiser_->review_roles(view, out);
+  if (elector_) elector_->review_roles(view, out);
   const std::vector<AgentId> reports = team().reports();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
     heartbeats_.on_send(view);
@@ -73,8 +71,9 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   const auto add = [&](AgentId agent) {
     if (const auto at = std::ranges::lower_bound(to, agent); at == to.end() || *at != agent) to.insert(at, agent);
   };
-  if (leadership_.leads()) std::ranges::for_each(succession_.electors(), add);
-  if (leadership_.is_elector(view.self) && leadership_.root() != kNobody) add(leadership_.root());
+  if (leadership_.leads())
+    for (const AgentId each : leadership_.electors()) add(each);
+  if (elector_ && leadership_.root() != kNobody) add(leadership_.root());
   std::erase_if(to, [&](AgentId agent) { return agent == view.self || agent == place_.manager(); });
   if (!to.empty()) out.multicast(std::move(to), share(heartbeat(view, false)));
   if (place_.manager() != kNobody) out.send(place_.manager(), share(heartbeat(view, true)));
@@ -82,7 +81,7 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   contact_.on_heartbeat(view.now, from);
-  if (leadership_.is_elector(view.self) && leadership_.is_elector(from)) on_elector_beat(view, from, beat, out);
+  if (elector_ && leadership_.is_elector(from)) elector_->on_elector_beat(view, from, beat, out);
   team().has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
 }
 
@@ -98,14 +97,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
     pulse_.note(from, beat.lag);
     tasks_.note_held(view, from, beat.held);
   }
-  if (beat.under == view.self && rooted()) {
-    // With a task timeout, copies go on until their job ends, so that a member that only claims to work is detected.
-    const bool at_once = options_.task_timeout == Duration() || options_.data == DataPath::direct;
-    const auto obsolete = [&](TaskName name) {
-      return office_.closed(name.job) || (at_once && office_.needs_no_worker(name));
-    };
-    tasks_.root_team().recall_obsolete(from, obsolete, leadership_.known(), out);
-  }
+  if (beat.under == view.self && rooted()) elector_->recall_obsolete_tasks(from, out);
   retransmit_to(view, from, beat, out);
 }
 
@@ -126,10 +118,7 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   if (team().has(agent)) lose_report(view, agent, LossReason::silent, out);
   if (team().has(agent) && awaits_nobody()) in_place(view, out);
   if (agent == place_.manager()) out.set_timer({.name = MemberTimer::kOrphan}, options_.join_within);
-  if (leadership_.is_elector(view.self) && agent == leadership_.root() && !leadership_.leads()) {
-    leadership_.forget_root();
-    call_election(view, out);
-  }
+  if (elector_ && agent == leadership_.root() && !leadership_.leads()) elector_->on_root_suspected(view, out);
 }
 
 /// Takes back the tasks of a failed or accused subordinate, and reports the loss. The supervision strategy decides
@@ -164,11 +153,7 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
 /// Has the root count a lost worker against its tasks. Another manager returns these tasks after its notice, so that
 /// they reach no further worker before the root has decided.
 void HierarchyMember::blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out) {
-  if (rooted()) {
-    office_.count_lost_worker(view, leadership_.known(), {view.self, worker}, running, tasks_.root_team(), out);
-    close_jobs(view, out);
-    return;
-  }
+  if (rooted()) return elector_->count_lost_worker(view, view.self, worker, running, out);
   lost_tasks_[worker] = running;
   tell_loss(view, worker, LossReason::silent, out);
   tasks_.return_waiting(view, running.names, out);
@@ -189,33 +174,14 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
   loss.reason = reason;
   if (lost_tasks_.contains(gone)) loss.running = lost_tasks_.at(gone);
   if (place_.manager() != kNobody) return out.send(place_.manager(), share(std::move(loss)));
-  if (rooted()) remove(view, gone, view.self, reason, out);
+  if (rooted()) elector_->remove_member(view, gone, view.self, reason, out);
 }
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
   if (!team().has(from)) return;
   if (loss.reason != LossReason::silent) tasks_.excuse_silence(from);  // it has found the cause of its silence
-  if (!rooted()) {
-    if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
-    return;
-  }
-  const std::uint32_t gone = place_of(place_.nodes(), loss.gone);
-  if (gone == place_.nodes().size() || gone == 0 || place_.nodes()[place_.nodes()[gone].parent].holder != loss.manager)
-    return;
-  if (loss.running) {
-    office_.count_lost_worker(view, leadership_.known(), {loss.manager, loss.gone}, *loss.running, tasks_.root_team(),
-                              out);
-    close_jobs(view, out);
-  }
-  remove(view, loss.gone, loss.manager, loss.reason, out);
-}
-
-/// Removes a member at the root, and fills its place. Unless it was only silent, it gets no new place during
-/// `probation`.
-void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
-  if (const auto accusation = audit_->review_loss(gone, manager, reason, view.now))
-    return accuse(view, *accusation, out);
-  reorganiser_->remove_member(view, gone, reason, out);
+  if (rooted()) return elector_->on_loss(view, loss, out);
+  if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
 }
 
 }  // namespace conclave

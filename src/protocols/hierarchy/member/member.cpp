@@ -12,32 +12,26 @@
 //   root     -> owner      report                    what failed, and what the others add up to
 //
 // Without faults a tree of n members over L levels forms in 2 (n - 1) messages and 2 L delays, and a task that is
-// executed at depth l takes 2 l messages. The handlers are in these files:
+// executed at depth l takes 2 l messages.
 //
-//   formation.cpp         the root designs the organisation, and adapts it to newcomers and new jobs
-//   places.cpp            charters distribute the organisation down the tree
-//   work.cpp              delegation of tasks, and results
-//   moves.cpp             waiting tasks move to idle workers
-//   model_calls.cpp       tasks that are conversations with a language model
-//   direct_data.cpp       large results go from worker to worker
-//   failure_handling.cpp  failure detection, and reassignment of a failed member's tasks
-//   probes.cpp            probes of a silent member before it is suspected
-//   retransmission.cpp    retransmission of lost messages
-//   trust.cpp             detection of withheld tasks, favouritism and false alarms
-//   leadership.cpp        election of the root, and its lease
+// The member keeps its place, exchanges heartbeats, and passes every other input to one of its parts. The README of the
+// family shows who owns what.
+//
+//   detail/leadership.hpp   who leads, and in which epoch
+//   detail/task_flow.hpp    orders, results, loans and deadlines
+//   root/elector.hpp        elections, jobs and reorganisations; only an elector has this part
+//
+// The member's own handlers are in these files:
+//
+//   places.cpp              charters distribute the organisation down the tree
+//   failure_handling.cpp    heartbeats, failure detection, and the response to a lost subordinate
+//   probes.cpp              probes of a silent member before it is suspected
+//   retransmission.cpp      retransmission of lost messages
+//   trust.cpp               accusations, and testimony about a manager
 //
 // An epoch consists of a term, which belongs to one root, and a revision, which counts that root's changes. A member
 // obeys a charter only if the sender holds an appointment for that epoch, signed by the elector that owns the term. It
 // rejects epochs below one that it has obeyed. This fences off a root or a manager that was replaced unawares.
-//
-// The supporting modules, here and elsewhere below protocols/hierarchy/:
-//
-//   task_graph  planning  assignment  structure  prediction  heft  organisation     the root's pure functions
-//   root_office  ledger  fairness  staffing                                         the root's state
-//   team  workforce  supervision                                                    a manager's state
-//   exchange                                                                        a team leader's state
-//   labour                                                                          a worker's state
-//   oversight  pulse  discipline  succession  place  heartbeats  outgoing_results   every member's state
 
 #include "protocols/hierarchy/member/member.hpp"
 
@@ -50,23 +44,12 @@
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
-#include "protocols/hierarchy/owner_messages.hpp"
-#include "protocols/hierarchy/root/manager_audit.hpp"
-#include "protocols/hierarchy/root/reorganiser.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "words/hierarchy/cores_note.hpp"
 
 namespace conclave {
-
-namespace {
-
-/// The clock drift that a lease allows for, in thousandths: the default, or the declared drift if that is larger.
-std::uint32_t lease_drift(const ClockBounds& bounds) {
-  return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
-}
-
-}  // namespace
 
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
@@ -78,28 +61,10 @@ HierarchyMember::HierarchyMember(const Options& options, const Deployment& deplo
       tasks_({options_, profile_, leadership_, place_}, *scheduler_, deployment, *this),
       oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
-      send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
-      succession_({.kind = options.election,
-                   .patience = options.answer_within,
-                   .lease = options.lease,
-                   .drift = lease_drift(clocks_.of(deployment.self)),
-                   .ring = ring_of(std::min(options.electors, deployment.group.agents.count), options.ring,
-                                   Stream(deployment.seed, "ring"))},
-                  electors_of(options, deployment.group.agents), MemberTimer::kElection),
-      office_(planning_of(options),
-              {options.latency, options.message_cost, bandwidth_of(options), options.speed,
-               options.data == DataPath::direct, options.all_cores,
-               prediction_limits(options, deployment, scheduler_->chooses())},
-              options.retries, scheduler_.get(), options.job_order),
-      reorganiser_(std::make_unique<Reorganiser>(
-          Reorganiser::Context{options_, place_, team(), send_queue_, leadership_, office_},
-          static_cast<ReorganiserCallbacks&>(*this))),
-      audit_(std::make_unique<ManagerAudit>(ManagerAudit::Context{leadership_, place_, team(), clocks_},
-                                            Discipline::Rules{options.heartbeat, options.calm, options.probation})) {
-  office_.limit_jobs(options.job_limit);
-  office_.set_policy({.keeps_spares = options.staffing == StaffingPolicy::fewest,
-                      .stops_failed_jobs = options.on_failure == FailurePolicy::stop_job,
-                      .worker_loss_limit = options.worker_loss_limit});
+      send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration) {
+  if (!leadership_.is_elector(deployment.self)) return;
+  const Elector::Context context{options_, profile_, clocks_, place_, oversight_, send_queue_, leadership_, tasks_};
+  elector_ = std::make_unique<Elector>(context, *scheduler_, deployment, static_cast<ElectorCallbacks&>(*this));
 }
 
 HierarchyMember::~HierarchyMember() = default;
@@ -126,11 +91,7 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
 
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
   send_queue_.observe(view, 2 * (options_.heartbeat + transit_));
-  // After a pause, other inputs can come before the overdue timer. Only a heartbeat may still renew the lease.
-  if (leadership_.leads() && lease_.expired(view.now) && !std::holds_alternative<Restarted>(input)) {
-    const auto* message = std::get_if<Message>(&input);
-    if (!message || !message->body->as<HierarchyBeat>()) step_down(view, "its lease has run out", out);
-  }
+  if (leadership_.leads()) elector_->check_lease(view, input, out);
   if (!tasks_.has_caller() || !tasks_.on_caller_input(view, input, out)) handle(view, input, out);
   if (tasks_.has_caller()) tasks_.report_conversations(view, out);
 }
@@ -149,33 +110,13 @@ void HierarchyMember::start(const View& view, Outbox& out) {
   if (tasks_.cores() > 1)
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
                          .note = share(CoresNote{.member = view.self, .cores = tasks_.cores()})});
-  if (leadership_.is_elector(view.self)) {
-    office_.note_profile(view.self, profile_);
-    out.set_timer({.name = MemberTimer::kRegister}, options_.register_for);
-  }
+  if (elector_) elector_->open_registration(view, out);
   declare(out);
   const bool late = true_time(view) > kStartOfRun;
-  if (oversight_.on() && (late || view.self != leadership_.root())) succession_.promise_at_start(view.now);
-  if (late) {
-    start_without_state(view, out);
-  } else if (view.self == leadership_.root()) {
-    leadership_.take_over(view.self, {succession_.electors().size(), 1});  // round 1 of the elector of rank 0
-    lease_.begin(view, succession_.electors());
-    keep_lease(view, out);
-  }
+  if (late) place_.leave();  // it may have lost its state, and the root may believe that it has had a place
+  if (elector_) elector_->start(view, late, out);
   neighbours_changed(view, out);
   set_beat(view, out);
-}
-
-void HierarchyMember::start_without_state(const View& view, Outbox& out) {
-  place_.leave();  // the root may believe that it has had a place
-  succession_.skip_used_terms(true_time(view));
-  if (view.self != leadership_.root()) return;
-  leadership_.forget_root();  // it has used the first term already
-  // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
-  const bool listens =
-      succession_.kind() != ElectionKind::lease && succession_.electors().size() > 1 && oversight_.on();
-  listens ? out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout) : call_election(view, out);
 }
 
 /// Sets the timers again, which were lost when the host went down. The state has survived but may be outdated, and
@@ -184,17 +125,12 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   for (const AgentId agent : oversight_.watched()) oversight_.unwatch(agent, out);
   neighbours_changed(view, out);
   set_beat(view, out);
-  if (leadership_.is_elector(view.self)) out.set_timer({.name = MemberTimer::kRegister}, options_.register_for);
-  if (leadership_.leads()) keep_lease(view, out);
+  if (elector_) elector_->restart_timers(view, out);
   if (!placed()) declare(out);
-  if (reorganiser_->has_removals()) out.set_timer({.name = MemberTimer::kRemoval}, Duration());
   if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
-  if (leadership_.is_elector(view.self) && leadership_.root() == kNobody && !succession_.under_way())
-    out.set_timer({.name = MemberTimer::kRootSearch}, 2 * options_.timeout);
+  if (elector_) elector_->restart_root_search(out);
   tasks_.restart(view, out);
-  if (!succession_.under_way()) return;
-  succession_.settled(out);
-  call_election(view, out);
+  if (elector_) elector_->restart_election(view, out);
 }
 
 void HierarchyMember::declare(Outbox& out) const {
@@ -209,17 +145,13 @@ void HierarchyMember::declare(Outbox& out) const {
 
 void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
   switch (key.name) {
-    case MemberTimer::kRegister: return reorganiser_->on_registration_timer(view, out);
     case MemberTimer::kJoin: return in_place(view, out);
     case MemberTimer::kBeat: return beat(view, out);
     case MemberTimer::kSilence: return on_silence(view, agent(key.id), out);
     case MemberTimer::kOrphan: return leave_place(view, "its manager is gone", out);
-    case MemberTimer::kLease: return on_lease_timer(view, out);
     case MemberTimer::kBackoff: return resume(view, key.id, out);
-    case MemberTimer::kRemoval: return reorganiser_->apply_removals(view, out);
-    case MemberTimer::kRootSearch: return leadership_.root() == kNobody ? call_election(view, out) : void();
     default:
-      if (const auto won = succession_.on_timer(view, key, leadership_.known(), out)) lead(view, *won, out);
+      if (elector_) elector_->on_timer(view, key, out);
   }
 }
 
@@ -231,7 +163,7 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
     contact_.on_message(view.now, options_.heartbeat);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
                               HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchyFinished, HierarchyRollCall,
-                              HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyIdle, HierarchyCores>(
+                              HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyCores>(
       *message.body,
       Overload{
           [&](const HierarchyDelegate&) {
@@ -248,7 +180,6 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
           [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
           [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
           [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
-          [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
           [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
           [&](const HierarchyFinished& finished) { tasks_.on_finished(from, finished, out); },
           [&](const HierarchyRecall& recall) { tasks_.on_recall(view, from, recall, out); },
@@ -258,39 +189,19 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
     return on_amendment(view, from, *amendment, out);
   if (known || tasks_.on_other_message(view, message, out)) return;
-  if (leadership_.is_elector(view.self)) hear_elector(view, message, out);
+  if (elector_) elector_->on_message(view, message, out);
 }
 
-void HierarchyMember::hear_elector(const View& view, const Message& message, Outbox& out) {
-  const AgentId from = message.from;
-  if (const auto* profile = message.body->as<HierarchyProfile>()) return on_profile(view, from, *profile, out);
-  if (const auto* alarm = message.body->as<HierarchyFalseAlarm>()) return on_false_alarm(view, from, *alarm, out);
-  if (const auto* superseded = message.body->as<HierarchySuperseded>())
-    return on_superseded(view, from, *superseded, out);
-  if (message.body->as<HierarchyJob>())
-    return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
-  if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
-  if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
-  if (options_.data == DataPath::direct && view.peers.contains(from)) {
-    if (const auto* lost = message.body->as<HierarchyDataLost>()) return office_.forget_result(from, lost->name);
-    if (const auto* locate = message.body->as<HierarchyLocate>()) {
-      if (!rooted() || place_.new_term()) return;  // the results of the last term are still coming in
-      office_.locate(view, leadership_.known(), from, *locate, tasks_.root_team(), out);
-      return tasks_.assign_tasks(view, out);
-    }
-  }
-  if (!leadership_.is_elector(from)) return;
-  if (const auto* copy = message.body->as<HierarchyConstitution>()) {
-    reorganiser_->on_copy(from, *copy, nullptr, out);
-  } else if (message.body->as<HierarchyCopyRequest>()) {
-    reorganiser_->on_copy_request(view, from, out);
-  } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
-    if (from == leadership_.root() && closed->report) office_.note_closed(closed->report);
-  } else if (const auto* won = message.body->as<ElectionWon>()) {
-    if (from == leadership_.owner_of(won->epoch)) follow(view, from, won->epoch, out);
-  } else if (const auto epoch = succession_.hear(view, message, leadership_.known(), leadership_.leads(), out)) {
-    lead(view, *epoch, out);
-  }
+void HierarchyMember::settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) {
+  elector_->settle(view, result, out);
+}
+
+void HierarchyMember::note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) {
+  elector_->note_effort(view, effort, out);
+}
+
+std::uint32_t HierarchyMember::kinds_left_to_root() const {
+  return elector_->own_kinds();
 }
 
 namespace {

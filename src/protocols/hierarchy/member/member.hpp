@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -31,13 +32,11 @@
 
 namespace conclave {
 
-class ManagerAudit;
-class Reorganiser;
+class Elector;
 struct HierarchyAmendment;
-struct HierarchyIdle;
 struct HierarchyIdleQuery;
 
-class HierarchyMember final : public Protocol, private TaskFlowCallbacks, private ReorganiserCallbacks {
+class HierarchyMember final : public Protocol, private TaskFlowCallbacks, private ElectorCallbacks {
  public:
   using Options = MemberOptions;
   HierarchyMember(const Options& options, const Deployment& deployment);
@@ -54,18 +53,15 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   void restart(const View& view, Outbox& out);
   void on_timer(const View& view, TimerKey key, Outbox& out);
   void hear(const View& view, const Message& message, Outbox& out);
-  void hear_elector(const View& view, const Message& message, Outbox& out);
-  void start_without_state(const View& view, Outbox& out);
   void declare(Outbox& out) const;
+  void settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) override;
+  void note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) override;
+  std::uint32_t kinds_left_to_root() const override;
   const Team& team() const { return tasks_.team(); }
-
-  // formation.cpp
-  void on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out);
-  void on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out);
-  void on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out);
 
   // places.cpp
   void on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out);
+  void report_later_term(Epoch refused, Outbox& out) const;
   void on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out);
   void on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out);
   bool entitled(const View& view, const HierarchyCharter& charter) const;
@@ -78,21 +74,16 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   bool awaits_nobody() const;
   void on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out);
   void in_place(const View& view, Outbox& out);
-  void leave_place(const View& view, std::string reason, Outbox& out);
+  void leave_place(const View& view, std::string reason, Outbox& out) override;
+  void forget_manager() override { place_.forget_manager(); }
   bool placed() const { return place_.placed(); }
+  /// True if this member leads and has taken the root's place.
   bool rooted() const { return leadership_.leads() && placed(); }
   /// The epoch of the charters that this member sends to its subordinates. Requires that it is a manager.
   Epoch charter_epoch() const { return place_.nodes()[0].appointment->epoch; }
 
-  // work.cpp
-  void settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) override;
-  void note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) override;
-  std::uint32_t kinds_left_to_root() const override { return office_.own_kinds(); }
-  void on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out);
-  bool close_jobs(const View& view, Outbox& out);
-
   // failure_handling.cpp
-  void neighbours_changed(const View& view, Outbox& out);
+  void neighbours_changed(const View& view, Outbox& out) override;
   void set_beat(const View& view, Outbox& out);
   void beat(const View& view, Outbox& out);
   void on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
@@ -100,18 +91,16 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   HierarchyBeat heartbeat(const View& view, bool to_manager) const;
   void send_beats(const View& view, Duration lag, Outbox& out);
   void on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
-  void suspect(const View& view, AgentId agent, Outbox& out);
+  void suspect(const View& view, AgentId agent, Outbox& out) override;
   void lose_report(const View& view, AgentId report, LossReason reason, Outbox& out);
   void blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out);
   void resume(const View& view, std::uint64_t incident, Outbox& out);
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
-  void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
 
   // probes.cpp
   void on_silence(const View& view, AgentId agent, Outbox& out);
-  void on_lease_timer(const View& view, Outbox& out);
-  void probe(const View& view, AgentId agent, Outbox& out);
+  void probe(const View& view, AgentId agent, Outbox& out) override;
   void on_probe(const View& view, AgentId from, const HierarchyProbe& probe, Outbox& out);
 
   // retransmission.cpp
@@ -119,27 +108,13 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   Duration loan_retry() const;
   void retransmit_charters(const View& view, Outbox& out);
   void retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out);
-  void call_roll(const View& view, Outbox& out);
   void on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const;
 
   // trust.cpp
   void accuse(const View& view, const MemberAccusation& accusation, Outbox& out) override;
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
   void on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query, Outbox& out) const;
-  void on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out);
   void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
-  void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
-
-  // leadership.cpp
-  void call_election(const View& view, Outbox& out);
-  void lead(const View& view, Epoch epoch, Outbox& out);
-  void follow(const View& view, AgentId root, Epoch epoch, Outbox& out);
-  void step_down(const View& view, std::string reason, Outbox& out);
-  void resign(Outbox& out);
-  void report_later_term(Epoch refused, Outbox& out) const;
-  void on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded, Outbox& out);
-  void keep_lease(const View& view, Outbox& out);
-  void on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
 
   // Configuration.
   const MemberOptions options_;
@@ -166,14 +141,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   SendQueue send_queue_;
   AgentMap<LostTasks> lost_tasks_;  ///< by subordinate, for repeated notices of its loss
 
-  // State that only electors use.
-  Succession succession_;
-  RootOffice office_;
-
-  // State that only the root uses.
-  RootLease lease_;
-  const std::unique_ptr<Reorganiser> reorganiser_;
-  const std::unique_ptr<ManagerAudit> audit_;
+  /// Null unless this member is an elector. A member that leads always has one.
+  std::unique_ptr<Elector> elector_;
 };
 
 }  // namespace conclave

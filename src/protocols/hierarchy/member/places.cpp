@@ -13,7 +13,7 @@
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
 #include "protocols/hierarchy/member/timer_names.hpp"
-#include "protocols/hierarchy/root/reorganiser.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
@@ -83,7 +83,7 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
     return report_later_term(charter.epoch, out);
   }
   if (!entitled(view, charter)) return reject();
-  if (leadership_.leads()) resign(out);
+  if (leadership_.leads()) elector_->resign(out);
   if (repeated) {
     if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
     return;
@@ -94,6 +94,18 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
   take_place(view, from, charter.epoch, charter.nodes, charter.peers, out);
 }
 
+/// Tells a root whose charter was refused that a later term exists. A root can outlive a successor that it never knew
+/// of, and cannot place the members that obeyed the successor. A member that the successor still serves does not
+/// report, so two live roots do not depose each other in turn.
+void HierarchyMember::report_later_term(Epoch refused, Outbox& out) const {
+  const bool has_root = leadership_.root() != kNobody && leadership_.root_epoch().term == leadership_.known().term;
+  if (refused.term == leadership_.known().term || placed() || has_root) return;
+  HierarchySuperseded superseded;
+  superseded.epoch = leadership_.known();
+  superseded.proof = obeyed_;
+  out.send(leadership_.owner_of(refused), share(std::move(superseded)));
+}
+
 void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out) {
   if (const auto charter = charter_in(envelope)) on_charter(view, from, *charter, out);
 }
@@ -101,8 +113,8 @@ void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCo
 /// A charter that amends another version counts as lost, so the manager sends it whole after a heartbeat.
 void HierarchyMember::on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out) {
   if (!amendment.body) return;
-  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && leadership_.is_elector(view.self))
-    return reorganiser_->on_copy(from, *copy, &amendment, out);
+  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector_)
+    return elector_->on_amended_copy(from, *copy, amendment, out);
   std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
   if (!charter) return;
   // A repeated charter changes nothing, so any version will do.
@@ -198,13 +210,7 @@ void HierarchyMember::in_place(const View& view, Outbox& out) {
   if (place_.ready() || !placed()) return;
   place_.become_ready();
   out.cancel_timer({.name = MemberTimer::kJoin});
-  if (rooted()) {
-    reorganiser_->on_tree_ready(view, out);
-    if (!place_.ready()) return;
-    office_.begin_jobs(view, leadership_.known(), place_.nodes(), tasks_.root_team(), out);
-    close_jobs(view, out);
-    return tasks_.assign_tasks(view, out);
-  }
+  if (rooted()) return elector_->on_tree_ready(view, out);
   HierarchyJoined joined;
   joined.epoch = place_.epoch();
   joined.members = team().members();

@@ -7,7 +7,6 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
-#include "protocols/hierarchy/member/timer_names.hpp"
 
 namespace conclave {
 
@@ -16,15 +15,7 @@ void HierarchyMember::on_silence(const View& view, AgentId agent, Outbox& out) {
       view.now - oversight_.last_heard(agent) > 2 * oversight_.beat())
     tasks_.note_contact_gap(view.now);
   if (!oversight_.watches(agent) || !oversight_.wait_longer(view, agent, out)) return suspect(view, agent, out);
-  if (team().joined(agent) || (leadership_.is_elector(view.self) && agent == leadership_.root()))
-    probe(view, agent, out);
-}
-
-void HierarchyMember::on_lease_timer(const View& view, Outbox& out) {
-  if (view.now >= lease_.end()) return step_down(view, "its lease has run out", out);
-  for (const AgentId each : succession_.electors())
-    if (each != view.self) probe(view, each, out);
-  out.set_timer({.name = MemberTimer::kLease}, std::min(lease_.end() - view.now, oversight_.probe_interval()));
+  if (team().joined(agent) || (elector_ && agent == leadership_.root())) probe(view, agent, out);
 }
 
 void HierarchyMember::probe(const View& view, AgentId agent, Outbox& out) {
@@ -39,8 +30,7 @@ void HierarchyMember::on_probe(const View& view, AgentId from, const HierarchyPr
   if (!beat) return;
   on_beat(view, from, *beat, out);
   // Only those answer who would send this member a heartbeat anyway.
-  const bool neighbour = from == place_.manager() ||
-                         (leadership_.is_elector(view.self) && from == leadership_.root()) ||
+  const bool neighbour = from == place_.manager() || (elector_ && from == leadership_.root()) ||
                          (leadership_.leads() && leadership_.is_elector(from));
   if (neighbour && !send_queue_.congested(view)) out.send(from, share(heartbeat(view, from == place_.manager())));
 }

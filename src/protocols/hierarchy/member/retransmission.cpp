@@ -5,7 +5,7 @@
 //   query     an owner has not told the elected root which of its jobs are open
 //   loan      the peer has not returned a result
 //   locate    a task still lacks an input from another worker
-//   recall    heartbeats go on listing a task that is settled (failure_handling.cpp)
+//   recall    heartbeats go on listing a task that is settled (root/elector_jobs.cpp)
 //   profile   the member has lost its place, or the root lacks the profile and asks for it in a roll call
 //
 // The time that messages wait at the member's own link is added to every deadline, and a congested member sends
@@ -14,8 +14,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
-#include "protocols/hierarchy/root/manager_audit.hpp"
-#include "protocols/hierarchy/root/reorganiser.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
@@ -33,12 +32,11 @@ void HierarchyMember::retransmit(const View& view, Outbox& out) {
   tasks_.rebalance(view, out);
   tasks_.retransmit_loans_and_results(view, loan_retry(), out);
   retransmit_charters(view, out);
-  if (leadership_.leads()) office_.ask_owners(view, leadership_.known(), out);
+  if (leadership_.leads()) elector_->ask_owners(view, out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
-  reorganiser_->repeat_review();
   if (place_.homeless()) declare(out);
   tasks_.request_missing_inputs(out);
-  if (leadership_.leads() && reorganiser_->registration_closed()) call_roll(view, out);
+  if (elector_) elector_->on_retry_period(view, out);
 }
 
 Duration HierarchyMember::loan_retry() const {
@@ -76,21 +74,6 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   if (beat.under != view.self) return;
   const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
   tasks_.retransmit_orders(view, report, beat.held, arrived_if_before, out);
-}
-
-/// A member that has never had a place cannot tell whether its profile was lost or the root has no job for it. The root
-/// can, so it asks. The same call reaches a member that was removed before it received its charter.
-void HierarchyMember::call_roll(const View& view, Outbox& out) {
-  std::vector<AgentId> missing;
-  for (const AgentId member : view.peers)
-    if (!office_.has_profile(member) && !reorganiser_->was_placed(member) && !audit_->is_dismissed(member, view.now))
-      missing.push_back(member);
-  if (!missing.empty()) {
-    HierarchyRollCall call;
-    call.epoch = leadership_.known();
-    out.multicast(std::move(missing), share(std::move(call)));
-  }
-  reorganiser_->place_waiting_members(view, out);
 }
 
 void HierarchyMember::on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const {

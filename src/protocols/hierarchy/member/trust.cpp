@@ -4,7 +4,7 @@
 
 #include "protocols/hierarchy/member/idle_messages.hpp"
 #include "protocols/hierarchy/member/member.hpp"
-#include "protocols/hierarchy/root/manager_audit.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
@@ -15,7 +15,7 @@ void HierarchyMember::accuse(const View& view, const MemberAccusation& accusatio
     tasks_.clear_strikes(accused);
     lose_report(view, accused, reason, out);
   } else if (rooted()) {
-    remove(view, accused, kNobody, reason, out);
+    elector_->remove_member(view, accused, kNobody, reason, out);
   }
 }
 
@@ -23,12 +23,6 @@ void HierarchyMember::on_idle_query(const View& view, AgentId from, const Hierar
                                     Outbox& out) const {
   if (!leadership_.is_elector(from) || query.manager != place_.manager() || oversight_.suspects(query.manager)) return;
   if (tasks_.has_been_idle(view.now, query.period)) out.send(from, share(HierarchyIdle{.epoch = query.epoch}));
-}
-
-void HierarchyMember::on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out) {
-  if (!rooted()) return;
-  if (const auto accusation = audit_->on_idle(from, idle, {office_.done(), team().queued(), office_.done_since()}))
-    accuse(view, *accusation, out);
 }
 
 /// Leaves the place. If the contact was never interrupted, the member notes that the manager may have raised a false
@@ -42,11 +36,6 @@ void HierarchyMember::on_released(const View& view, AgentId from, const Hierarch
 void HierarchyMember::on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const {
   const HierarchyFalseAlarm& claim = contact_.false_alarm();
   if (leadership_.is_elector(from) && query.manager == claim.manager) out.send(from, share(HierarchyFalseAlarm(claim)));
-}
-
-void HierarchyMember::on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out) {
-  if (!rooted()) return;
-  if (const auto accusation = audit_->on_false_alarm(view, from, alarm)) accuse(view, *accusation, out);
 }
 
 }  // namespace conclave

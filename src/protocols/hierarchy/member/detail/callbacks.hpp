@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "core/protocol.hpp"
@@ -36,6 +37,25 @@ class ReorganiserCallbacks {
 
  protected:
   ~ReorganiserCallbacks() = default;
+};
+
+class ElectorCallbacks : public ReorganiserCallbacks {
+ public:
+  /// Reports an offence, and removes the accused.
+  virtual void accuse(const View& view, const MemberAccusation& accusation, Outbox& out) = 0;
+  /// The member has been elected, so it has no manager any more.
+  virtual void forget_manager() = 0;
+  /// Gives up the place, and registers with the electors for a new one.
+  virtual void leave_place(const View& view, std::string reason, Outbox& out) = 0;
+  /// The root has changed, so the failure detector must watch other members.
+  virtual void neighbours_changed(const View& view, Outbox& out) = 0;
+  /// Asks for an immediate heartbeat.
+  virtual void probe(const View& view, AgentId agent, Outbox& out) = 0;
+  /// Treats a watched member as failed.
+  virtual void suspect(const View& view, AgentId agent, Outbox& out) = 0;
+
+ protected:
+  ~ElectorCallbacks() = default;
 };
 
 }  // namespace conclave
