@@ -17,7 +17,8 @@ namespace conclave {
 struct HierarchyLocate : RecordOf<HierarchyLocate> {
   static constexpr std::string_view kName = "hierarchy_locate";
   TaskName name;
-  std::vector<std::uint32_t> inputs;  ///< indices into the task's `after`
+  /// The missing inputs, as indices into the task's `after`.
+  std::vector<std::uint32_t> inputs;
   static void fields(auto& self, auto& field) {
     field("what", self.name);
     field("inputs", self.inputs);
@@ -28,7 +29,8 @@ struct HierarchyFetch : RecordOf<HierarchyFetch> {
   static constexpr std::string_view kName = "hierarchy_fetch";
   TaskName name;
   AgentId to = kNobody;
-  std::uint64_t bytes = 0;  ///< 0 if both are on one host
+  /// The size of the data to send, which is 0 if the holder and the worker share a host.
+  std::uint64_t bytes = 0;
   static void fields(auto& self, auto& field) {
     field("what", self.name);
     field("to", self.to);

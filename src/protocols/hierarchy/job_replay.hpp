@@ -10,7 +10,7 @@ namespace conclave {
 /// `section` with the row's independent tasks instead of its own. Throws UserError if they exceed the limits of a job.
 JobSection replayed_job(JobSection section, const ReplayedJobs& log, const RecordedJob& row);
 
-/// That of the row with most tasks, or `section` itself without a log.
+/// The job of the row with the most tasks, or `section` itself without a log.
 JobSection largest_replayed_job(const JobSection& section, const ReplayedJobs& log);
 
 /// Notes divided tasks, and options that the log replaces. Throws UserError if any row exceeds the limits of a job.

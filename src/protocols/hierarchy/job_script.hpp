@@ -22,9 +22,11 @@ namespace conclave {
 
 /// The request that a job serves, which gives the tasks with calls their keys.
 struct JobRequest {
-  std::uint32_t source = 0;  ///< the owner's rank in its group
+  /// The owner's rank in its group.
+  std::uint32_t source = 0;
   std::uint64_t number = 0;
-  std::optional<RecordedTokens> tokens{};  ///< that the workload replays; they are those of the first task
+  /// The recorded token counts that the workload replays. They apply to the job's first task.
+  std::optional<RecordedTokens> tokens{};
 };
 
 /// The value of `created_most` for a job with this number of written tasks.
@@ -47,7 +49,8 @@ bool models_review_all(const HierarchyJob& job);
 /// What the report of a job amounts to. A task counts once, however many attempts it has had.
 struct JobTally {
   std::uint64_t tasks = 0;
-  std::uint64_t sum = 0;  ///< of the true results of all attempts that have been executed and are not in `failed`
+  /// The sum of the true results of all attempts that have been executed and have not failed.
+  std::uint64_t sum = 0;
 };
 /// Both lists are sorted.
 JobTally tally(const HierarchyJob& job, const std::vector<std::uint32_t>& failed,

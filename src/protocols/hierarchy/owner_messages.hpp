@@ -26,7 +26,8 @@ struct HierarchyCancel : RecordOf<HierarchyCancel> {
 struct HierarchyJobQuery : RecordOf<HierarchyJobQuery> {
   static constexpr std::string_view kName = "hierarchy_job_query";
   Epoch epoch;
-  std::uint64_t latest = 0;  ///< the owner's last job that the root knows; the owner may have lost its state since
+  /// The owner's last job that the root knows. The owner may have lost its state since it offered that job.
+  std::uint64_t latest = 0;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("latest", self.latest);
@@ -35,9 +36,12 @@ struct HierarchyJobQuery : RecordOf<HierarchyJobQuery> {
 
 struct HierarchyOpenJobs : RecordOf<HierarchyOpenJobs> {
   static constexpr std::string_view kName = "hierarchy_open_jobs";
-  Epoch epoch;                      ///< of the query
-  std::uint64_t latest = 0;         ///< the owner's jobs up to this one have ended, unless they are `open`
-  std::vector<std::uint64_t> open;  ///< ascending
+  /// The epoch of the query that this message answers.
+  Epoch epoch;
+  /// The owner's jobs up to this one have ended, unless `open` lists them.
+  std::uint64_t latest = 0;
+  /// The owner's open jobs, in ascending order.
+  std::vector<std::uint64_t> open;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("latest", self.latest);

@@ -39,14 +39,19 @@ struct CallPlan;
 struct TaskCalls {
   /// Part of the script, like HierarchyJob::later: it costs no bytes, and is null in a record that was decoded.
   std::shared_ptr<const CallPlan> plan{};
-  std::uint64_t key = 0;                      ///< a TaskKey, which all attempts and reviews of the task share
-  std::uint32_t sample = 0;                   ///< the attempt, or the attempt under review, from 0
-  std::optional<std::uint64_t> job_budget{};  ///< see Money::picos
+  /// The TaskKey that all attempts and reviews of the task share.
+  std::uint64_t key = 0;
+  /// The number of this attempt, or of the attempt under review, counted from 0.
+  std::uint32_t sample = 0;
+  /// The budget of the whole job, in the unit of Money::picos.
+  std::optional<std::uint64_t> job_budget{};
 
   // The root and the managers fill these in.
-  Duration expected{};  ///< on any worker, without waiting
+  /// The expected duration of the conversation on any worker, if no call has to wait.
+  Duration expected{};
   std::uint64_t context_tokens = 0;
-  std::optional<std::uint64_t> reviewed{};  ///< the answer that a review judges
+  /// The answer that this task judges, if it is a review.
+  std::optional<std::uint64_t> reviewed{};
 
   bool operator==(const TaskCalls&) const = default;
   static void fields(auto& self, auto& field) {
@@ -62,8 +67,10 @@ struct TaskCalls {
 /// How the conversation of a task has ended.
 struct CallsResult {
   AttemptEnd end = AttemptEnd::succeeded;
-  std::uint64_t answer = 0;         ///< of a review: the answer that it has judged
-  std::uint64_t output_tokens = 0;  ///< of the last turn
+  /// The model's answer or, for a review, the answer that it has judged.
+  std::uint64_t answer = 0;
+  /// The output tokens of the conversation's last turn.
+  std::uint64_t output_tokens = 0;
   static void fields(auto& self, auto& field) {
     field("end", self.end);
     field("answer", self.answer);
@@ -74,22 +81,29 @@ struct CallsResult {
 struct TaskDetails {
   // What schedulers may know.
   std::uint32_t priority = 0;
-  Duration time_slice{};  ///< at the end of which it can be preempted; 0 if it cannot
+  /// The task can be preempted at the end of each slice of this length. With 0 it cannot be preempted.
+  Duration time_slice{};
   std::uint32_t cores = 1;
-  std::uint64_t memory = 0;       ///< in bytes
-  std::vector<WorkerTime> times;  ///< sorted by worker; if there are any, only these workers run it
-  bool varies = false;            ///< `uncertainty` is no bound on its actual work
-  AgentId author = kNobody;       ///< of a review: the worker whose result it judges, as the root fills in
+  /// The memory that the task needs, in bytes.
+  std::uint64_t memory = 0;
+  /// The task's time on each worker, sorted by worker. If there are entries, only these workers can run it.
+  std::vector<WorkerTime> times;
+  /// True if the task's `uncertainty` does not bound its actual work.
+  bool varies = false;
+  /// For a review, the worker whose result it judges. The root fills this in.
+  AgentId author = kNobody;
 
   // Where it comes from.
   TaskOrigin origin = TaskOrigin::written;
   std::uint32_t creator = kNoTask;
-  std::uint32_t previous = kNoTask;  ///< attempt
+  /// The task that was the previous attempt at the same work, or kNoTask.
+  std::uint32_t previous = kNoTask;
   std::uint32_t attempt = 1;
 
   // What its execution will show. Like `actual_flops`, nothing may depend on it before then.
   AttemptEnd end = AttemptEnd::succeeded;
-  std::uint32_t creates = 0;  ///< tasks that have it as their creator
+  /// The number of tasks whose `creator` is this task.
+  std::uint32_t creates = 0;
 
   std::optional<TaskCalls> calls{};
 

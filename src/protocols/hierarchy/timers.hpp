@@ -11,9 +11,12 @@ namespace conclave {
 
 struct JobSize {
   std::uint64_t tasks = 0;
-  std::uint64_t offer_bytes = 0;  ///< of the message that offers the job
-  std::uint64_t data_bytes = 0;   ///< the most data of one task that travel in a message, not in a transfer
-  std::uint64_t least_flops = 0;  ///< the estimated work of its shortest task
+  /// The size of the message that offers the job.
+  std::uint64_t offer_bytes = 0;
+  /// The most data of one task that travel in a message rather than in a transfer.
+  std::uint64_t data_bytes = 0;
+  /// The estimated work of the job's shortest task.
+  std::uint64_t least_flops = 0;
 };
 JobSize size_of_job(const JobSection& section);
 

@@ -30,7 +30,8 @@ struct NodeSplice {
 /// An envelope around a charter or a constitution that lists only the new nodes.
 struct HierarchyAmendment : RecordOf<HierarchyAmendment> {
   static constexpr std::string_view kName = "hierarchy_amendment";
-  std::uint64_t base = 0;  ///< a hash of the nodes that it amends
+  /// A hash of the nodes to which the amendment applies.
+  std::uint64_t base = 0;
   std::vector<NodeSplice> splices;
   RecordPtr body;
   Meaning meaning() const { return body ? body->meaning() : Meaning(); }

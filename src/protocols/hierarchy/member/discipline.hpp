@@ -17,9 +17,12 @@ namespace conclave {
 class Discipline {
  public:
   struct Rules {
-    Duration beat{};       ///< time between two heartbeats
-    Duration calm{};       ///< an alarm is not false if the member returns later than this
-    Duration probation{};  ///< how long a dismissed member gets no place
+    /// The time between two heartbeats.
+    Duration beat{};
+    /// An alarm does not count as false if the suspected member returns later than this.
+    Duration calm{};
+    /// The time for which a dismissed member gets no place.
+    Duration probation{};
   };
   explicit Discipline(const Rules& rules) : rules_(rules) {}
 
@@ -69,12 +72,18 @@ class Discipline {
   StrikeCount strikes_;
   std::map<AgentId, FailedPlacements> failed_placements_;
   std::set<AgentId> demoted_;
-  std::map<AgentId, AgentId> convicted_;              ///< by witness: the manager that was accused after its testimony
-  std::map<AgentId, std::size_t> complaints_;         ///< by manager: the subordinates that it called slow
-  std::map<AgentId, AgentId> found_slow_;             ///< by member: the manager that has complained first
-  std::map<AgentId, Alarm> alarms_;                   ///< by suspected member, until it returns
-  std::map<AgentId, std::deque<Time>> false_alarms_;  ///< by manager: the times of its recent false alarms
-  std::map<AgentId, Time> dismissed_;                 ///< by member: the end of its probation
+  /// For each witness, the manager that was accused of false alarms after its testimony.
+  std::map<AgentId, AgentId> convicted_;
+  /// For each manager, the number of subordinates that it has reported as slow.
+  std::map<AgentId, std::size_t> complaints_;
+  /// For each member that was reported as slow, the manager that reported it first.
+  std::map<AgentId, AgentId> found_slow_;
+  /// The latest alarm about each suspected member. note_return() removes it.
+  std::map<AgentId, Alarm> alarms_;
+  /// For each manager, the times of its recent false alarms.
+  std::map<AgentId, std::deque<Time>> false_alarms_;
+  /// For each dismissed member, the end of its probation.
+  std::map<AgentId, Time> dismissed_;
 };
 
 }  // namespace conclave

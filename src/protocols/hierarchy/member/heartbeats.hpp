@@ -43,7 +43,8 @@ class HeartbeatLog {
  private:
   static constexpr int kStraysTolerated = 1;
 
-  Time leaves_;  ///< when the latest heartbeat starts to leave the link
+  /// When the latest heartbeat reaches the front of the link's queue.
+  Time leaves_;
   Duration lag_{};
   std::int64_t beats_ = 0;
   std::map<AgentId, int> strays_;

@@ -24,7 +24,8 @@ struct HierarchyIdleQuery : RecordOf<HierarchyIdleQuery> {
 /// The answer, if it is yes.
 struct HierarchyIdle : RecordOf<HierarchyIdle> {
   static constexpr std::string_view kName = "hierarchy_idle";
-  Epoch epoch;  ///< of the query
+  /// The epoch of the query that this message answers.
+  Epoch epoch;
   static void fields(auto& self, auto& field) { field("epoch", self.epoch); }
 };
 

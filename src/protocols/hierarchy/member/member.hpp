@@ -119,16 +119,19 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   // Configuration.
   const MemberOptions options_;
   const Profile profile_;
-  const Duration transit_;  ///< the largest one-way latency between members
+  /// The largest one-way latency between members.
+  const Duration transit_;
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
   // The member's place in the organisation.
   Leadership leadership_;
-  AppointmentPtr obeyed_;  ///< from the last charter that it has obeyed; null before the first
+  /// The manager's appointment in the last charter that this member has obeyed. It is null before the first.
+  AppointmentPtr obeyed_;
   MemberPlace place_;
   ManagerContact contact_;
-  AgentMap<Time> chartered_;  ///< by subordinate: when its latest charter was sent
+  /// For each subordinate, when its latest charter was sent.
+  AgentMap<Time> chartered_;
 
   // Tasks.
   TaskFlow tasks_;
@@ -139,7 +142,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   Pulse pulse_;
   HeartbeatLog heartbeats_;
   SendQueue send_queue_;
-  AgentMap<LostTasks> lost_tasks_;  ///< by subordinate, for repeated notices of its loss
+  /// The tasks that each lost subordinate was running. Repeated notices of its loss list them again.
+  AgentMap<LostTasks> lost_tasks_;
 
   /// Null unless this member is an elector. A member that leads always has one.
   std::unique_ptr<Elector> elector_;

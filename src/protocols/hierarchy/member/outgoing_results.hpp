@@ -85,9 +85,11 @@ class ResultReplay {
     return results;
   }
 
-  Duration round_;  ///< the root's time for one result of each member
+  /// The time that the root needs to handle and verify one result of each member.
+  Duration round_;
   Time paced_until_{};
-  std::optional<TaskName> newest_;  ///< of the results for the previous root
+  /// The last task whose result an earlier replay included. If its result is still kept, the next replay is paced.
+  std::optional<TaskName> newest_;
   std::list<TaskName> waiting_;
 };
 

@@ -122,11 +122,15 @@ class ManagerContact {
 
  private:
   Time heard_;
-  Time contact_;                     ///< `heard_`, or when it got its manager if that was later
-  Time managed_since_;               ///< when it got its current manager
-  std::optional<Time> interrupted_;  ///< when a long silence of its manager last ended
+  /// When the present silence began: at the last message of a manager, or at the last change of manager.
+  Time contact_;
+  /// When the member got its current manager.
+  Time managed_since_;
+  /// When a silence of the manager of more than 2.5 heartbeats last ended.
+  std::optional<Time> interrupted_;
   HierarchyFalseAlarm false_alarm_;
-  AgentId refused_ = kNobody;  ///< the last sender of an invalid charter, until the member has a manager
+  /// The last sender of an invalid charter. It is kNobody once the member has a new manager.
+  AgentId refused_ = kNobody;
 };
 
 }  // namespace conclave

@@ -36,7 +36,8 @@ class Pulse {
 
  private:
   Time due_;
-  AgentMap<Duration> lags_;  ///< by subordinate: the lag in its latest heartbeat
+  /// The lag that each subordinate has reported in its latest heartbeat.
+  AgentMap<Duration> lags_;
   std::uint32_t beats_late_ = 0;
 };
 
