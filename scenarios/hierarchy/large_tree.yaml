@@ -1,5 +1,5 @@
-# From 64 members on, charters and the electors' copy list only the changes of the organisation. An elector misses one change
-# behind a partition, so it cannot apply the next, and asks the root for the whole organisation.
+# From 64 members on, charters and the electors' copy list only the changes of the organisation. One of these messages to an
+# elector is lost, so it cannot apply the next, and asks the root for the whole organisation.
 edition: 4
 title: an elector misses an amendment of a large organisation
 seed: 7
@@ -13,9 +13,9 @@ agents:
 faults:
   - { behaviour: crash, agents: "member[131]", at: 200ms }
   - { link: loss, probability: 100%, senders: "member[0]", receivers: "member[2]", kinds: [hierarchy_amendment], until: 650ms }
-  - { behaviour: crash, agents: "member[130]", at: 700ms }
+  - { behaviour: crash, agents: "member[3]", at: 700ms }
 expect:
   values:
     outcome.hierarchy.job_ends.completed: 1
-    metrics.messages_by_kind.hierarchy_amendment: 4
+    metrics.messages_by_kind.hierarchy_amendment: 5
     metrics.messages_by_kind.hierarchy_copy_request: 1
