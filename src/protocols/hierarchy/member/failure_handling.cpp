@@ -4,23 +4,25 @@
 // - If a subordinate is suspected, its tasks are reassigned after a backoff. Its manager notifies the root, which fills
 //   the place. After too many failures within a period, the manager returns all its tasks.
 // - If a manager is suspected, each subordinate that gets no new one in time leaves its place and registers again.
-// - If the root is suspected, the electors elect another (leadership.cpp).
+// - If the root is suspected, the electors elect another (root/elector.cpp).
 //
 // A heartbeat to a manager lists the tasks that the sender holds, so the manager can retransmit lost orders.
 
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
 /// Makes the failure detector watch the current manager and subordinates and, at an elector, the root.
 void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
-  const std::vector<AgentId> reports = team_.reports();
+  const std::vector<AgentId> reports = team().reports();
   supervision_.set_reports(reports);
   std::set<AgentId> wanted(reports.begin(), reports.end());
   if (place_.manager() != kNobody) wanted.insert(place_.manager());
-  if (elector(view.self) && !leads_ && root_ != kNobody) wanted.insert(root_);
+  if (elector_ && !leadership_.leads() && leadership_.root() != kNobody) wanted.insert(leadership_.root());
   for (const AgentId agent : oversight_.watched())
     if (!wanted.contains(agent)) oversight_.unwatch(agent, out);
   for (const AgentId agent : wanted) oversight_.watch(view, agent, out);
@@ -28,22 +30,26 @@ void HierarchyMember::neighbours_changed(const View& view, Outbox& out) {
 
 void HierarchyMember::set_beat(const View& view, Outbox& out) {
   pulse_.expect(view.now + oversight_.beat());
-  if (oversight_.on()) out.set_timer({.name = kBeat}, oversight_.beat());
+  if (oversight_.on()) out.set_timer({.name = MemberTimer::kBeat}, oversight_.beat());
 }
 
 void HierarchyMember::beat(const View& view, Outbox& out) {
-  const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team_.has(report); });
-  ease(view, lag, out);
-  review_roles(view, out);
-  const std::vector<AgentId> reports = team_.reports();
+  const Duration lag = pulse_.lag(view.now, [&](AgentId report) { return team().has(report); });
+  if (!rooted() || !place_.ready() || options_.overload.count() == 0) {
+    pulse_.relieved();
+  } else if (pulse_.overloaded(lag, options_.overload) && elector_->on_overload(view, lag, out)) {
+    pulse_.relieved();
+  }
+  if (elector_) elector_->review_roles(view, out);
+  const std::vector<AgentId> reports = team().reports();
   if (!options_.pace || !heartbeats_.queued(view.now)) {
     heartbeats_.on_send(view);
     send_beats(view, lag, out);
     for (const AgentId report : reports)
       if (oversight_.suspects(report)) tell_loss(view, report, LossReason::silent, out);  // the notice may be lost
   }
-  press(view, out);
-  give_out(view, out);
+  tasks_.check_deadlines(view, loan_retry(), out);
+  tasks_.assign_tasks(view, out);
   retransmit(view, out);
   set_beat(view, out);
 }
@@ -51,22 +57,23 @@ void HierarchyMember::beat(const View& view, Outbox& out) {
 HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) const {
   HierarchyBeat beat;
   beat.lag = heartbeats_.lag();
-  beat.epoch = leads_ ? known_ : place_.epoch();
+  beat.epoch = leadership_.leads() ? leadership_.known() : place_.epoch();
   beat.sent = view.now;
-  beat.echo = root_said_;
+  beat.echo = leadership_.confirmable_heartbeat();
   beat.under = place_.manager();
-  if (to_manager) beat.held = held();
+  if (to_manager) beat.held = tasks_.held();
   return beat;
 }
 
 void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
   heartbeats_.note_lag(lag);
-  std::vector<AgentId> to = team_.reports();
+  std::vector<AgentId> to = team().reports();
   const auto add = [&](AgentId agent) {
     if (const auto at = std::ranges::lower_bound(to, agent); at == to.end() || *at != agent) to.insert(at, agent);
   };
-  if (leads_) std::ranges::for_each(succession_.electors(), add);
-  if (elector(view.self) && root_ != kNobody) add(root_);
+  if (leadership_.leads())
+    for (const AgentId each : leadership_.electors()) add(each);
+  if (elector_ && leadership_.root() != kNobody) add(leadership_.root());
   std::erase_if(to, [&](AgentId agent) { return agent == view.self || agent == place_.manager(); });
   if (!to.empty()) out.multicast(std::move(to), share(heartbeat(view, false)));
   if (place_.manager() != kNobody) out.send(place_.manager(), share(heartbeat(view, true)));
@@ -74,31 +81,23 @@ void HierarchyMember::send_beats(const View& view, Duration lag, Outbox& out) {
 
 void HierarchyMember::on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   contact_.on_heartbeat(view.now, from);
-  if (elector(view.self) && elector(from)) on_elector_beat(view, from, beat, out);
-  team_.has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
+  if (elector_ && leadership_.is_elector(from)) elector_->on_elector_beat(view, from, beat, out);
+  team().has(from) ? on_report_beat(view, from, beat, out) : on_stray(view, from, beat, out);
 }
 
 void HierarchyMember::on_report_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out) {
   // A new root with an outdated copy of the organisation has restored an older appointment, which this subordinate
   // rejects. Once released, it registers again, and the root renews the appointments above it.
-  if (beat.under == view.self && !team_.joined(from) && charter_epoch() < beat.epoch) {
+  if (beat.under == view.self && !team().joined(from) && charter_epoch() < beat.epoch) {
     HierarchyReleased released;
     released.epoch = beat.epoch;
     return out.send(from, share(std::move(released)));
   }
   if (beat.under == view.self) {
     pulse_.note(from, beat.lag);
-    team_.note_held(from, beat.held);
-    if (options_.task_timeout > Duration()) team_.note_backlog(view, from, beat.held);
+    tasks_.note_held(view, from, beat.held);
   }
-  if (beat.under == view.self && rooted()) {
-    // With a task timeout, copies go on until their job ends, so that a member that only claims to work is detected.
-    const bool at_once = options_.task_timeout == Duration() || options_.data == DataPath::direct;
-    const auto obsolete = [&](TaskName name) {
-      return office_.closed(name.job) || (at_once && office_.needs_no_worker(name));
-    };
-    team_.recall_obsolete(from, obsolete, known_, out);
-  }
+  if (beat.under == view.self && rooted()) elector_->recall_obsolete_tasks(from, out);
   retransmit_to(view, from, beat, out);
 }
 
@@ -116,13 +115,10 @@ void HierarchyMember::suspect(const View& view, AgentId agent, Outbox& out) {
   oversight_.suspect(agent);
   const Time silent_since = true_time_at(view, view.now - oversight_.patience(agent));
   out.emit(Suspected{.suspect = agent, .silence = true_time(view) - silent_since});
-  if (team_.has(agent)) lose_report(view, agent, LossReason::silent, out);
-  if (team_.has(agent) && awaits_nobody()) in_place(view, out);
-  if (agent == place_.manager()) out.set_timer({.name = kOrphan}, options_.join_within);
-  if (elector(view.self) && agent == root_ && !leads_) {
-    root_ = kNobody;
-    call_election(view, out);
-  }
+  if (team().has(agent)) lose_report(view, agent, LossReason::silent, out);
+  if (team().has(agent) && awaits_nobody()) in_place(view, out);
+  if (agent == place_.manager()) out.set_timer({.name = MemberTimer::kOrphan}, options_.join_within);
+  if (elector_ && agent == leadership_.root() && !leadership_.leads()) elector_->on_root_suspected(view, out);
 }
 
 /// Takes back the tasks of a failed or accused subordinate, and reports the loss. The supervision strategy decides
@@ -131,11 +127,11 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   std::vector<TaskName> running;
   // A worker that had already missed a heartbeat when an order left was not lost to that task.
   if (options_.worker_loss_limit && reason == LossReason::silent)
-    running = team_.running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
-  team_.exclude(report);
+    running = team().running_tasks(report, oversight_.last_heard(report) + oversight_.beat());
+  tasks_.exclude(report);
   const Supervision::Response response = supervision_.lost(view.now, report, rooted());
   for (const AgentId each : response.stop) {
-    const std::vector<TaskName> names = team_.take_back(view, each, response.incident);
+    const std::vector<TaskName> names = tasks_.suspend(view, each, response.incident);
     out.emit(WorkStopped{
         .incident = response.incident, .report = each, .order = supervision_.order_of(each), .tasks = names.size()});
     if (each == report || names.empty()) continue;
@@ -147,9 +143,9 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
   supervision_.ended(report);
   if (!running.empty()) blame_tasks(view, report, {response.incident, std::move(running)}, out);
   if (response.escalate) {
-    give_up(view, response.incident, out);
+    tasks_.escalate(view, response.incident, out);
   } else {
-    out.set_timer({.name = kBackoff, .id = response.incident}, response.backoff);
+    out.set_timer({.name = MemberTimer::kBackoff, .id = response.incident}, response.backoff);
   }
   tell_loss(view, report, reason, out);
 }
@@ -157,32 +153,17 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
 /// Has the root count a lost worker against its tasks. Another manager returns these tasks after its notice, so that
 /// they reach no further worker before the root has decided.
 void HierarchyMember::blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out) {
-  if (rooted()) {
-    office_.count_lost_worker(view, known_, {view.self, worker}, running, team_, out);
-    close_jobs(view, out);
-    return;
-  }
+  if (rooted()) return elector_->count_lost_worker(view, view.self, worker, running, out);
   lost_tasks_[worker] = running;
   tell_loss(view, worker, LossReason::silent, out);
-  const auto is_blamed = [&](const HierarchyDelegate& order) {
-    return std::ranges::count(running.names, order.name) > 0;
-  };
-  give_back(view, team_.take_waiting(is_blamed, running.names.size()), out);
+  tasks_.return_waiting(view, running.names, out);
 }
 
 void HierarchyMember::resume(const View& view, std::uint64_t incident, Outbox& out) {
   out.emit(WorkRestarted{.incident = incident,
                          .strategy = std::string(name(supervision_.rules().strategy)),
                          .backoff = supervision_.resume(incident)});
-  team_.end_pause(incident);
-  give_out(view, out);
-}
-
-/// Escalates after too many incidents: returns all waiting tasks, untried, to the members that sent them.
-void HierarchyMember::give_up(const View& view, std::uint64_t incident, Outbox& out) {
-  const std::vector<OrderPtr> all = team_.give_away_all();
-  out.emit(Escalated{.incident = incident, .tasks = all.size()});
-  give_back(view, all, out);
+  tasks_.resume(view, incident, out);
 }
 
 void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reason, Outbox& out) {
@@ -193,68 +174,14 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
   loss.reason = reason;
   if (lost_tasks_.contains(gone)) loss.running = lost_tasks_.at(gone);
   if (place_.manager() != kNobody) return out.send(place_.manager(), share(std::move(loss)));
-  if (rooted()) remove(view, gone, view.self, reason, out);
+  if (rooted()) elector_->remove_member(view, gone, view.self, reason, out);
 }
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
-  if (!team_.has(from)) return;
-  if (loss.reason != LossReason::silent) team_.note_answer(from);  // it has found the cause of its silence
-  if (!rooted()) {
-    if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
-    return;
-  }
-  const std::uint32_t gone = place_of(place_.nodes(), loss.gone);
-  if (gone == place_.nodes().size() || gone == 0 || place_.nodes()[place_.nodes()[gone].parent].holder != loss.manager)
-    return;
-  if (loss.running) {
-    office_.count_lost_worker(view, known_, {loss.manager, loss.gone}, *loss.running, team_, out);
-    close_jobs(view, out);
-  }
-  remove(view, loss.gone, loss.manager, loss.reason, out);
-}
-
-/// Removes a member at the root, and fills its place. Unless it was only silent, it gets no new place during
-/// `probation`.
-void HierarchyMember::remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out) {
-  const std::uint32_t place = place_of(place_.nodes(), manager);
-  const bool by_another = place > 0 && place < place_.nodes().size();
-  if (reason == LossReason::slow && by_another) {
-    const auto reports = std::count_if(place_.nodes().begin() + 1, place_.nodes().end(),
-                                       [&](const OrgNode& node) { return node.parent == place; });
-    if (discipline_.blames_others(manager, static_cast<std::size_t>(reports), gone))
-      return accuse(view, manager, "blame for others", {}, out);
-  }
-  if (reason != LossReason::silent) discipline_.dismiss(gone, view.now);
-  if (reason == LossReason::silent && by_another) discipline_.note_alarm(gone, manager, view.now);
-  // A worker's tasks are reassigned already, so its removal can wait for the revision in flight. Orphans cannot wait.
-  const std::uint32_t vacated = place_of(place_.nodes(), gone);
-  const bool leaves_orphans = vacated < place_.nodes().size() && place_.nodes()[vacated].skills == 0;
-  const bool first = staffing_.add_removal(gone, reason);
-  if (!leaves_orphans && (!first || !place_.ready())) return;
-  if (!send_queue_.congested(view)) return apply_removals(view, out);
-  if (first) out.set_timer({.name = kRemoval}, view.backlog());
-}
-
-void HierarchyMember::apply_removals(const View& view, Outbox& out) {
-  if (!staffing_.has_removals() || !rooted()) return;
-  std::vector<OrgNode> nodes = without_removed(out);
-  known_.revision++;
-  enact(view, std::move(nodes), out);
-}
-
-/// The organisation after the pending removals. The caller must enact it, or a new design, as the next revision.
-std::vector<OrgNode> HierarchyMember::without_removed(Outbox& out) {
-  const Epoch next{known_.term, known_.revision + 1};
-  staffing_.request_review(office_.open_jobs());
-  std::vector<OrgNode> nodes = place_.nodes();
-  for (const auto& [gone, reason] : staffing_.take_removals()) {
-    const std::size_t why = std::min<std::size_t>(static_cast<std::size_t>(reason), kRemovalReasons.size() - 1);
-    office_.forget(gone);
-    nodes = without(std::move(nodes), gone);
-    out.emit(Reorganised{.epoch = next, .reason = std::string(kRemovalReasons[why]), .about = gone, .forced = true});
-  }
-  for (const AgentId each : std::set<AgentId>(staffing_.waiting())) nodes = with_newcomer(std::move(nodes), each);
-  return nodes;
+  if (!team().has(from)) return;
+  if (loss.reason != LossReason::silent) tasks_.excuse_silence(from);  // it has found the cause of its silence
+  if (rooted()) return elector_->on_loss(view, loss, out);
+  if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));
 }
 
 }  // namespace conclave

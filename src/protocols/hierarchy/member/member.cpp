@@ -12,32 +12,26 @@
 //   root     -> owner      report                    what failed, and what the others add up to
 //
 // Without faults a tree of n members over L levels forms in 2 (n - 1) messages and 2 L delays, and a task that is
-// executed at depth l takes 2 l messages. The handlers are in these files:
+// executed at depth l takes 2 l messages.
 //
-//   formation.cpp         the root designs the organisation, and adapts it to newcomers and new jobs
-//   places.cpp            charters distribute the organisation down the tree
-//   work.cpp              delegation of tasks, and results
-//   moves.cpp             waiting tasks move to idle workers
-//   model_calls.cpp       tasks that are conversations with a language model
-//   direct_data.cpp       large results go from worker to worker
-//   failure_handling.cpp  failure detection, and reassignment of a failed member's tasks
-//   probes.cpp            probes of a silent member before it is suspected
-//   retransmission.cpp    retransmission of lost messages
-//   trust.cpp             detection of withheld tasks, favouritism and false alarms
-//   leadership.cpp        election of the root, and its lease
+// The member keeps its place, exchanges heartbeats, and passes every other input to one of its parts. The README of the
+// family shows who owns what.
+//
+//   detail/leadership.hpp   who leads, and in which epoch
+//   detail/task_flow.hpp    orders, results, loans and deadlines
+//   root/elector.hpp        elections, jobs and reorganisations; only an elector has this part
+//
+// The member's own handlers are in these files:
+//
+//   places.cpp              charters distribute the organisation down the tree
+//   failure_handling.cpp    heartbeats, failure detection, and the response to a lost subordinate
+//   probes.cpp              probes of a silent member before it is suspected
+//   retransmission.cpp      retransmission of lost messages
+//   trust.cpp               accusations, and testimony about a manager
 //
 // An epoch consists of a term, which belongs to one root, and a revision, which counts that root's changes. A member
 // obeys a charter only if the sender holds an appointment for that epoch, signed by the elector that owns the term. It
 // rejects epochs below one that it has obeyed. This fences off a root or a manager that was replaced unawares.
-//
-// The supporting modules, here and elsewhere below protocols/hierarchy/:
-//
-//   task_graph  planning  assignment  structure  prediction  heft  organisation     the root's pure functions
-//   root_office  ledger  fairness  staffing                                         the root's state
-//   team  workforce  supervision                                                    a manager's state
-//   exchange                                                                        a team leader's state
-//   labour                                                                          a worker's state
-//   oversight  pulse  discipline  succession  place  heartbeats  outgoing_results   every member's state
 
 #include "protocols/hierarchy/member/member.hpp"
 
@@ -49,73 +43,28 @@
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"
-#include "protocols/hierarchy/owner_messages.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 #include "protocols/hierarchy/timers.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
-#include "protocols/models/caller/model_caller.hpp"
 #include "words/hierarchy/cores_note.hpp"
 
 namespace conclave {
 
-namespace {
-
-/// A worker cuts a long task into pieces by its machine's speed. A task that is sold is sold whole, so a member inside
-/// the `auctioned` layer works with no known speed.
-Profile labour_profile(Profile profile, const Deployment& deployment) {
-  if (sells_work(deployment.estimate, deployment.group)) profile.machine.speed = 0;
-  return profile;
-}
-
-/// The clock drift that a lease allows for, in thousandths: the default, or the declared drift if that is larger.
-std::uint32_t lease_drift(const ClockBounds& bounds) {
-  return std::max(Succession::Rules{}.drift, static_cast<std::uint32_t>((bounds.drift_ppm + 999) / 1000));
-}
-
-std::unique_ptr<ModelCaller> make_caller(const MemberOptions& options, const Deployment& deployment) {
-  return options.caller ? std::make_unique<ModelCaller>(*options.caller, deployment) : nullptr;
-}
-
-}  // namespace
-
 HierarchyMember::HierarchyMember(const Options& options, const Deployment& deployment)
     : options_(options),
       profile_(own_profile(options, deployment)),
-      electors_{deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)},
       transit_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).worst),
-      replay_(deployment.estimate.of(deployment.group.agents)),
       clocks_(deployment.estimate),
       scheduler_(make_scheduler(options, deployment)),
-      team_(new_team()),
-      exchange_(options.data == DataPath::direct),
-      caller_(make_caller(options, deployment)),
-      labour_(labour_profile(profile_, deployment), needs_of(options),
-              options.all_cores ? std::min(profile_.machine.cores, kCoresMax) : 1, options.data == DataPath::direct,
-              caller_.get(), profile_model(options.profiles, deployment.group.agents.rank(deployment.self)),
-              sells_work(deployment.estimate, deployment.group)),
-      oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, kSilence),
+      leadership_({deployment.group.agents.first, std::min(options.electors, deployment.group.agents.count)}),
+      tasks_({options_, profile_, leadership_, place_}, *scheduler_, deployment, *this),
+      oversight_({options.detector, options.heartbeat, options.timeout, options.phi, true}, MemberTimer::kSilence),
       supervision_({options.supervision, options.restarts, options.period, options.backoff}),
-      discipline_({options.heartbeat, options.calm, options.probation}),
-      send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration),
-      succession_({.kind = options.election,
-                   .patience = options.answer_within,
-                   .lease = options.lease,
-                   .drift = lease_drift(clocks_.of(deployment.self)),
-                   .ring = ring_of(std::min(options.electors, deployment.group.agents.count), options.ring,
-                                   Stream(deployment.seed, "ring"))},
-                  electors_of(options, deployment.group.agents), kElection),
-      office_(planning_of(options),
-              {options.latency, options.message_cost, bandwidth_of(options), options.speed,
-               options.data == DataPath::direct, options.all_cores,
-               prediction_limits(options, deployment, scheduler_->chooses())},
-              options.retries, scheduler_.get(), options.job_order),
-      root_(succession_.electors().front()),
-      staffing_(options.calm) {
-  office_.limit_jobs(options.job_limit);
-  office_.set_policy({.keeps_spares = options.staffing == StaffingPolicy::fewest,
-                      .stops_failed_jobs = options.on_failure == FailurePolicy::stop_job,
-                      .worker_loss_limit = options.worker_loss_limit});
-  if (options.switch_roles) labour_.switch_among(options.roles);
-  if (options.single_computation) labour_.use_single_computations();
+      send_queue_(options.pace && options.heartbeat > Duration() ? options.heartbeat / 4 : kLongestDuration) {
+  if (!leadership_.is_elector(deployment.self)) return;
+  const Elector::Context context{options_, profile_, clocks_, place_, oversight_, send_queue_, leadership_, tasks_};
+  elector_ = std::make_unique<Elector>(context, *scheduler_, deployment, static_cast<ElectorCallbacks&>(*this));
 }
 
 HierarchyMember::~HierarchyMember() = default;
@@ -142,57 +91,32 @@ void HierarchyMember::derive(Options& options, const Deployment& deployment, Der
 
 void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
   send_queue_.observe(view, 2 * (options_.heartbeat + transit_));
-  // After a pause, other inputs can come before the overdue timer. Only a heartbeat may still renew the lease.
-  if (leads_ && lease_.expired(view.now) && !std::holds_alternative<Restarted>(input)) {
-    const auto* message = std::get_if<Message>(&input);
-    if (!message || !message->body->as<HierarchyBeat>()) step_down(view, "its lease has run out", out);
-  }
-  if (!caller_ || !caller_->handle(view, input, out)) handle(view, input, out);
-  if (caller_) report_conversations(view, out);
+  if (leadership_.leads()) elector_->check_lease(view, input, out);
+  if (!tasks_.has_caller() || !tasks_.on_caller_input(view, input, out)) handle(view, input, out);
+  if (tasks_.has_caller()) tasks_.report_conversations(view, out);
 }
 
 void HierarchyMember::handle(const View& view, const Input& input, Outbox& out) {
   match(
       input, [&](const Start&) { start(view, out); }, [&](const Restarted&) { restart(view, out); },
       [&](const TimerFired& timer) { on_timer(view, timer.key, out); },
-      [&](const WorkFinished& work) { on_work(view, work, out); },
+      [&](const WorkFinished& work) { tasks_.on_work(view, work, out); },
       [&](const Message& message) { hear(view, message, out); });
 }
 
 void HierarchyMember::start(const View& view, Outbox& out) {
   out.emit(
       ProfileDeclared{.abilities = profile_.abilities, .capacity = profile_.capacity, .roles_max = profile_.roles_max});
-  if (labour_.cores() > 1)
+  if (tasks_.cores() > 1)
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
-                         .note = share(CoresNote{.member = view.self, .cores = labour_.cores()})});
-  if (elector(view.self)) {
-    office_.note_profile(view.self, profile_);
-    out.set_timer({.name = kRegister}, options_.register_for);
-  }
+                         .note = share(CoresNote{.member = view.self, .cores = tasks_.cores()})});
+  if (elector_) elector_->open_registration(view, out);
   declare(out);
   const bool late = true_time(view) > kStartOfRun;
-  if (oversight_.on() && (late || view.self != root_)) succession_.promise_at_start(view.now);
-  if (late) {
-    start_without_state(view, out);
-  } else if (view.self == root_) {
-    leads_ = true;
-    known_ = root_epoch_ = {succession_.electors().size(), 1};  // round 1 of the elector of rank 0
-    lease_.begin(view, succession_.electors());
-    keep_lease(view, out);
-  }
+  if (late) place_.leave();  // it may have lost its state, and the root may believe that it has had a place
+  if (elector_) elector_->start(view, late, out);
   neighbours_changed(view, out);
   set_beat(view, out);
-}
-
-void HierarchyMember::start_without_state(const View& view, Outbox& out) {
-  place_.leave();  // the root may believe that it has had a place
-  succession_.skip_used_terms(true_time(view));
-  if (view.self != root_) return;
-  root_ = kNobody;  // it has used the first term already
-  // Without a lease it would depose a successor that knows the organisation, so it listens for one first.
-  const bool listens =
-      succession_.kind() != ElectionKind::lease && succession_.electors().size() > 1 && oversight_.on();
-  listens ? out.set_timer({.name = kRootSearch}, 2 * options_.timeout) : call_election(view, out);
 }
 
 /// Sets the timers again, which were lost when the host went down. The state has survived but may be outdated, and
@@ -201,22 +125,12 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   for (const AgentId agent : oversight_.watched()) oversight_.unwatch(agent, out);
   neighbours_changed(view, out);
   set_beat(view, out);
-  if (elector(view.self)) out.set_timer({.name = kRegister}, options_.register_for);
-  if (leads_) keep_lease(view, out);
+  if (elector_) elector_->restart_timers(view, out);
   if (!placed()) declare(out);
-  if (staffing_.has_removals()) out.set_timer({.name = kRemoval}, Duration());
-  if (placed() && !place_.ready()) out.set_timer({.name = kJoin}, options_.join_within);
-  idle_since_ = view.now;
-  outgoing_.clear();
-  exchange_.restart();
-  if (elector(view.self) && root_ == kNobody && !succession_.under_way())
-    out.set_timer({.name = kRootSearch}, 2 * options_.timeout);
-  team_.restart(view);
-  labour_.restart(view, out);
-  give_out(view, out);
-  if (!succession_.under_way()) return;
-  succession_.settled(out);
-  call_election(view, out);
+  if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
+  if (elector_) elector_->restart_root_search(out);
+  tasks_.restart(view, out);
+  if (elector_) elector_->restart_election(view, out);
 }
 
 void HierarchyMember::declare(Outbox& out) const {
@@ -226,95 +140,68 @@ void HierarchyMember::declare(Outbox& out) const {
   mine.roles_max = profile_.roles_max;
   mine.machine = profile_.machine;
   mine.heard = contact_.heard();
-  out.multicast(succession_.electors(), share(std::move(mine)));
+  out.multicast(leadership_.elector_list(), share(std::move(mine)));
 }
 
 void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
   switch (key.name) {
-    case kRegister: return registration_over(view, out);
-    case kJoin: return in_place(view, out);
-    case kBeat: return beat(view, out);
-    case kSilence: return on_silence(view, agent(key.id), out);
-    case kOrphan: return leave_place(view, "its manager is gone", out);
-    case kLease: return on_lease_timer(view, out);
-    case kBackoff: return resume(view, key.id, out);
-    case kRemoval: return apply_removals(view, out);
-    case kRootSearch: return root_ == kNobody ? call_election(view, out) : void();
+    case MemberTimer::kJoin: return in_place(view, out);
+    case MemberTimer::kBeat: return beat(view, out);
+    case MemberTimer::kSilence: return on_silence(view, agent(key.id), out);
+    case MemberTimer::kOrphan: return leave_place(view, "its manager is gone", out);
+    case MemberTimer::kBackoff: return resume(view, key.id, out);
     default:
-      if (const auto won = succession_.on_timer(view, key, known_, out)) lead(view, *won, out);
-  }
-}
-
-void HierarchyMember::on_work(const View& view, const WorkFinished& work, Outbox& out) {
-  switch (work.key.name) {
-    case kOrderSent: return team_.arrived(view, work, place_.epoch(), out);
-    case kLoanSent: return exchange_.arrived(work.key.id, work.completed);
-    case kResultSent:
-    case kDataSent: return outgoing_.finish(work.key.id);
-    default: return report_own(view, labour_.finish(view, work, out), out);
+      if (elector_) elector_->on_timer(view, key, out);
   }
 }
 
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
-  if (!team_.empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
-  if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = kOrphan});
+  if (!team().empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
+  if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = MemberTimer::kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
                               HierarchyLoss, HierarchyReleased, HierarchyRecall, HierarchyFinished, HierarchyRollCall,
-                              HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyIdle, HierarchyCores>(
-      *message.body, Overload{
-                         [&](const HierarchyDelegate&) {
-                           on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
-                         },
-                         [&](const HierarchyResult&) {
-                           on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
-                         },
-                         [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
-                         [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
-                         [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
-                         [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
-                         [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
-                         [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
-                         [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
-                         [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
-                         [&](const HierarchyIdle& idle) { on_idle(view, from, idle, out); },
-                         [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
-                         [&](const HierarchyFinished& finished) { on_finished(from, finished, out); },
-                         [&](const HierarchyRecall& recall) { on_recall(view, from, recall, out); },
-                     });
+                              HierarchyAlarmQuery, HierarchyIdleQuery, HierarchyCores>(
+      *message.body,
+      Overload{
+          [&](const HierarchyDelegate&) {
+            tasks_.on_order(view, from, std::static_pointer_cast<const HierarchyDelegate>(message.body), out);
+          },
+          [&](const HierarchyResult&) {
+            tasks_.on_result(view, from, std::static_pointer_cast<const HierarchyResult>(message.body), out);
+          },
+          [&](const HierarchyBeat& beat) { on_beat(view, from, beat, out); },
+          [&](const HierarchyCharter& charter) { on_charter(view, from, charter, out); },
+          [&](const HierarchyCores& envelope) { on_cores(view, from, envelope, out); },
+          [&](const HierarchyJoined& joined) { on_joined(view, from, joined, out); },
+          [&](const HierarchyLoss& loss) { on_loss(view, from, loss, out); },
+          [&](const HierarchyReleased& released) { on_released(view, from, released, out); },
+          [&](const HierarchyAlarmQuery& query) { on_alarm_query(from, query, out); },
+          [&](const HierarchyIdleQuery& query) { on_idle_query(view, from, query, out); },
+          [&](const HierarchyRollCall& call) { on_roll_call(from, call, out); },
+          [&](const HierarchyFinished& finished) { tasks_.on_finished(from, finished, out); },
+          [&](const HierarchyRecall& recall) { tasks_.on_recall(view, from, recall, out); },
+      });
   if (const auto* probe = known ? nullptr : message.body->as<HierarchyProbe>())
     return on_probe(view, from, *probe, out);
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
     return on_amendment(view, from, *amendment, out);
-  if (known || hear_moves(view, message, out) || hear_data(view, message, out)) return;
-  if (elector(view.self)) hear_elector(view, message, out);
+  if (known || tasks_.on_other_message(view, message, out)) return;
+  if (elector_) elector_->on_message(view, message, out);
 }
 
-void HierarchyMember::hear_elector(const View& view, const Message& message, Outbox& out) {
-  const AgentId from = message.from;
-  if (const auto* profile = message.body->as<HierarchyProfile>()) return on_profile(view, from, *profile, out);
-  if (const auto* alarm = message.body->as<HierarchyFalseAlarm>()) return on_false_alarm(view, from, *alarm, out);
-  if (const auto* superseded = message.body->as<HierarchySuperseded>())
-    return on_superseded(view, from, *superseded, out);
-  if (message.body->as<HierarchyJob>())
-    return on_job(view, from, std::static_pointer_cast<const HierarchyJob>(message.body), out);
-  if (const auto* answer = message.body->as<HierarchyOpenJobs>()) return on_open_jobs(view, from, *answer, out);
-  if (const auto* cancel = message.body->as<HierarchyCancel>()) return on_cancel(view, from, cancel->job, out);
-  if (!elector(from)) return;
-  if (const auto* copy = message.body->as<HierarchyConstitution>()) {
-    on_constitution(from, *copy, nullptr, out);
-  } else if (message.body->as<HierarchyCopyRequest>()) {
-    const bool is_sending = view.unacknowledged_bytes(from) > kBulkBytes || send_queue_.congested(view);
-    if (rooted() && !is_sending) out.send(from, constitution(constitution_, {}));
-  } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
-    if (from == root_ && closed->report) office_.note_closed(closed->report);
-  } else if (const auto* won = message.body->as<ElectionWon>()) {
-    if (from == succession_.owner(won->epoch)) follow(view, from, won->epoch, out);
-  } else if (const auto epoch = succession_.hear(view, message, known_, leads_, out)) {
-    lead(view, *epoch, out);
-  }
+void HierarchyMember::settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) {
+  elector_->settle(view, result, out);
+}
+
+void HierarchyMember::note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) {
+  elector_->note_effort(view, effort, out);
+}
+
+std::uint32_t HierarchyMember::kinds_left_to_root() const {
+  return elector_->own_kinds();
 }
 
 namespace {

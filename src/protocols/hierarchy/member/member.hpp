@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,6 +12,10 @@
 #include "core/clock_tolerance.hpp"
 #include "core/derivation.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
+#include "protocols/hierarchy/member/detail/accusation.hpp"
+#include "protocols/hierarchy/member/detail/callbacks.hpp"
+#include "protocols/hierarchy/member/detail/leadership.hpp"
+#include "protocols/hierarchy/member/detail/task_flow.hpp"
 #include "protocols/hierarchy/member/discipline.hpp"
 #include "protocols/hierarchy/member/heartbeats.hpp"
 #include "protocols/hierarchy/member/labour.hpp"
@@ -27,11 +32,11 @@
 
 namespace conclave {
 
+class Elector;
 struct HierarchyAmendment;
-struct HierarchyIdle;
 struct HierarchyIdleQuery;
 
-class HierarchyMember final : public Protocol {
+class HierarchyMember final : public Protocol, private TaskFlowCallbacks, private ElectorCallbacks {
  public:
   using Options = MemberOptions;
   HierarchyMember(const Options& options, const Deployment& deployment);
@@ -42,108 +47,43 @@ class HierarchyMember final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override;
 
  private:
-  enum Timer : std::uint32_t { kRegister, kJoin, kBeat, kSilence, kOrphan, kLease, kBackoff, kElection };
-  static constexpr std::uint32_t kRemoval = kElection + 2;  // after the two timers of Succession
-  static constexpr std::uint32_t kRootSearch = kRemoval + 1;
-
   // member.cpp
   void handle(const View& view, const Input& input, Outbox& out);
   void start(const View& view, Outbox& out);
   void restart(const View& view, Outbox& out);
   void on_timer(const View& view, TimerKey key, Outbox& out);
-  void on_work(const View& view, const WorkFinished& work, Outbox& out);
   void hear(const View& view, const Message& message, Outbox& out);
-  void hear_elector(const View& view, const Message& message, Outbox& out);
-  void start_without_state(const View& view, Outbox& out);
   void declare(Outbox& out) const;
-
-  // formation.cpp
-  void on_profile(const View& view, AgentId from, const HierarchyProfile& profile, Outbox& out);
-  void on_job(const View& view, AgentId from, const HierarchyJobPtr& job, Outbox& out);
-  void on_open_jobs(const View& view, AgentId from, const HierarchyOpenJobs& answer, Outbox& out);
-  void registration_over(const View& view, Outbox& out);
-  void found(const View& view, Outbox& out);
-  void admit(const View& view, Outbox& out);
-  std::vector<OrgNode> with_newcomer(std::vector<OrgNode> nodes, AgentId agent);
-  void reorganise(const View& view, std::vector<OrgNode> nodes, std::string reason, AgentId about, Outbox& out);
-  void reconsider(const View& view, Outbox& out);
-  bool add_spares(const View& view, Outbox& out);
-  void refill_roles(const View& view, Outbox& out);
-  void review_roles(const View& view, Outbox& out);
-  void divide_roles(const View& view, const RootOffice::Change& change, Outbox& out);
-  void ease(const View& view, Duration lag, Outbox& out);
-  bool may_change(const View& view) const { return staffing_.calm_left(view.now) == Duration::zero(); }
-  void enact(const View& view, std::vector<OrgNode> nodes, Outbox& out);
-  RecordPtr constitution(std::vector<OrgNode> nodes, const std::vector<OrgNode>& base) const;
-  void on_constitution(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment* amendment,
-                       Outbox& out);
+  void settle_at_root(const View& view, const HierarchyResult& result, Outbox& out) override;
+  void note_effort_at_root(const View& view, const HierarchyResult& effort, Outbox& out) override;
+  std::uint32_t kinds_left_to_root() const override;
+  const Team& team() const { return tasks_.team(); }
 
   // places.cpp
   void on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out);
+  void report_later_term(Epoch refused, Outbox& out) const;
   void on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out);
   void on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out);
   bool entitled(const View& view, const HierarchyCharter& charter) const;
+  void take_root_place(const View& view, std::vector<OrgNode> nodes, bool in_teams, Outbox& out) override;
   void take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                   std::vector<AgentId> peers, Outbox& out);
-  void keep_one_window();
-  void drop_waiting_tasks();
-  void take_own_tasks(const View& view, Outbox& out);
   std::set<AgentId> unchanged_since(const std::vector<std::vector<OrgNode>>& before) const;
   void send_charter(const View& view, const std::vector<OrgNode>& branch, const std::vector<OrgNode>& base,
                     Outbox& out);
   bool awaits_nobody() const;
   void on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out);
   void in_place(const View& view, Outbox& out);
-  void leave_place(const View& view, std::string reason, Outbox& out);
+  void leave_place(const View& view, std::string reason, Outbox& out) override;
+  void forget_manager() override { place_.forget_manager(); }
   bool placed() const { return place_.placed(); }
-  bool rooted() const { return leads_ && placed(); }
+  /// True if this member leads and has taken the root's place.
+  bool rooted() const { return leadership_.leads() && placed(); }
   /// The epoch of the charters that this member sends to its subordinates. Requires that it is a manager.
   Epoch charter_epoch() const { return place_.nodes()[0].appointment->epoch; }
-  void refuse(AgentId from, Epoch sent, std::string_view message, Outbox& out) const;
-
-  // work.cpp
-  void on_order(const View& view, AgentId from, const OrderPtr& order, Outbox& out);
-  void do_myself(const View& view, const OrderPtr& order, Outbox& out);
-  void give_out(const View& view, Outbox& out);
-  void on_recall(const View& view, AgentId from, const HierarchyRecall& recall, Outbox& out);
-  void on_result(const View& view, AgentId from, const ResultPtr& result, Outbox& out);
-  void on_finished(AgentId from, const HierarchyFinished& finished, Outbox& out);
-  void on_effort(const View& view, AgentId from, const ResultPtr& effort, Outbox& out);
-  void move_unfit(const View& view, Outbox& out);
-  bool believable(const View& view, AgentId from, const HierarchyResult& result, Outbox& out);
-  void report_own(const View& view, const ResultPtr& result, Outbox& out);
-  void report(const View& view, const ResultPtr& result, Outbox& out);
-  void settle(const View& view, const HierarchyResult& result, Outbox& out);
-  void send_result(AgentId to, const ResultPtr& result, Outbox& out);
-  void give_back(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
-  void on_cancel(const View& view, AgentId from, std::uint64_t job, Outbox& out);
-  void recall_job(const View& view, std::uint64_t job, Outbox& out);
-  bool close_jobs(const View& view, Outbox& out);
-  std::vector<TaskName> held() const;
-  Team new_team() const;
-
-  // moves.cpp
-  void move_waiting_tasks(const View& view, Outbox& out);
-  void state_load(Outbox& out);
-  void on_reclaim(const View& view, AgentId from, const HierarchyReclaim& request, Outbox& out);
-  bool on_returned(const View& view, AgentId from, TaskName name, Outbox& out);
-  void lend(const View& view, AgentId peer, const OrderPtr& order, Outbox& out);
-  void seek_work(Outbox& out);
-  void on_steal(const View& view, AgentId from, const HierarchySteal& steal, Outbox& out);
-  bool hear_moves(const View& view, const Message& message, Outbox& out);
-
-  // model_calls.cpp
-  HierarchyJobPtr with_call_times(const HierarchyJobPtr& job) const;
-  OrderPtr with_delegation_context(const OrderPtr& order) const;
-  void report_conversations(const View& view, Outbox& out);
-
-  // direct_data.cpp
-  void request_inputs(const HierarchyDelegate& order, Outbox& out) const;
-  bool hear_data(const View& view, const Message& message, Outbox& out);
-  void on_fetch(const View& view, AgentId from, const HierarchyFetch& fetch, Outbox& out);
 
   // failure_handling.cpp
-  void neighbours_changed(const View& view, Outbox& out);
+  void neighbours_changed(const View& view, Outbox& out) override;
   void set_beat(const View& view, Outbox& out);
   void beat(const View& view, Outbox& out);
   void on_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
@@ -151,21 +91,16 @@ class HierarchyMember final : public Protocol {
   HierarchyBeat heartbeat(const View& view, bool to_manager) const;
   void send_beats(const View& view, Duration lag, Outbox& out);
   void on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
-  void suspect(const View& view, AgentId agent, Outbox& out);
+  void suspect(const View& view, AgentId agent, Outbox& out) override;
   void lose_report(const View& view, AgentId report, LossReason reason, Outbox& out);
   void blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out);
   void resume(const View& view, std::uint64_t incident, Outbox& out);
-  void give_up(const View& view, std::uint64_t incident, Outbox& out);
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
-  void remove(const View& view, AgentId gone, AgentId manager, LossReason reason, Outbox& out);
-  void apply_removals(const View& view, Outbox& out);
-  std::vector<OrgNode> without_removed(Outbox& out);
 
   // probes.cpp
   void on_silence(const View& view, AgentId agent, Outbox& out);
-  void on_lease_timer(const View& view, Outbox& out);
-  void probe(const View& view, AgentId agent, Outbox& out);
+  void probe(const View& view, AgentId agent, Outbox& out) override;
   void on_probe(const View& view, AgentId from, const HierarchyProbe& probe, Outbox& out);
 
   // retransmission.cpp
@@ -173,84 +108,45 @@ class HierarchyMember final : public Protocol {
   Duration loan_retry() const;
   void retransmit_charters(const View& view, Outbox& out);
   void retransmit_to(const View& view, AgentId report, const HierarchyBeat& beat, Outbox& out);
-  void call_roll(const View& view, Outbox& out);
   void on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const;
 
   // trust.cpp
-  void press(const View& view, Outbox& out);
-  void take_back_loans(const View& view, Outbox& out);
-  void accuse(const View& view, AgentId accused, std::string offence, TaskName name, Outbox& out);
-  void look_for_favours(const View& view, TaskName last, Outbox& out);
+  void accuse(const View& view, const MemberAccusation& accusation, Outbox& out) override;
   void on_released(const View& view, AgentId from, const HierarchyReleased& released, Outbox& out);
   void on_idle_query(const View& view, AgentId from, const HierarchyIdleQuery& query, Outbox& out) const;
-  void on_idle(const View& view, AgentId from, const HierarchyIdle& idle, Outbox& out);
-  void query_alarm(const View& view, AgentId came, Time heard, Outbox& out) const;
-  void replace_unheard_manager(const View& view, AgentId came, Time heard, Outbox& out);
   void on_alarm_query(AgentId from, const HierarchyAlarmQuery& query, Outbox& out) const;
-  void on_false_alarm(const View& view, AgentId from, const HierarchyFalseAlarm& alarm, Outbox& out);
-
-  // leadership.cpp
-  void call_election(const View& view, Outbox& out);
-  void lead(const View& view, Epoch epoch, Outbox& out);
-  void follow(const View& view, AgentId root, Epoch epoch, Outbox& out);
-  void step_down(const View& view, std::string reason, Outbox& out);
-  void resign(Outbox& out);
-  void report_later_term(Epoch refused, Outbox& out) const;
-  void on_superseded(const View& view, AgentId from, const HierarchySuperseded& superseded, Outbox& out);
-  void keep_lease(const View& view, Outbox& out);
-  void on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
-  bool elector(AgentId agent) const { return electors_.contains(agent); }
 
   // Configuration.
   const MemberOptions options_;
   const Profile profile_;
-  const AgentRange electors_;
-  const Duration transit_;  ///< the largest one-way latency between members
-  ResultReplay replay_;
+  /// The largest one-way latency between members.
+  const Duration transit_;
   const ClockTolerance clocks_;
   const std::unique_ptr<Scheduler> scheduler_;
 
   // The member's place in the organisation.
-  Epoch known_;            ///< the highest epoch that it has obeyed or heard of from a root
-  AppointmentPtr obeyed_;  ///< from the last charter that it has obeyed; null before the first
+  Leadership leadership_;
+  /// The manager's appointment in the last charter that this member has obeyed. It is null before the first.
+  AppointmentPtr obeyed_;
   MemberPlace place_;
   ManagerContact contact_;
-  bool teams_ = false;        ///< leaders of teams exchange work
-  AgentMap<Time> chartered_;  ///< by subordinate: when its latest charter was sent
+  /// For each subordinate, when its latest charter was sent.
+  AgentMap<Time> chartered_;
 
   // Tasks.
-  Team team_;
-  Exchange exchange_;
-  const std::unique_ptr<ModelCaller> caller_;  ///< null without the option `caller`
-  Labour labour_;
-  OutgoingResults outgoing_;
-  std::vector<TaskName> brought_;  ///< the tasks that it has from an earlier manager, ascending
-  bool load_stated_ = false;       ///< its manager believes that it has hidden load (team/load.hpp)
-  Time idle_since_;                ///< when it last had work, or may have missed an order
+  TaskFlow tasks_;
 
   // Detection of failures and misbehaviour.
   Oversight oversight_;
   Supervision supervision_;
   Pulse pulse_;
-  Discipline discipline_;
   HeartbeatLog heartbeats_;
   SendQueue send_queue_;
-  AgentMap<LostTasks> lost_tasks_;  ///< by subordinate, for repeated notices of its loss
+  /// The tasks that each lost subordinate was running. Repeated notices of its loss list them again.
+  AgentMap<LostTasks> lost_tasks_;
 
-  // State that only electors use.
-  Succession succession_;
-  RootOffice office_;
-  std::vector<OrgNode> constitution_;  ///< the latest organisation that this elector knows
-  AgentId root_;                       ///< the root that it follows; kNobody while it knows none
-  Epoch root_epoch_;                   ///< the epoch of that root
-  Time root_said_;                     ///< the send time of the root's latest heartbeat that it may confirm
-
-  // State that only the root uses.
-  bool leads_ = false;
-  RootLease lease_;
-  Staffing staffing_;
-  std::set<AgentId> confirmed_idle_;  ///< the members that answered the latest idle queries
-  TaskName queried_after_;            ///< the task whose result triggered those queries
+  /// Null unless this member is an elector. A member that leads always has one.
+  std::unique_ptr<Elector> elector_;
 };
 
 }  // namespace conclave

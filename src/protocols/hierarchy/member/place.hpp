@@ -36,6 +36,8 @@ class MemberPlace {
   bool new_term() const { return new_term_; }
   /// True if the member has lost its place, or may have lost one in a restart.
   bool homeless() const { return homeless_; }
+  /// True if the organisation consists of teams whose leaders exchange tasks.
+  bool in_teams() const { return in_teams_; }
 
   /// Takes a new place, and returns the branches of the previous one.
   Branches take(AgentId manager, Epoch epoch, std::vector<OrgNode> nodes) {
@@ -53,6 +55,7 @@ class MemberPlace {
     }
     return before;
   }
+  void set_in_teams(bool in_teams) { in_teams_ = in_teams; }
   void become_ready() {
     ready_ = true;
     new_term_ = false;
@@ -74,6 +77,7 @@ class MemberPlace {
   bool ready_ = false;
   bool new_term_ = false;
   bool homeless_ = false;
+  bool in_teams_ = false;
   std::vector<OrgNode> nodes_;
   Branches branches_;
   std::vector<BranchHead> heads_;
@@ -118,11 +122,15 @@ class ManagerContact {
 
  private:
   Time heard_;
-  Time contact_;                     ///< `heard_`, or when it got its manager if that was later
-  Time managed_since_;               ///< when it got its current manager
-  std::optional<Time> interrupted_;  ///< when a long silence of its manager last ended
+  /// When the present silence began: at the last message of a manager, or at the last change of manager.
+  Time contact_;
+  /// When the member got its current manager.
+  Time managed_since_;
+  /// When a silence of the manager of more than 2.5 heartbeats last ended.
+  std::optional<Time> interrupted_;
   HierarchyFalseAlarm false_alarm_;
-  AgentId refused_ = kNobody;  ///< the last sender of an invalid charter, until the member has a manager
+  /// The last sender of an invalid charter. It is kNobody once the member has a new manager.
+  AgentId refused_ = kNobody;
 };
 
 }  // namespace conclave

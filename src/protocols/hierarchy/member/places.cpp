@@ -12,13 +12,12 @@
 
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/member/timer_names.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
 namespace {
-
-/// A window that never limits, because no job has more tasks.
-constexpr std::uint32_t kNoWindow = kTasksMax;
 
 /// True if the charter names its sender and its receiver, and lists members with their appointed managers before them.
 /// Requires a node.
@@ -71,10 +70,6 @@ std::vector<OrgNode> earlier_version(const std::vector<OrgNode>& branch, const M
 
 }  // namespace
 
-void HierarchyMember::refuse(AgentId from, Epoch sent, std::string_view message, Outbox& out) const {
-  out.emit(StaleRefused{.sender = from, .sent = sent, .known = known_, .message = std::string(message)});
-}
-
 void HierarchyMember::on_charter(const View& view, AgentId from, const HierarchyCharter& charter, Outbox& out) {
   if (charter.nodes.empty()) return;
   const auto reject = [&] {
@@ -83,19 +78,32 @@ void HierarchyMember::on_charter(const View& view, AgentId from, const Hierarchy
   if (!is_well_formed(view, from, charter)) return reject();
   // An elector may know a later term than that of its place. It may still confirm the place, because nothing changes.
   const bool repeated = placed() && charter.epoch == place_.epoch() && from == place_.manager();
-  if (charter.epoch < known_ && !repeated) {
-    refuse(from, charter.epoch, HierarchyCharter::kName, out);
+  if (charter.epoch < leadership_.known() && !repeated) {
+    out.emit(leadership_.refusal(from, charter.epoch, HierarchyCharter::kName));
     return report_later_term(charter.epoch, out);
   }
   if (!entitled(view, charter)) return reject();
-  if (leads_) resign(out);
+  if (leadership_.leads()) elector_->resign(out);
   if (repeated) {
     if (place_.ready()) place_.revoke_ready(), in_place(view, out);  // its answer was lost
     return;
   }
+  leadership_.obey(charter.epoch);
   obeyed_ = charter.manager;
-  teams_ = charter.teams;
+  place_.set_in_teams(charter.teams);
   take_place(view, from, charter.epoch, charter.nodes, charter.peers, out);
+}
+
+/// Tells a root whose charter was refused that a later term exists. A root can outlive a successor that it never knew
+/// of, and cannot place the members that obeyed the successor. A member that the successor still serves does not
+/// report, so two live roots do not depose each other in turn.
+void HierarchyMember::report_later_term(Epoch refused, Outbox& out) const {
+  const bool has_root = leadership_.root() != kNobody && leadership_.root_epoch().term == leadership_.known().term;
+  if (refused.term == leadership_.known().term || placed() || has_root) return;
+  HierarchySuperseded superseded;
+  superseded.epoch = leadership_.known();
+  superseded.proof = obeyed_;
+  out.send(leadership_.owner_of(refused), share(std::move(superseded)));
 }
 
 void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCores& envelope, Outbox& out) {
@@ -105,8 +113,8 @@ void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCo
 /// A charter that amends another version counts as lost, so the manager sends it whole after a heartbeat.
 void HierarchyMember::on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out) {
   if (!amendment.body) return;
-  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector(view.self))
-    return on_constitution(from, *copy, &amendment, out);
+  if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector_)
+    return elector_->on_amended_copy(from, *copy, amendment, out);
   std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
   if (!charter) return;
   // A repeated charter changes nothing, so any version will do.
@@ -118,36 +126,27 @@ void HierarchyMember::on_amendment(const View& view, AgentId from, const Hierarc
 /// True if the elector that owns the term has signed the sender's appointment. Requires a well-formed charter.
 bool HierarchyMember::entitled(const View& view, const HierarchyCharter& charter) const {
   const AppointmentPtr& manager = charter.manager;
-  return view.crypto.verify(*manager, succession_.owner(charter.epoch));
+  return view.crypto.verify(*manager, leadership_.owner_of(charter.epoch));
+}
+
+void HierarchyMember::take_root_place(const View& view, std::vector<OrgNode> nodes, bool in_teams, Outbox& out) {
+  place_.set_in_teams(in_teams);
+  take_place(view, kNobody, leadership_.known(), std::move(nodes), {}, out);
 }
 
 void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch, std::vector<OrgNode> nodes,
                                  std::vector<AgentId> peers, Outbox& out) {
-  known_ = epoch;
   const bool new_manager = manager != place_.manager();
   if (new_manager) contact_.on_new_manager(view.now);
-  out.cancel_timer({.name = kOrphan});
+  out.cancel_timer({.name = MemberTimer::kOrphan});
   const bool new_root = epoch.term != place_.epoch().term;
   const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;
   const MemberPlace::Branches before = place_.take(manager, epoch, std::move(nodes));
   const std::set<AgentId> kept = unchanged_since(before);
-  team_.reset(view, place_.nodes(), kept);
-  const auto has_left = [&](AgentId report) { return !team_.has(report); };
+  tasks_.on_new_place(view,
+                      {.kept = kept, .peers = std::move(peers), .new_manager = new_manager, .new_root = new_root});
+  const auto has_left = [&](AgentId report) { return !team().has(report); };
   chartered_.erase_if(has_left), lost_tasks_.erase_if(has_left);
-  // Managers above teams delegate all tasks immediately, so tasks queue at the team leaders, which can exchange them.
-  team_.set_window(teams_ && !leads_team(place_.nodes()) ? kNoWindow : options_.window);
-  // A new root reassigns every task that no member reports. Drop the queue, because a former subordinate may already be
-  // executing these tasks.
-  if (new_root) team_.give_away_all(), exchange_.forget_loans();
-  if (!peers.empty()) exchange_.set_team(place_.nodes());
-  std::sort(peers.begin(), peers.end());
-  for (const OrderPtr& order : exchange_.reset(std::move(peers))) team_.enqueue(order);
-  if (team_.empty() && manager != kNobody) keep_one_window();
-  if (!team_.empty())  // a root that began a job alone has taken all of it
-    for (const OrderPtr& order : labour_.shed(std::size_t{options_.window} * labour_.cores())) team_.enqueue(order);
-  if (new_manager && manager != kNobody) drop_waiting_tasks();
-  labour_.renew(manager, epoch);
-  labour_.take_roles(place_.nodes()[0]);
   out.emit(MemberJoined{.epoch = epoch,
                         .position = place_.nodes()[0].position,
                         .manager = manager,
@@ -155,57 +154,26 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
   for (const auto& branch : place_.branches())
     if (!kept.contains(branch[0].holder)) send_charter(view, branch, earlier_version(branch, before), out);
   neighbours_changed(view, out);
-  // A new root has no record of finished tasks, so send their results again.
-  if (place_.new_term() && manager != kNobody)
-    for (const ResultPtr& done : replay_.begin(labour_, view.now, options_.lease - 2 * options_.heartbeat))
-      send_result(manager, done, out);
-  if (!team_.empty()) give_back(view, team_.take_hopeless(), out);
+  tasks_.on_charters_sent(view, out);
   if (awaits_nobody()) return in_place(view, out);
-  if (!is_waiting) out.set_timer({.name = kJoin}, options_.join_within);
+  if (!is_waiting) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
 }
 
 bool HierarchyMember::awaits_nobody() const {
-  return team_.all_joined([&](AgentId report) { return oversight_.suspects(report); });
-}
-
-/// A manager that becomes a worker cannot do the tasks of its whole team. It drops the excess, which its own manager
-/// notices from its answer and gives to others.
-void HierarchyMember::keep_one_window() {
-  std::vector<OrderPtr> orders = team_.give_away_all();
-  orders.resize(std::min<std::size_t>(orders.size(), std::size_t{options_.window} * labour_.cores()));
-  for (const OrderPtr& order : orders) team_.enqueue(order);
-}
-
-/// The former manager gives this member's tasks to others, and the new one has no orders for them. If the member kept a
-/// long queue, two branches would work through it, or nobody could move it to idle workers.
-void HierarchyMember::drop_waiting_tasks() {
-  team_.give_away_all();
-  labour_.shed(std::size_t{options_.window} * labour_.cores());
-  brought_ = held();
-}
-
-/// Keeps the tasks that this manager or its subordinates began earlier from being assigned again. The root also
-/// executes the tasks for which no other member is qualified.
-void HierarchyMember::take_own_tasks(const View& view, Outbox& out) {
-  team_.adopt_inherited(view);
-  const std::vector<TaskName> own = labour_.held();
-  for (const TaskName name : own) team_.withdraw(name);
-  const std::size_t window = std::size_t{options_.window} * labour_.cores();
-  if (!rooted() || office_.own_kinds() == 0 || own.size() >= window) return;
-  for (const OrderPtr& order : team_.take_kinds(office_.own_kinds(), window - own.size())) do_myself(view, order, out);
+  return team().all_joined([&](AgentId report) { return oversight_.suspects(report); });
 }
 
 /// The subordinates that need no new charter: their branch is unchanged and, for team leaders, so are their peers.
 std::set<AgentId> HierarchyMember::unchanged_since(const std::vector<std::vector<OrgNode>>& before) const {
   if (place_.new_term()) return {};  // a new root has to learn which results each worker holds
-  const bool same_peers = !teams_ || leaders_of(before) == leaders_of(place_.branches());
+  const bool same_peers = !place_.in_teams() || leaders_of(before) == leaders_of(place_.branches());
   std::map<AgentId, const std::vector<OrgNode>*> old;
   for (const auto& branch : before) old[branch[0].holder] = &branch;
   std::set<AgentId> kept;
   for (const auto& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
     const auto known = old.find(report);
-    if (known == old.end() || !team_.joined(report) || !same_branch(*known->second, branch)) continue;
+    if (known == old.end() || !team().joined(report) || !same_branch(*known->second, branch)) continue;
     if (same_peers || !leads_team(branch)) kept.insert(report);
   }
   return kept;
@@ -219,8 +187,8 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
   charter.epoch = charter_epoch();
   charter.manager = place_.nodes()[0].appointment;
   charter.nodes = branch;
-  charter.teams = teams_;
-  if (teams_ && leads_team(branch)) {
+  charter.teams = place_.in_teams();
+  if (place_.in_teams() && leads_team(branch)) {
     charter.peers = leaders_of(place_.branches());
     std::erase(charter.peers, branch[0].holder);
   }
@@ -229,15 +197,11 @@ void HierarchyMember::send_charter(const View& view, const std::vector<OrgNode>&
 }
 
 void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJoined& joined, Outbox& out) {
-  if (!team_.has(from)) return;
-  if (joined.epoch < charter_epoch()) return refuse(from, joined.epoch, HierarchyJoined::kName, out);
-  // The answer may lack tasks that the subordinate has returned because their role is vacant, and overtake that return.
-  if (team_.note_joined(view, from, joined.members, joined.held)) {
-    if (place_.new_term() && !leads_) team_.give_away_all();  // as in take_place()
-    give_back(view, team_.take_hopeless(), out);
-  }
+  if (!team().has(from)) return;
+  if (joined.epoch < charter_epoch()) return out.emit(leadership_.refusal(from, joined.epoch, HierarchyJoined::kName));
+  tasks_.on_joined(view, from, joined, out);
   if (!place_.ready() && awaits_nobody()) in_place(view, out);
-  give_out(view, out);
+  tasks_.assign_tasks(view, out);
 }
 
 /// Called when all subordinates have joined or `join_within` has expired. The root starts its jobs, and any other
@@ -245,35 +209,22 @@ void HierarchyMember::on_joined(const View& view, AgentId from, const HierarchyJ
 void HierarchyMember::in_place(const View& view, Outbox& out) {
   if (place_.ready() || !placed()) return;
   place_.become_ready();
-  out.cancel_timer({.name = kJoin});
-  if (rooted()) {
-    if (team_.members() == place_.nodes().size())
-      for (const OrgNode& node : place_.nodes()) staffing_.note_placed(node.holder);
-    out.emit(StructureReady{.epoch = known_, .members = team_.members()});
-    const bool has_arrivals = staffing_.has_newcomers() || !staffing_.waiting().empty();
-    if (staffing_.has_removals() || (has_arrivals && known_.revision > 1))
-      out.set_timer({.name = kRegister}, Duration());
-    refill_roles(view, out);
-    if (!place_.ready()) return;
-    office_.begin_jobs(view, known_, place_.nodes(), team_, out);
-    close_jobs(view, out);
-    return give_out(view, out);
-  }
+  out.cancel_timer({.name = MemberTimer::kJoin});
+  if (rooted()) return elector_->on_tree_ready(view, out);
   HierarchyJoined joined;
   joined.epoch = place_.epoch();
-  joined.members = team_.members();
-  joined.held = held();
+  joined.members = team().members();
+  joined.held = tasks_.held();
   out.send(place_.manager(), share(std::move(joined)));
-  give_out(view, out);
+  tasks_.assign_tasks(view, out);
 }
 
 /// Gives up the place, and registers with the electors for a new one.
 void HierarchyMember::leave_place(const View& view, std::string reason, Outbox& out) {
-  if (!placed() || leads_) return;
+  if (!placed() || leadership_.leads()) return;
   out.emit(PlaceLeft{.epoch = place_.epoch(), .position = place_.nodes()[0].position, .reason = std::move(reason)});
   place_.leave();
-  team_.disband();
-  exchange_.reset({});
+  tasks_.on_place_left();
   neighbours_changed(view, out);
   declare(out);
 }

@@ -5,7 +5,7 @@
 //   query     an owner has not told the elected root which of its jobs are open
 //   loan      the peer has not returned a result
 //   locate    a task still lacks an input from another worker
-//   recall    heartbeats go on listing a task that is settled (failure_handling.cpp)
+//   recall    heartbeats go on listing a task that is settled (root/elector_jobs.cpp)
 //   profile   the member has lost its place, or the root lacks the profile and asks for it in a roll call
 //
 // The time that messages wait at the member's own link is added to every deadline, and a congested member sends
@@ -14,6 +14,7 @@
 #include <algorithm>
 
 #include "protocols/hierarchy/member/member.hpp"
+#include "protocols/hierarchy/root/elector.hpp"
 
 namespace conclave {
 
@@ -28,20 +29,14 @@ constexpr std::int64_t kBeatsPerRetry = 10;
 void HierarchyMember::retransmit(const View& view, Outbox& out) {
   heartbeats_.count();
   if (send_queue_.congested(view)) return;
-  if (options_.speculate && (!teams_ || leads_team(place_.nodes()))) team_.dispatch_again(view, place_.epoch(), out);
-  move_waiting_tasks(view, out);
-  if (place_.manager() != kNobody)
-    for (const ResultPtr& done : replay_.take_due(labour_, view.now, options_.heartbeat))
-      send_result(place_.manager(), done, out);
-  exchange_.repeat(view, loan_retry(), place_.epoch(), out);
+  tasks_.rebalance(view, out);
+  tasks_.retransmit_loans_and_results(view, loan_retry(), out);
   retransmit_charters(view, out);
-  if (leads_) office_.ask_owners(view, known_, out);
+  if (leadership_.leads()) elector_->ask_owners(view, out);
   if (!heartbeats_.take_period(kBeatsPerRetry)) return;
-  staffing_.repeat_review();
   if (place_.homeless()) declare(out);
-  if (options_.data == DataPath::direct)
-    for (const OrderPtr& order : labour_.queued()) request_inputs(*order, out);
-  if (leads_ && staffing_.registration_closed()) call_roll(view, out);
+  tasks_.request_missing_inputs(out);
+  if (elector_) elector_->on_retry_period(view, out);
 }
 
 Duration HierarchyMember::loan_retry() const {
@@ -50,10 +45,10 @@ Duration HierarchyMember::loan_retry() const {
 
 /// To subordinates that have been silent since their charter. The others send heartbeats, which retransmit_to answers.
 void HierarchyMember::retransmit_charters(const View& view, Outbox& out) {
-  if (team_.all_joined()) return;
+  if (team().all_joined()) return;
   for (const std::vector<OrgNode>& branch : place_.branches()) {
     const AgentId report = branch[0].holder;
-    if (team_.joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
+    if (team().joined(report) || !oversight_.watches(report) || oversight_.suspects(report)) continue;
     const Time sent = chartered_[report];
     const bool overdue = view.now - sent >= options_.answer_within + send_queue_.recent_delay();
     if (overdue && oversight_.last_heard(report) <= sent && view.unacknowledged_bytes(report) <= kBulkBytes)
@@ -65,7 +60,7 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   const Duration queued = send_queue_.recent_delay();
   const Time sent =
       clocks_.perfect() ? beat.sent : heartbeats_.clock_of(report).earliest_arrival(beat.sent, view.now) - transit_;
-  if (!team_.joined(report) && !send_queue_.congested(view)) {
+  if (!team().joined(report) && !send_queue_.congested(view)) {
     if (view.unacknowledged_bytes(report) > kBulkBytes) chartered_[report] = view.now;  // TCP is still sending it
     // On a slow network, many heartbeats cross the charter on its way.
     const bool crossed = sent + oversight_.beat() / 4 < chartered_[report] + queued + transit_;
@@ -78,27 +73,14 @@ void HierarchyMember::retransmit_to(const View& view, AgentId report, const Hier
   }
   if (beat.under != view.self) return;
   const Time arrived_if_before = sent - std::max(oversight_.beat(), transit_ * 3 / 2) - queued;
-  team_.replace_lost(view, report, beat.held, arrived_if_before, place_.epoch(), out);
-}
-
-/// A member that has never had a place cannot tell whether its profile was lost or the root has no job for it. The root
-/// can, so it asks. The same call reaches a member that was removed before it received its charter.
-void HierarchyMember::call_roll(const View& view, Outbox& out) {
-  std::vector<AgentId> missing;
-  for (const AgentId member : view.peers)
-    if (!office_.has_profile(member) && !staffing_.was_placed(member) && !discipline_.dismissed(member, view.now))
-      missing.push_back(member);
-  if (!missing.empty()) {
-    HierarchyRollCall call;
-    call.epoch = known_;
-    out.multicast(std::move(missing), share(std::move(call)));
-  }
-  if (rooted() && !staffing_.waiting().empty() && may_change(view)) found(view, out);
+  tasks_.retransmit_orders(view, report, beat.held, arrived_if_before, out);
 }
 
 void HierarchyMember::on_roll_call(AgentId from, const HierarchyRollCall& call, Outbox& out) const {
   // A member that has lost its place sends its profile periodically anyway.
-  if (from == succession_.owner(call.epoch) && !(call.epoch < known_) && !leads_ && !place_.homeless()) declare(out);
+  if (from == leadership_.owner_of(call.epoch) && !(call.epoch < leadership_.known()) && !leadership_.leads() &&
+      !place_.homeless())
+    declare(out);
 }
 
 }  // namespace conclave
