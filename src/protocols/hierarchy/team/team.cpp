@@ -57,9 +57,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     still->second.missed = std::move(old.missed);
     still->second.overdue = std::move(old.overdue);
     // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
-    const auto restart_time = [&, unchanged = kept.contains(agent)](Given& task) {
+    const auto restart_time = [&, unchanged = kept.contains(agent)](TaskAssignment& task) {
       if (unchanged) return;
-      task.at = std::max(task.at, view.now), task.before = {};
+      task.since = std::max(task.since, view.now), task.ended_work_at_start = {};
       still->second.had += task.takes;
     };
     for (auto& [name, late] : still->second.overdue) restart_time(late);
@@ -81,7 +81,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
         workforce_.set_free(given.worker, load.due = view.now + load.backlog);
       }
       restart_time(given);
-      if (!kept.contains(agent)) given.moved_before = moved_;
+      if (!kept.contains(agent)) given.ended_bytes_at_start = moved_;
       given.plan_outdated = true;
       still->second.given.emplace(name, std::move(given));
     }
@@ -135,12 +135,11 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   report.members_joined = members;
   // What it had been given and does not have never reached it, or went down with somebody: it waits again.
   for (auto given = report.given.begin(); first && given != report.given.end();) {
-    if (given->second.waits || given->second.transfer > 0 ||
-        std::binary_search(held.begin(), held.end(), given->first)) {
+    if (!given->second.is_delivered() || std::binary_search(held.begin(), held.end(), given->first)) {
       ++given;
       continue;
     }
-    const Given lost = given->second;
+    const TaskAssignment lost = given->second;
     given = take(view, report, given);
     wait_again(lost);
   }
@@ -169,7 +168,7 @@ AgentId Team::maker_of(TaskName name) const {
 void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
   const auto there = [&](std::uint32_t) { return view.now; };
   give(view, agent, order, workforce_.soonest(work_of(*order), {index(agent)}, kFarFuture, there));
-  reports_.at(agent).given.at(order->name).waits = maker_of(order->name) == agent;
+  reports_.at(agent).given.at(order->name).unsent = maker_of(order->name) == agent;
 }
 
 void Team::adopt_inherited(const View& view) {
@@ -190,7 +189,7 @@ void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
   auto given = report.given.begin();  // nearly all are among these, so walking both lists saves a search for each
   for (const TaskName name : held) {
     while (given != report.given.end() && given->first < name) ++given;
-    const bool is_given = given != report.given.end() && given->first == name && !given->second.over;
+    const bool is_given = given != report.given.end() && given->first == name && !given->second.redundant;
     if (!is_given && !held_.contains(name)) report.inherited.push_back(name);
   }
 }
@@ -252,8 +251,8 @@ std::vector<TaskName> Team::running_tasks(AgentId worker, Time given_by) const {
   const Report& report = reports_.at(worker);
   if (report.members > 1) return names;
   for (const auto& [name, given] : report.given) {
-    const bool is_there = !given.waits && given.transfer == 0 && given.at <= given_by;
-    if (is_there && !given.finished && !given.over && !waits_at_worker(report, given)) names.push_back(name);
+    const bool is_there = given.is_delivered() && given.since <= given_by;
+    if (is_there && !given.finished && !given.redundant && !waits_at_worker(report, given)) names.push_back(name);
   }
   return names;
 }
@@ -262,9 +261,9 @@ std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint
   std::vector<TaskName> names;
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return names;
-  GivenTasks& all = known->second.given;
+  TaskAssignments& all = known->second.given;
   for (auto given = all.begin(); given != all.end();) {
-    const Given lost = given->second;
+    const TaskAssignment lost = given->second;
     names.push_back(given->first);
     given = take(view, known->second, given);
     wait_again(lost);

@@ -39,6 +39,7 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -222,26 +223,6 @@ class Team {
   bool hides_load() const;
 
  private:
-  struct Given {
-    OrderPtr order;
-    Time at;                         ///< when it was there
-    Duration before{};               ///< of the work that the report has had, that was over by then
-    std::uint64_t moved_before = 0;  ///< of the data of all, likewise
-    AgentId worker = kNobody;        ///< that is expected to do it
-    Duration takes{};                ///< likewise
-    Time due;                        ///< likewise
-    std::uint64_t transfer = 0;      ///< by which it is on its way; 0 if it is there
-    bool waits = true;               ///< it has not left yet
-    bool finished = false;           ///< its result is on its way
-    bool over = false;               ///< another has done it
-    std::uint32_t slots = 1;         ///< cores of the worker that it reserves
-    Duration resent_for{};           ///< the time before `at` in which it was sent in vain
-    AgentId claimant = kNobody;      ///< this manager or a peer, if it was reclaimed for their workers
-    bool plan_outdated = false;      ///< the team has changed since it was given
-
-    /// Of its work, by the estimate. A task that is late still needs some time.
-    Duration left(Time now) const { return std::clamp(due - now, takes / 8, takes); }
-  };
   struct Shipment {
     AgentId to;
     OrderPtr order;
@@ -265,8 +246,8 @@ class Team {
     std::shared_ptr<BranchSilence> silence;  ///< see silence_of()
     Time other_work_seen{};                  ///< when it last had a task that is not given, overdue or recalled
     double speed_ratio = 1;                  ///< of its fastest worker to its slowest
-    std::map<TaskName, Given> given;
-    std::map<TaskName, Given> overdue;  ///< that it still has, although they wait for others or are done
+    TaskAssignments given;
+    TaskAssignments overdue;            ///< that it still has, although they wait for others or are done
     std::set<TaskName> recalled;        ///< that it has been told to drop, and may still list
     std::vector<TaskName> inherited;    ///< that it has by the order of somebody else
     std::vector<TaskName> borrowed;     ///< that it has, although this manager has given them to another report
@@ -285,7 +266,7 @@ class Team {
     Duration had{};                              ///< work that it has been given so far
     Duration over{};                             ///< of that, what it has no more
     std::uint32_t members_joined = 0;
-    Time newest_settled{};  ///< the latest `at` of the tasks that it has reported
+    Time newest_settled{};  ///< the latest `since` of the tasks that it has reported
 
     bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
     std::int64_t free_cores() const {
@@ -330,7 +311,6 @@ class Team {
     std::int64_t credit_ = kCreditMax;
   };
   using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;  ///< priority, turn, urgency, name
-  using GivenTasks = std::map<TaskName, Given>;
 
   static constexpr std::uint32_t kKinds = 32;
   /// Bytes that travel for a task.
@@ -379,32 +359,32 @@ class Team {
   bool any_coming(const HierarchyDelegate& order, AgentId report) const;
   void give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
   void send_waiting(const View& view, Epoch epoch, Outbox& out);
-  void hand_over(AgentId agent, Given& given, Epoch epoch, Outbox& out);
+  void hand_over(AgentId agent, TaskAssignment& given, Epoch epoch, Outbox& out);
   /// The report has it no more.
-  GivenTasks::iterator take(const View& view, Report& report, GivenTasks::iterator given);
+  TaskAssignments::iterator take(const View& view, Report& report, TaskAssignments::iterator given);
   /// It waits for another, unless somebody has done it or is at it.
-  void wait_again(const Given& given);
-  void unload(const View& view, const Given& given);
+  void wait_again(const TaskAssignment& given);
+  void unload(const View& view, const TaskAssignment& given);
   void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
-  bool waits_at_worker(const Report& report, const Given& given) const;
+  bool waits_at_worker(const Report& report, const TaskAssignment& given) const;
   bool forgive(TaskName name);
   /// Null without deadlines.
   BranchSilence* silence_of(Report& report) const;
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
-  void note_size(const Given& given);
-  void note_call_time(const Given& given, Duration elapsed);
+  void note_size(const TaskAssignment& given);
+  void note_call_time(const TaskAssignment& given, Duration elapsed);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
   AgentId maker_of(TaskName name) const;
-  static Duration work_around(const Report& report, const Given& given);
-  Duration data_around(const Report& report, const Given& given) const;
+  static Duration work_around(const Report& report, const TaskAssignment& given);
+  Duration data_around(const Report& report, const TaskAssignment& given) const;
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
   void count_given(Report& report, const HierarchyDelegate& order, bool more);
   Workforce::Choice soonest_in(const View& view, const HierarchyDelegate& order,
                                const std::vector<std::uint32_t>& branches) const;
 
-  using GivenFilter = std::function<bool(const Given&)>;
+  using AssignmentFilter = std::function<bool(const TaskAssignment&)>;
   /// Where the tasks of one class could start at once.
   struct Opening {
     AgentId worker = kNobody;  ///< the best one
@@ -414,11 +394,11 @@ class Team {
   static std::int64_t free_cores(const Report& report, const HierarchyDelegate& order);
   static bool has_idle_worker(const Report& report);
   static bool has_excess(const Report& report);
-  bool ends_no_later(const View& view, const Given& given, Time done) const;
+  bool ends_no_later(const View& view, const TaskAssignment& given, Time done) const;
   Opening opening_for(const View& view, const HierarchyDelegate& order, std::uint32_t idle_beats) const;
-  std::uint32_t reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
-                        Outbox& out);
-  std::vector<Given*> tasks_in(Report& report);
+  std::uint32_t reclaim(AgentId claimant, const AssignmentFilter& wanted, const AssignmentFilter& take_place,
+                        Epoch epoch, Outbox& out);
+  std::vector<TaskAssignment*> tasks_in(Report& report);
   Workforce::Choice or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const;
   void drop_outdated_plans();
   void drop_plans_of_open_jobs();

@@ -190,20 +190,20 @@ Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order
 
 /// True if ending at `done` is about as good as leaving the task where it is. There it needs at least its whole
 /// execution time and, if it is late, as long again as it is late.
-bool Team::ends_no_later(const View& view, const Given& given, Time done) const {
+bool Team::ends_no_later(const View& view, const TaskAssignment& given, Time done) const {
   const Duration left = std::max(std::chrono::abs(given.due - view.now), rules_.latency + given.takes);
   return done - view.now <= left + given.takes / kTolerance;
 }
 
 /// The tasks assigned to this subordinate, and those that it has borrowed from another, ordered by name.
-std::vector<Team::Given*> Team::tasks_in(Report& report) {
-  std::vector<Given*> tasks;
+std::vector<TaskAssignment*> Team::tasks_in(Report& report) {
+  std::vector<TaskAssignment*> tasks;
   for (auto& [name, given] : report.given) tasks.push_back(&given);
   for (const TaskName name : report.borrowed) {
     const auto lender = std::ranges::find_if(reports_, [&](auto& each) { return each.second.given.contains(name); });
     if (lender != reports_.end() && !report.given.contains(name)) tasks.push_back(&lender->second.given.at(name));
   }
-  std::ranges::sort(tasks, {}, [](const Given* given) { return given->order->name; });
+  std::ranges::sort(tasks, {}, [](const TaskAssignment* given) { return given->order->name; });
   return tasks;
 }
 
@@ -212,19 +212,19 @@ std::vector<Team::Given*> Team::tasks_in(Report& report) {
 ///
 /// This manager has no orders for the tasks that a branch has brought from an earlier organisation, so it cannot move
 /// them. It asks for all that wait, and they go up to a manager that can.
-std::uint32_t Team::reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
-                            Outbox& out) {
+std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, const AssignmentFilter& take_place,
+                            Epoch epoch, Outbox& out) {
   std::uint32_t total = 0;
   for (auto& [agent, report] : reports_) {
     if (!report.joined || !has_excess(report)) continue;
     if (const auto most = static_cast<std::uint32_t>(report.inherited.size()); most > 0 && report.hides_load())
       out.send(agent, share(HierarchyReclaim{.epoch = epoch, .names = report.inherited, .most = most}));
-    std::map<PlacementClass, std::pair<HierarchyReclaim, std::vector<Given*>>> requests;
-    for (Given* task : tasks_in(report)) {
-      const Given& given = *task;
+    std::map<PlacementClass, std::pair<HierarchyReclaim, std::vector<TaskAssignment*>>> requests;
+    for (TaskAssignment* task : tasks_in(report)) {
+      const TaskAssignment& given = *task;
       const HierarchyDelegate& order = *given.order;
       const TaskDetails& details = details_of(order.task);
-      const bool there = !given.waits && given.transfer == 0 && !given.finished && !given.over;
+      const bool there = given.is_delivered() && !given.finished && !given.redundant;
       const bool bound = order.kind == OrderKind::by_manager || details.previous != kNoTask;
       const std::int64_t waiting = -free_cores(report, order);
       if (!there || bound || waiting <= 0 || !wanted(given)) continue;
@@ -236,7 +236,7 @@ std::uint32_t Team::reclaim(AgentId claimant, const GivenFilter& wanted, const G
     for (auto& [what, entry] : requests) {
       auto& [request, tasks] = entry;
       if (request.most == 0) continue;
-      for (Given* task : tasks) task->claimant = claimant;
+      for (TaskAssignment* task : tasks) task->claimant = claimant;
       total += request.most;
       request.epoch = epoch;
       out.send(agent, share(std::move(request)));
@@ -280,16 +280,16 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
     if (first) entry->second = opening_for(view, order, kIdleBeatsUntilReclaim);
     return entry->second;
   };
-  const auto gains = [&](const Given& given) {
+  const auto gains = [&](const TaskAssignment& given) {
     const HierarchyDelegate& order = *given.order;
     const bool stays = is_pinned(order) || (given.due >= view.now && follows_plan(order));
-    if (given.at > last_beat || (stays && !given.plan_outdated)) return false;
+    if (given.since > last_beat || (stays && !given.plan_outdated)) return false;
     const AgentId worker = opening_of(order).worker;
     if (worker == kNobody) return false;
     const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));
     return ends_no_later(view, given, arrival + workforce_.time_on(worker, work_of(order)));
   };
-  const auto take_place = [&](const Given& given) {
+  const auto take_place = [&](const TaskAssignment& given) {
     return (opening_of(*given.order).cores -= details_of(given.order->task).cores) >= 0;
   };
   reclaimed_ = reclaim(view.self, gains, take_place, epoch, out) > 0;
@@ -297,23 +297,25 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
 
 std::uint32_t Team::forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out) {
   if (most == 0) return 0;
-  const auto named = [&](const Given& given) { return std::ranges::binary_search(request.names, given.order->name); };
+  const auto named = [&](const TaskAssignment& given) {
+    return std::ranges::binary_search(request.names, given.order->name);
+  };
   std::uint32_t asked = 0;
   return reclaim(
-      kNobody, named, [&](const Given&) { return asked++ < most; }, request.epoch, out);
+      kNobody, named, [&](const TaskAssignment&) { return asked++ < most; }, request.epoch, out);
 }
 
 std::uint32_t Team::reclaim_for(const View& view, AgentId peer, const HierarchySteal& steal, const OrderFilter& wanted,
                                 std::uint32_t most, Outbox& out) {
   if (most == 0) return 0;
-  const auto gains = [&](const Given& given) {
+  const auto gains = [&](const TaskAssignment& given) {
     const HierarchyDelegate& order = *given.order;
     const Duration takes = details_of(order.task).calls ? given.takes : work_time(order.task.flops, steal.idle_speed);
     return wanted(order) && ends_no_later(view, given, arrival_time(view, missing_bytes(order, kNobody)) + takes);
   };
   std::uint32_t asked = 0;
   return reclaim(
-      peer, gains, [&](const Given&) { return asked++ < most; }, steal.epoch, out);
+      peer, gains, [&](const TaskAssignment&) { return asked++ < most; }, steal.epoch, out);
 }
 
 bool Team::has_returned(AgentId from, TaskName name) const {
@@ -326,8 +328,8 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
   if (report == reports_.end()) return {};
   const auto entry = report->second.given.find(name);
   if (entry == report->second.given.end()) return {.handled = held_.contains(name)};  // it has moved already
-  const Given given = entry->second;
-  if (given.claimant == kNobody || given.over || doubled_.contains(name)) return {};
+  const TaskAssignment given = entry->second;
+  if (given.claimant == kNobody || given.redundant || doubled_.contains(name)) return {};
   take(view, report->second, entry);
   report->second.returned.insert(name);
   const OrderPtr order = without_plan(given.order);

@@ -40,7 +40,7 @@ bool has_bounded_work(const JobTask& task) {
 
 }  // namespace
 
-void Team::note_size(const Given& given) {
+void Team::note_size(const TaskAssignment& given) {
   const JobTask& task = given.order->task;
   const auto actual = static_cast<double>(task.actual_flops), estimate = static_cast<double>(task.flops);
   if (estimate == 0 || details_of(task).calls) return;
@@ -50,7 +50,7 @@ void Team::note_size(const Given& given) {
 }
 
 /// If calls take longer than expected, as under a rate limit, tasks become overdue later.
-void Team::note_call_time(const Given& given, Duration elapsed) {
+void Team::note_call_time(const TaskAssignment& given, Duration elapsed) {
   const JobTask& task = given.order->task;
   const std::optional<TaskCalls>& calls = details_of(task).calls;
   if (!calls || calls->expected <= Duration()) return;
@@ -60,17 +60,17 @@ void Team::note_call_time(const Given& given, Duration elapsed) {
 
 /// The estimated work per qualified worker that the subordinate has had since it got this task, and at least the task's
 /// own time.
-Duration Team::work_around(const Report& report, const Given& given) {
+Duration Team::work_around(const Report& report, const TaskAssignment& given) {
   const bool by_role = given.order->kind == OrderKind::by_role && given.order->task.kind != kNoSkill;
   const std::uint32_t able = by_role ? count_at(report.by_kind, given.order->task.kind) : report.workers;
-  return std::max(given.takes, (report.had - given.before) / std::max<std::int64_t>(1, able));
+  return std::max(given.takes, (report.had - given.ended_work_at_start) / std::max<std::int64_t>(1, able));
 }
 
 /// The transfer time to allow for this task. It covers the data of all concurrent tasks, which share the links, and is
 /// tripled for a team, in which data cross several links.
-Duration Team::data_around(const Report& report, const Given& given) const {
+Duration Team::data_around(const Report& report, const TaskAssignment& given) const {
   const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
-  return stretched(transfer_time(to_move_ - given.moved_before, slowest), report.members == 1 ? 1 : 3);
+  return stretched(transfer_time(to_move_ - given.ended_bytes_at_start, slowest), report.members == 1 ? 1 : 3);
 }
 
 bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
@@ -80,9 +80,9 @@ bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
   Time latest{};
   for (const auto& [name, given] : report.given) {
     const std::uint64_t input = missing_bytes(*given.order, kNobody, true);
-    if (input <= kBulkBytes || given.at > report.newest_settled) continue;
+    if (input <= kBulkBytes || given.since > report.newest_settled) continue;
     bytes += input;
-    latest = std::max(latest, given.at);
+    latest = std::max(latest, given.since);
   }
   const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
   return now - latest < stretched(transfer_time(bytes, slowest), kTimesExpected);
@@ -104,20 +104,20 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   Report& report = known->second;
   const double factor = kTimesExpected * overrun_.mean();
   for (auto given = report.given.begin(); given != report.given.end();) {
-    const Given& late = given->second;
+    const TaskAssignment& late = given->second;
     Duration allowed = std::max(most, stretched(work_around(report, late), factor));
     for (std::size_t copies = overdue_copies(*late.order); copies > 0; copies--)
       allowed = stretched(allowed, kBackoffPerCopy);
     allowed += data_around(report, late);
-    if (late.waits || late.transfer > 0 || view.now - late.at + late.resent_for <= allowed) {
+    if (!late.is_delivered() || view.now - late.since + late.resent_for <= allowed) {
       ++given;
       continue;
     }
     names.push_back(given->first);
     report.missed.insert(given->first);
     report.overdue.emplace(given->first, late);
-    if (!late.over) unsized_.insert(given->first);
-    const Given taken = late;
+    if (!late.redundant) unsized_.insert(given->first);
+    const TaskAssignment taken = late;
     given = take(view, report, given);
     wait_again(taken);
   }
@@ -130,9 +130,9 @@ Time Team::sizes_known_until(const View& view) const {
   Time until = view.now;
   for (const auto& [agent, report] : reports_) {
     for (const auto& [name, given] : report.given)
-      if (!given.over && !has_bounded_work(given.order->task)) until = std::min(until, given.at);
+      if (!given.redundant && !has_bounded_work(given.order->task)) until = std::min(until, given.since);
     for (const auto& [name, given] : report.overdue)
-      if (unsized_.contains(name) && !has_bounded_work(given.order->task)) until = std::min(until, given.at);
+      if (unsized_.contains(name) && !has_bounded_work(given.order->task)) until = std::min(until, given.since);
   }
   return until;
 }
@@ -151,7 +151,7 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   for (const auto& [name, late] : report.overdue) {
     const Duration work = std::max(stretched(work_around(report, late), overrun_.most), longest);
     const Duration allowed = std::max(most, stretched(work, kTimesExpected * levels)) + data_around(report, late);
-    const Time excused_until = std::max({late.at, report.other_work_seen, calls_seen_.value_or(Time())});
+    const Time excused_until = std::max({late.since, report.other_work_seen, calls_seen_.value_or(Time())});
     if (until - excused_until > allowed && !details_of(late.order->task).calls) recall.names.push_back(name);
   }
   std::vector<TaskName> names = recall.names;
@@ -175,9 +175,9 @@ std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Dur
   Report& report = known->second;
   BranchSilence& silence = *silence_of(report);
   bool busy = false;
-  for (const GivenTasks* tasks : {&report.given, &report.overdue})
+  for (const TaskAssignments* tasks : {&report.given, &report.overdue})
     for (const auto& [name, given] : *tasks) {
-      if (!report.joined || given.waits || given.transfer > 0) continue;
+      if (!report.joined || !given.is_delivered()) continue;
       silence.note_busy(view.now, name, data_around(report, given));
       busy = true;
     }

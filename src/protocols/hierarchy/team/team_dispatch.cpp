@@ -304,11 +304,12 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
 }
 
 /// True if the tasks that the worker was given earlier leave too few cores for this one.
-bool Team::waits_at_worker(const Report& report, const Given& given) const {
+bool Team::waits_at_worker(const Report& report, const TaskAssignment& given) const {
   std::uint32_t slots = 0;
   for (const auto& [name, other] : report.given) {
-    const bool is_ahead = other.worker == given.worker && std::tie(other.at, other.due) < std::tie(given.at, given.due);
-    if (is_ahead && !other.over && !other.finished) slots += other.slots;
+    const bool is_ahead =
+        other.worker == given.worker && std::tie(other.since, other.due) < std::tie(given.since, given.due);
+    if (is_ahead && !other.redundant && !other.finished) slots += other.slots;
   }
   return slots > 0 && slots + given.slots > workforce_.cores(given.worker);
 }
@@ -317,15 +318,15 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   // Waiting tasks have the first claim on idle workers. But pinned tasks cannot move there, so they would wait forever
   // behind a worker that hangs.
   const bool has_backlog = !queue_.empty() || given_ >= workers_;
-  const auto hangs = [&](const Given& given) {
-    return (view.now - given.due - std::chrono::seconds(1)) / 3 > longest_ && !given.waits && given.transfer == 0 &&
+  const auto hangs = [&](const TaskAssignment& given) {
+    return (view.now - given.due - std::chrono::seconds(1)) / 3 > longest_ && given.is_delivered() &&
            is_pinned(*given.order);
   };
   std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // expected remaining time, task and holder
   for (const auto& [agent, report] : reports_)
     for (const auto& [name, given] : report.given) {
       if (has_backlog && !hangs(given)) continue;
-      if (given.over || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
+      if (given.redundant || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
         continue;
       if (overdue_copies(*given.order) > 0) continue;
       if (given.due >= view.now && follows_plan(*given.order)) continue;  // on schedule
@@ -337,7 +338,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   if (has_backlog && late.empty()) return;
   std::sort(late.rbegin(), late.rend());
   for (const auto& [left, name, holder] : late) {
-    const Given& given = reports_.at(holder).given.at(name);
+    const TaskAssignment& given = reports_.at(holder).given.at(name);
     const OrderPtr order = given.order;
     const Workforce::Choice choice = soonest(view, *order, holder, false);
     if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
@@ -354,14 +355,14 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
 
 void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice) {
   Report& report = reports_.at(agent);
-  report.given.emplace(order->name, Given{.order = order,
-                                          .at = view.now,
-                                          .before = report.over,
-                                          .moved_before = moved_,
-                                          .worker = choice.worker,
-                                          .takes = choice.takes,
-                                          .due = choice.done,
-                                          .slots = choice.slots});
+  report.given.emplace(order->name, TaskAssignment{.order = order,
+                                                   .since = view.now,
+                                                   .ended_work_at_start = report.over,
+                                                   .ended_bytes_at_start = moved_,
+                                                   .worker = choice.worker,
+                                                   .takes = choice.takes,
+                                                   .due = choice.done,
+                                                   .slots = choice.slots});
   count_given(report, *order, true);
   report.had += choice.takes;
   if (details_of(order->task).calls) calls_seen_ = view.now;

@@ -50,7 +50,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
     }
     return true;
   }
-  const bool over = given->second.over;
+  const bool over = given->second.redundant;
   if (result.completed) {
     note_size(given->second);
     note_call_time(given->second, result.elapsed);
@@ -58,12 +58,12 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   }
   const auto last = finished_.find(result.worker);
   // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
-  if (!calls_seen_ && last != finished_.end() && given->second.at < last->second &&
+  if (!calls_seen_ && last != finished_.end() && given->second.since < last->second &&
       workforce_.cores(result.worker) == 1 && missing_bytes(*given->second.order, kNobody) <= kBulkBytes &&
       !details_of(given->second.order->task).restricted())
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
-  report.newest_settled = std::max(report.newest_settled, given->second.at);
+  report.newest_settled = std::max(report.newest_settled, given->second.since);
   take(view, report, given);
   if (over) return false;
   const bool another = doubled_.erase(result.name) > 0;
@@ -78,15 +78,15 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
   for (auto& [other, theirs] : reports_) {
     const auto same = theirs.given.find(name);
     if (same == theirs.given.end()) continue;
-    const Given& late = same->second;
+    const TaskAssignment& late = same->second;
     note_size(late);
-    const bool works = theirs.members == 1 && !late.waits && late.transfer == 0 && !late.finished;
+    const bool works = theirs.members == 1 && late.is_delivered() && !late.finished;
     // This copy has not finished, so its time so far can only show that the worker is slower than estimated.
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
     const bool overtaken = priority_of(*late.order) < highest_priority_;
     if (works && late.due < view.now && !underestimated && !overtaken)
       learn(other, *late.order, late.takes + (view.now - late.due));
-    same->second.over = true;
+    same->second.redundant = true;
     if (!rules_.recalls) continue;
     take(view, theirs, same);
     HierarchyRecall recall;
@@ -102,7 +102,7 @@ void Team::recall(const View& view, TaskName name, Outbox& out, Epoch epoch) {
     const auto given = report.given.find(name);
     const bool inherited = std::erase(report.inherited, name) > 0;
     // A redundant copy stays assigned, so that its deadline still applies.
-    if (given == report.given.end() ? !inherited : given->second.over) continue;
+    if (given == report.given.end() ? !inherited : given->second.redundant) continue;
     HierarchyRecall recall;
     recall.epoch = given == report.given.end() ? epoch : given->second.order->epoch;
     recall.names = {name};
@@ -118,7 +118,7 @@ void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& 
   for (auto& [agent, report] : reports_) {
     HierarchyRecall recall;
     recall.epoch = epoch;
-    for (const GivenTasks* tasks : {&report.given, &report.overdue})
+    for (const TaskAssignments* tasks : {&report.given, &report.overdue})
       for (auto each = tasks->lower_bound({job, 0}); each != tasks->end() && each->first.job == job; ++each)
         recall.names.push_back(each->first);
     if (recall.names.empty()) continue;
@@ -147,7 +147,7 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
   if (!recall.names.empty()) out.send(agent, share(std::move(recall)));
 }
 
-Team::GivenTasks::iterator Team::take(const View& view, Report& report, GivenTasks::iterator given) {
+TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssignments::iterator given) {
   CONCLAVE_ASSERT(given_ >= report.given.size());  // the total counts the tasks of every subordinate
   count_given(report, *given->second.order, false);
   report.over += given->second.takes;
@@ -158,11 +158,11 @@ Team::GivenTasks::iterator Team::take(const View& view, Report& report, GivenTas
   return report.given.erase(given);
 }
 
-void Team::wait_again(const Given& given) {
-  if (!given.over && doubled_.erase(given.order->name) == 0) wait(given.order);
+void Team::wait_again(const TaskAssignment& given) {
+  if (!given.redundant && doubled_.erase(given.order->name) == 0) wait(given.order);
 }
 
-void Team::unload(const View& view, const Given& given) {
+void Team::unload(const View& view, const TaskAssignment& given) {
   const auto known = loads_.find(given.worker);
   if (known == loads_.end() || known->second.tasks == 0) return;
   Load& load = known->second;

@@ -48,21 +48,20 @@ void Team::send_waiting(const View& view, Epoch epoch, Outbox& out) {
     const auto report = reports_.find(to);
     if (report == reports_.end()) return Status::gone;
     const auto given = report->second.given.find(name);
-    if (given == report->second.given.end() || !given->second.waits) return Status::gone;
+    if (given == report->second.given.end() || !given->second.unsent) return Status::gone;
     const HierarchyDelegate& order = *given->second.order;
     if (any_coming(order, to)) return Status::waits_for_input;
     const auto before = report->second.given.find(order.follows());
-    if (before != report->second.given.end() && (before->second.waits || before->second.transfer > 0))
-      return Status::waits_for_input;
+    if (before != report->second.given.end() && !before->second.is_delivered()) return Status::waits_for_input;
     if (!link_free() && missing_bytes(order, to, true) > kBulkBytes) return Status::waits_for_link;
-    given->second.at = view.now;
+    given->second.since = view.now;
     hand_over(to, given->second, epoch, out);
     return Status::gone;
   });
 }
 
 /// Sends the order with the data that the report has not got.
-void Team::hand_over(AgentId agent, Given& given, Epoch epoch, Outbox& out) {
+void Team::hand_over(AgentId agent, TaskAssignment& given, Epoch epoch, Outbox& out) {
   const std::uint64_t bytes = missing_bytes(*given.order, agent, true);
   std::vector<Filler> input = payload(bytes);
   if (given.order->epoch != epoch || given.order->input != input) {
@@ -71,7 +70,7 @@ void Team::hand_over(AgentId agent, Given& given, Epoch epoch, Outbox& out) {
     copy.input = std::move(input);
     given.order = share(std::move(copy));
   }
-  given.waits = given.finished = false;
+  given.unsent = given.finished = false;
   leaving_.invalidate(agent, given.order->name);
   const bool bulk = send_data(agent, given.order, bytes, {.name = transfer_, .id = transfers_ + 1}, out);
   for (const std::uint32_t before : given.order->task.after) {
@@ -104,7 +103,7 @@ void Team::arrived(const View& view, const WorkFinished& transfer, Epoch epoch, 
   if (const auto report = reports_.find(shipment.to); report != reports_.end()) {
     const auto given = report->second.given.find(name);
     if (given != report->second.given.end() && given->second.transfer == transfer.key.id)
-      given->second.transfer = 0, given->second.at = view.now;
+      given->second.transfer = 0, given->second.since = view.now;
   }
   send_waiting(view, epoch, out);
 }
@@ -116,7 +115,7 @@ void Team::restart(const View& view) {
   for (auto& [name, result] : results_) result.coming.clear();
   for (auto& [agent, report] : reports_) {
     report.other_work_seen = view.now;
-    for (auto& [name, given] : report.given) given.transfer = 0, given.at = view.now;  // time for all begins anew
+    for (auto& [name, given] : report.given) given.transfer = 0, given.since = view.now;  // time for all begins anew
   }
 }
 
@@ -127,10 +126,10 @@ void Team::replace_lost(const View& view, AgentId agent, const std::vector<TaskN
   auto listed = held.begin();
   for (auto& [name, given] : known->second.given) {
     while (listed != held.end() && *listed < name) ++listed;
-    if ((listed != held.end() && *listed == name) || given.transfer > 0 || given.waits || given.at >= before) continue;
-    given.resent_for += view.now - given.at;  // the deadline runs on, because the subordinate may drop its results
+    if ((listed != held.end() && *listed == name) || !given.is_delivered() || given.since >= before) continue;
+    given.resent_for += view.now - given.since;  // the deadline runs on, because the subordinate may drop its results
     if (checks_silence_) silence_of(known->second)->note_retransmission(view.now);
-    given.at = view.now;
+    given.since = view.now;
     hand_over(agent, given, epoch, out);
   }
 }
