@@ -86,7 +86,8 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       still->second.given.emplace(name, std::move(given));
     }
   }
-  if (workers_ > workers_before) drop_plans_of_open_jobs();
+  // A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
+  if (workers_ > workers_before) queue_.drop_plans_of_jobs(held_);
 }
 
 void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {
@@ -145,14 +146,8 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   }
   const bool lost_some = queue_.size() > waiting_before;
   // What it has that waits here need not be given to anybody else.
-  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    if (!std::binary_search(held.begin(), held.end(), waiting->second->name)) {
-      ++waiting;
-      continue;
-    }
-    adopt(view, agent, waiting->second);
-    waiting = queue_.erase(waiting);
-  }
+  const auto is_held = [&](const HierarchyDelegate& order) { return std::ranges::binary_search(held, order.name); };
+  for (const OrderPtr& order : queue_.take_first(is_held)) adopt(view, agent, order);
   note_held(agent, held);
   std::erase_if(brought_, [&](const auto& each) { return each.second == agent; });
   for (const TaskName name : report.inherited) brought_[name] = agent;
@@ -177,7 +172,7 @@ void Team::adopt_inherited(const View& view) {
     // The result may have been lost with the only worker of that branch that can run the task.
     const bool repeats = maker_of(order->name) == agent && reports_.at(agent).members > 1;
     if (repeats && soonest_in(view, *order, {index(agent)}).worker == kNobody) continue;
-    if (queue_.erase(rank_of(*order)) > 0) adopt(view, agent, order);
+    if (queue_.remove(*order)) adopt(view, agent, order);
   }
 }
 
@@ -230,7 +225,7 @@ std::uint32_t Team::members() const {
 
 void Team::enqueue(const OrderPtr& order) {
   if (!held_.insert(order->name).second) return;
-  wait(order);
+  queue_.add(order);
   if (const AgentId maker = maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
   const auto holder = brought_.extract(order->name);
   if (holder && joined(holder.mapped()) && std::ranges::count(reports_.at(holder.mapped()).inherited, order->name) > 0)
@@ -267,13 +262,13 @@ std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint
     names.push_back(given->first);
     given = take(view, known->second, given);
     wait_again(lost);
-    pausing_[names.back()] = incident;
+    queue_.pause(names.back(), incident);
   }
   return names;
 }
 
 void Team::end_pause(std::uint64_t incident) {
-  std::erase_if(pausing_, [&](const auto& each) { return each.second == incident; });
+  queue_.end_pause(incident);
 }
 
 void Team::exclude(AgentId agent) {
@@ -290,54 +285,31 @@ std::vector<OrderPtr> Team::take_hopeless() {
   std::vector<std::uint32_t> holders(kKinds);
   for (const auto& [agent, report] : reports_)
     for (std::uint32_t kind = 0; kind < kKinds; kind++) holders[kind] += count_at(report.by_kind, kind);
-  std::vector<OrderPtr> orders;
-  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    const HierarchyDelegate& order = *waiting->second;
+  return give_up(queue_.take_first([&](const HierarchyDelegate& order) {
     const std::uint32_t kind = order.task.kind;
     const bool has_role =
         order.kind != OrderKind::by_role || (kind == kNoSkill ? workers_ > 0 : kind < kKinds && holders[kind] > 0);
-    if (details_of(order.task).constrained() ? has_worker_for(order) : has_role) {
-      ++waiting;
-      continue;
-    }
-    orders.push_back(waiting->second);
-    held_.erase(order.name);
-    waiting = queue_.erase(waiting);
-  }
-  return orders;
+    return details_of(order.task).constrained() ? !has_worker_for(order) : !has_role;
+  }));
 }
 
 std::vector<OrderPtr> Team::take_kinds(std::uint32_t kinds, std::size_t most) {
-  std::vector<OrderPtr> orders;
-  for (auto waiting = queue_.begin(); waiting != queue_.end() && orders.size() < most;) {
-    const std::uint32_t kind = waiting->second->task.kind;
-    if (kind >= kKinds || !(kinds >> kind & 1)) {
-      ++waiting;
-      continue;
-    }
-    orders.push_back(waiting->second);
-    held_.erase(waiting->second->name);
-    waiting = queue_.erase(waiting);
-  }
-  return orders;
+  const auto is_wanted = [&](const HierarchyDelegate& order) {
+    return order.task.kind < kKinds && (kinds >> order.task.kind & 1) != 0;
+  };
+  return give_up(queue_.take_first(is_wanted, most));
 }
 
 void Team::withdraw(TaskName name) {
-  const auto waits = [&](const auto& each) { return each.second->name == name; };
-  if (!held_.contains(name)) return;
-  const auto waiting = std::find_if(queue_.begin(), queue_.end(), waits);
-  if (waiting == queue_.end()) return;
-  queue_.erase(waiting);
-  held_.erase(name);
+  if (held_.contains(name) && queue_.remove(name)) held_.erase(name);
 }
 
 std::vector<OrderPtr> Team::give_away_all() {
-  std::vector<OrderPtr> orders;
-  pausing_.clear();
-  for (const auto& [rank, order] : std::exchange(queue_, {})) {
-    orders.push_back(order);
-    held_.erase(order->name);
-  }
+  return give_up(queue_.take_all());
+}
+
+std::vector<OrderPtr> Team::give_up(std::vector<OrderPtr> orders) {
+  for (const OrderPtr& order : orders) held_.erase(order->name);
   return orders;
 }
 
@@ -355,23 +327,21 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
 
 std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go,
                                            const std::function<double(std::uint32_t)>& share_of_kind) {
-  std::vector<Rank> theirs;
+  std::vector<TaskQueue::Position> theirs;
   std::map<std::uint32_t, double> quota;  // by kind
-  for (const auto& [rank, order] : queue_) {
+  for (auto waiting = queue_.begin(); waiting != queue_.end(); ++waiting) {
+    const OrderPtr& order = waiting->second;
     const std::uint32_t kind = order->task.kind;
     if (!can_lend(*order, skills) || is_pinned(*order) || !may_go(order->name)) continue;
-    theirs.push_back(rank);
+    theirs.push_back(waiting);
     quota[kind] += share_of_kind(kind);
   }
   std::vector<OrderPtr> orders;
   for (const std::size_t half = theirs.size() / 2; orders.size() < half && !theirs.empty(); theirs.pop_back()) {
-    const auto waiting = queue_.find(theirs.back());
-    if (quota[waiting->second->task.kind]-- < 0.5) continue;
-    orders.push_back(waiting->second);
-    held_.erase(waiting->second->name);
-    queue_.erase(waiting);
+    if (quota[theirs.back()->second->task.kind]-- < 0.5) continue;
+    orders.push_back(queue_.take(theirs.back()));
   }
-  return orders;
+  return give_up(std::move(orders));
 }
 
 void Team::forget(const View& view, std::uint64_t job) {
@@ -379,7 +349,7 @@ void Team::forget(const View& view, std::uint64_t job) {
   doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
   unsized_.erase(unsized_.lower_bound({job, 0}), unsized_.lower_bound({job + 1, 0}));
   results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
-  std::erase_if(queue_, [&](const auto& each) { return each.second->name.job == job; });
+  queue_.remove_job(job);
   for (auto& [agent, report] : reports_)
     for (auto given = report.given.lower_bound({job, 0}); given != report.given.end() && given->first.job == job;)
       given = take(view, report, given);

@@ -16,7 +16,13 @@
 // Data stay where they have been: who has made or been sent a result is not sent it again. Large data leave one after
 // the other, as far as one report's link fills this manager's: if they shared it, all would be late.
 //
-//   team.cpp             who is in the team, and the queue of waiting tasks
+// Team keeps the subordinates and their assignments, and chooses workers. Its parts in detail/ own the rest:
+//
+//   TaskQueue            the waiting tasks and their order
+//
+// Its methods are in these files:
+//
+//   team.cpp             who is in the team, and which tasks enter and leave the queue
 //   team_dispatch.cpp    who gets which task
 //   team_roles.cpp       workers that may switch roles
 //   team_transfers.cpp   when orders and their data leave
@@ -40,6 +46,7 @@
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
+#include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -310,7 +317,6 @@ class Team {
     static constexpr std::int64_t kCreditMax = 20'000, kCreditPerPass = 4;
     std::int64_t credit_ = kCreditMax;
   };
-  using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;  ///< priority, turn, urgency, name
 
   static constexpr std::uint32_t kKinds = 32;
   /// Bytes that travel for a task.
@@ -325,14 +331,8 @@ class Team {
   }
 
   static std::uint32_t priority_of(const HierarchyDelegate& order) { return details_of(order.task).priority; }
-  static Rank rank_of(const HierarchyDelegate& order) {
-    return {~priority_of(order), order.turn(), ~order.urgency, order.name};
-  }
-  /// Tasks of one class can go to the same workers: order kind, task kind, cores, memory, job of a table, author.
-  using PlacementClass =
-      std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId>;
-  static PlacementClass placement_class(const HierarchyDelegate& order);
-  void wait(const OrderPtr& order);
+  /// Returns these orders, which have left the queue, and ends this manager's charge of them.
+  std::vector<OrderPtr> give_up(std::vector<OrderPtr> orders);
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
@@ -340,10 +340,8 @@ class Team {
   bool anybody_accepts(const HierarchyDelegate& order) const;
   bool plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
                      std::size_t bookings);
-  using QueueEntry = std::map<Rank, OrderPtr>::iterator;
-  QueueEntry skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped);
   Workforce::Choice or_holder(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
-  bool give_in_role(const View& view, QueueEntry next, AgentId worker);
+  bool give_in_role(const View& view, TaskQueue::Position next, AgentId worker);
   void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
@@ -400,8 +398,6 @@ class Team {
                         Epoch epoch, Outbox& out);
   std::vector<TaskAssignment*> tasks_in(Report& report);
   Workforce::Choice or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const;
-  void drop_outdated_plans();
-  void drop_plans_of_open_jobs();
 
   Rules rules_;
   std::uint32_t transfer_;
@@ -415,11 +411,8 @@ class Team {
   AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
-  std::map<Rank, OrderPtr> queue_;
-  /// Of all tasks in the queue, and perhaps of some that have left it. No task of a class is before the given rank.
-  std::map<PlacementClass, Rank> classes_;
+  TaskQueue queue_;
   PlanningBudget budget_;
-  std::map<TaskName, std::uint64_t> pausing_;  ///< by incident: what nobody gets before that is over
   std::set<TaskName> held_;                    ///< waiting or given out, and not done
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have
   std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
@@ -437,7 +430,6 @@ class Team {
   std::uint32_t highest_priority_ = 0;          ///< likewise
   bool stranded_ = false;
   bool plans_outdated_ = false;             ///< the team has changed since tasks in the queue were planned
-  std::set<std::uint64_t> unplanned_jobs_;  ///< that were open when the team last grew
   bool reclaimed_ = false;                  ///< at the last heartbeat
   Time balanced_at_;                        ///< the last heartbeat
   std::size_t given_ = 0;

@@ -39,15 +39,6 @@ bool needs_role(const HierarchyDelegate& order) {
   return order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
 }
 
-/// Returns the order without its planned worker. A further attempt at a task stays with its author.
-OrderPtr without_plan(const OrderPtr& order) {
-  if (order->only == kNobody || details_of(order->task).previous != kNoTask) return order;
-  HierarchyDelegate unplanned = *order;
-  unplanned.only = kNobody;
-  if (unplanned.position) unplanned.position->follows = kNoTask;
-  return share(std::move(unplanned));
-}
-
 }  // namespace
 
 std::int64_t Team::free_cores(const Report& report, const HierarchyDelegate& order) {
@@ -146,14 +137,7 @@ bool Team::can_lend(const HierarchyDelegate& order, std::uint32_t skills) {
 }
 
 std::vector<OrderPtr> Team::take_waiting(const OrderFilter& wanted, std::size_t most) {
-  std::vector<OrderPtr> orders;
-  for (auto waiting = queue_.end(); waiting != queue_.begin() && orders.size() < most;) {
-    if (!wanted(*(--waiting)->second)) continue;
-    orders.push_back(waiting->second);
-    held_.erase(waiting->second->name);
-    waiting = queue_.erase(waiting);
-  }
-  return orders;
+  return give_up(queue_.take_last(wanted, most));
 }
 
 Workforce::Choice Team::soonest_in(const View& view, const HierarchyDelegate& order,
@@ -219,7 +203,7 @@ std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, co
     if (!report.joined || !has_excess(report)) continue;
     if (const auto most = static_cast<std::uint32_t>(report.inherited.size()); most > 0 && report.hides_load())
       out.send(agent, share(HierarchyReclaim{.epoch = epoch, .names = report.inherited, .most = most}));
-    std::map<PlacementClass, std::pair<HierarchyReclaim, std::vector<TaskAssignment*>>> requests;
+    std::map<TaskQueue::PlacementClass, std::pair<HierarchyReclaim, std::vector<TaskAssignment*>>> requests;
     for (TaskAssignment* task : tasks_in(report)) {
       const TaskAssignment& given = *task;
       const HierarchyDelegate& order = *given.order;
@@ -228,7 +212,7 @@ std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, co
       const bool bound = order.kind == OrderKind::by_manager || details.previous != kNoTask;
       const std::int64_t waiting = -free_cores(report, order);
       if (!there || bound || waiting <= 0 || !wanted(given)) continue;
-      auto& [request, tasks] = requests[placement_class(order)];
+      auto& [request, tasks] = requests[TaskQueue::placement_class(order)];
       request.names.push_back(order.name);
       tasks.push_back(task);
       if (std::int64_t{request.most} * details.cores < waiting && take_place(given)) request.most++;
@@ -245,24 +229,6 @@ std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, co
   return total;
 }
 
-void Team::drop_outdated_plans() {
-  for (auto& [rank, order] : queue_) order = without_plan(order);
-  plans_outdated_ = false;
-}
-
-/// A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
-void Team::drop_plans_of_open_jobs() {
-  unplanned_jobs_.clear();
-  for (const TaskName name : held_) unplanned_jobs_.insert(name.job);
-  for (auto& [rank, order] : queue_) order = without_plan(order);
-}
-
-void Team::wait(const OrderPtr& order) {
-  queue_.emplace(rank_of(*order), unplanned_jobs_.contains(order->name.job) ? without_plan(order) : order);
-  Rank& first = classes_.try_emplace(placement_class(*order), rank_of(*order)).first->second;
-  first = std::min(first, rank_of(*order));
-}
-
 void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   const Time last_beat = std::exchange(balanced_at_, view.now);
   bool idle = false;
@@ -273,10 +239,10 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   }
   if (given_ == 0 && queue_.empty()) plans_outdated_ = false;
   if (std::exchange(reclaimed_, false) || !idle) return;  // reclaimed tasks need time to return
-  if (plans_outdated_) drop_outdated_plans();
-  std::map<PlacementClass, Opening> openings;
+  if (std::exchange(plans_outdated_, false)) queue_.drop_plans();
+  std::map<TaskQueue::PlacementClass, Opening> openings;
   const auto opening_of = [&](const HierarchyDelegate& order) -> Opening& {
-    const auto [entry, first] = openings.try_emplace(placement_class(order));
+    const auto [entry, first] = openings.try_emplace(TaskQueue::placement_class(order));
     if (first) entry->second = opening_for(view, order, kIdleBeatsUntilReclaim);
     return entry->second;
   };
@@ -332,7 +298,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
   if (given.claimant == kNobody || given.redundant || doubled_.contains(name)) return {};
   take(view, report->second, entry);
   report->second.returned.insert(name);
-  const OrderPtr order = without_plan(given.order);
+  const OrderPtr order = TaskQueue::without_plan(given.order);
   if (given.claimant != view.self) {
     held_.erase(name);
     return {true, order, given.claimant};
@@ -349,7 +315,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
       return {.handled = true};
     }
   }
-  wait(order);
+  queue_.add(order);
   return {.handled = true};
 }
 

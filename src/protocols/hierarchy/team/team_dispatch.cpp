@@ -22,12 +22,6 @@ struct WorkAhead {
 
 }  // namespace
 
-Team::PlacementClass Team::placement_class(const HierarchyDelegate& order) {
-  const TaskDetails& details = details_of(order.task);
-  const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
-  return {order.kind, order.task.kind, details.cores, details.memory, table, details.author};
-}
-
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
   const std::uint32_t kind = order.task.kind;
   const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill ||
@@ -216,17 +210,6 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
   return with_room.worker != kNobody && (with_room.done - best.done) / PlanningBudget::kRounds <= best.takes;
 }
 
-/// The next entry that may be of another class than those `skipped`.
-Team::QueueEntry Team::skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped) {
-  std::optional<Rank> next;
-  for (const auto& [what, first] : classes_) {
-    if (skipped.contains(what)) continue;
-    if (first <= from->first) return std::next(from);
-    next = std::min(first, next.value_or(first));
-  }
-  return next ? queue_.lower_bound(*next) : std::next(from);
-}
-
 void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings) {
   for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
     workforce_.release(each->worker, each->done, now, each->slots);
@@ -238,66 +221,55 @@ void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& booki
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (reports_.empty()) return give_away_all();
   std::vector<OrderPtr> own;
-  const auto keep = [&](auto& entry) {
-    held_.erase(entry->second->name);
-    own.push_back(entry->second);
-    entry = queue_.erase(entry);
+  TaskQueue::Pass pass(queue_);
+  const auto keep = [&] {
+    held_.erase(pass.order()->name);
+    own.push_back(pass.order());
+    pass.take();
   };
-  std::set<PlacementClass> hopeless, seen;
   std::vector<Workforce::Choice> reserved;          // provisional bookings for waiting tasks; undone below
   std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose task waits for several free cores
   const auto is_blocked = [&](const HierarchyDelegate& order) {
     const auto first = blocking.find(order.task.kind);
     return first != blocking.end() && first->second != order.name.job;
   };
-  auto waiting = queue_.begin();
-  bool skipping = false;  // one jump is enough for a run of skipped tasks
-  while (waiting != queue_.end() && hopeless.size() < classes_.size() &&
-         (!full() || priority_of(*waiting->second) > 0)) {
-    const OrderPtr order = waiting->second;
-    const PlacementClass what = placement_class(*order);
-    const bool after_skip = std::exchange(skipping, false);
-    if (seen.insert(what).second) classes_[what] = waiting->first;
-    if (is_blocked(*order)) hopeless.insert(what);
-    if (hopeless.contains(what) || pausing_.contains(order->name)) {
-      waiting = after_skip ? std::next(waiting) : skip_classes(waiting, hopeless);
-      skipping = true;
-      continue;
-    }
+  while (pass.has_task() && (!full() || priority_of(*pass.order()) > 0)) {
+    const OrderPtr order = pass.order();
+    if (!pass.examine(is_blocked(*order))) continue;
     const Workforce::Choice choice = choose(view, *order);
     if (choice.worker == kNobody) {
       if (forgive(order->name)) continue;
       if (details_of(order->task).constrained() && !has_worker_for(*order) && manager_fits(view.self, *order)) {
-        keep(waiting);
+        keep();
         continue;
       }
-      hopeless.insert(what);
+      pass.skip_class();
       stranded_ = true;
-      ++waiting;
+      pass.leave();
       continue;
     }
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      if (!plans_further(view, *order, choice, reserved.size())) hopeless.insert(what);
+      if (!plans_further(view, *order, choice, reserved.size())) pass.skip_class();
       if (rules_.window == 1 && details_of(order->task).cores > 1)
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
       workforce_.book(choice.worker, choice.done, choice.slots);
-      ++waiting;
+      pass.leave();
       continue;
     }
     if (order->kind == OrderKind::by_manager && report.members == 1) {
-      keep(waiting);
+      keep();
       continue;
     }
-    if (give_in_role(view, waiting, choice.worker)) continue;
+    if (give_in_role(view, pass.position(), choice.worker)) continue;
     if (order->binding_plan && misjudged_.contains(order->only) && choice.worker != order->only)
       note_task_move(order->name.job, order->name.task, out);
-    waiting = queue_.erase(waiting);
+    pass.take();
     give(view, to, order, choice);
   }
-  if (waiting == queue_.end()) std::erase_if(classes_, [&](const auto& each) { return !seen.contains(each.first); });
+  pass.finish();
   send_waiting(view, epoch, out);
   cancel_bookings(view.now, reserved);
   return own;

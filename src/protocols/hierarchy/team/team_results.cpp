@@ -159,7 +159,7 @@ TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssig
 }
 
 void Team::wait_again(const TaskAssignment& given) {
-  if (!given.redundant && doubled_.erase(given.order->name) == 0) wait(given.order);
+  if (!given.redundant && doubled_.erase(given.order->name) == 0) queue_.add(given.order);
 }
 
 void Team::unload(const View& view, const TaskAssignment& given) {

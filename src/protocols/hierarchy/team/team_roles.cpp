@@ -37,7 +37,7 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
   // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
   const bool drains = workforce_.cores(best.worker) > 1 && loads_[best.worker].tasks > 0;
   const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
-  const bool keeps_turn = !queue_.empty() && is_stated_before(order, *queue_.rbegin()->second);
+  const bool keeps_turn = !queue_.empty() && is_stated_before(order, queue_.last());
   const bool has_backlog = !at_once && !keeps_turn && 2 * (given_ + queue_.size()) > 3 * workers_;
   const bool may_wait = drains || (has_backlog && queue_.size() <= kShortQueueMax);
   Workforce::Choice holder{.done = kFarFuture};
@@ -63,7 +63,7 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
 
 /// If the task at `next` would make this worker change its role, gives it a later task of its own role instead. Returns
 /// true if it has. A task whose role has no holder is never passed over, so it cannot starve.
-bool Team::give_in_role(const View& view, QueueEntry next, AgentId worker) {
+bool Team::give_in_role(const View& view, TaskQueue::Position next, AgentId worker) {
   const HierarchyDelegate& passed = *next->second;
   const std::uint32_t role = expected_roles_ ? role_bit(passed) : 0;
   if (role == 0 || rules_.scheduler || follows_plan(passed) || details_of(passed.task).restricted()) return false;
@@ -73,13 +73,13 @@ bool Team::give_in_role(const View& view, QueueEntry next, AgentId worker) {
     const OrderPtr order = next->second;
     if (priority_of(*order) < priority_of(passed) || is_stated_before(passed, *order)) break;
     if (!expected_roles_->holds(worker, role_bit(*order)) || follows_plan(*order)) continue;
-    if (details_of(order->task).restricted() || pausing_.contains(order->name)) continue;
+    if (details_of(order->task).restricted() || queue_.is_paused(order->name)) continue;
     if (!report.accepts(order->name) || !has_room(report, *order)) continue;
     const Workforce::Choice choice =
         workforce_.of(worker, work_of(*order), arrival_time(view, missing_bytes(*order, report.agent)));
     const Workforce::Choice best = soonest(view, *order, kNobody, false);
     if (choice.takes > best.takes && !Workforce::hardly_later(choice, best, view.now)) return false;
-    queue_.erase(next);
+    queue_.take(next);
     give(view, report.agent, order, choice);
     return true;
   }

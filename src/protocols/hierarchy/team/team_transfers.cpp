@@ -109,7 +109,8 @@ void Team::arrived(const View& view, const WorkFinished& transfer, Epoch epoch, 
 }
 
 void Team::restart(const View& view) {
-  pausing_.clear(), under_way_.clear();
+  queue_.end_all_pauses();
+  under_way_.clear();
   link_taken_ = 0;
   leaving_.invalidate_all();
   for (auto& [name, result] : results_) result.coming.clear();

@@ -1,0 +1,105 @@
+#include "protocols/hierarchy/team/detail/task_queue.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "core/assert.hpp"
+
+namespace conclave {
+
+TaskQueue::Rank TaskQueue::rank_of(const HierarchyDelegate& order) {
+  return {~details_of(order.task).priority, order.turn(), ~order.urgency, order.name};
+}
+
+TaskQueue::PlacementClass TaskQueue::placement_class(const HierarchyDelegate& order) {
+  const TaskDetails& details = details_of(order.task);
+  const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
+  return {order.kind, order.task.kind, details.cores, details.memory, table, details.author};
+}
+
+OrderPtr TaskQueue::without_plan(const OrderPtr& order) {
+  if (order->only == kNobody || details_of(order->task).previous != kNoTask) return order;
+  HierarchyDelegate unplanned = *order;
+  unplanned.only = kNobody;
+  if (unplanned.position) unplanned.position->follows = kNoTask;
+  return share(std::move(unplanned));
+}
+
+void TaskQueue::add(const OrderPtr& order) {
+  const Rank rank = rank_of(*order);
+  tasks_.emplace(rank, unplanned_jobs_.contains(order->name.job) ? without_plan(order) : order);
+  Rank& first = first_ranks_.try_emplace(placement_class(*order), rank).first->second;
+  first = std::min(first, rank);
+}
+
+OrderPtr TaskQueue::take(Position position) {
+  CONCLAVE_ASSERT(position != end());
+  return std::move(tasks_.extract(position).mapped());
+}
+
+std::vector<OrderPtr> TaskQueue::take_all() {
+  end_all_pauses();
+  return take_first([](const HierarchyDelegate&) { return true; });
+}
+
+bool TaskQueue::remove(const HierarchyDelegate& order) {
+  return tasks_.erase(rank_of(order)) > 0;
+}
+
+bool TaskQueue::remove(TaskName name) {
+  const auto found = std::ranges::find_if(tasks_, [&](const auto& each) { return each.second->name == name; });
+  if (found == tasks_.end()) return false;
+  tasks_.erase(found);
+  return true;
+}
+
+void TaskQueue::remove_job(std::uint64_t job) {
+  std::erase_if(tasks_, [&](const auto& each) { return each.second->name.job == job; });
+}
+
+void TaskQueue::end_pause(std::uint64_t incident) {
+  std::erase_if(paused_, [&](const auto& each) { return each.second == incident; });
+}
+
+void TaskQueue::drop_plans() {
+  for (auto& [rank, order] : tasks_) order = without_plan(order);
+}
+
+void TaskQueue::drop_plans_of_jobs(const std::set<TaskName>& open_tasks) {
+  unplanned_jobs_.clear();
+  for (const TaskName name : open_tasks) unplanned_jobs_.insert(name.job);
+  drop_plans();
+}
+
+bool TaskQueue::Pass::examine(bool skips_class) {
+  examined_class_ = placement_class(*order());
+  if (met_.insert(examined_class_).second) {
+    const auto indexed = queue_.first_ranks_.find(examined_class_);
+    CONCLAVE_ASSERT(indexed != queue_.first_ranks_.end() && indexed->second <= position_->first);
+    indexed->second = position_->first;
+  }
+  if (skips_class) skip_class();
+  const bool skips = skipped_.contains(examined_class_) || queue_.is_paused(order()->name);
+  if (skips) position_ = skipping_ ? std::next(position_) : next_of_other_class();
+  skipping_ = skips;
+  return !skips;
+}
+
+/// The next position that may have a task whose class is not skipped.
+TaskQueue::Position TaskQueue::Pass::next_of_other_class() const {
+  std::optional<Rank> next;
+  for (const auto& [each, first] : queue_.first_ranks_) {
+    if (skipped_.contains(each)) continue;
+    if (first <= position_->first) return std::next(position_);
+    next = std::min(first, next.value_or(first));
+  }
+  return next ? queue_.tasks_.lower_bound(*next) : std::next(position_);
+}
+
+void TaskQueue::Pass::finish() {
+  if (position_ != queue_.end()) return;
+  std::erase_if(queue_.first_ranks_, [&](const auto& each) { return !met_.contains(each.first); });
+}
+
+}  // namespace conclave
