@@ -43,11 +43,12 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
                    view.now, node.cores, node.memory);
   }
   note_branches(nodes, branch);
+  deadlines_.note_organisation(nodes);
   for (auto& [agent, old] : before) {
     const auto still = reports_.find(agent);
     if (still == reports_.end()) {
       for (const auto& [name, given] : old.given) {
-        given_--, moved_ += volume(*given.order);
+        given_--, deadlines_.note_ended(given);
         wait_again(given);
       }
       continue;
@@ -81,7 +82,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
         workforce_.set_free(given.worker, load.due = view.now + load.backlog);
       }
       restart_time(given);
-      if (!kept.contains(agent)) given.ended_bytes_at_start = moved_;
+      if (!kept.contains(agent)) given.ended_bytes_at_start = deadlines_.ended_bytes();
       given.plan_outdated = true;
       still->second.given.emplace(name, std::move(given));
     }
@@ -92,12 +93,10 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
 
 void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {
   std::map<AgentId, std::pair<double, double>> speeds;  // by report: the lowest and the highest
-  slowest_link_ = UINT64_MAX;
   const bool switches = std::ranges::any_of(nodes, [](const OrgNode& node) { return node.assigned.has_value(); });
   expected_roles_ = switches ? std::make_shared<ExpectedRoles>(nodes, expected_roles_.get()) : nullptr;
   for (std::size_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
-    if (node.link > 0) slowest_link_ = std::min(slowest_link_, node.link);
     if (node.skills == 0 || node.parent == 0) continue;
     const auto speed = static_cast<double>(std::max<std::uint64_t>(1, node.speed));
     auto& [lowest, highest] = speeds.try_emplace(branch[i], speed, speed).first->second;
@@ -347,7 +346,7 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
 void Team::forget(const View& view, std::uint64_t job) {
   held_.erase(held_.lower_bound({job, 0}), held_.lower_bound({job + 1, 0}));
   doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
-  unsized_.erase(unsized_.lower_bound({job, 0}), unsized_.lower_bound({job + 1, 0}));
+  deadlines_.forget_job(job);
   results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
   queue_.remove_job(job);
   for (auto& [agent, report] : reports_)

@@ -19,6 +19,7 @@
 // Team keeps the subordinates and their assignments, and chooses workers. Its parts in detail/ own the rest:
 //
 //   TaskQueue            the waiting tasks and their order
+//   DeadlineModel        the estimates from which deadlines follow
 //
 // Its methods are in these files:
 //
@@ -45,6 +46,7 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/detail/deadline_model.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
@@ -72,7 +74,7 @@ class Team {
     std::optional<Duration> speculate_after{};
   };
   /// `transfer` names the transfers of its orders.
-  Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
+  Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer), deadlines_(rules.bandwidth) {}
   void set_window(std::uint32_t window);
   /// It has no reports and no tasks any more. Transfers may still be under way: their numbers go on.
   void disband();
@@ -275,6 +277,7 @@ class Team {
     std::uint32_t members_joined = 0;
     Time newest_settled{};  ///< the latest `since` of the tasks that it has reported
 
+    DeadlineModel::Branch branch() const { return {.is_team = members > 1, .speed_ratio = speed_ratio}; }
     bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
     std::int64_t free_cores() const {
       return std::int64_t{workers} - static_cast<std::int64_t>(given_cores) - hidden_cores;
@@ -285,13 +288,6 @@ class Team {
     }
     bool accepts_tasks() const { return joined && overdue.size() < std::max(1u, workers); }
     bool accepts(TaskName name) const { return accepts_tasks() && !missed.contains(name); }
-  };
-  /// By how much completed tasks have exceeded their estimates.
-  struct Overrun {
-    double most = 1;
-    double actual = 0;
-    double estimated = 0;
-    double mean() const { return actual > estimated ? actual / estimated : 1; }
   };
   /// What a worker is expected to be busy with.
   struct Load {
@@ -319,8 +315,6 @@ class Team {
   };
 
   static constexpr std::uint32_t kKinds = 32;
-  /// Bytes that travel for a task.
-  static std::uint64_t volume(const HierarchyDelegate& order) { return order.task.bytes + bytes_taken(order.task); }
   /// By kind of task: a count. Most have few kinds, and a team may have thousands of reports.
   static std::uint32_t count_at(const std::vector<std::uint32_t>& counts, std::uint32_t kind) {
     return kind < counts.size() ? counts[kind] : 0;
@@ -370,12 +364,9 @@ class Team {
   /// Null without deadlines.
   BranchSilence* silence_of(Report& report) const;
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
-  void note_size(const TaskAssignment& given);
-  void note_call_time(const TaskAssignment& given, Duration elapsed);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
   AgentId maker_of(TaskName name) const;
   static Duration work_around(const Report& report, const TaskAssignment& given);
-  Duration data_around(const Report& report, const TaskAssignment& given) const;
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
   void count_given(Report& report, const HierarchyDelegate& order, bool more);
@@ -418,14 +409,10 @@ class Team {
   std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
   std::map<AgentId, std::uint32_t> queued_;
   std::map<TaskName, Whereabouts> results_;
-  std::set<TaskName> unsized_;                           ///< overdue, and completed by nobody
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
-  Overrun overrun_;
+  DeadlineModel deadlines_;
   bool checks_silence_ = false;                 ///< check_silence() has been called
-  std::optional<Time> calls_seen_;              ///< when a subordinate last had a task with model calls
-  Duration longest_{};                          ///< that a task was expected to take, or has taken
-  std::uint64_t slowest_link_ = UINT64_MAX;     ///< in the team, in bits a second
   std::uint32_t lowest_priority_ = UINT32_MAX;  ///< of all that has ever been given out
   std::uint32_t highest_priority_ = 0;          ///< likewise
   bool stranded_ = false;
@@ -434,8 +421,6 @@ class Team {
   Time balanced_at_;                        ///< the last heartbeat
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
-  std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out
-  std::uint64_t moved_ = 0;    ///< of them, for what is over
 };
 
 }  // namespace conclave

@@ -12,6 +12,8 @@
 //
 // Model calls can wait for a provider for any time, and no other result shows for how long. So a task with calls can be
 // overdue, but the time in which the team has one counts towards no offence.
+//
+// DeadlineModel computes the times that are allowed.
 
 #include <algorithm>
 
@@ -22,41 +24,10 @@ namespace conclave {
 
 namespace {
 
-/// Work may take this multiple of its expected time, because machines are shared and estimates are inexact.
-constexpr double kTimesExpected = 3;
-
-constexpr double kBackoffPerCopy = 2;
 /// An overdue copy in a team counts as this many, because the team makes further copies itself.
 constexpr std::uint32_t kCopiesPerTeam = 4;
 
-Duration stretched(Duration time, double factor) {
-  return Duration(static_cast<std::int64_t>(std::min(static_cast<double>(time.count()) * factor, 1e18)));
-}
-
-/// Whether the task is at most twice as large as its estimate.
-bool has_bounded_work(const JobTask& task) {
-  return task.uncertainty <= 1000 && !details_of(task).varies;
-}
-
 }  // namespace
-
-void Team::note_size(const TaskAssignment& given) {
-  const JobTask& task = given.order->task;
-  const auto actual = static_cast<double>(task.actual_flops), estimate = static_cast<double>(task.flops);
-  if (estimate == 0 || details_of(task).calls) return;
-  overrun_.most = std::max(overrun_.most, actual / estimate);
-  longest_ = std::max(longest_, stretched(given.takes, actual / estimate));
-  overrun_.actual += actual, overrun_.estimated += estimate;
-}
-
-/// If calls take longer than expected, as under a rate limit, tasks become overdue later.
-void Team::note_call_time(const TaskAssignment& given, Duration elapsed) {
-  const JobTask& task = given.order->task;
-  const std::optional<TaskCalls>& calls = details_of(task).calls;
-  if (!calls || calls->expected <= Duration()) return;
-  overrun_.actual += static_cast<double>(task.flops) * seconds(elapsed) / seconds(calls->expected);
-  overrun_.estimated += static_cast<double>(task.flops);
-}
 
 /// The estimated work per qualified worker that the subordinate has had since it got this task, and at least the task's
 /// own time.
@@ -64,13 +35,6 @@ Duration Team::work_around(const Report& report, const TaskAssignment& given) {
   const bool by_role = given.order->kind == OrderKind::by_role && given.order->task.kind != kNoSkill;
   const std::uint32_t able = by_role ? count_at(report.by_kind, given.order->task.kind) : report.workers;
   return std::max(given.takes, (report.had - given.ended_work_at_start) / std::max<std::int64_t>(1, able));
-}
-
-/// The transfer time to allow for this task. It covers the data of all concurrent tasks, which share the links, and is
-/// tripled for a team, in which data cross several links.
-Duration Team::data_around(const Report& report, const TaskAssignment& given) const {
-  const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
-  return stretched(transfer_time(to_move_ - given.ended_bytes_at_start, slowest), report.members == 1 ? 1 : 3);
 }
 
 bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
@@ -84,13 +48,12 @@ bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
     bytes += input;
     latest = std::max(latest, given.since);
   }
-  const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
-  return now - latest < stretched(transfer_time(bytes, slowest), kTimesExpected);
+  return now - latest < deadlines_.transfer_allowance(bytes);
 }
 
 /// The weighted number of the task's overdue copies, or 0 if its size is known or bounded.
 std::size_t Team::overdue_copies(const HierarchyDelegate& order) const {
-  if (!unsized_.contains(order.name) || has_bounded_work(order.task)) return 0;
+  if (!deadlines_.is_overdue_with_unknown_size(order)) return 0;
   std::size_t copies = 0;
   for (const auto& [agent, report] : reports_)
     if (report.overdue.contains(order.name)) copies += report.members > 1 ? kCopiesPerTeam : 1;
@@ -102,13 +65,10 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
   const auto known = reports_.find(agent);
   if (known == reports_.end() || !known->second.joined) return names;
   Report& report = known->second;
-  const double factor = kTimesExpected * overrun_.mean();
   for (auto given = report.given.begin(); given != report.given.end();) {
     const TaskAssignment& late = given->second;
-    Duration allowed = std::max(most, stretched(work_around(report, late), factor));
-    for (std::size_t copies = overdue_copies(*late.order); copies > 0; copies--)
-      allowed = stretched(allowed, kBackoffPerCopy);
-    allowed += data_around(report, late);
+    const Duration allowed =
+        deadlines_.overdue_after(late, report.branch(), work_around(report, late), overdue_copies(*late.order), most);
     if (!late.is_delivered() || view.now - late.since + late.resent_for <= allowed) {
       ++given;
       continue;
@@ -116,7 +76,7 @@ std::vector<TaskName> Team::take_overdue(const View& view, AgentId agent, Durati
     names.push_back(given->first);
     report.missed.insert(given->first);
     report.overdue.emplace(given->first, late);
-    if (!late.redundant) unsized_.insert(given->first);
+    deadlines_.note_overdue(late);
     const TaskAssignment taken = late;
     given = take(view, report, given);
     wait_again(taken);
@@ -130,9 +90,9 @@ Time Team::sizes_known_until(const View& view) const {
   Time until = view.now;
   for (const auto& [agent, report] : reports_) {
     for (const auto& [name, given] : report.given)
-      if (!given.redundant && !has_bounded_work(given.order->task)) until = std::min(until, given.since);
+      if (!given.redundant && !DeadlineModel::has_bounded_work(given.order->task)) until = std::min(until, given.since);
     for (const auto& [name, given] : report.overdue)
-      if (unsized_.contains(name) && !has_bounded_work(given.order->task)) until = std::min(until, given.since);
+      if (deadlines_.is_overdue_with_unknown_size(*given.order)) until = std::min(until, given.since);
   }
   return until;
 }
@@ -143,15 +103,11 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   if (known == reports_.end() || !known->second.joined || known->second.overdue.empty()) return {};
   Report& report = known->second;
   const Time until = sizes_known_until(view);
-  // A manager may have given the task to its slowest worker, behind the longest other one. If that worker keeps it too
-  // long, the manager needs as much time again, on each level.
-  const Duration longest = stretched(longest_, report.speed_ratio);
   HierarchyRecall recall;
   recall.epoch = epoch;
   for (const auto& [name, late] : report.overdue) {
-    const Duration work = std::max(stretched(work_around(report, late), overrun_.most), longest);
-    const Duration allowed = std::max(most, stretched(work, kTimesExpected * levels)) + data_around(report, late);
-    const Time excused_until = std::max({late.since, report.other_work_seen, calls_seen_.value_or(Time())});
+    const Duration allowed = deadlines_.offence_after(late, report.branch(), work_around(report, late), levels, most);
+    const Time excused_until = std::max({late.since, report.other_work_seen, deadlines_.calls_excuse_until()});
     if (until - excused_until > allowed && !details_of(late.order->task).calls) recall.names.push_back(name);
   }
   std::vector<TaskName> names = recall.names;
@@ -178,30 +134,20 @@ std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Dur
   for (const TaskAssignments* tasks : {&report.given, &report.overdue})
     for (const auto& [name, given] : *tasks) {
       if (!report.joined || !given.is_delivered()) continue;
-      silence.note_busy(view.now, name, data_around(report, given));
+      silence.note_busy(view.now, name, deadlines_.data_allowance(given, report.branch()));
       busy = true;
     }
   if (!busy) silence.note_idle(view.now);
-  silence.excuse(std::max(report.other_work_seen, calls_seen_.value_or(Time())));
-  const Duration allowed = std::max(most, stretched(longest_, report.speed_ratio * kTimesExpected * levels));
-  // This dismisses at once, so it allows the time of two offences. A worker's backlog is limited by its window.
-  const Duration twice = stretched(allowed, 2 * overrun_.most);
-  const bool keeps =
-      levels > 1 && silence.keeps_tasks(view.now, twice) && silence.keeps_tasks(sizes_known_until(view), twice);
-  return keeps || silence.loses_tasks(view.now, allowed, most) ? std::optional(silence.task()) : std::nullopt;
+  silence.excuse(std::max(report.other_work_seen, deadlines_.calls_excuse_until()));
+  const DeadlineModel::SilenceLimits limits = deadlines_.silence_limits(report.branch(), levels, most);
+  const bool keeps = levels > 1 && silence.keeps_tasks(view.now, limits.keeping_tasks) &&
+                     silence.keeps_tasks(sizes_known_until(view), limits.keeping_tasks);
+  const bool is_silent = keeps || silence.loses_tasks(view.now, limits.losing_tasks, most);
+  return is_silent ? std::optional(silence.task()) : std::nullopt;
 }
 
-/// Taking a loan back discards its work, so a task of unknown size gets much longer, and one with calls has no
-/// deadline.
 Duration Team::loan_allowance(const HierarchyDelegate& order, std::uint64_t speed, Duration least) const {
-  constexpr double kTimesForUnknownSize = 16;
-  if (details_of(order.task).calls) return kLongestDuration;
-  const Duration work = std::max(longest_, work_time(order.task.flops, std::max<std::uint64_t>(speed, 1)));
-  const double factor = kTimesExpected * overrun_.most * (has_bounded_work(order.task) ? 1 : kTimesForUnknownSize);
-  const Bandwidth slowest{std::min(rules_.bandwidth.bits_per_second, slowest_link_)};
-  // Its data cross several links, which it shares with a window of tasks for each worker.
-  const double transfers = kTimesExpected * rules_.window * static_cast<double>(workers_);
-  return std::max(least, stretched(work, factor)) + stretched(transfer_time(volume(order), slowest), transfers);
+  return deadlines_.loan_allowance(order, speed, rules_.window, workers_, least);
 }
 
 void Team::note_answer(AgentId agent) {
@@ -222,8 +168,9 @@ void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskN
   };
   if (std::ranges::any_of(held, other_work)) report.other_work_seen = view.now;
   const auto calls = [](const auto& each) { return details_of(each.second.order->task).calls.has_value(); };
-  if (calls_seen_ && (std::ranges::any_of(report.given, calls) || std::ranges::any_of(report.overdue, calls)))
-    calls_seen_ = view.now;
+  if (deadlines_.has_seen_calls() &&
+      (std::ranges::any_of(report.given, calls) || std::ranges::any_of(report.overdue, calls)))
+    deadlines_.note_open_calls(view.now);
 }
 
 }  // namespace conclave

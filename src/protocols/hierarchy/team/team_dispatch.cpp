@@ -291,7 +291,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   // behind a worker that hangs.
   const bool has_backlog = !queue_.empty() || given_ >= workers_;
   const auto hangs = [&](const TaskAssignment& given) {
-    return (view.now - given.due - std::chrono::seconds(1)) / 3 > longest_ && given.is_delivered() &&
+    return (view.now - given.due - std::chrono::seconds(1)) / 3 > deadlines_.longest_task() && given.is_delivered() &&
            is_pinned(*given.order);
   };
   std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // expected remaining time, task and holder
@@ -327,21 +327,21 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
 
 void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice) {
   Report& report = reports_.at(agent);
-  report.given.emplace(order->name, TaskAssignment{.order = order,
-                                                   .since = view.now,
-                                                   .ended_work_at_start = report.over,
-                                                   .ended_bytes_at_start = moved_,
-                                                   .worker = choice.worker,
-                                                   .takes = choice.takes,
-                                                   .due = choice.done,
-                                                   .slots = choice.slots});
+  TaskAssignment assignment{.order = order,
+                            .since = view.now,
+                            .ended_work_at_start = report.over,
+                            .ended_bytes_at_start = deadlines_.ended_bytes(),
+                            .worker = choice.worker,
+                            .takes = choice.takes,
+                            .due = choice.done,
+                            .slots = choice.slots};
+  deadlines_.note_assigned(assignment);
+  report.given.emplace(order->name, std::move(assignment));
   count_given(report, *order, true);
   report.had += choice.takes;
-  if (details_of(order->task).calls) calls_seen_ = view.now;
-  longest_ = std::max(longest_, choice.takes);
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
-  given_++, to_move_ += volume(*order);
+  given_++;
   leaving_.add(agent, order, missing_bytes(*order, agent, true));
   if (choice.worker == kNobody) return;
   if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);

@@ -30,11 +30,9 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return true;
   Report& report = known->second;
-  if (const auto late = report.overdue.extract(result.name); late && result.completed) {
-    note_size(late.mapped());
-    note_call_time(late.mapped(), result.elapsed);
-  }
-  if (result.completed) unsized_.erase(result.name), longest_ = std::max(longest_, result.elapsed);
+  if (const auto late = report.overdue.extract(result.name); late && result.completed)
+    deadlines_.note_completed(late.mapped(), result.elapsed);
+  if (result.completed) deadlines_.note_result(result.name, result.elapsed);
   std::erase(report.inherited, result.name);
   if (result.completed) {
     Whereabouts& whereabouts = results_[result.name];
@@ -52,13 +50,12 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   }
   const bool over = given->second.redundant;
   if (result.completed) {
-    note_size(given->second);
-    note_call_time(given->second, result.elapsed);
+    deadlines_.note_completed(given->second, result.elapsed);
     learn(result.worker, *given->second.order, result.elapsed);
   }
   const auto last = finished_.find(result.worker);
   // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
-  if (!calls_seen_ && last != finished_.end() && given->second.since < last->second &&
+  if (!deadlines_.has_seen_calls() && last != finished_.end() && given->second.since < last->second &&
       workforce_.cores(result.worker) == 1 && missing_bytes(*given->second.order, kNobody) <= kBulkBytes &&
       !details_of(given->second.order->task).restricted())
     queued_[result.worker]++;
@@ -79,7 +76,7 @@ void Team::call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox&
     const auto same = theirs.given.find(name);
     if (same == theirs.given.end()) continue;
     const TaskAssignment& late = same->second;
-    note_size(late);
+    deadlines_.note_actual_work(late);
     const bool works = theirs.members == 1 && late.is_delivered() && !late.finished;
     // This copy has not finished, so its time so far can only show that the worker is slower than estimated.
     const bool underestimated = late.order->task.actual_flops > late.order->task.flops;
@@ -151,7 +148,8 @@ TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssig
   CONCLAVE_ASSERT(given_ >= report.given.size());  // the total counts the tasks of every subordinate
   count_given(report, *given->second.order, false);
   report.over += given->second.takes;
-  given_--, moved_ += volume(*given->second.order);
+  given_--;
+  deadlines_.note_ended(given->second);
   unload(view, given->second);
   leaving_.invalidate(report.agent, given->first);
   if (report.given.size() == 1) report.returned.clear();
