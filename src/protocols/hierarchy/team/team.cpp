@@ -26,7 +26,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
-  leaving_.invalidate_all();
+  sender_.note_reorganisation();
   std::vector<AgentId> branch(nodes.size(), kNobody);  // by node: the report at or above it
   for (std::uint32_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
@@ -113,9 +113,7 @@ void Team::set_window(std::uint32_t window) {
 }
 
 void Team::disband() {
-  const std::uint64_t numbered = transfers_;
-  *this = Team(rules_, transfer_);
-  transfers_ = numbered;
+  *this = Team(rules_, sender_.emptied());
 }
 
 std::vector<AgentId> Team::reports() const {
@@ -153,23 +151,18 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   return lost_some;
 }
 
-AgentId Team::maker_of(TaskName name) const {
-  const auto result = results_.find(name);
-  return result == results_.end() ? kNobody : result->second.maker;
-}
-
 /// The report has the task already, so no order leaves, or it has the result, which an order makes it send again.
 void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
   const auto there = [&](std::uint32_t) { return view.now; };
   give(view, agent, order, workforce_.soonest(work_of(*order), {index(agent)}, kFarFuture, there));
-  reports_.at(agent).given.at(order->name).unsent = maker_of(order->name) == agent;
+  reports_.at(agent).given.at(order->name).unsent = sender_.maker_of(order->name) == agent;
 }
 
 void Team::adopt_inherited(const View& view) {
   for (const auto& [agent, order] : std::exchange(adoptable_, {})) {
     if (!joined(agent) || reports_.at(agent).given.contains(order->name)) continue;
     // The result may have been lost with the only worker of that branch that can run the task.
-    const bool repeats = maker_of(order->name) == agent && reports_.at(agent).members > 1;
+    const bool repeats = sender_.maker_of(order->name) == agent && reports_.at(agent).members > 1;
     if (repeats && soonest_in(view, *order, {index(agent)}).worker == kNobody) continue;
     if (queue_.remove(*order)) adopt(view, agent, order);
   }
@@ -225,7 +218,7 @@ std::uint32_t Team::members() const {
 void Team::enqueue(const OrderPtr& order) {
   if (!held_.insert(order->name).second) return;
   queue_.add(order);
-  if (const AgentId maker = maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
+  if (const AgentId maker = sender_.maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
   const auto holder = brought_.extract(order->name);
   if (holder && joined(holder.mapped()) && std::ranges::count(reports_.at(holder.mapped()).inherited, order->name) > 0)
     adoptable_.emplace_back(holder.mapped(), order);
@@ -347,7 +340,7 @@ void Team::forget(const View& view, std::uint64_t job) {
   held_.erase(held_.lower_bound({job, 0}), held_.lower_bound({job + 1, 0}));
   doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
   deadlines_.forget_job(job);
-  results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
+  sender_.forget_job(job);
   queue_.remove_job(job);
   for (auto& [agent, report] : reports_)
     for (auto given = report.given.lower_bound({job, 0}); given != report.given.end() && given->first.job == job;)

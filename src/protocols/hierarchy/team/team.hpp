@@ -13,20 +13,18 @@
 // What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
 // result counts. What is done is not late, however long its result travels.
 //
-// Data stay where they have been: who has made or been sent a result is not sent it again. Large data leave one after
-// the other, as far as one report's link fills this manager's: if they shared it, all would be late.
-//
 // Team keeps the subordinates and their assignments, and chooses workers. Its parts in detail/ own the rest:
 //
 //   TaskQueue            the waiting tasks and their order
 //   DeadlineModel        the estimates from which deadlines follow
+//   OrderSender          when orders leave, and which data go with them
 //
 // Its methods are in these files:
 //
 //   team.cpp             who is in the team, and which tasks enter and leave the queue
 //   team_dispatch.cpp    who gets which task
 //   team_roles.cpp       workers that may switch roles
-//   team_transfers.cpp   when orders and their data leave
+//   team_transfers.cpp   ended transfers, lost orders and restarts
 //   team_balance.cpp     tasks that move to idle workers
 //   team_results.cpp     results and recalls
 //   team_deadlines.cpp   overdue tasks, and which of them are offences
@@ -47,6 +45,7 @@
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/team/detail/deadline_model.hpp"
+#include "protocols/hierarchy/team/detail/order_sender.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
@@ -74,7 +73,8 @@ class Team {
     std::optional<Duration> speculate_after{};
   };
   /// `transfer` names the transfers of its orders.
-  Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer), deadlines_(rules.bandwidth) {}
+  Team(const Rules& rules, std::uint32_t transfer)
+      : Team(rules, OrderSender({rules.latency, rules.bandwidth, rules.direct_data, transfer})) {}
   void set_window(std::uint32_t window);
   /// It has no reports and no tasks any more. Transfers may still be under way: their numbers go on.
   void disband();
@@ -232,17 +232,9 @@ class Team {
   bool hides_load() const;
 
  private:
-  struct Shipment {
-    AgentId to;
-    OrderPtr order;
-    std::uint64_t share = 0;  ///< of this manager's link, in bits a second
-  };
-  /// Of a result: the reports that have it, and those to which it is on its way.
-  struct Whereabouts {
-    std::set<AgentId> there;
-    std::set<AgentId> coming;
-    AgentId maker = kNobody;  ///< the report that has delivered it
-  };
+  Team(const Rules& rules, OrderSender sender)
+      : rules_(rules), sender_(std::move(sender)), deadlines_(rules.bandwidth) {}
+
   struct Report {
     // Every heartbeat reads these, so they are adjacent.
     AgentId agent = kNobody;
@@ -343,15 +335,12 @@ class Team {
   Workforce::Choice soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now);
   Workforce::Choice ask_scheduler(const View& view, const HierarchyDelegate& order);
   Workforce::Choice choose(const View& view, const HierarchyDelegate& order);
-  Time arrival_time(const View& view, std::uint64_t bytes) const;
   bool has_room_for(const Workforce::Choice& choice, const HierarchyDelegate& order) const;
   Workforce::Choice or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
   bool follows_plan(const HierarchyDelegate& order) const;
-  std::uint64_t missing_bytes(const HierarchyDelegate& order, AgentId report, bool with_order = false) const;
-  bool any_coming(const HierarchyDelegate& order, AgentId report) const;
   void give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
   void send_waiting(const View& view, Epoch epoch, Outbox& out);
-  void hand_over(AgentId agent, TaskAssignment& given, Epoch epoch, Outbox& out);
+  OrderSender::Subordinate receiver(AgentId agent);
   /// The report has it no more.
   TaskAssignments::iterator take(const View& view, Report& report, TaskAssignments::iterator given);
   /// It waits for another, unless somebody has done it or is at it.
@@ -365,7 +354,6 @@ class Team {
   BranchSilence* silence_of(Report& report) const;
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
-  AgentId maker_of(TaskName name) const;
   static Duration work_around(const Report& report, const TaskAssignment& given);
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
@@ -391,11 +379,7 @@ class Team {
   Workforce::Choice or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const;
 
   Rules rules_;
-  std::uint32_t transfer_;
-  std::uint64_t transfers_ = 0;
-  std::map<std::uint64_t, Shipment> under_way_;  ///< by transfer
-  PendingOrders leaving_;
-  std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
+  OrderSender sender_;
   AgentMap<Report> reports_;
   Workforce workforce_;
   std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
@@ -408,7 +392,6 @@ class Team {
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have
   std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
   std::map<AgentId, std::uint32_t> queued_;
-  std::map<TaskName, Whereabouts> results_;
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
   DeadlineModel deadlines_;

@@ -142,7 +142,7 @@ std::vector<OrderPtr> Team::take_waiting(const OrderFilter& wanted, std::size_t 
 
 Workforce::Choice Team::soonest_in(const View& view, const HierarchyDelegate& order,
                                    const std::vector<std::uint32_t>& branches) const {
-  const auto arrival = [&](std::uint32_t branch) { return arrival_time(view, missing_bytes(order, agent(branch))); };
+  const auto arrival = [&](std::uint32_t branch) { return sender_.arrival_time(view.now, order, agent(branch)); };
   return workforce_.soonest(work_of(order), branches, kFarFuture, arrival);
 }
 
@@ -167,7 +167,7 @@ Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order
   if ((report.members == 1 && !report.hides_load()) || free_cores(report, order) > 0) return best;
   const AgentId worker = opening_for(view, order, 0).worker;
   if (worker == kNobody) return best;
-  const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));
+  const Time arrival = sender_.arrival_time(view.now, order, agent(workforce_.kind(worker).branch));
   const Workforce::Choice idle = workforce_.of(worker, work_of(order), arrival);
   return arrival + idle.takes <= best.done + best.takes / kTolerance && has_room_for(idle, order) ? idle : best;
 }
@@ -252,7 +252,7 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
     if (given.since > last_beat || (stays && !given.plan_outdated)) return false;
     const AgentId worker = opening_of(order).worker;
     if (worker == kNobody) return false;
-    const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));
+    const Time arrival = sender_.arrival_time(view.now, order, agent(workforce_.kind(worker).branch));
     return ends_no_later(view, given, arrival + workforce_.time_on(worker, work_of(order)));
   };
   const auto take_place = [&](const TaskAssignment& given) {
@@ -277,7 +277,7 @@ std::uint32_t Team::reclaim_for(const View& view, AgentId peer, const HierarchyS
   const auto gains = [&](const TaskAssignment& given) {
     const HierarchyDelegate& order = *given.order;
     const Duration takes = details_of(order.task).calls ? given.takes : work_time(order.task.flops, steal.idle_speed);
-    return wanted(order) && ends_no_later(view, given, arrival_time(view, missing_bytes(order, kNobody)) + takes);
+    return wanted(order) && ends_no_later(view, given, sender_.arrival_time(view.now, order, kNobody) + takes);
   };
   std::uint32_t asked = 0;
   return reclaim(
@@ -309,7 +309,7 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
     const AgentId worker = report->second.members > 1 ? opening_for(view, *order, idle_beats).worker : kNobody;
     if (worker == kNobody) continue;
     const AgentId to = agent(workforce_.kind(worker).branch);
-    const Time arrival = arrival_time(view, missing_bytes(*order, to));
+    const Time arrival = sender_.arrival_time(view.now, *order, to);
     if (to != from && ends_no_later(view, given, arrival + workforce_.time_on(worker, work_of(*order)))) {
       give(view, to, order, workforce_.of(worker, work_of(*order), arrival));
       return {.handled = true};

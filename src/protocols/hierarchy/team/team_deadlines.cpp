@@ -43,7 +43,7 @@ bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
   std::uint64_t bytes = 0;
   Time latest{};
   for (const auto& [name, given] : report.given) {
-    const std::uint64_t input = missing_bytes(*given.order, kNobody, true);
+    const std::uint64_t input = sender_.bytes_with_order(*given.order, kNobody);
     if (input <= kBulkBytes || given.since > report.newest_settled) continue;
     bytes += input;
     latest = std::max(latest, given.since);

@@ -69,22 +69,16 @@ bool Team::follows_plan(const HierarchyDelegate& order) const {
   return !misjudged_.contains(order.only) || details_of(order.task).previous != kNoTask;
 }
 
-Time Team::arrival_time(const View& view, std::uint64_t bytes) const {
-  const std::uint64_t before = bytes > kBulkBytes ? leaving_.bytes() : 0;
-  return view.now + rules_.latency + transfer_time(before + bytes, rules_.bandwidth);
-}
-
 Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now) {
-  const std::uint64_t all = missing_bytes(order, kNobody);
+  const std::uint64_t all = sender_.missing_bytes(order, kNobody);
   std::vector<std::uint32_t> near;  // the branches that already hold some of the inputs
   if (all > kBulkBytes)
-    for (const std::uint32_t before : order.task.after)
-      if (const auto result = results_.find({order.name.job, before}); result != results_.end())
-        for (const AgentId agent : result->second.there)
-          if (has(agent)) near.push_back(index(agent));
+    sender_.for_each_holder_of_input(order, [&](AgentId holder) {
+      if (has(holder)) near.push_back(index(holder));
+    });
   std::sort(near.begin(), near.end());
   near.erase(std::unique(near.begin(), near.end()), near.end());
-  const Time there = arrival_time(view, all);
+  const Time there = sender_.arrival_time(view.now, all);
   Workforce::Work work = work_of(order);
   // Without a priority or several cores, has_room() depends only on the role that a task needs.
   if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
@@ -97,8 +91,7 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
       found_full.push_back(branch);
       return kFarFuture;
     }
-    return std::binary_search(near.begin(), near.end(), branch) ? arrival_time(view, missing_bytes(order, agent))
-                                                                : there;
+    return std::binary_search(near.begin(), near.end(), branch) ? sender_.arrival_time(view.now, order, agent) : there;
   };
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
@@ -135,7 +128,7 @@ Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDele
   for (const AgentId worker : workforce_.able_workers(work)) {
     const AgentId branch = agent(workforce_.kind(worker).branch);
     if (const Report& report = reports_.at(branch); !report.accepts(order.name) || !has_room(report, order)) continue;
-    const Time arrival = arrival_time(view, missing_bytes(order, branch));
+    const Time arrival = sender_.arrival_time(view.now, order, branch);
     Workforce::Choice choice = workforce_.of(worker, work, arrival);
     const WorkAhead& before = ahead[worker];
     const std::uint32_t cores = workforce_.cores(worker);
@@ -175,7 +168,7 @@ Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate&
     const AgentId branch = agent(workforce_.kind(worker).branch);
     const Report& report = reports_.at(branch);
     if (!report.accepts(order.name) || !has_room(report, order)) continue;
-    const Workforce::Choice choice = workforce_.of(worker, work, arrival_time(view, missing_bytes(order, branch)));
+    const Workforce::Choice choice = workforce_.of(worker, work, sender_.arrival_time(view.now, order, branch));
     choices.push_back(choice);
     candidates.push_back({worker, loads_[worker].tasks, choice.done - choice.takes, choice.done});
   }
@@ -342,7 +335,7 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
   given_++;
-  leaving_.add(agent, order, missing_bytes(*order, agent, true));
+  sender_.add(agent, order);
   if (choice.worker == kNobody) return;
   if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);
   Load& load = loads_[choice.worker];

@@ -34,11 +34,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
     deadlines_.note_completed(late.mapped(), result.elapsed);
   if (result.completed) deadlines_.note_result(result.name, result.elapsed);
   std::erase(report.inherited, result.name);
-  if (result.completed) {
-    Whereabouts& whereabouts = results_[result.name];
-    whereabouts.there.insert(whereabouts.maker = agent);
-  }
-  leaving_.invalidate(agent, result.name);
+  sender_.note_result(agent, result);
   const auto given = report.given.find(result.name);
   if (given == report.given.end()) {  // the task was assigned before a partition, or by another manager
     if (result.completed) withdraw(result.name);
@@ -56,7 +52,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const auto last = finished_.find(result.worker);
   // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
   if (!deadlines_.has_seen_calls() && last != finished_.end() && given->second.since < last->second &&
-      workforce_.cores(result.worker) == 1 && missing_bytes(*given->second.order, kNobody) <= kBulkBytes &&
+      workforce_.cores(result.worker) == 1 && sender_.missing_bytes(*given->second.order, kNobody) <= kBulkBytes &&
       !details_of(given->second.order->task).restricted())
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
@@ -151,7 +147,7 @@ TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssig
   given_--;
   deadlines_.note_ended(given->second);
   unload(view, given->second);
-  leaving_.invalidate(report.agent, given->first);
+  sender_.note_assignment_ended(report.agent, given->first);
   if (report.given.size() == 1) report.returned.clear();
   return report.given.erase(given);
 }

@@ -47,7 +47,7 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
     if ((!holds && !drains) || !workforce_.can(worker, work)) continue;
     const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
     if (!report.accepts(order.name) || (!may_wait && !has_room(report, order))) continue;
-    Time start = arrival_time(view, missing_bytes(order, report.agent));
+    Time start = sender_.arrival_time(view.now, order, report.agent);
     if (!holds && loads_[worker].tasks > 0) start = std::max(start, expected.busy_until);
     const Workforce::Choice choice = workforce_.of(worker, work, start);
     if (!at_once || is_idle(choice)) Workforce::keep_better(holds ? holder : other, choice);
@@ -76,7 +76,7 @@ bool Team::give_in_role(const View& view, TaskQueue::Position next, AgentId work
     if (details_of(order->task).restricted() || queue_.is_paused(order->name)) continue;
     if (!report.accepts(order->name) || !has_room(report, *order)) continue;
     const Workforce::Choice choice =
-        workforce_.of(worker, work_of(*order), arrival_time(view, missing_bytes(*order, report.agent)));
+        workforce_.of(worker, work_of(*order), sender_.arrival_time(view.now, *order, report.agent));
     const Workforce::Choice best = soonest(view, *order, kNobody, false);
     if (choice.takes > best.takes && !Workforce::hardly_later(choice, best, view.now)) return false;
     queue_.take(next);

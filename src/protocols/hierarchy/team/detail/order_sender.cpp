@@ -1,0 +1,146 @@
+#include "protocols/hierarchy/team/detail/order_sender.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+#include <vector>
+
+#include "core/assert.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Above this latency, members are at different sites.
+constexpr Duration kLocalLatencyMax = std::chrono::milliseconds(5);
+
+/// The bits per second that a transfer takes from the link until its end is known. Between sites, a short transfer is
+/// in flight for most of that time, and the link must not stay idle meanwhile.
+std::uint64_t mean_rate(std::uint64_t bytes, std::uint64_t rate, Duration latency) {
+  if (latency <= kLocalLatencyMax) return rate;
+  const double sending = seconds(transfer_time(bytes, Bandwidth{rate}));
+  return static_cast<std::uint64_t>(static_cast<double>(rate) * sending / (sending + seconds(latency))) + 1;
+}
+
+}  // namespace
+
+OrderSender OrderSender::emptied() const {
+  OrderSender empty(rules_);
+  empty.last_transfer_number_ = last_transfer_number_;
+  return empty;
+}
+
+std::uint64_t OrderSender::lacking(const HierarchyDelegate& order, AgentId to, bool without_large_inputs) const {
+  std::uint64_t bytes = 0;
+  for (std::size_t i = 0; i < order.task.after.size() && i < order.task.takes.size(); i++) {
+    if (travels_directly(order.task.takes[i], without_large_inputs)) continue;
+    const auto result = to == kNobody ? results_.end() : results_.find({order.name.job, order.task.after[i]});
+    if (result == results_.end() || !result->second.holders.contains(to)) bytes += order.task.takes[i];
+  }
+  return bytes;
+}
+
+Time OrderSender::arrival_time(Time now, std::uint64_t bytes) const {
+  const std::uint64_t before = bytes > kBulkBytes ? pending_.bytes() : 0;
+  return now + rules_.latency + transfer_time(before + bytes, rules_.bandwidth);
+}
+
+AgentId OrderSender::maker_of(TaskName name) const {
+  const auto result = results_.find(name);
+  return result == results_.end() ? kNobody : result->second.maker;
+}
+
+/// True if an input of the task is on its way to that subordinate with another order.
+bool OrderSender::is_input_in_transit(const HierarchyDelegate& order, AgentId to) const {
+  return std::ranges::any_of(order.task.after, [&](std::uint32_t before) {
+    const auto result = results_.find({order.name.job, before});
+    return result != results_.end() && result->second.receivers.contains(to);
+  });
+}
+
+PendingOrders::Status OrderSender::try_to_send(Time now, Epoch epoch, const Subordinate& to, TaskName name,
+                                               Outbox& out) {
+  using Status = PendingOrders::Status;
+  if (!to.assignments) return Status::gone;
+  const auto assignment = to.assignments->find(name);
+  if (assignment == to.assignments->end() || !assignment->second.unsent) return Status::gone;
+  const HierarchyDelegate& order = *assignment->second.order;
+  if (is_input_in_transit(order, to.agent)) return Status::waits_for_input;
+  const auto before = to.assignments->find(order.follows());
+  if (before != to.assignments->end() && !before->second.is_delivered()) return Status::waits_for_input;
+  if (!link_has_room() && bytes_with_order(order, to.agent) > kBulkBytes) return Status::waits_for_link;
+  send(now, epoch, to, assignment->second, out);
+  return Status::gone;
+}
+
+void OrderSender::send(Time now, Epoch epoch, const Subordinate& to, TaskAssignment& assignment, Outbox& out) {
+  const std::uint64_t bytes = bytes_with_order(*assignment.order, to.agent);
+  std::vector<Filler> input = payload(bytes);
+  if (assignment.order->epoch != epoch || assignment.order->input != input) {
+    HierarchyDelegate copy = *assignment.order;
+    copy.epoch = epoch;
+    copy.input = std::move(input);
+    assignment.order = share(std::move(copy));
+  }
+  const OrderPtr& order = assignment.order;
+  assignment.since = now;
+  assignment.unsent = assignment.finished = false;
+  pending_.invalidate(to.agent, order->name);
+  const WorkKey key{.name = rules_.transfer_name, .id = last_transfer_number_ + 1};
+  const bool is_transfer = send_data(to.agent, order, bytes, key, out);
+  for (const std::uint32_t before : order->task.after) {
+    ResultCopies& result = results_[{order->name.job, before}];
+    if (result.holders.contains(to.agent)) continue;
+    (is_transfer ? result.receivers : result.holders).insert(to.agent);
+    pending_.invalidate(to.agent, {order->name.job, before});
+  }
+  if (!is_transfer) return;
+  assignment.transfer = ++last_transfer_number_;
+  const std::uint64_t whole = rules_.bandwidth.bits_per_second;
+  const std::uint64_t link_share = mean_rate(bytes, to.link == 0 ? whole : std::min(to.link, whole), rules_.latency);
+  const bool is_new = transfers_.emplace(assignment.transfer, OrderTransfer{to.agent, order, link_share}).second;
+  CONCLAVE_ASSERT(is_new);
+  busy_bits_per_second_ += link_share;
+}
+
+void OrderSender::end_transfer(Time now, const WorkFinished& end, const Subordinate& to) {
+  const OrderTransfer transfer = std::move(transfers_.extract(end.key.id).mapped());
+  const TaskName name = transfer.order->name;
+  busy_bits_per_second_ -= transfer.link_share;
+  CONCLAVE_ASSERT(!transfers_.empty() || busy_bits_per_second_ == 0);
+  pending_.invalidate(transfer.to, name);
+  for (const std::uint32_t before : transfer.order->task.after) {
+    const auto result = results_.find({name.job, before});
+    if (result == results_.end() || result->second.receivers.erase(transfer.to) == 0) continue;
+    if (end.completed) result->second.holders.insert(transfer.to);
+    pending_.invalidate(transfer.to, result->first);
+  }
+  if (!to.assignments) return;
+  const auto assignment = to.assignments->find(name);
+  if (assignment == to.assignments->end() || assignment->second.transfer != end.key.id) return;
+  assignment->second.transfer = 0;
+  assignment->second.since = now;
+}
+
+void OrderSender::note_result(AgentId from, const HierarchyResult& result) {
+  if (result.completed) {
+    ResultCopies& copies = results_[result.name];
+    copies.maker = from;
+    copies.holders.insert(from);
+  }
+  pending_.invalidate(from, result.name);
+}
+
+void OrderSender::note_restart() {
+  transfers_.clear();
+  busy_bits_per_second_ = 0;
+  pending_.invalidate_all();
+  for (auto& [name, result] : results_) result.receivers.clear();
+}
+
+void OrderSender::forget_job(std::uint64_t job) {
+  results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
+}
+
+}  // namespace conclave
