@@ -21,10 +21,6 @@ namespace conclave {
 
 namespace {
 
-/// An agent's ability is judged by so many tasks.
-constexpr std::uint32_t kTasksSeen = 3;
-/// One is enough that takes more than so many times the work: no estimate is as far off.
-constexpr double kOffPlainly = 2.5;
 /// Whoever wants a certain structure is told of a quicker one in groups up to this size.
 constexpr std::size_t kComparedMost = 500;
 /// Skill of those who do what nobody is for; no role has this bit.
@@ -66,9 +62,7 @@ RootOffice::~RootOffice() = default;
 
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
-  for (std::uint32_t kind = 0; kind + 1 < profile.abilities.size(); kind++)
-    if (const auto seen = observed_.find({agent, kind}); seen != observed_.end())
-      profile.abilities[kind + 1] = std::min(profile.abilities[kind + 1], seen->second);
+  abilities_.correct_claim(agent, profile);
   profiles_[agent] = std::move(profile);
 }
 
@@ -694,27 +688,9 @@ void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
   observe(effort, known->second.job().tasks[effort.name.task], out);
 }
 
-/// Compares the work that a worker has with a task with what it should have at the ability that it claims; believes
-/// what it sees if that is much less, and after a few tasks. Time would not do: a machine may be slow, or shared.
 void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
-  const auto known = profiles_.find(result.worker);
-  if (known == profiles_.end() || task.kind >= rules_.roles.size() || !details_of(task).follows_speed()) return;
-  const RoleSection& role = rules_.roles[task.kind];
-  std::uint32_t& ability = known->second.abilities[task.kind + 1];
-  Effort& effort = efforts_[{result.worker, task.kind}];
-  // The estimate may be off. A result shows by how much.
-  const double most = std::max(static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0),
-                               static_cast<double>(task.actual_flops));
-  effort.expected += most * role.needs / static_cast<double>(std::clamp(ability, 1u, role.needs));
-  effort.taken += static_cast<double>(result.flops);
-  const bool plain = effort.taken > effort.expected * kOffPlainly;
-  if ((++effort.tasks < kTasksSeen && !plain) || effort.taken * 2 < effort.expected * 3) return;
-  const double share = effort.expected / effort.taken;
-  const auto seen = static_cast<std::uint32_t>(static_cast<double>(std::min(ability, role.needs)) * share);
-  out.emit(AbilityObserved{.agent = result.worker, .skill = task.kind + 1, .claimed = ability, .observed = seen});
-  if (ability >= role.least && seen < role.least) unfit_.push_back(result.worker);
-  ability = observed_[{result.worker, task.kind}] = seen;
-  efforts_.erase({result.worker, task.kind});
+  if (const auto known = profiles_.find(result.worker); known != profiles_.end())
+    abilities_.note_result(result, task, rules_.roles, known->second, out);
 }
 
 void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out) {

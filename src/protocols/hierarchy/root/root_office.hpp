@@ -1,5 +1,9 @@
 // What whoever stands at the root does besides being a manager: it knows the profiles and the jobs, plans, predicts,
 // keeps the books of the jobs, and tells their owners how they ended.
+//
+// Its parts in detail/ own their state:
+//
+//   ObservedAbilities   the abilities that results have shown to be less than claimed
 #pragma once
 
 #include <algorithm>
@@ -14,6 +18,7 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/root/detail/observed_abilities.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
@@ -144,7 +149,7 @@ class RootOffice {
   /// Somebody has been overtaken at a task, which would have been so much work for it.
   void note_effort(const HierarchyResult& effort, Outbox& out);
   /// Agents that have been seen since the last call to lack the least ability for what they work at.
-  std::vector<AgentId> take_unfit() { return std::exchange(unfit_, {}); }
+  std::vector<AgentId> take_unfit() { return abilities_.take_unfit(); }
   /// The kinds of tasks that the root executes itself, because no worker holds their role and it is able; as bits.
   std::uint32_t own_kinds() const { return own_kinds_; }
   /// Tasks of each worker since the organisation last changed.
@@ -243,17 +248,8 @@ class RootOffice {
   std::vector<ReportPtr> finished_;
   std::set<std::uint64_t> analysed_;
   bool planned_ = false;  ///< a plan has been made and not enacted
-  /// Work, in flops, with tasks of one kind.
-  struct Effort {
-    double expected = 0;
-    double taken = 0;
-    std::uint32_t tasks = 0;
-  };
   void observe(const HierarchyResult& result, const JobTask& task, Outbox& out);
-  std::map<std::pair<AgentId, std::uint32_t>, Effort> efforts_;  ///< by kind of task
-  std::map<std::pair<AgentId, std::uint32_t>, std::uint32_t>
-      observed_;  ///< likewise: abilities that were less than claimed
-  std::vector<AgentId> unfit_;
+  ObservedAbilities abilities_;
   std::map<AgentId, std::uint32_t> done_;
   Time done_since_;
   std::map<TaskName, std::uint32_t> failures_;
