@@ -92,10 +92,7 @@ void RootOffice::note_closed(const ReportPtr& report) {
   analysed_.erase(job);
   const TaskName first{job, 0}, end{job + 1, 0};
   lost_workers_.erase(lost_workers_.lower_bound(first), lost_workers_.lower_bound(end));
-  holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
-  repeated_.erase(repeated_.lower_bound(first), repeated_.lower_bound(end));
-  parked_.erase(parked_.lower_bound(first), parked_.lower_bound(end));
-  pushed_.erase(pushed_.lower_bound({first, AgentId{}}), pushed_.lower_bound({end, AgentId{}}));
+  results_.forget_job(job);
 }
 
 void RootOffice::end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out) {
@@ -148,8 +145,7 @@ void RootOffice::note_open_jobs(const View& view, Epoch epoch, AgentId owner, co
 
 bool RootOffice::needs_no_worker(TaskName name) const {
   const auto ledger = ledgers_.find(name.job);
-  if (ledger == ledgers_.end()) return false;
-  return parked_.contains(name) || (ledger->second.settled(name.task) && !repeated_.contains(name));
+  return ledger != ledgers_.end() && !results_.needs_worker(ledger->second, name);
 }
 
 /// Whether a task may still be executed. `ledger` is null if its job has not begun. A result that stays at its worker
@@ -491,7 +487,7 @@ void RootOffice::forget_progress() {
   ledgers_.clear(), timetable_->clear();
   for (auto& [id, offer] : jobs_) offer.early.clear();
   failures_.clear(), lost_workers_.clear();
-  holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
+  results_.clear();
   finished_.clear();
 }
 

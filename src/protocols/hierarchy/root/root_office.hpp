@@ -4,6 +4,7 @@
 // Its parts in detail/ own their state:
 //
 //   ObservedAbilities   the abilities that results have shown to be less than claimed
+//   ResultDirectory     which worker holds which result, under `data: direct`
 #pragma once
 
 #include <algorithm>
@@ -19,6 +20,7 @@
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
+#include "protocols/hierarchy/root/detail/result_directory.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
@@ -202,8 +204,6 @@ class RootOffice {
   std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
 
   // root_office_data.cpp
-  AgentId holder_of(TaskName result) const;
-  bool same_host(AgentId one, AgentId other) const;
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
   void push_result(const TaskLedger& ledger, const HierarchyResult& result, Outbox& out);
   void resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out);
@@ -255,11 +255,7 @@ class RootOffice {
   std::map<TaskName, std::uint32_t> failures_;
   /// By task: the manager, the worker and the incident of each loss.
   std::map<TaskName, std::set<std::pair<std::pair<AgentId, AgentId>, std::uint64_t>>> lost_workers_;
-  std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
-  std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost
-  std::set<TaskName> parked_;            ///< recalled because an input is lost
-  /// Results that were sent to a worker which has not asked for them yet.
-  std::set<std::pair<TaskName, AgentId>> pushed_;
+  ResultDirectory results_;
   std::uint32_t span_ = 0;
   bool uncovered(std::uint32_t kind) const { return kind < 32 && ((uncovered_ & ~own_kinds_) >> kind & 1); }
   std::uint32_t uncovered_ = 0;  ///< kinds of tasks that nobody is for, as bits
