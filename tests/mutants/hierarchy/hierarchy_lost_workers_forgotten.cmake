@@ -1,6 +1,6 @@
 # The root remembers only the latest worker that a task has lost.
-set(source src/protocols/hierarchy/root/root_office.cpp)
-replace([[auto& losses = lost_workers_[name];]]
-        [[auto& losses = lost_workers_[name] = {};]])
+set(source src/protocols/hierarchy/root/detail/worker_losses.cpp)
+replace([[std::set<Loss>& of_task = losses_[task];]]
+        [[std::set<Loss>& of_task = losses_[task] = {};]])
 set(scenario tests/mutants/hierarchy/hierarchy_poisoned.yaml)
 set(checker completion)

@@ -90,8 +90,7 @@ void RootOffice::note_closed(const ReportPtr& report) {
   if (closed_.size() > kJobsMax) closed_.erase(closed_order_.front()), closed_order_.pop_front();
   ledgers_.erase(job), timetable_->forget(job);
   analysed_.erase(job);
-  const TaskName first{job, 0}, end{job + 1, 0};
-  lost_workers_.erase(lost_workers_.lower_bound(first), lost_workers_.lower_bound(end));
+  worker_losses_.forget_job(job);
   results_.forget_job(job);
 }
 
@@ -486,7 +485,7 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 void RootOffice::forget_progress() {
   ledgers_.clear(), timetable_->clear();
   for (auto& [id, offer] : jobs_) offer.early.clear();
-  failures_.clear(), lost_workers_.clear();
+  failures_.clear(), worker_losses_.clear();
   results_.clear();
   finished_.clear();
 }
@@ -550,15 +549,16 @@ void RootOffice::abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out)
 
 void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<AgentId, AgentId> manager_and_worker,
                                    const LostTasks& running, Team& team, Outbox& out) {
+  const WorkerLosses::Loss loss{manager_and_worker.first, manager_and_worker.second, running.incident};
   for (const TaskName name : running.names) {
     const auto known = ledgers_.find(name.job);
-    if (!policy_.worker_loss_limit || known == ledgers_.end()) continue;
+    if (!worker_losses_.has_limit() || known == ledgers_.end()) continue;
     TaskLedger& ledger = known->second;
     if (!ledger.exists(name.task) || ledger.settled(name.task)) continue;
-    auto& losses = lost_workers_[name];
-    if (!losses.emplace(manager_and_worker, running.incident).second) continue;
-    out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = manager_and_worker.second});
-    if (losses.size() < *policy_.worker_loss_limit) continue;
+    const WorkerLosses::Count count = worker_losses_.count(name, loss);
+    if (count == WorkerLosses::Count::known_loss) continue;
+    out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = loss.worker});
+    if (count == WorkerLosses::Count::below_limit) continue;
     team.recall(view, name, out, epoch);
     say_settled(epoch, ledger, ledger.settle(name.task, false, 0, kWorkerLossLimitReached), out);
     release(view, epoch, ledger, team, out);

@@ -5,6 +5,7 @@
 //
 //   ObservedAbilities   the abilities that results have shown to be less than claimed
 //   ResultDirectory     which worker holds which result, under `data: direct`
+//   WorkerLosses        the workers that each task has lost, for `worker_loss_limit`
 #pragma once
 
 #include <algorithm>
@@ -21,6 +22,7 @@
 #include "protocols/hierarchy/data_messages.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
 #include "protocols/hierarchy/root/detail/result_directory.hpp"
+#include "protocols/hierarchy/root/detail/worker_losses.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
@@ -63,7 +65,10 @@ class RootOffice {
     bool stops_failed_jobs = false;  ///< The first failed task makes all open tasks of its job fail.
     std::optional<std::uint32_t> worker_loss_limit{};
   };
-  void set_policy(const Policy& policy) { policy_ = policy; }
+  void set_policy(const Policy& policy) {
+    policy_ = policy;
+    worker_losses_.set_limit(policy.worker_loss_limit);
+  }
   /// True if the job has ended at its first failure, so that its other tasks must be recalled.
   bool is_abandoned(const HierarchyReport& report) const { return policy_.stops_failed_jobs && !report.failed.empty(); }
   /// Counts a manager's lost worker against each of its tasks, and fails those that reach `worker_loss_limit`.
@@ -253,8 +258,7 @@ class RootOffice {
   std::map<AgentId, std::uint32_t> done_;
   Time done_since_;
   std::map<TaskName, std::uint32_t> failures_;
-  /// By task: the manager, the worker and the incident of each loss.
-  std::map<TaskName, std::set<std::pair<std::pair<AgentId, AgentId>, std::uint64_t>>> lost_workers_;
+  WorkerLosses worker_losses_;
   ResultDirectory results_;
   std::uint32_t span_ = 0;
   bool uncovered(std::uint32_t kind) const { return kind < 32 && ((uncovered_ & ~own_kinds_) >> kind & 1); }
