@@ -68,10 +68,13 @@ void RootOffice::note_profile(AgentId agent, Profile profile) {
 
 void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
   Profiles kept;
-  for (const OrgNode& node : nodes) kept.insert(profiles_.extract(node.holder));
+  std::vector<AgentId> holders;
+  for (const OrgNode& node : nodes) {
+    kept.insert(profiles_.extract(node.holder));
+    holders.push_back(node.holder);
+  }
   profiles_ = std::move(kept);
-  staff_.clear();
-  for (const OrgNode& node : nodes) staff_.insert(node.holder);
+  staff_.reset(holders);
 }
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
@@ -225,8 +228,8 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   const std::vector<JobTask> tasks = remaining_tasks();
-  const Profiles staff = policy_.keeps_spares ? profiles_of_staff() : Profiles();
-  const Profiles& members = policy_.keeps_spares ? staff : profiles_;
+  const Profiles staff = staff_.keeps_spares() ? staff_.without_spares(profiles_) : Profiles();
+  const Profiles& members = staff_.keeps_spares() ? staff : profiles_;
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
@@ -541,7 +544,7 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
 
 /// Successors fail first, so that they are not counted as the failures of their predecessors.
 void RootOffice::abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out) {
-  if (!policy_.stops_failed_jobs || ledger.failed().empty()) return;
+  if (!stops_failed_jobs_ || ledger.failed().empty()) return;
   for (auto task = static_cast<std::uint32_t>(ledger.job().tasks.size()); task-- > 0;)
     say_settled(epoch, ledger, ledger.settle(task, false, 0, kJobAbandoned), out);
   CONCLAVE_ASSERT(ledger.over());

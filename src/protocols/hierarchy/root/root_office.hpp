@@ -6,6 +6,7 @@
 //   ObservedAbilities   the abilities that results have shown to be less than claimed
 //   ResultDirectory     which worker holds which result, under `data: direct`
 //   WorkerLosses        the workers that each task has lost, for `worker_loss_limit`
+//   Staff               the members that designs may use, for `staffing: fewest`
 #pragma once
 
 #include <algorithm>
@@ -22,6 +23,7 @@
 #include "protocols/hierarchy/data_messages.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
 #include "protocols/hierarchy/root/detail/result_directory.hpp"
+#include "protocols/hierarchy/root/detail/staff.hpp"
 #include "protocols/hierarchy/root/detail/worker_losses.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
@@ -50,7 +52,7 @@ class RootOffice {
   /// What has been seen of it counts more than what it claims.
   void note_profile(AgentId agent, Profile profile);
   /// The agent is gone: no plan counts on it until it says again what it can do.
-  void forget(AgentId agent) { profiles_.erase(agent), staff_.erase(agent); }
+  void forget(AgentId agent) { profiles_.erase(agent), staff_.remove(agent); }
   bool has_profile(AgentId agent) const { return profiles_.contains(agent); }
   /// Forgets the profiles of all agents that have no place in these nodes.
   void forget_all_but(const std::vector<OrgNode>& nodes);
@@ -66,18 +68,19 @@ class RootOffice {
     std::optional<std::uint32_t> worker_loss_limit{};
   };
   void set_policy(const Policy& policy) {
-    policy_ = policy;
+    staff_.set_keeps_spares(policy.keeps_spares);
+    stops_failed_jobs_ = policy.stops_failed_jobs;
     worker_losses_.set_limit(policy.worker_loss_limit);
   }
   /// True if the job has ended at its first failure, so that its other tasks must be recalled.
-  bool is_abandoned(const HierarchyReport& report) const { return policy_.stops_failed_jobs && !report.failed.empty(); }
+  bool is_abandoned(const HierarchyReport& report) const { return stops_failed_jobs_ && !report.failed.empty(); }
   /// Counts a manager's lost worker against each of its tasks, and fails those that reach `worker_loss_limit`.
   void count_lost_worker(const View& view, Epoch epoch, std::pair<AgentId, AgentId> manager_and_worker,
                          const LostTasks& running, Team& team, Outbox& out);
   /// Chooses the holders of `nodes`, and the fewest spares with which the open jobs are predicted to meet their
   /// deadlines. Returns true if the next design will have more members than `nodes`.
   bool choose_staff(const View& view, const std::vector<OrgNode>& nodes, const Team& team, Outbox& out);
-  bool is_spare(AgentId agent) const { return policy_.keeps_spares && !staff_.contains(agent); }
+  bool is_spare(AgentId agent) const { return staff_.is_spare(agent); }
   /// Tells the owner that its job is refused or cancelled. The report is among those of take_finished().
   void end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out);
   /// Tells the owner again, if that is a job that is over. False if it is not.
@@ -201,8 +204,7 @@ class RootOffice {
                     const TaskProgress& progress, const TaskFilter& is_ahead) const;
 
   // root_office_staffing.cpp
-  class StaffSearch;
-  Profiles profiles_of_staff() const;
+  class StaffForecast;
 
   // Vacant roles.
   std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
@@ -237,8 +239,8 @@ class RootOffice {
   std::unique_ptr<StreamForecast> stream_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;
-  Policy policy_;
-  std::set<AgentId> staff_;  ///< the members that are no spares
+  bool stops_failed_jobs_ = false;
+  Staff staff_;
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last

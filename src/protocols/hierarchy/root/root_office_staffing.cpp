@@ -1,11 +1,8 @@
-// With `staffing: fewest`, the root uses the fewest members with which the open jobs are predicted to meet their
-// deadlines. The spares are ordered by their use for the open work, so each number of members has one design.
+// The forecast from which Staff chooses its size under `staffing: fewest`. The spares are ordered by their use for the
+// open work, so each number of members has one design.
 //
 // One forecast covers all open jobs. It assigns each task once it is ready, so the ready tasks of later jobs delay the
 // further stages of earlier ones. In a run, they do that only as far as they fill the workers' windows.
-//
-// The makespan need not fall with each further member, because some become managers. So the search tries the sizes one
-// by one from the least that has the computing power. Only far above that does it take longer steps, and then bisects.
 
 #include <algorithm>
 #include <cstddef>
@@ -118,15 +115,13 @@ class SpareOrder {
 
 }  // namespace
 
-class RootOffice::StaffSearch {
+/// Applies the office's planning and prediction to other sets of members. It changes nothing in the office.
+class RootOffice::StaffForecast final : public Staff::Forecast {
  public:
-  struct Trial {
-    Duration makespan = kLongestDuration;  ///< for all open work
-    bool meets_deadlines = false;
-  };
+  using Trial = Staff::Trial;
 
   /// Requires an open job. The first of `staff` is the root.
-  StaffSearch(const RootOffice& office, const View& view, const std::vector<AgentId>& staff, const Team& team)
+  StaffForecast(const RootOffice& office, const View& view, const std::vector<AgentId>& staff, const Team& team)
       : office_(office),
         root_(view.self),
         tasks_(office.remaining_tasks()),
@@ -152,7 +147,8 @@ class RootOffice::StaffSearch {
   }
 
   std::uint64_t last_job() const { return last_job_; }
-  AgentId member_at(std::size_t position) { return order_.at(position); }
+  std::size_t available() const override { return office_.profiles_.size(); }
+  AgentId member_at(std::size_t position) override { return order_.at(position); }
 
   /// A new design has a `delay`, which passes before the work can go on.
   Trial try_nodes(std::vector<OrgNode> nodes, bool in_teams, std::optional<Duration> delay) {
@@ -170,24 +166,36 @@ class RootOffice::StaffSearch {
                           (is_in_time(makespan + std::ranges::max(tails_)) || is_in_time(forecast()))};
   }
 
-  /// The least size from `least` on that meets the deadlines, or else that of all members.
-  std::pair<std::size_t, Trial> find_size(std::size_t least) {
-    constexpr std::size_t kSingleSteps = 16;
-    const std::size_t all = office_.profiles_.size();
-    std::size_t size = std::max(least, least_size_by_power()), missed = size - 1;
-    Trial found = try_size(size);
-    for (std::size_t tries = 1, step = 1; !found.meets_deadlines && size < all; tries++) {
-      if (tries > kSingleSteps) step *= 2;
-      missed = std::exchange(size, std::min(all, size + step));
-      found = try_size(size);
+  std::size_t least_size_by_power() override {
+    std::map<Duration, double> due;  // flops, by the time that is left for them
+    for (std::size_t task = 0; task < tasks_.size(); task++)
+      if (details_of(tasks_[task]).follows_speed())
+        due[time_left_ - tails_[task]] += static_cast<double>(work_.tasks[task].flops);
+    double needed = 0, flops = 0;
+    for (const auto& [time, own] : due) {
+      flops += own;
+      needed = std::max(needed, flops / seconds(std::max(time, Duration(1))));
     }
-    while (found.meets_deadlines && size - missed > 1) {
-      const std::size_t middle = missed + (size - missed) / 2;
-      const Trial trial = try_size(middle);
-      (trial.meets_deadlines ? size : missed) = middle;
-      if (trial.meets_deadlines) found = trial;
+    std::size_t size = 1;
+    for (double power = order_.host_power(root_); power < needed && size < office_.profiles_.size(); size++)
+      power += order_.host_power(order_.at(size));
+    return size;
+  }
+
+  /// With `structure: best`, the quickest structure counts.
+  Trial try_size(std::size_t size) override {
+    Profiles members;
+    for (std::size_t i = 0; i < size; i++) members.insert(*office_.profiles_.find(order_.at(i)));
+    const StructureKind wanted = office_.rules_.structure;
+    Trial best;
+    for (const auto& [structure, text] : Choices<StructureKind>::kNames) {
+      if (wanted == StructureKind::best ? structure >= StructureKind::best : structure != wanted) continue;
+      const std::vector<OrgNode> nodes = design_for(members, structure);
+      const Duration delay = office_.price_of(size) + forming_time(nodes);
+      if (const Trial trial = try_nodes(nodes, has_teams(structure), delay); trial.makespan < best.makespan)
+        best = trial;
     }
-    return {size, found};
+    return best;
   }
 
  private:
@@ -209,42 +217,10 @@ class RootOffice::StaffSearch {
     return urgencies;
   }
 
-  std::size_t least_size_by_power() {
-    std::map<Duration, double> due;  // flops, by the time that is left for them
-    for (std::size_t task = 0; task < tasks_.size(); task++)
-      if (details_of(tasks_[task]).follows_speed())
-        due[time_left_ - tails_[task]] += static_cast<double>(work_.tasks[task].flops);
-    double needed = 0, flops = 0;
-    for (const auto& [time, own] : due) {
-      flops += own;
-      needed = std::max(needed, flops / seconds(std::max(time, Duration(1))));
-    }
-    std::size_t size = 1;
-    for (double power = order_.host_power(root_); power < needed && size < office_.profiles_.size(); size++)
-      power += order_.host_power(order_.at(size));
-    return size;
-  }
-
   std::vector<OrgNode> design_for(const Profiles& members, StructureKind structure) const {
     PlanningRules rules = office_.rules_;
     rules.structure = structure;
     return make_plan(root_, {}, members, tasks_, rules, office_.incumbency_).nodes;
-  }
-
-  /// With `structure: best`, the quickest structure counts.
-  Trial try_size(std::size_t size) {
-    Profiles members;
-    for (std::size_t i = 0; i < size; i++) members.insert(*office_.profiles_.find(order_.at(i)));
-    const StructureKind wanted = office_.rules_.structure;
-    Trial best;
-    for (const auto& [structure, text] : Choices<StructureKind>::kNames) {
-      if (wanted == StructureKind::best ? structure >= StructureKind::best : structure != wanted) continue;
-      const std::vector<OrgNode> nodes = design_for(members, structure);
-      const Duration delay = office_.price_of(size) + forming_time(nodes);
-      if (const Trial trial = try_nodes(nodes, has_teams(structure), delay); trial.makespan < best.makespan)
-        best = trial;
-    }
-    return best;
   }
 
   /// Charters go down the levels, and each manager handles the answers of all its subordinates.
@@ -282,30 +258,22 @@ class RootOffice::StaffSearch {
   std::optional<Shortfall> unavoidable_;
 };
 
-Profiles RootOffice::profiles_of_staff() const {
-  Profiles staff;
-  for (const auto& entry : profiles_)
-    if (staff_.contains(entry.first)) staff.insert(staff.end(), entry);
-  return staff;
-}
-
 bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& nodes, const Team& team, Outbox& out) {
-  if (!policy_.keeps_spares) return false;
+  if (!staff_.keeps_spares()) return false;
   CONCLAVE_ASSERT(nodes.empty() || nodes[0].holder == view.self);
   std::vector<AgentId> present{view.self};
   for (std::size_t i = 1; i < nodes.size(); i++) present.push_back(nodes[i].holder);
-  staff_ = {present.begin(), present.end()};
+  staff_.reset(present);
   if (jobs_.empty() || nodes.size() >= profiles_.size()) return false;
-  StaffSearch search(*this, view, present, team);
-  if (!nodes.empty() && search.try_nodes(nodes, in_teams(), {}).meets_deadlines) return false;
-  const auto [size, trial] = search.find_size(nodes.size() + 1);
-  for (std::size_t i = 0; i < size; i++) staff_.insert(search.member_at(i));
+  StaffForecast forecast(*this, view, present, team);
+  if (!nodes.empty() && forecast.try_nodes(nodes, in_teams(), {}).meets_deadlines) return false;
+  const Staff::Trial trial = staff_.grow(forecast, nodes.size() + 1);
   const std::size_t placed = choose_plan(view.self, {}).nodes.size();
   if (placed <= nodes.size()) {  // no role is open to the spares
-    staff_ = {present.begin(), present.end()};
+    staff_.reset(present);
     return false;
   }
-  out.emit(StaffChosen{.job = search.last_job(),
+  out.emit(StaffChosen{.job = forecast.last_job(),
                        .members = static_cast<std::uint32_t>(placed),
                        .available = static_cast<std::uint32_t>(profiles_.size()),
                        .makespan = trial.makespan,
