@@ -21,8 +21,10 @@ namespace conclave {
 /// An agent declares its abilities, truthfully or not. The first ability is leadership.
 struct ProfileDeclared : RecordOf<ProfileDeclared> {
   static constexpr std::string_view kName = "profile_declared";
-  std::vector<std::uint32_t> abilities;  ///< by skill, 0 to 100
-  std::vector<std::uint32_t> capacity;   ///< by resource
+  /// The ability for each skill, from 0 to 100.
+  std::vector<std::uint32_t> abilities;
+  /// The capacity for each resource.
+  std::vector<std::uint32_t> capacity;
   std::uint32_t roles_max = 1;
   static void fields(auto& self, auto& field) {
     field("abilities", self.abilities);
@@ -37,12 +39,14 @@ struct TaskAnalysed : RecordOf<TaskAnalysed> {
   std::uint64_t job = 0;
   std::uint64_t tasks = 0;
   std::uint64_t edges = 0;
-  std::uint64_t work_flops = 0;    ///< T1: the work of all tasks
-  std::uint64_t span_flops = 0;    ///< T∞: the work on the critical path
-  std::uint64_t width = 0;         ///< the largest number of tasks at one depth
-  std::uint64_t cut_bytes = 0;     ///< the data on all edges, which cross the network if no two tasks share a worker
-  std::uint64_t failure_cost = 0;  ///< of all tasks
-  std::uint64_t uncertainty = 0;   ///< of the work, in thousandths of it
+  std::uint64_t work_flops = 0;  ///< T1: the work of all tasks
+  std::uint64_t span_flops = 0;  ///< T∞: the work on the critical path
+  std::uint64_t width = 0;       ///< the largest number of tasks at one depth
+  std::uint64_t cut_bytes = 0;   ///< the data on all edges, which cross the network if no two tasks share a worker
+  /// The sum of the tasks' costs of failure.
+  std::uint64_t failure_cost = 0;
+  /// The mean uncertainty of the tasks' estimates, weighted by their work, in thousandths.
+  std::uint64_t uncertainty = 0;
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("tasks", self.tasks);
@@ -60,14 +64,17 @@ struct TaskAnalysed : RecordOf<TaskAnalysed> {
 struct StructureDesigned : RecordOf<StructureDesigned> {
   static constexpr std::string_view kName = "structure_designed";
   Epoch epoch;
-  std::string structure;  ///< flat, tree, deep, teams, hybrid
+  /// The shape: `flat`, `tree`, `deep`, `teams` or `hybrid`.
+  std::string structure;
   std::uint32_t members = 0;
-  std::uint32_t managers = 0;  ///< including the root
-  std::uint32_t levels = 0;    ///< below the root
-  std::uint32_t span = 0;      ///< the largest number of subordinates of one manager
+  /// The number of managers, including the root.
+  std::uint32_t managers = 0;
+  /// The number of levels below the root.
+  std::uint32_t levels = 0;
+  std::uint32_t span = 0;  ///< the largest number of subordinates of one manager
   std::string reason;
-  std::string
-      quicker;  ///< a structure that is predicted to take at least 20% less time, with both makespans; else empty
+  /// A structure that is predicted to take at least 20% less time, with both makespans. Empty if there is none.
+  std::string quicker;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("structure", self.structure);
@@ -97,12 +104,16 @@ struct RoleAssigned : RecordOf<RoleAssigned> {
   static constexpr std::string_view kName = "role_assigned";
   static constexpr bool kDecision = true;
   Epoch epoch;
-  std::uint32_t position = 0;  ///< in the tree
+  /// The holder's position in the tree.
+  std::uint32_t position = 0;
   std::string role;
   AgentId holder = kNobody;
-  std::uint32_t suitability = 0;  ///< in thousandths
-  std::uint32_t confidence = 0;   ///< in its declared ability, in thousandths; grows with the observed tasks
-  std::uint32_t expected = 0;     ///< pace at the role, in thousandths of a fully able agent's
+  /// The holder's ability in thousandths of what the role needs, and at most 1000.
+  std::uint32_t suitability = 0;
+  /// The root's confidence in the declared ability, in thousandths. It grows with the observed tasks.
+  std::uint32_t confidence = 0;
+  /// The holder's expected pace at the role, in thousandths of a fully able agent's.
+  std::uint32_t expected = 0;
   std::vector<std::uint32_t> demand;
   std::vector<Adaptation> adaptations;
   static void fields(auto& self, auto& field) {
@@ -157,25 +168,41 @@ struct AssignmentCertified : RecordOf<AssignmentCertified> {
   static constexpr std::string_view kName = "assignment_certified";
   static constexpr bool kDecision = true;
   Epoch epoch;
-  std::string stage;   ///< managers, workers
-  std::string method;  ///< greedy, optimal
+  /// The roles that are assigned: `managers` or `workers`.
+  std::string stage;
+  /// The method of assignment: `greedy` or `optimal`.
+  std::string method;
   std::vector<std::string> roles;
-  std::vector<std::uint64_t> counts;           ///< by role: the desired number of holders
-  std::vector<std::uint64_t> leasts;           ///< by role: the minimum number of holders
-  std::vector<std::uint64_t> penalties;        ///< by role: the cost of each vacancy
-  std::vector<std::uint64_t> least_penalties;  ///< by role: the cost of each vacancy below the minimum
+  /// The desired number of holders of each role.
+  std::vector<std::uint64_t> counts;
+  /// The minimum number of holders of each role.
+  std::vector<std::uint64_t> leasts;
+  /// For each role, the cost of one vacancy.
+  std::vector<std::uint64_t> penalties;
+  /// For each role, the cost of one vacancy below the minimum.
+  std::vector<std::uint64_t> least_penalties;
   std::vector<AgentId> agents;
-  std::vector<std::uint64_t> slots;  ///< by agent: roles that it may hold
+  /// The number of roles that each agent may hold.
+  std::vector<std::uint64_t> slots;
   std::uint32_t resources = 0;
-  std::vector<std::uint64_t> demands;         ///< by role and resource
-  std::vector<std::uint64_t> capacities;      ///< by agent and resource
-  std::vector<std::int64_t> costs;            ///< by role and agent; negative where the role cannot be given
-  std::vector<std::vector<AgentId>> holders;  ///< by role
-  std::int64_t cost = 0;                      ///< the total for the holders and the vacancies
-  std::int64_t bound = 0;                     ///< no assignment costs less
-  std::vector<std::int64_t> role_duals;       ///< by role; empty unless optimality is claimed
-  std::vector<std::int64_t> agent_duals;      ///< by agent
-  std::vector<std::int64_t> resource_duals;   ///< by agent and resource
+  /// Each role's demand for each resource, at the index role × resources + resource.
+  std::vector<std::uint64_t> demands;
+  /// Each agent's capacity for each resource, at the index agent × resources + resource.
+  std::vector<std::uint64_t> capacities;
+  /// The cost of each pair, at the index role × agents + agent. It is negative if the agent may not hold the role.
+  std::vector<std::int64_t> costs;
+  /// The holders of each role.
+  std::vector<std::vector<AgentId>> holders;
+  /// The total cost of the holders and the vacancies.
+  std::int64_t cost = 0;
+  /// A lower bound on the cost of any assignment.
+  std::int64_t bound = 0;
+  /// The dual price of each role. Empty unless optimality is claimed.
+  std::vector<std::int64_t> role_duals;
+  /// The dual price of each agent.
+  std::vector<std::int64_t> agent_duals;
+  /// The dual price of each resource of each agent, indexed like `capacities`.
+  std::vector<std::int64_t> resource_duals;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("stage", self.stage);
@@ -206,10 +233,13 @@ struct PerformancePredicted : RecordOf<PerformancePredicted> {
   Epoch epoch;
   std::uint64_t job = 0;
   Duration makespan{};
-  Duration lower{};             ///< max(T1 / P, T∞): a lower bound on the makespan
-  Duration upper{};             ///< not exceeded if the job runs alone and without faults; 0 if there is no bound
-  std::uint64_t messages = 0;   ///< of the job, without heartbeats, if nothing fails
-  std::uint64_t load_mean = 0;  ///< busy share of a worker, in thousandths of the makespan
+  Duration lower{};  ///< max(T1 / P, T∞): a lower bound on the makespan
+  /// An upper bound on the makespan if the job runs alone and without faults, or 0 if there is none.
+  Duration upper{};
+  /// The number of the job's messages if nothing fails, without heartbeats.
+  std::uint64_t messages = 0;
+  /// The mean busy time of the workers, in thousandths of the makespan.
+  std::uint64_t load_mean = 0;
   std::uint64_t load_max = 0;
   /// The scheduler chooses workers by a rule of its own, while the makespan assumes the earliest finish. Not encoded.
   bool other_choices = false;
@@ -236,7 +266,8 @@ struct MemberJoined : RecordOf<MemberJoined> {
   static constexpr std::string_view kName = "member_joined";
   Epoch epoch;
   std::uint32_t position = 0;
-  AgentId manager = kNobody;  ///< kNobody for the root
+  /// The agent's manager, or kNobody for the root.
+  AgentId manager = kNobody;
   std::uint32_t reports = 0;  ///< the number of its subordinates
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
@@ -294,7 +325,8 @@ struct StaleRefused : RecordOf<StaleRefused> {
 struct Suspected : RecordOf<Suspected> {
   static constexpr std::string_view kName = "suspected";
   AgentId suspect = kNobody;
-  Duration silence{};  ///< since the suspect's last message, or since monitoring began
+  /// The time since the suspect's last message, or since monitoring began.
+  Duration silence{};
   static void fields(auto& self, auto& field) {
     field("suspect", self.suspect);
     field("silence", self.silence);

@@ -49,7 +49,8 @@ struct TaskStarted : RecordOf<TaskStarted> {
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   AgentId manager = kNobody;
-  std::string task_name;  ///< empty unless the owner has named the task
+  /// The name that the owner has given the task, or an empty string.
+  std::string task_name;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("job", self.job);

@@ -20,10 +20,14 @@ struct TaskAttempt {
   std::uint64_t job = 0;
   std::uint32_t task = 0;  ///< the number of its first attempt
   std::string name;
-  std::string type;           ///< its entry in the job's `types`; empty if it has none
-  std::uint32_t attempt = 1;  ///< from 1
-  std::uint32_t depth = 0;    ///< 0 for a written task, otherwise its creator's plus 1
-  std::uint64_t flops = 0;    ///< the estimate
+  /// The task's entry in the job's `types`, or an empty string if it has none.
+  std::string type;
+  /// The number of this attempt, counted from 1.
+  std::uint32_t attempt = 1;
+  /// The depth is 0 for a written task, and otherwise 1 more than that of the task's creator.
+  std::uint32_t depth = 0;
+  /// The estimate of the task's work.
+  std::uint64_t flops = 0;
 };
 
 /// A task that an attempt creates. Its type supplies all that is not set here.
@@ -40,8 +44,10 @@ struct CreatedTask {
 struct AttemptResult {
   std::optional<std::uint64_t> actual_flops{};
   std::optional<bool> failed{};
-  std::optional<bool> rejected{};                     ///< by its review, or at once if it has none
-  std::optional<std::vector<CreatedTask>> creates{};  ///< unless it fails or is rejected
+  /// Whether the attempt is rejected: by its review, or at once if it has none.
+  std::optional<bool> rejected{};
+  /// The tasks that the attempt creates, unless it fails or is rejected.
+  std::optional<std::vector<CreatedTask>> creates{};
 };
 
 class JobModel {

@@ -13,8 +13,9 @@ namespace conclave {
 /// With `staffing: fewest`, a root has chosen its first members, or has added spares to them.
 struct StaffChosen : RecordOf<StaffChosen> {
   static constexpr std::string_view kName = "hierarchy_staff_chosen";
-  std::uint64_t job = 0;        ///< The open job with the latest deadline.
-  std::uint32_t members = 0;    ///< This includes the root.
+  std::uint64_t job = 0;  ///< The open job with the latest deadline.
+  /// The number of members in the new design, including the root.
+  std::uint32_t members = 0;
   std::uint32_t available = 0;  ///< The members that have registered.
   Duration makespan{};          ///< The prediction for the open work.
   bool meets_deadline = false;

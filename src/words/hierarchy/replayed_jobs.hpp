@@ -18,14 +18,14 @@ class ReplayedJobs {
 
   /// Empty unless the owners replay a job log.
   std::span<const RecordedJob> all() const { return jobs_; }
-  /// That of an owner's request, which is numbered from 1. Null if there is none.
+  /// The recorded job of an owner's request, which is numbered from 1. Null if there is none.
   const RecordedJob* find(AgentId owner, std::uint64_t number) const;
 
   std::uint32_t worker_cores() const { return worker_cores_; }
-  /// Of each recorded task.
+  /// The number of parts into which each task of the job is divided.
   std::uint32_t parts(const RecordedJob& job) const;
   std::uint64_t tasks(const RecordedJob& job) const { return std::uint64_t{job.tasks} * parts(job); }
-  /// Of `count` successive requests.
+  /// The number of tasks in `count` successive requests.
   std::uint64_t tasks(AgentId owner, std::uint64_t first, std::uint64_t count) const;
 
  private:

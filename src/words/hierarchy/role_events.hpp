@@ -14,8 +14,10 @@ namespace conclave {
 struct RoleChanged : RecordOf<RoleChanged> {
   static constexpr std::string_view kName = "role_changed";
   std::string role;
-  std::vector<std::string> dropped;  ///< the roles that it gives up
-  std::vector<std::string> kept;     ///< those that it goes on holding
+  /// The roles that the worker gives up.
+  std::vector<std::string> dropped;
+  /// The roles that the worker goes on holding.
+  std::vector<std::string> kept;
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   static void fields(auto& self, auto& field) {

@@ -25,40 +25,53 @@
 namespace conclave {
 
 struct SchedulingTask {
-  std::uint64_t flops = 0;           ///< estimated work
-  std::uint32_t uncertainty = 0;     ///< of that estimate, in thousandths
+  std::uint64_t flops = 0;  ///< estimated work
+  /// The share by which the actual work may differ from `flops`, in thousandths.
+  std::uint32_t uncertainty = 0;
   std::uint32_t kind = 0;            ///< index of the required role; UINT32_MAX if any worker may do the task
   std::uint64_t bytes = 0;           ///< size of its result
   std::vector<std::uint32_t> after;  ///< predecessors, all with a lower index
-  std::vector<std::uint64_t> takes;  ///< bytes that it needs from each predecessor
+  /// The bytes that the task needs from each predecessor.
+  std::vector<std::uint64_t> takes;
   std::string name;
-  std::uint32_t priority = 0;  ///< from the scenario; it takes precedence over the scheduler's priorities
-  std::uint32_t cores = 1;     ///< that share its work
-  std::uint64_t memory = 0;    ///< in bytes
+  /// The task's priority in the scenario. It takes precedence over the scheduler's priorities.
+  std::uint32_t priority = 0;
+  /// The number of cores that share the task's work.
+  std::uint32_t cores = 1;
+  /// The memory that the task needs, in bytes.
+  std::uint64_t memory = 0;
   /// By worker: its time from the job's table, or nothing if that worker has no column. Empty without a table.
   std::vector<std::optional<Duration>> times{};
-  bool varies = false;                  ///< `uncertainty` is no bound on its actual work
-  std::optional<Duration> call_time{};  ///< if it is a sequence of model calls: its expected time on any worker
+  bool varies = false;  ///< `uncertainty` is no bound on its actual work
+  /// The expected time on any worker, if the task is a sequence of model calls.
+  std::optional<Duration> call_time{};
 };
 
 struct SchedulingWorker {
   AgentId agent = kNobody;
-  std::uint64_t speed = 1;                ///< operations per second of one core
-  std::uint32_t cores = 1;                ///< tasks that it runs at once
-  std::uint32_t machine = 0;              ///< workers with the same number share a host; 0: not shared
-  std::uint32_t skills = 0;               ///< bit k is set if it holds the role for tasks of kind k
-  std::vector<std::uint32_t> paces;       ///< by kind: thousandths of `speed` that it reaches; empty if always 1000
-  std::optional<std::uint64_t> memory{};  ///< in bytes; unlimited if empty
-  Duration backlog{};                     ///< estimated: for which open jobs of at least this priority occupy it
+  std::uint64_t speed = 1;  ///< operations per second of one core
+  /// The number of cores that the worker uses for tasks.
+  std::uint32_t cores = 1;
+  std::uint32_t machine = 0;  ///< workers with the same number share a host; 0: not shared
+  std::uint32_t skills = 0;   ///< bit k is set if it holds the role for tasks of kind k
+  /// The worker's pace for each kind of task, in thousandths of `speed`. Empty if it is always 1000.
+  std::vector<std::uint32_t> paces;
+  /// The worker's memory for tasks, in bytes. It is unlimited if empty.
+  std::optional<std::uint64_t> memory{};
+  /// The estimated time for which open jobs of at least this job's priority occupy the worker.
+  Duration backlog{};
 };
 
 /// A job, and the organisation that will execute it.
 struct SchedulingProblem {
   std::uint64_t job = 0;
   std::vector<SchedulingTask> tasks;
-  std::vector<SchedulingWorker> workers;  ///< never empty in a call of plan()
-  std::uint32_t members = 0;              ///< workers and managers
-  Duration latency{};                     ///< one-way, between two members
+  /// The members that execute tasks. There is at least one in a call of plan().
+  std::vector<SchedulingWorker> workers;
+  /// The number of workers and managers.
+  std::uint32_t members = 0;
+  /// The one-way latency between two members.
+  Duration latency{};
   Duration message_cost{};
   Bandwidth bandwidth{1'000'000'000};
   bool direct_data = false;     ///< large results go from worker to worker instead of through the root
@@ -113,9 +126,12 @@ struct ReadyTask {
 /// A worker below the deciding manager that may do the task, and whose branch has room for it.
 struct WorkerCandidate {
   AgentId agent = kNobody;
-  std::uint32_t tasks = 0;  ///< that this manager has assigned to it and that have not ended
-  Time start;               ///< estimated: a core is free and the input has arrived
-  Time finish;              ///< estimated
+  /// The number of tasks that this manager has assigned to the worker, and that have not ended.
+  std::uint32_t tasks = 0;
+  /// The estimated time at which a core is free and the input has arrived.
+  Time start;
+  /// The estimated time at which the task would end on this worker.
+  Time finish;
 };
 
 class Scheduler {

@@ -27,7 +27,8 @@ struct JobStopped : RecordOf<JobStopped> {
   static constexpr bool kDecision = true;
   static constexpr std::string_view kCancelled = "cancelled", kExpired = "expired", kRefused = "refused";
   std::uint64_t job = 0;
-  std::string reason;  ///< one of the three above
+  /// The reason is kCancelled, kExpired or kRefused.
+  std::string reason;
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("reason", self.reason);

@@ -19,9 +19,11 @@ struct TaskCreated : RecordOf<TaskCreated> {
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   std::uint32_t by = 0;
-  std::uint32_t first = 0;    ///< the number of the task's first attempt
-  std::uint32_t attempt = 1;  ///< from 1
-  std::string cause;          ///< created, review, failed or rejected
+  std::uint32_t first = 0;  ///< the number of the task's first attempt
+  /// The number of this attempt, counted from 1.
+  std::uint32_t attempt = 1;
+  /// Why the task is added: `created`, `review`, `failed` or `rejected`.
+  std::string cause;
   std::string task_name;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
@@ -41,7 +43,8 @@ struct AttemptFailed : RecordOf<AttemptFailed> {
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   std::uint32_t attempt = 1;
-  std::string cause;  ///< failed, rejected, limit or budget
+  /// Why the result is unusable: `failed`, `rejected`, `limit` or `budget`.
+  std::string cause;
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("task", self.task);
@@ -90,7 +93,8 @@ struct TaskUnplaceable : RecordOf<TaskUnplaceable> {
   std::uint64_t job = 0;
   std::uint32_t task = 0;
   std::uint32_t cores = 1;
-  std::uint64_t memory = 0;  ///< in bytes
+  /// The memory that the task needs, in bytes.
+  std::uint64_t memory = 0;
   static void fields(auto& self, auto& field) {
     field("job", self.job);
     field("task", self.task);
@@ -105,7 +109,7 @@ inline constexpr std::string_view kRejectedEveryAttempt = "the last attempt was 
 inline constexpr std::string_view kCreationLimitReached = "its job has reached `created_most`";
 inline constexpr std::string_view kCallsFailedEveryAttempt = "a model call of its last attempt has failed";
 inline constexpr std::string_view kBudgetExhausted = "a budget does not cover its next model call";
-/// The same for a task without a result.
+/// The `reason` of a TaskSettled whose task has no result.
 inline constexpr const char* kRoleVacant = "nobody holds its role";
 inline constexpr const char* kRetriesExhausted = "given up by those in charge";
 inline constexpr const char* kPredecessorFailed = "what it needs has failed";

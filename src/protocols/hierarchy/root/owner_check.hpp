@@ -33,10 +33,12 @@ class OwnerCheck {
  private:
   struct Owner {
     Time asked;
-    Duration wait{};  ///< until the next query; 0 before the first
+    /// The time from `asked` until the next query, or 0 before the first query.
+    Duration wait{};
     std::optional<HierarchyOpenJobs> answer{};
   };
-  std::optional<Duration> patience_;  ///< empty until the member is elected
+  /// The time before the first repetition of a query. It is empty until the member is elected.
+  std::optional<Duration> patience_;
   std::map<AgentId, Owner> owners_;
 };
 

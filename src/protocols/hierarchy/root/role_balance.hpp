@@ -16,15 +16,22 @@ std::map<AgentId, std::uint32_t> relative_power(const Profiles& profiles, bool a
 
 struct RoleLoad {
   std::uint64_t work = 0;
-  std::uint64_t most = 0;     ///< holders
-  std::uint64_t longest = 0;  ///< the work of its largest task
-  std::uint32_t kind = 0;     ///< of its tasks
-  std::uint64_t fewest = 0;   ///< holders
+  /// The maximum number of holders.
+  std::uint64_t most = 0;
+  /// The work of the role's largest task.
+  std::uint64_t longest = 0;
+  /// The kind of the role's tasks.
+  std::uint32_t kind = 0;
+  /// The minimum number of holders.
+  std::uint64_t fewest = 0;
 };
 struct RoleCandidate {
+  /// The number of roles that the candidate may hold.
   std::uint64_t slots = 1;
-  std::vector<std::uint64_t> power;  ///< by role; 0 if it may not hold the role
-  std::uint32_t cores = 1;           ///< that share this power
+  /// The candidate's computing power for each role, or 0 if it may not hold that role.
+  std::vector<std::uint64_t> power;
+  /// The number of cores among which `power` is divided.
+  std::uint32_t cores = 1;
 };
 
 /// By candidate: its roles, as bits of their indices. Candidates with the fewest choices go first, then the strongest.
@@ -35,8 +42,10 @@ std::vector<std::uint32_t> balance_roles(const std::vector<RoleLoad>& roles,
                                          const std::vector<RoleCandidate>& candidates);
 
 struct RoleTimes {
-  Duration busiest{};  ///< the longest time that the holders of one role need for its work
-  Duration even{};     ///< the time if all workers shared that of all roles
+  /// The longest time that the holders of one role need for its work.
+  Duration busiest{};
+  /// The time if all workers shared the work of all roles.
+  Duration even{};
 };
 
 /// Leaves out the roles that have no holder. Requires nodes with speeds.

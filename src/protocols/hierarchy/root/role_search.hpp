@@ -11,8 +11,10 @@
 namespace conclave {
 
 struct FasterSplit {
-  std::vector<std::uint32_t> held;  ///< as from balance_roles()
-  bool limits_throughput = false;   ///< its busiest role has more work per power than that of the first split
+  /// The roles of each candidate, as bits of their indices.
+  std::vector<std::uint32_t> held;
+  /// True if the busiest role has more work per power than in the split from which the search began.
+  bool limits_throughput = false;
 };
 
 /// A local search from `held`, which rates each split by a list schedule of the tasks. Nothing if no split is clearly

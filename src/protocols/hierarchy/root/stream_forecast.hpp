@@ -23,7 +23,8 @@ struct StreamState {
   const std::map<std::uint64_t, TaskLedger>& ledgers;
   const Timetable& timetable;
   const std::map<TaskName, Team::Progress>& progress;
-  const std::vector<OrgNode>& nodes;  ///< with their speeds
+  /// The organisation, with the speeds of its workers.
+  const std::vector<OrgNode>& nodes;
   const PredictionFacts& facts;
 };
 
@@ -33,9 +34,12 @@ struct JobArrival {
   HierarchyJobPtr job;
   JobOrder order;
   std::vector<Duration> urgencies;
-  std::vector<std::uint64_t> turns;      ///< by written task, counted from the lowest
-  std::vector<AgentId> workers{};        ///< of a static schedule that outlasts further arrivals
-  std::vector<std::uint32_t> follows{};  ///< likewise
+  /// The turn of each written task, less the lowest of these turns.
+  std::vector<std::uint64_t> turns;
+  /// The planned worker of each task. Empty unless a static schedule applies that outlasts further arrivals.
+  std::vector<AgentId> workers{};
+  /// The worker_order() of the schedule from which `workers` comes.
+  std::vector<std::uint32_t> follows{};
 };
 
 class StreamForecast {
@@ -49,7 +53,8 @@ class StreamForecast {
   std::optional<Duration> delay(const StreamState& state) const;
 
  private:
-  std::deque<JobArrival> recent_;  ///< oldest first
+  /// The latest arrivals, with the oldest first.
+  std::deque<JobArrival> recent_;
 };
 
 }  // namespace conclave

@@ -61,20 +61,27 @@ class Timetable {
 
  private:
   struct Job {
-    std::vector<std::uint64_t> turns;  ///< by task, or one for all
+    /// The turn of each task, or a single turn for all tasks.
+    std::vector<std::uint64_t> turns;
     std::vector<AgentId> workers{};
-    bool optional = false;  ///< the schedule was chosen for the job alone
+    /// True if the static schedule was chosen for the job alone, and so ends when another job begins.
+    bool optional = false;
     std::vector<std::uint32_t> follows{};
-    std::vector<std::uint32_t> followers{};  ///< the inverse
-    std::vector<bool> passed{};              ///< the task has gone to the team, or is settled
-    std::set<std::uint32_t> held{};          ///< ready, and behind a task that has not passed
-    std::vector<std::uint32_t> freed{};      ///< held until now
+    /// For each task, the task that follows it on its worker, or kNoTask.
+    std::vector<std::uint32_t> followers{};
+    /// For each task, whether it has gone to the team or is settled.
+    std::vector<bool> passed{};
+    /// The ready tasks that follow a task which has not passed.
+    std::set<std::uint32_t> held{};
+    /// The ready tasks that are not held any more, until take_ready() returns them.
+    std::vector<std::uint32_t> freed{};
     StatedOrder stated_order{};
   };
 
   /// The open jobs that have tasks of one priority.
   struct PriorityClass {
-    std::uint64_t first_arrival = 0;  ///< that has the turn 0
+    /// The number of the offer whose tasks have the turn 0 in this class.
+    std::uint64_t first_arrival = 0;
     std::set<std::uint64_t> jobs{};
   };
 

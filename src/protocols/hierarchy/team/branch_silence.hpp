@@ -48,9 +48,11 @@ class BranchSilence {
   TaskName task_;
   Occasions recalls_;
   Occasions retransmissions_;
-  bool receives_ = false;  ///< orders reach it, so the fault is not this manager's
+  /// True once a heartbeat has shown that orders reach the subordinate, so that the fault is not this manager's.
+  bool receives_ = false;
   bool suspected_ = false;
-  std::optional<std::vector<TaskName>> pending_;  ///< the tasks that it has had ever since it was suspected
+  /// The tasks that every heartbeat has listed since the subordinate was suspected. Unset before the first one.
+  std::optional<std::vector<TaskName>> pending_;
   Time pending_until_;
 };
 

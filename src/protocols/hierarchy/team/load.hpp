@@ -18,9 +18,11 @@ namespace conclave {
 struct HierarchyLoad : RecordOf<HierarchyLoad> {
   static constexpr std::string_view kName = "hierarchy_load";
   Epoch epoch;
-  std::vector<TaskName> names;  ///< of the tasks in its charge that have not ended, ascending
+  /// The tasks in the sender's charge that have not ended, in ascending order.
+  std::vector<TaskName> names;
   std::uint64_t cores = 0;
-  std::vector<std::uint32_t> by_kind;  ///< the same for each kind of task
+  /// The part of `cores` that each kind of task needs.
+  std::vector<std::uint32_t> by_kind;
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("names", self.names);

@@ -58,7 +58,8 @@ class PendingOrders {
     AgentId to;
     OrderPtr order;
     std::uint64_t bytes = 0;
-    bool indexed = false;  ///< in dependants_; most orders leave at once and never are
+    /// True if the order is in `dependants_`. Most orders leave at once, and never get there.
+    bool indexed = false;
   };
 
   std::uint64_t next(std::uint64_t after, bool link_free) const {
@@ -80,7 +81,8 @@ class PendingOrders {
     for (const std::uint32_t input : entry.order->task.after) apply(input);
   }
 
-  std::map<std::uint64_t, Entry> entries_;  ///< by number of assignment
+  /// The pending orders, numbered in the order of their assignment.
+  std::map<std::uint64_t, Entry> entries_;
   std::set<std::uint64_t> changed_;
   std::set<std::uint64_t> for_link_;
   std::set<std::tuple<AgentId, TaskName, std::uint64_t>> dependants_;

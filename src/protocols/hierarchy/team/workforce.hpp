@@ -31,9 +31,11 @@ class Workforce {
   /// The properties that equivalent workers share.
   struct Kind {
     std::uint32_t branch = 0;
-    std::uint32_t skills = 0;            ///< bit k is set if the worker takes tasks of kind k
-    std::uint64_t speed = 1;             ///< of its machine, in operations per second
-    std::vector<std::uint32_t> paces{};  ///< by kind of task, in thousandths of `speed`; 1000 if missing
+    std::uint32_t skills = 0;  ///< bit k is set if the worker takes tasks of kind k
+    /// The speed of the worker's machine, in operations per second.
+    std::uint64_t speed = 1;
+    /// The worker's pace for each kind of task, in thousandths of `speed`. A missing entry means 1000.
+    std::vector<std::uint32_t> paces{};
     auto operator<=>(const Kind&) const = default;
 
     std::uint64_t speed_at(std::uint32_t kind) const {
@@ -42,19 +44,22 @@ class Workforce {
   };
   struct Work {
     std::uint64_t flops = 0;
-    std::uint32_t kind = 0;                ///< of the task
-    bool by_role = true;                   ///< only workers with the skill for `kind` qualify
-    const TaskDetails* details = nullptr;  ///< borrowed
+    /// The kind of the task.
+    std::uint32_t kind = 0;
+    bool by_role = true;  ///< only workers with the skill for `kind` qualify
+    /// The task's details, which are borrowed, or null if it has none.
+    const TaskDetails* details = nullptr;
     /// Unless 0, the search may skip branches that mark_full() has marked with this value.
     std::uint32_t room = 0;
   };
   struct Choice {
     AgentId worker = kNobody;
     std::uint32_t branch = 0;
-    Time free;                ///< when the worker becomes idle, or became idle
-    Time done;                ///< when the task would end; kFarFuture if no worker qualifies
-    Duration takes{};         ///< the execution time, without waiting
-    std::uint32_t slots = 1;  ///< cores that it reserves
+    Time free;         ///< when the worker becomes idle, or became idle
+    Time done;         ///< when the task would end; kFarFuture if no worker qualifies
+    Duration takes{};  ///< the execution time, without waiting
+    /// The number of the worker's cores that the task reserves.
+    std::uint32_t slots = 1;
   };
 
   void clear() { *this = {}; }
@@ -119,11 +124,13 @@ class Workforce {
   struct Slot {
     Time free;
     AgentId worker;
-    std::uint32_t position;  ///< in `workers_`
+    /// The worker's index in `workers_`.
+    std::uint32_t position;
 
     bool operator<(const Slot& other) const { return free != other.free ? free < other.free : worker < other.worker; }
   };
-  using Heap = std::vector<Slot>;  ///< binary, with the least slot in front
+  /// A binary heap with the least slot in front.
+  using Heap = std::vector<Slot>;
 
   /// A heap for each kind. A worker is in at most one of them, and is named by its position.
   class Heaps {
@@ -145,8 +152,10 @@ class Workforce {
 
     std::map<Kind, std::uint32_t> kinds_;
     std::vector<Heap> heaps_;
-    std::vector<std::uint32_t> unused_;  ///< numbers of heaps
-    std::vector<Place> places_;          ///< by position
+    /// The numbers of the heaps that are empty and can be used again.
+    std::vector<std::uint32_t> unused_;
+    /// The place of each worker's slot, indexed by the worker's position.
+    std::vector<Place> places_;
   };
 
   /// A search among equivalent workers for the earliest free one that can receive the work by `there`.
@@ -154,7 +163,8 @@ class Workforce {
     Time there;
     Duration takes;
     const Slot* first = nullptr;
-    Time arrival{};  ///< at `first`
+    /// The time at which the work would reach the worker of `first`.
+    Time arrival{};
 
     bool can_match(const Slot& slot, const Choice& best) const {
       return std::max(slot.free, there) + takes <= best.done;
@@ -203,7 +213,8 @@ class Workforce {
     Kind kind;
     Time free;
     std::uint32_t cores = 1;
-    std::multiset<Time> ends{};  ///< of its tasks, if it has several cores; once for each slot
+    /// The ends of the booked tasks, once for each core that they reserve. Empty for a worker with one core.
+    std::multiset<Time> ends{};
     std::optional<std::uint64_t> memory{};
   };
 
@@ -236,9 +247,11 @@ class Workforce {
 
   Heaps groups_;  ///< all workers, grouped by Kind
   Heaps alike_;   ///< the earliest worker of each group, keyed by the branch's mark in place of the branch
-  std::map<std::uint32_t, std::uint32_t> marks_;  ///< by full branch
+  /// The `room` with which each full branch is marked.
+  std::map<std::uint32_t, std::uint32_t> marks_;
   std::vector<Worker> workers_;
-  std::vector<std::pair<AgentId, std::uint32_t>> positions_;  ///< ascending
+  /// Each worker with its index in `workers_`, sorted by worker.
+  std::vector<std::pair<AgentId, std::uint32_t>> positions_;
 };
 
 }  // namespace conclave
