@@ -21,10 +21,6 @@ namespace conclave {
 
 namespace {
 
-/// An agent's ability is judged by so many tasks.
-constexpr std::uint32_t kTasksSeen = 3;
-/// One is enough that takes more than so many times the work: no estimate is as far off.
-constexpr double kOffPlainly = 2.5;
 /// Whoever wants a certain structure is told of a quicker one in groups up to this size.
 constexpr std::size_t kComparedMost = 500;
 /// Skill of those who do what nobody is for; no role has this bit.
@@ -66,18 +62,19 @@ RootOffice::~RootOffice() = default;
 
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
-  for (std::uint32_t kind = 0; kind + 1 < profile.abilities.size(); kind++)
-    if (const auto seen = observed_.find({agent, kind}); seen != observed_.end())
-      profile.abilities[kind + 1] = std::min(profile.abilities[kind + 1], seen->second);
+  abilities_.correct_claim(agent, profile);
   profiles_[agent] = std::move(profile);
 }
 
 void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
   Profiles kept;
-  for (const OrgNode& node : nodes) kept.insert(profiles_.extract(node.holder));
+  std::vector<AgentId> holders;
+  for (const OrgNode& node : nodes) {
+    kept.insert(profiles_.extract(node.holder));
+    holders.push_back(node.holder);
+  }
   profiles_ = std::move(kept);
-  staff_.clear();
-  for (const OrgNode& node : nodes) staff_.insert(node.holder);
+  staff_.reset(holders);
 }
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
@@ -96,12 +93,8 @@ void RootOffice::note_closed(const ReportPtr& report) {
   if (closed_.size() > kJobsMax) closed_.erase(closed_order_.front()), closed_order_.pop_front();
   ledgers_.erase(job), timetable_->forget(job);
   analysed_.erase(job);
-  const TaskName first{job, 0}, end{job + 1, 0};
-  lost_workers_.erase(lost_workers_.lower_bound(first), lost_workers_.lower_bound(end));
-  holders_.erase(holders_.lower_bound(first), holders_.lower_bound(end));
-  repeated_.erase(repeated_.lower_bound(first), repeated_.lower_bound(end));
-  parked_.erase(parked_.lower_bound(first), parked_.lower_bound(end));
-  pushed_.erase(pushed_.lower_bound({first, AgentId{}}), pushed_.lower_bound({end, AgentId{}}));
+  worker_losses_.forget_job(job);
+  results_.forget_job(job);
 }
 
 void RootOffice::end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out) {
@@ -154,8 +147,7 @@ void RootOffice::note_open_jobs(const View& view, Epoch epoch, AgentId owner, co
 
 bool RootOffice::needs_no_worker(TaskName name) const {
   const auto ledger = ledgers_.find(name.job);
-  if (ledger == ledgers_.end()) return false;
-  return parked_.contains(name) || (ledger->second.settled(name.task) && !repeated_.contains(name));
+  return ledger != ledgers_.end() && !results_.needs_worker(ledger->second, name);
 }
 
 /// Whether a task may still be executed. `ledger` is null if its job has not begun. A result that stays at its worker
@@ -236,8 +228,8 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   const std::vector<JobTask> tasks = remaining_tasks();
-  const Profiles staff = policy_.keeps_spares ? profiles_of_staff() : Profiles();
-  const Profiles& members = policy_.keeps_spares ? staff : profiles_;
+  const Profiles staff = staff_.keeps_spares() ? staff_.without_spares(profiles_) : Profiles();
+  const Profiles& members = staff_.keeps_spares() ? staff : profiles_;
   const auto plan_as = [&](StructureKind structure) {
     PlanningRules rules = rules_;
     rules.structure = structure;
@@ -496,8 +488,8 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 void RootOffice::forget_progress() {
   ledgers_.clear(), timetable_->clear();
   for (auto& [id, offer] : jobs_) offer.early.clear();
-  failures_.clear(), lost_workers_.clear();
-  holders_.clear(), repeated_.clear(), parked_.clear(), pushed_.clear();
+  failures_.clear(), worker_losses_.clear();
+  results_.clear();
   finished_.clear();
 }
 
@@ -552,7 +544,7 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
 
 /// Successors fail first, so that they are not counted as the failures of their predecessors.
 void RootOffice::abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out) {
-  if (!policy_.stops_failed_jobs || ledger.failed().empty()) return;
+  if (!stops_failed_jobs_ || ledger.failed().empty()) return;
   for (auto task = static_cast<std::uint32_t>(ledger.job().tasks.size()); task-- > 0;)
     say_settled(epoch, ledger, ledger.settle(task, false, 0, kJobAbandoned), out);
   CONCLAVE_ASSERT(ledger.over());
@@ -560,15 +552,16 @@ void RootOffice::abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out)
 
 void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<AgentId, AgentId> manager_and_worker,
                                    const LostTasks& running, Team& team, Outbox& out) {
+  const WorkerLosses::Loss loss{manager_and_worker.first, manager_and_worker.second, running.incident};
   for (const TaskName name : running.names) {
     const auto known = ledgers_.find(name.job);
-    if (!policy_.worker_loss_limit || known == ledgers_.end()) continue;
+    if (!worker_losses_.has_limit() || known == ledgers_.end()) continue;
     TaskLedger& ledger = known->second;
     if (!ledger.exists(name.task) || ledger.settled(name.task)) continue;
-    auto& losses = lost_workers_[name];
-    if (!losses.emplace(manager_and_worker, running.incident).second) continue;
-    out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = manager_and_worker.second});
-    if (losses.size() < *policy_.worker_loss_limit) continue;
+    const WorkerLosses::Count count = worker_losses_.count(name, loss);
+    if (count == WorkerLosses::Count::known_loss) continue;
+    out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = loss.worker});
+    if (count == WorkerLosses::Count::below_limit) continue;
     team.recall(view, name, out, epoch);
     say_settled(epoch, ledger, ledger.settle(name.task, false, 0, kWorkerLossLimitReached), out);
     release(view, epoch, ledger, team, out);
@@ -694,27 +687,9 @@ void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
   observe(effort, known->second.job().tasks[effort.name.task], out);
 }
 
-/// Compares the work that a worker has with a task with what it should have at the ability that it claims; believes
-/// what it sees if that is much less, and after a few tasks. Time would not do: a machine may be slow, or shared.
 void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
-  const auto known = profiles_.find(result.worker);
-  if (known == profiles_.end() || task.kind >= rules_.roles.size() || !details_of(task).follows_speed()) return;
-  const RoleSection& role = rules_.roles[task.kind];
-  std::uint32_t& ability = known->second.abilities[task.kind + 1];
-  Effort& effort = efforts_[{result.worker, task.kind}];
-  // The estimate may be off. A result shows by how much.
-  const double most = std::max(static_cast<double>(task.flops) * (1 + task.uncertainty / 1000.0),
-                               static_cast<double>(task.actual_flops));
-  effort.expected += most * role.needs / static_cast<double>(std::clamp(ability, 1u, role.needs));
-  effort.taken += static_cast<double>(result.flops);
-  const bool plain = effort.taken > effort.expected * kOffPlainly;
-  if ((++effort.tasks < kTasksSeen && !plain) || effort.taken * 2 < effort.expected * 3) return;
-  const double share = effort.expected / effort.taken;
-  const auto seen = static_cast<std::uint32_t>(static_cast<double>(std::min(ability, role.needs)) * share);
-  out.emit(AbilityObserved{.agent = result.worker, .skill = task.kind + 1, .claimed = ability, .observed = seen});
-  if (ability >= role.least && seen < role.least) unfit_.push_back(result.worker);
-  ability = observed_[{result.worker, task.kind}] = seen;
-  efforts_.erase({result.worker, task.kind});
+  if (const auto known = profiles_.find(result.worker); known != profiles_.end())
+    abilities_.note_result(result, task, rules_.roles, known->second, out);
 }
 
 void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, Outbox& out) {

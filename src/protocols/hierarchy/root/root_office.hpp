@@ -1,5 +1,12 @@
 // What whoever stands at the root does besides being a manager: it knows the profiles and the jobs, plans, predicts,
 // keeps the books of the jobs, and tells their owners how they ended.
+//
+// Its parts in detail/ own their state:
+//
+//   ObservedAbilities   the abilities that results have shown to be less than claimed
+//   ResultDirectory     which worker holds which result, under `data: direct`
+//   WorkerLosses        the workers that each task has lost, for `worker_loss_limit`
+//   Staff               the members that designs may use, for `staffing: fewest`
 #pragma once
 
 #include <algorithm>
@@ -14,6 +21,10 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/root/detail/observed_abilities.hpp"
+#include "protocols/hierarchy/root/detail/result_directory.hpp"
+#include "protocols/hierarchy/root/detail/staff.hpp"
+#include "protocols/hierarchy/root/detail/worker_losses.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
 #include "protocols/hierarchy/root/planning.hpp"
@@ -41,7 +52,7 @@ class RootOffice {
   /// What has been seen of it counts more than what it claims.
   void note_profile(AgentId agent, Profile profile);
   /// The agent is gone: no plan counts on it until it says again what it can do.
-  void forget(AgentId agent) { profiles_.erase(agent), staff_.erase(agent); }
+  void forget(AgentId agent) { profiles_.erase(agent), staff_.remove(agent); }
   bool has_profile(AgentId agent) const { return profiles_.contains(agent); }
   /// Forgets the profiles of all agents that have no place in these nodes.
   void forget_all_but(const std::vector<OrgNode>& nodes);
@@ -56,16 +67,20 @@ class RootOffice {
     bool stops_failed_jobs = false;  ///< The first failed task makes all open tasks of its job fail.
     std::optional<std::uint32_t> worker_loss_limit{};
   };
-  void set_policy(const Policy& policy) { policy_ = policy; }
+  void set_policy(const Policy& policy) {
+    staff_.set_keeps_spares(policy.keeps_spares);
+    stops_failed_jobs_ = policy.stops_failed_jobs;
+    worker_losses_.set_limit(policy.worker_loss_limit);
+  }
   /// True if the job has ended at its first failure, so that its other tasks must be recalled.
-  bool is_abandoned(const HierarchyReport& report) const { return policy_.stops_failed_jobs && !report.failed.empty(); }
+  bool is_abandoned(const HierarchyReport& report) const { return stops_failed_jobs_ && !report.failed.empty(); }
   /// Counts a manager's lost worker against each of its tasks, and fails those that reach `worker_loss_limit`.
   void count_lost_worker(const View& view, Epoch epoch, std::pair<AgentId, AgentId> manager_and_worker,
                          const LostTasks& running, Team& team, Outbox& out);
   /// Chooses the holders of `nodes`, and the fewest spares with which the open jobs are predicted to meet their
   /// deadlines. Returns true if the next design will have more members than `nodes`.
   bool choose_staff(const View& view, const std::vector<OrgNode>& nodes, const Team& team, Outbox& out);
-  bool is_spare(AgentId agent) const { return policy_.keeps_spares && !staff_.contains(agent); }
+  bool is_spare(AgentId agent) const { return staff_.is_spare(agent); }
   /// Tells the owner that its job is refused or cancelled. The report is among those of take_finished().
   void end_without_result(Epoch epoch, AgentId owner, std::uint64_t job, bool refused, Outbox& out);
   /// Tells the owner again, if that is a job that is over. False if it is not.
@@ -144,7 +159,7 @@ class RootOffice {
   /// Somebody has been overtaken at a task, which would have been so much work for it.
   void note_effort(const HierarchyResult& effort, Outbox& out);
   /// Agents that have been seen since the last call to lack the least ability for what they work at.
-  std::vector<AgentId> take_unfit() { return std::exchange(unfit_, {}); }
+  std::vector<AgentId> take_unfit() { return abilities_.take_unfit(); }
   /// The kinds of tasks that the root executes itself, because no worker holds their role and it is able; as bits.
   std::uint32_t own_kinds() const { return own_kinds_; }
   /// Tasks of each worker since the organisation last changed.
@@ -189,16 +204,13 @@ class RootOffice {
                     const TaskProgress& progress, const TaskFilter& is_ahead) const;
 
   // root_office_staffing.cpp
-  class StaffSearch;
-  Profiles profiles_of_staff() const;
+  class StaffForecast;
 
   // Vacant roles.
   std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
   std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
 
   // root_office_data.cpp
-  AgentId holder_of(TaskName result) const;
-  bool same_host(AgentId one, AgentId other) const;
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
   void push_result(const TaskLedger& ledger, const HierarchyResult& result, Outbox& out);
   void resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out);
@@ -227,8 +239,8 @@ class RootOffice {
   std::unique_ptr<StreamForecast> stream_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;
-  Policy policy_;
-  std::set<AgentId> staff_;  ///< the members that are no spares
+  bool stops_failed_jobs_ = false;
+  Staff staff_;
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
@@ -243,27 +255,13 @@ class RootOffice {
   std::vector<ReportPtr> finished_;
   std::set<std::uint64_t> analysed_;
   bool planned_ = false;  ///< a plan has been made and not enacted
-  /// Work, in flops, with tasks of one kind.
-  struct Effort {
-    double expected = 0;
-    double taken = 0;
-    std::uint32_t tasks = 0;
-  };
   void observe(const HierarchyResult& result, const JobTask& task, Outbox& out);
-  std::map<std::pair<AgentId, std::uint32_t>, Effort> efforts_;  ///< by kind of task
-  std::map<std::pair<AgentId, std::uint32_t>, std::uint32_t>
-      observed_;  ///< likewise: abilities that were less than claimed
-  std::vector<AgentId> unfit_;
+  ObservedAbilities abilities_;
   std::map<AgentId, std::uint32_t> done_;
   Time done_since_;
   std::map<TaskName, std::uint32_t> failures_;
-  /// By task: the manager, the worker and the incident of each loss.
-  std::map<TaskName, std::set<std::pair<std::pair<AgentId, AgentId>, std::uint64_t>>> lost_workers_;
-  std::map<TaskName, AgentId> holders_;  ///< of results, with direct data
-  std::set<TaskName> repeated_;          ///< settled, and executed again because the result is lost
-  std::set<TaskName> parked_;            ///< recalled because an input is lost
-  /// Results that were sent to a worker which has not asked for them yet.
-  std::set<std::pair<TaskName, AgentId>> pushed_;
+  WorkerLosses worker_losses_;
+  ResultDirectory results_;
   std::uint32_t span_ = 0;
   bool uncovered(std::uint32_t kind) const { return kind < 32 && ((uncovered_ & ~own_kinds_) >> kind & 1); }
   std::uint32_t uncovered_ = 0;  ///< kinds of tasks that nobody is for, as bits

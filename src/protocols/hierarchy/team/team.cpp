@@ -26,7 +26,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
-  leaving_.invalidate_all();
+  sender_.note_reorganisation();
   std::vector<AgentId> branch(nodes.size(), kNobody);  // by node: the report at or above it
   for (std::uint32_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
@@ -43,11 +43,12 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
                    view.now, node.cores, node.memory);
   }
   note_branches(nodes, branch);
+  deadlines_.note_organisation(nodes);
   for (auto& [agent, old] : before) {
     const auto still = reports_.find(agent);
     if (still == reports_.end()) {
       for (const auto& [name, given] : old.given) {
-        given_--, moved_ += volume(*given.order);
+        given_--, deadlines_.note_ended(given);
         wait_again(given);
       }
       continue;
@@ -57,9 +58,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
     still->second.missed = std::move(old.missed);
     still->second.overdue = std::move(old.overdue);
     // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
-    const auto restart_time = [&, unchanged = kept.contains(agent)](Given& task) {
+    const auto restart_time = [&, unchanged = kept.contains(agent)](TaskAssignment& task) {
       if (unchanged) return;
-      task.at = std::max(task.at, view.now), task.before = {};
+      task.since = std::max(task.since, view.now), task.ended_work_at_start = {};
       still->second.had += task.takes;
     };
     for (auto& [name, late] : still->second.overdue) restart_time(late);
@@ -81,22 +82,21 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
         workforce_.set_free(given.worker, load.due = view.now + load.backlog);
       }
       restart_time(given);
-      if (!kept.contains(agent)) given.moved_before = moved_;
+      if (!kept.contains(agent)) given.ended_bytes_at_start = deadlines_.ended_bytes();
       given.plan_outdated = true;
       still->second.given.emplace(name, std::move(given));
     }
   }
-  if (workers_ > workers_before) drop_plans_of_open_jobs();
+  // A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
+  if (workers_ > workers_before) queue_.drop_plans_of_jobs(held_);
 }
 
 void Team::note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch) {
   std::map<AgentId, std::pair<double, double>> speeds;  // by report: the lowest and the highest
-  slowest_link_ = UINT64_MAX;
   const bool switches = std::ranges::any_of(nodes, [](const OrgNode& node) { return node.assigned.has_value(); });
   expected_roles_ = switches ? std::make_shared<ExpectedRoles>(nodes, expected_roles_.get()) : nullptr;
   for (std::size_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];
-    if (node.link > 0) slowest_link_ = std::min(slowest_link_, node.link);
     if (node.skills == 0 || node.parent == 0) continue;
     const auto speed = static_cast<double>(std::max<std::uint64_t>(1, node.speed));
     auto& [lowest, highest] = speeds.try_emplace(branch[i], speed, speed).first->second;
@@ -113,9 +113,7 @@ void Team::set_window(std::uint32_t window) {
 }
 
 void Team::disband() {
-  const std::uint64_t numbered = transfers_;
-  *this = Team(rules_, transfer_);
-  transfers_ = numbered;
+  *this = Team(rules_, sender_.emptied());
 }
 
 std::vector<AgentId> Team::reports() const {
@@ -135,50 +133,38 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   report.members_joined = members;
   // What it had been given and does not have never reached it, or went down with somebody: it waits again.
   for (auto given = report.given.begin(); first && given != report.given.end();) {
-    if (given->second.waits || given->second.transfer > 0 ||
-        std::binary_search(held.begin(), held.end(), given->first)) {
+    if (!given->second.is_delivered() || std::binary_search(held.begin(), held.end(), given->first)) {
       ++given;
       continue;
     }
-    const Given lost = given->second;
+    const TaskAssignment lost = given->second;
     given = take(view, report, given);
     wait_again(lost);
   }
   const bool lost_some = queue_.size() > waiting_before;
   // What it has that waits here need not be given to anybody else.
-  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    if (!std::binary_search(held.begin(), held.end(), waiting->second->name)) {
-      ++waiting;
-      continue;
-    }
-    adopt(view, agent, waiting->second);
-    waiting = queue_.erase(waiting);
-  }
+  const auto is_held = [&](const HierarchyDelegate& order) { return std::ranges::binary_search(held, order.name); };
+  for (const OrderPtr& order : queue_.take_first(is_held)) adopt(view, agent, order);
   note_held(agent, held);
   std::erase_if(brought_, [&](const auto& each) { return each.second == agent; });
   for (const TaskName name : report.inherited) brought_[name] = agent;
   return lost_some;
 }
 
-AgentId Team::maker_of(TaskName name) const {
-  const auto result = results_.find(name);
-  return result == results_.end() ? kNobody : result->second.maker;
-}
-
 /// The report has the task already, so no order leaves, or it has the result, which an order makes it send again.
 void Team::adopt(const View& view, AgentId agent, const OrderPtr& order) {
   const auto there = [&](std::uint32_t) { return view.now; };
   give(view, agent, order, workforce_.soonest(work_of(*order), {index(agent)}, kFarFuture, there));
-  reports_.at(agent).given.at(order->name).waits = maker_of(order->name) == agent;
+  reports_.at(agent).given.at(order->name).unsent = sender_.maker_of(order->name) == agent;
 }
 
 void Team::adopt_inherited(const View& view) {
   for (const auto& [agent, order] : std::exchange(adoptable_, {})) {
     if (!joined(agent) || reports_.at(agent).given.contains(order->name)) continue;
     // The result may have been lost with the only worker of that branch that can run the task.
-    const bool repeats = maker_of(order->name) == agent && reports_.at(agent).members > 1;
+    const bool repeats = sender_.maker_of(order->name) == agent && reports_.at(agent).members > 1;
     if (repeats && soonest_in(view, *order, {index(agent)}).worker == kNobody) continue;
-    if (queue_.erase(rank_of(*order)) > 0) adopt(view, agent, order);
+    if (queue_.remove(*order)) adopt(view, agent, order);
   }
 }
 
@@ -190,7 +176,7 @@ void Team::note_held(AgentId agent, const std::vector<TaskName>& held) {
   auto given = report.given.begin();  // nearly all are among these, so walking both lists saves a search for each
   for (const TaskName name : held) {
     while (given != report.given.end() && given->first < name) ++given;
-    const bool is_given = given != report.given.end() && given->first == name && !given->second.over;
+    const bool is_given = given != report.given.end() && given->first == name && !given->second.redundant;
     if (!is_given && !held_.contains(name)) report.inherited.push_back(name);
   }
 }
@@ -231,8 +217,8 @@ std::uint32_t Team::members() const {
 
 void Team::enqueue(const OrderPtr& order) {
   if (!held_.insert(order->name).second) return;
-  wait(order);
-  if (const AgentId maker = maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
+  queue_.add(order);
+  if (const AgentId maker = sender_.maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
   const auto holder = brought_.extract(order->name);
   if (holder && joined(holder.mapped()) && std::ranges::count(reports_.at(holder.mapped()).inherited, order->name) > 0)
     adoptable_.emplace_back(holder.mapped(), order);
@@ -252,8 +238,8 @@ std::vector<TaskName> Team::running_tasks(AgentId worker, Time given_by) const {
   const Report& report = reports_.at(worker);
   if (report.members > 1) return names;
   for (const auto& [name, given] : report.given) {
-    const bool is_there = !given.waits && given.transfer == 0 && given.at <= given_by;
-    if (is_there && !given.finished && !given.over && !waits_at_worker(report, given)) names.push_back(name);
+    const bool is_there = given.is_delivered() && given.since <= given_by;
+    if (is_there && !given.finished && !given.redundant && !waits_at_worker(report, given)) names.push_back(name);
   }
   return names;
 }
@@ -262,19 +248,19 @@ std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint
   std::vector<TaskName> names;
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return names;
-  GivenTasks& all = known->second.given;
+  TaskAssignments& all = known->second.given;
   for (auto given = all.begin(); given != all.end();) {
-    const Given lost = given->second;
+    const TaskAssignment lost = given->second;
     names.push_back(given->first);
     given = take(view, known->second, given);
     wait_again(lost);
-    pausing_[names.back()] = incident;
+    queue_.pause(names.back(), incident);
   }
   return names;
 }
 
 void Team::end_pause(std::uint64_t incident) {
-  std::erase_if(pausing_, [&](const auto& each) { return each.second == incident; });
+  queue_.end_pause(incident);
 }
 
 void Team::exclude(AgentId agent) {
@@ -291,54 +277,31 @@ std::vector<OrderPtr> Team::take_hopeless() {
   std::vector<std::uint32_t> holders(kKinds);
   for (const auto& [agent, report] : reports_)
     for (std::uint32_t kind = 0; kind < kKinds; kind++) holders[kind] += count_at(report.by_kind, kind);
-  std::vector<OrderPtr> orders;
-  for (auto waiting = queue_.begin(); waiting != queue_.end();) {
-    const HierarchyDelegate& order = *waiting->second;
+  return give_up(queue_.take_first([&](const HierarchyDelegate& order) {
     const std::uint32_t kind = order.task.kind;
     const bool has_role =
         order.kind != OrderKind::by_role || (kind == kNoSkill ? workers_ > 0 : kind < kKinds && holders[kind] > 0);
-    if (details_of(order.task).constrained() ? has_worker_for(order) : has_role) {
-      ++waiting;
-      continue;
-    }
-    orders.push_back(waiting->second);
-    held_.erase(order.name);
-    waiting = queue_.erase(waiting);
-  }
-  return orders;
+    return details_of(order.task).constrained() ? !has_worker_for(order) : !has_role;
+  }));
 }
 
 std::vector<OrderPtr> Team::take_kinds(std::uint32_t kinds, std::size_t most) {
-  std::vector<OrderPtr> orders;
-  for (auto waiting = queue_.begin(); waiting != queue_.end() && orders.size() < most;) {
-    const std::uint32_t kind = waiting->second->task.kind;
-    if (kind >= kKinds || !(kinds >> kind & 1)) {
-      ++waiting;
-      continue;
-    }
-    orders.push_back(waiting->second);
-    held_.erase(waiting->second->name);
-    waiting = queue_.erase(waiting);
-  }
-  return orders;
+  const auto is_wanted = [&](const HierarchyDelegate& order) {
+    return order.task.kind < kKinds && (kinds >> order.task.kind & 1) != 0;
+  };
+  return give_up(queue_.take_first(is_wanted, most));
 }
 
 void Team::withdraw(TaskName name) {
-  const auto waits = [&](const auto& each) { return each.second->name == name; };
-  if (!held_.contains(name)) return;
-  const auto waiting = std::find_if(queue_.begin(), queue_.end(), waits);
-  if (waiting == queue_.end()) return;
-  queue_.erase(waiting);
-  held_.erase(name);
+  if (held_.contains(name) && queue_.remove(name)) held_.erase(name);
 }
 
 std::vector<OrderPtr> Team::give_away_all() {
-  std::vector<OrderPtr> orders;
-  pausing_.clear();
-  for (const auto& [rank, order] : std::exchange(queue_, {})) {
-    orders.push_back(order);
-    held_.erase(order->name);
-  }
+  return give_up(queue_.take_all());
+}
+
+std::vector<OrderPtr> Team::give_up(std::vector<OrderPtr> orders) {
+  for (const OrderPtr& order : orders) held_.erase(order->name);
   return orders;
 }
 
@@ -356,31 +319,29 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
 
 std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::function<bool(TaskName)>& may_go,
                                            const std::function<double(std::uint32_t)>& share_of_kind) {
-  std::vector<Rank> theirs;
+  std::vector<TaskQueue::Position> theirs;
   std::map<std::uint32_t, double> quota;  // by kind
-  for (const auto& [rank, order] : queue_) {
+  for (auto waiting = queue_.begin(); waiting != queue_.end(); ++waiting) {
+    const OrderPtr& order = waiting->second;
     const std::uint32_t kind = order->task.kind;
     if (!can_lend(*order, skills) || is_pinned(*order) || !may_go(order->name)) continue;
-    theirs.push_back(rank);
+    theirs.push_back(waiting);
     quota[kind] += share_of_kind(kind);
   }
   std::vector<OrderPtr> orders;
   for (const std::size_t half = theirs.size() / 2; orders.size() < half && !theirs.empty(); theirs.pop_back()) {
-    const auto waiting = queue_.find(theirs.back());
-    if (quota[waiting->second->task.kind]-- < 0.5) continue;
-    orders.push_back(waiting->second);
-    held_.erase(waiting->second->name);
-    queue_.erase(waiting);
+    if (quota[theirs.back()->second->task.kind]-- < 0.5) continue;
+    orders.push_back(queue_.take(theirs.back()));
   }
-  return orders;
+  return give_up(std::move(orders));
 }
 
 void Team::forget(const View& view, std::uint64_t job) {
   held_.erase(held_.lower_bound({job, 0}), held_.lower_bound({job + 1, 0}));
   doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
-  unsized_.erase(unsized_.lower_bound({job, 0}), unsized_.lower_bound({job + 1, 0}));
-  results_.erase(results_.lower_bound({job, 0}), results_.lower_bound({job + 1, 0}));
-  std::erase_if(queue_, [&](const auto& each) { return each.second->name.job == job; });
+  deadlines_.forget_job(job);
+  sender_.forget_job(job);
+  queue_.remove_job(job);
   for (auto& [agent, report] : reports_)
     for (auto given = report.given.lower_bound({job, 0}); given != report.given.end() && given->first.job == job;)
       given = take(view, report, given);

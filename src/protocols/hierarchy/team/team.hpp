@@ -13,13 +13,18 @@
 // What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
 // result counts. What is done is not late, however long its result travels.
 //
-// Data stay where they have been: who has made or been sent a result is not sent it again. Large data leave one after
-// the other, as far as one report's link fills this manager's: if they shared it, all would be late.
+// Team keeps the subordinates and their assignments, and chooses workers. Its parts in detail/ own the rest:
 //
-//   team.cpp             who is in the team, and the queue of waiting tasks
+//   TaskQueue            the waiting tasks and their order
+//   DeadlineModel        the estimates from which deadlines follow
+//   OrderSender          when orders leave, and which data go with them
+//
+// Its methods are in these files:
+//
+//   team.cpp             who is in the team, and which tasks enter and leave the queue
 //   team_dispatch.cpp    who gets which task
 //   team_roles.cpp       workers that may switch roles
-//   team_transfers.cpp   when orders and their data leave
+//   team_transfers.cpp   ended transfers, lost orders and restarts
 //   team_balance.cpp     tasks that move to idle workers
 //   team_results.cpp     results and recalls
 //   team_deadlines.cpp   overdue tasks, and which of them are offences
@@ -39,6 +44,10 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/detail/deadline_model.hpp"
+#include "protocols/hierarchy/team/detail/order_sender.hpp"
+#include "protocols/hierarchy/team/detail/task_assignment.hpp"
+#include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -64,7 +73,8 @@ class Team {
     std::optional<Duration> speculate_after{};
   };
   /// `transfer` names the transfers of its orders.
-  Team(const Rules& rules, std::uint32_t transfer) : rules_(rules), transfer_(transfer) {}
+  Team(const Rules& rules, std::uint32_t transfer)
+      : Team(rules, OrderSender({rules.latency, rules.bandwidth, rules.direct_data, transfer})) {}
   void set_window(std::uint32_t window);
   /// It has no reports and no tasks any more. Transfers may still be under way: their numbers go on.
   void disband();
@@ -222,37 +232,9 @@ class Team {
   bool hides_load() const;
 
  private:
-  struct Given {
-    OrderPtr order;
-    Time at;                         ///< when it was there
-    Duration before{};               ///< of the work that the report has had, that was over by then
-    std::uint64_t moved_before = 0;  ///< of the data of all, likewise
-    AgentId worker = kNobody;        ///< that is expected to do it
-    Duration takes{};                ///< likewise
-    Time due;                        ///< likewise
-    std::uint64_t transfer = 0;      ///< by which it is on its way; 0 if it is there
-    bool waits = true;               ///< it has not left yet
-    bool finished = false;           ///< its result is on its way
-    bool over = false;               ///< another has done it
-    std::uint32_t slots = 1;         ///< cores of the worker that it reserves
-    Duration resent_for{};           ///< the time before `at` in which it was sent in vain
-    AgentId claimant = kNobody;      ///< this manager or a peer, if it was reclaimed for their workers
-    bool plan_outdated = false;      ///< the team has changed since it was given
+  Team(const Rules& rules, OrderSender sender)
+      : rules_(rules), sender_(std::move(sender)), deadlines_(rules.bandwidth) {}
 
-    /// Of its work, by the estimate. A task that is late still needs some time.
-    Duration left(Time now) const { return std::clamp(due - now, takes / 8, takes); }
-  };
-  struct Shipment {
-    AgentId to;
-    OrderPtr order;
-    std::uint64_t share = 0;  ///< of this manager's link, in bits a second
-  };
-  /// Of a result: the reports that have it, and those to which it is on its way.
-  struct Whereabouts {
-    std::set<AgentId> there;
-    std::set<AgentId> coming;
-    AgentId maker = kNobody;  ///< the report that has delivered it
-  };
   struct Report {
     // Every heartbeat reads these, so they are adjacent.
     AgentId agent = kNobody;
@@ -265,8 +247,8 @@ class Team {
     std::shared_ptr<BranchSilence> silence;  ///< see silence_of()
     Time other_work_seen{};                  ///< when it last had a task that is not given, overdue or recalled
     double speed_ratio = 1;                  ///< of its fastest worker to its slowest
-    std::map<TaskName, Given> given;
-    std::map<TaskName, Given> overdue;  ///< that it still has, although they wait for others or are done
+    TaskAssignments given;
+    TaskAssignments overdue;            ///< that it still has, although they wait for others or are done
     std::set<TaskName> recalled;        ///< that it has been told to drop, and may still list
     std::vector<TaskName> inherited;    ///< that it has by the order of somebody else
     std::vector<TaskName> borrowed;     ///< that it has, although this manager has given them to another report
@@ -285,8 +267,9 @@ class Team {
     Duration had{};                              ///< work that it has been given so far
     Duration over{};                             ///< of that, what it has no more
     std::uint32_t members_joined = 0;
-    Time newest_settled{};  ///< the latest `at` of the tasks that it has reported
+    Time newest_settled{};  ///< the latest `since` of the tasks that it has reported
 
+    DeadlineModel::Branch branch() const { return {.is_team = members > 1, .speed_ratio = speed_ratio}; }
     bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
     std::int64_t free_cores() const {
       return std::int64_t{workers} - static_cast<std::int64_t>(given_cores) - hidden_cores;
@@ -297,13 +280,6 @@ class Team {
     }
     bool accepts_tasks() const { return joined && overdue.size() < std::max(1u, workers); }
     bool accepts(TaskName name) const { return accepts_tasks() && !missed.contains(name); }
-  };
-  /// By how much completed tasks have exceeded their estimates.
-  struct Overrun {
-    double most = 1;
-    double actual = 0;
-    double estimated = 0;
-    double mean() const { return actual > estimated ? actual / estimated : 1; }
   };
   /// What a worker is expected to be busy with.
   struct Load {
@@ -329,12 +305,8 @@ class Team {
     static constexpr std::int64_t kCreditMax = 20'000, kCreditPerPass = 4;
     std::int64_t credit_ = kCreditMax;
   };
-  using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;  ///< priority, turn, urgency, name
-  using GivenTasks = std::map<TaskName, Given>;
 
   static constexpr std::uint32_t kKinds = 32;
-  /// Bytes that travel for a task.
-  static std::uint64_t volume(const HierarchyDelegate& order) { return order.task.bytes + bytes_taken(order.task); }
   /// By kind of task: a count. Most have few kinds, and a team may have thousands of reports.
   static std::uint32_t count_at(const std::vector<std::uint32_t>& counts, std::uint32_t kind) {
     return kind < counts.size() ? counts[kind] : 0;
@@ -345,14 +317,8 @@ class Team {
   }
 
   static std::uint32_t priority_of(const HierarchyDelegate& order) { return details_of(order.task).priority; }
-  static Rank rank_of(const HierarchyDelegate& order) {
-    return {~priority_of(order), order.turn(), ~order.urgency, order.name};
-  }
-  /// Tasks of one class can go to the same workers: order kind, task kind, cores, memory, job of a table, author.
-  using PlacementClass =
-      std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId>;
-  static PlacementClass placement_class(const HierarchyDelegate& order);
-  void wait(const OrderPtr& order);
+  /// Returns these orders, which have left the queue, and ends this manager's charge of them.
+  std::vector<OrderPtr> give_up(std::vector<OrderPtr> orders);
   bool full() const { return given_ >= std::size_t{rules_.window} * workers_; }
 
   bool has_room(const Report& report, const HierarchyDelegate& order) const;
@@ -360,10 +326,8 @@ class Team {
   bool anybody_accepts(const HierarchyDelegate& order) const;
   bool plans_further(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best,
                      std::size_t bookings);
-  using QueueEntry = std::map<Rank, OrderPtr>::iterator;
-  QueueEntry skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped);
   Workforce::Choice or_holder(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
-  bool give_in_role(const View& view, QueueEntry next, AgentId worker);
+  bool give_in_role(const View& view, TaskQueue::Position next, AgentId worker);
   void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   static Workforce::Work work_of(const HierarchyDelegate& order);
@@ -371,40 +335,33 @@ class Team {
   Workforce::Choice soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now);
   Workforce::Choice ask_scheduler(const View& view, const HierarchyDelegate& order);
   Workforce::Choice choose(const View& view, const HierarchyDelegate& order);
-  Time arrival_time(const View& view, std::uint64_t bytes) const;
   bool has_room_for(const Workforce::Choice& choice, const HierarchyDelegate& order) const;
   Workforce::Choice or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
   bool follows_plan(const HierarchyDelegate& order) const;
-  std::uint64_t missing_bytes(const HierarchyDelegate& order, AgentId report, bool with_order = false) const;
-  bool any_coming(const HierarchyDelegate& order, AgentId report) const;
   void give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice);
   void send_waiting(const View& view, Epoch epoch, Outbox& out);
-  void hand_over(AgentId agent, Given& given, Epoch epoch, Outbox& out);
+  OrderSender::Subordinate receiver(AgentId agent);
   /// The report has it no more.
-  GivenTasks::iterator take(const View& view, Report& report, GivenTasks::iterator given);
+  TaskAssignments::iterator take(const View& view, Report& report, TaskAssignments::iterator given);
   /// It waits for another, unless somebody has done it or is at it.
-  void wait_again(const Given& given);
-  void unload(const View& view, const Given& given);
+  void wait_again(const TaskAssignment& given);
+  void unload(const View& view, const TaskAssignment& given);
   void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
-  bool waits_at_worker(const Report& report, const Given& given) const;
+  bool waits_at_worker(const Report& report, const TaskAssignment& given) const;
   bool forgive(TaskName name);
   /// Null without deadlines.
   BranchSilence* silence_of(Report& report) const;
   void note_branches(const std::vector<OrgNode>& nodes, const std::vector<AgentId>& branch);
-  void note_size(const Given& given);
-  void note_call_time(const Given& given, Duration elapsed);
   void adopt(const View& view, AgentId agent, const OrderPtr& order);
-  AgentId maker_of(TaskName name) const;
-  static Duration work_around(const Report& report, const Given& given);
-  Duration data_around(const Report& report, const Given& given) const;
+  static Duration work_around(const Report& report, const TaskAssignment& given);
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
   void count_given(Report& report, const HierarchyDelegate& order, bool more);
   Workforce::Choice soonest_in(const View& view, const HierarchyDelegate& order,
                                const std::vector<std::uint32_t>& branches) const;
 
-  using GivenFilter = std::function<bool(const Given&)>;
+  using AssignmentFilter = std::function<bool(const TaskAssignment&)>;
   /// Where the tasks of one class could start at once.
   struct Opening {
     AgentId worker = kNobody;  ///< the best one
@@ -414,56 +371,39 @@ class Team {
   static std::int64_t free_cores(const Report& report, const HierarchyDelegate& order);
   static bool has_idle_worker(const Report& report);
   static bool has_excess(const Report& report);
-  bool ends_no_later(const View& view, const Given& given, Time done) const;
+  bool ends_no_later(const View& view, const TaskAssignment& given, Time done) const;
   Opening opening_for(const View& view, const HierarchyDelegate& order, std::uint32_t idle_beats) const;
-  std::uint32_t reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
-                        Outbox& out);
-  std::vector<Given*> tasks_in(Report& report);
+  std::uint32_t reclaim(AgentId claimant, const AssignmentFilter& wanted, const AssignmentFilter& take_place,
+                        Epoch epoch, Outbox& out);
+  std::vector<TaskAssignment*> tasks_in(Report& report);
   Workforce::Choice or_idle(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) const;
-  void drop_outdated_plans();
-  void drop_plans_of_open_jobs();
 
   Rules rules_;
-  std::uint32_t transfer_;
-  std::uint64_t transfers_ = 0;
-  std::map<std::uint64_t, Shipment> under_way_;  ///< by transfer
-  PendingOrders leaving_;
-  std::uint64_t link_taken_ = 0;  ///< by what is under way, in bits a second
+  OrderSender sender_;
   AgentMap<Report> reports_;
   Workforce workforce_;
   std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
   AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
   std::map<AgentId, Load> loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
-  std::map<Rank, OrderPtr> queue_;
-  /// Of all tasks in the queue, and perhaps of some that have left it. No task of a class is before the given rank.
-  std::map<PlacementClass, Rank> classes_;
+  TaskQueue queue_;
   PlanningBudget budget_;
-  std::map<TaskName, std::uint64_t> pausing_;  ///< by incident: what nobody gets before that is over
   std::set<TaskName> held_;                    ///< waiting or given out, and not done
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have
   std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
   std::map<AgentId, std::uint32_t> queued_;
-  std::map<TaskName, Whereabouts> results_;
-  std::set<TaskName> unsized_;                           ///< overdue, and completed by nobody
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet
   std::vector<std::pair<AgentId, OrderPtr>> adoptable_;  ///< of those, the ones that have been enqueued since
-  Overrun overrun_;
+  DeadlineModel deadlines_;
   bool checks_silence_ = false;                 ///< check_silence() has been called
-  std::optional<Time> calls_seen_;              ///< when a subordinate last had a task with model calls
-  Duration longest_{};                          ///< that a task was expected to take, or has taken
-  std::uint64_t slowest_link_ = UINT64_MAX;     ///< in the team, in bits a second
   std::uint32_t lowest_priority_ = UINT32_MAX;  ///< of all that has ever been given out
   std::uint32_t highest_priority_ = 0;          ///< likewise
   bool stranded_ = false;
   bool plans_outdated_ = false;             ///< the team has changed since tasks in the queue were planned
-  std::set<std::uint64_t> unplanned_jobs_;  ///< that were open when the team last grew
   bool reclaimed_ = false;                  ///< at the last heartbeat
   Time balanced_at_;                        ///< the last heartbeat
   std::size_t given_ = 0;
   std::size_t workers_ = 0;
-  std::uint64_t to_move_ = 0;  ///< bytes that travel for all that has ever been given out
-  std::uint64_t moved_ = 0;    ///< of them, for what is over
 };
 
 }  // namespace conclave

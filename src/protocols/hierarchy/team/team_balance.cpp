@@ -39,15 +39,6 @@ bool needs_role(const HierarchyDelegate& order) {
   return order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
 }
 
-/// Returns the order without its planned worker. A further attempt at a task stays with its author.
-OrderPtr without_plan(const OrderPtr& order) {
-  if (order->only == kNobody || details_of(order->task).previous != kNoTask) return order;
-  HierarchyDelegate unplanned = *order;
-  unplanned.only = kNobody;
-  if (unplanned.position) unplanned.position->follows = kNoTask;
-  return share(std::move(unplanned));
-}
-
 }  // namespace
 
 std::int64_t Team::free_cores(const Report& report, const HierarchyDelegate& order) {
@@ -146,19 +137,12 @@ bool Team::can_lend(const HierarchyDelegate& order, std::uint32_t skills) {
 }
 
 std::vector<OrderPtr> Team::take_waiting(const OrderFilter& wanted, std::size_t most) {
-  std::vector<OrderPtr> orders;
-  for (auto waiting = queue_.end(); waiting != queue_.begin() && orders.size() < most;) {
-    if (!wanted(*(--waiting)->second)) continue;
-    orders.push_back(waiting->second);
-    held_.erase(waiting->second->name);
-    waiting = queue_.erase(waiting);
-  }
-  return orders;
+  return give_up(queue_.take_last(wanted, most));
 }
 
 Workforce::Choice Team::soonest_in(const View& view, const HierarchyDelegate& order,
                                    const std::vector<std::uint32_t>& branches) const {
-  const auto arrival = [&](std::uint32_t branch) { return arrival_time(view, missing_bytes(order, agent(branch))); };
+  const auto arrival = [&](std::uint32_t branch) { return sender_.arrival_time(view.now, order, agent(branch)); };
   return workforce_.soonest(work_of(order), branches, kFarFuture, arrival);
 }
 
@@ -183,27 +167,27 @@ Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order
   if ((report.members == 1 && !report.hides_load()) || free_cores(report, order) > 0) return best;
   const AgentId worker = opening_for(view, order, 0).worker;
   if (worker == kNobody) return best;
-  const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));
+  const Time arrival = sender_.arrival_time(view.now, order, agent(workforce_.kind(worker).branch));
   const Workforce::Choice idle = workforce_.of(worker, work_of(order), arrival);
   return arrival + idle.takes <= best.done + best.takes / kTolerance && has_room_for(idle, order) ? idle : best;
 }
 
 /// True if ending at `done` is about as good as leaving the task where it is. There it needs at least its whole
 /// execution time and, if it is late, as long again as it is late.
-bool Team::ends_no_later(const View& view, const Given& given, Time done) const {
+bool Team::ends_no_later(const View& view, const TaskAssignment& given, Time done) const {
   const Duration left = std::max(std::chrono::abs(given.due - view.now), rules_.latency + given.takes);
   return done - view.now <= left + given.takes / kTolerance;
 }
 
 /// The tasks assigned to this subordinate, and those that it has borrowed from another, ordered by name.
-std::vector<Team::Given*> Team::tasks_in(Report& report) {
-  std::vector<Given*> tasks;
+std::vector<TaskAssignment*> Team::tasks_in(Report& report) {
+  std::vector<TaskAssignment*> tasks;
   for (auto& [name, given] : report.given) tasks.push_back(&given);
   for (const TaskName name : report.borrowed) {
     const auto lender = std::ranges::find_if(reports_, [&](auto& each) { return each.second.given.contains(name); });
     if (lender != reports_.end() && !report.given.contains(name)) tasks.push_back(&lender->second.given.at(name));
   }
-  std::ranges::sort(tasks, {}, [](const Given* given) { return given->order->name; });
+  std::ranges::sort(tasks, {}, [](const TaskAssignment* given) { return given->order->name; });
   return tasks;
 }
 
@@ -212,23 +196,23 @@ std::vector<Team::Given*> Team::tasks_in(Report& report) {
 ///
 /// This manager has no orders for the tasks that a branch has brought from an earlier organisation, so it cannot move
 /// them. It asks for all that wait, and they go up to a manager that can.
-std::uint32_t Team::reclaim(AgentId claimant, const GivenFilter& wanted, const GivenFilter& take_place, Epoch epoch,
-                            Outbox& out) {
+std::uint32_t Team::reclaim(AgentId claimant, const AssignmentFilter& wanted, const AssignmentFilter& take_place,
+                            Epoch epoch, Outbox& out) {
   std::uint32_t total = 0;
   for (auto& [agent, report] : reports_) {
     if (!report.joined || !has_excess(report)) continue;
     if (const auto most = static_cast<std::uint32_t>(report.inherited.size()); most > 0 && report.hides_load())
       out.send(agent, share(HierarchyReclaim{.epoch = epoch, .names = report.inherited, .most = most}));
-    std::map<PlacementClass, std::pair<HierarchyReclaim, std::vector<Given*>>> requests;
-    for (Given* task : tasks_in(report)) {
-      const Given& given = *task;
+    std::map<TaskQueue::PlacementClass, std::pair<HierarchyReclaim, std::vector<TaskAssignment*>>> requests;
+    for (TaskAssignment* task : tasks_in(report)) {
+      const TaskAssignment& given = *task;
       const HierarchyDelegate& order = *given.order;
       const TaskDetails& details = details_of(order.task);
-      const bool there = !given.waits && given.transfer == 0 && !given.finished && !given.over;
+      const bool there = given.is_delivered() && !given.finished && !given.redundant;
       const bool bound = order.kind == OrderKind::by_manager || details.previous != kNoTask;
       const std::int64_t waiting = -free_cores(report, order);
       if (!there || bound || waiting <= 0 || !wanted(given)) continue;
-      auto& [request, tasks] = requests[placement_class(order)];
+      auto& [request, tasks] = requests[TaskQueue::placement_class(order)];
       request.names.push_back(order.name);
       tasks.push_back(task);
       if (std::int64_t{request.most} * details.cores < waiting && take_place(given)) request.most++;
@@ -236,31 +220,13 @@ std::uint32_t Team::reclaim(AgentId claimant, const GivenFilter& wanted, const G
     for (auto& [what, entry] : requests) {
       auto& [request, tasks] = entry;
       if (request.most == 0) continue;
-      for (Given* task : tasks) task->claimant = claimant;
+      for (TaskAssignment* task : tasks) task->claimant = claimant;
       total += request.most;
       request.epoch = epoch;
       out.send(agent, share(std::move(request)));
     }
   }
   return total;
-}
-
-void Team::drop_outdated_plans() {
-  for (auto& [rank, order] : queue_) order = without_plan(order);
-  plans_outdated_ = false;
-}
-
-/// A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
-void Team::drop_plans_of_open_jobs() {
-  unplanned_jobs_.clear();
-  for (const TaskName name : held_) unplanned_jobs_.insert(name.job);
-  for (auto& [rank, order] : queue_) order = without_plan(order);
-}
-
-void Team::wait(const OrderPtr& order) {
-  queue_.emplace(rank_of(*order), unplanned_jobs_.contains(order->name.job) ? without_plan(order) : order);
-  Rank& first = classes_.try_emplace(placement_class(*order), rank_of(*order)).first->second;
-  first = std::min(first, rank_of(*order));
 }
 
 void Team::balance(const View& view, Epoch epoch, Outbox& out) {
@@ -273,23 +239,23 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
   }
   if (given_ == 0 && queue_.empty()) plans_outdated_ = false;
   if (std::exchange(reclaimed_, false) || !idle) return;  // reclaimed tasks need time to return
-  if (plans_outdated_) drop_outdated_plans();
-  std::map<PlacementClass, Opening> openings;
+  if (std::exchange(plans_outdated_, false)) queue_.drop_plans();
+  std::map<TaskQueue::PlacementClass, Opening> openings;
   const auto opening_of = [&](const HierarchyDelegate& order) -> Opening& {
-    const auto [entry, first] = openings.try_emplace(placement_class(order));
+    const auto [entry, first] = openings.try_emplace(TaskQueue::placement_class(order));
     if (first) entry->second = opening_for(view, order, kIdleBeatsUntilReclaim);
     return entry->second;
   };
-  const auto gains = [&](const Given& given) {
+  const auto gains = [&](const TaskAssignment& given) {
     const HierarchyDelegate& order = *given.order;
     const bool stays = is_pinned(order) || (given.due >= view.now && follows_plan(order));
-    if (given.at > last_beat || (stays && !given.plan_outdated)) return false;
+    if (given.since > last_beat || (stays && !given.plan_outdated)) return false;
     const AgentId worker = opening_of(order).worker;
     if (worker == kNobody) return false;
-    const Time arrival = arrival_time(view, missing_bytes(order, agent(workforce_.kind(worker).branch)));
+    const Time arrival = sender_.arrival_time(view.now, order, agent(workforce_.kind(worker).branch));
     return ends_no_later(view, given, arrival + workforce_.time_on(worker, work_of(order)));
   };
-  const auto take_place = [&](const Given& given) {
+  const auto take_place = [&](const TaskAssignment& given) {
     return (opening_of(*given.order).cores -= details_of(given.order->task).cores) >= 0;
   };
   reclaimed_ = reclaim(view.self, gains, take_place, epoch, out) > 0;
@@ -297,23 +263,25 @@ void Team::balance(const View& view, Epoch epoch, Outbox& out) {
 
 std::uint32_t Team::forward_reclaim(const HierarchyReclaim& request, std::uint32_t most, Outbox& out) {
   if (most == 0) return 0;
-  const auto named = [&](const Given& given) { return std::ranges::binary_search(request.names, given.order->name); };
+  const auto named = [&](const TaskAssignment& given) {
+    return std::ranges::binary_search(request.names, given.order->name);
+  };
   std::uint32_t asked = 0;
   return reclaim(
-      kNobody, named, [&](const Given&) { return asked++ < most; }, request.epoch, out);
+      kNobody, named, [&](const TaskAssignment&) { return asked++ < most; }, request.epoch, out);
 }
 
 std::uint32_t Team::reclaim_for(const View& view, AgentId peer, const HierarchySteal& steal, const OrderFilter& wanted,
                                 std::uint32_t most, Outbox& out) {
   if (most == 0) return 0;
-  const auto gains = [&](const Given& given) {
+  const auto gains = [&](const TaskAssignment& given) {
     const HierarchyDelegate& order = *given.order;
     const Duration takes = details_of(order.task).calls ? given.takes : work_time(order.task.flops, steal.idle_speed);
-    return wanted(order) && ends_no_later(view, given, arrival_time(view, missing_bytes(order, kNobody)) + takes);
+    return wanted(order) && ends_no_later(view, given, sender_.arrival_time(view.now, order, kNobody) + takes);
   };
   std::uint32_t asked = 0;
   return reclaim(
-      peer, gains, [&](const Given&) { return asked++ < most; }, steal.epoch, out);
+      peer, gains, [&](const TaskAssignment&) { return asked++ < most; }, steal.epoch, out);
 }
 
 bool Team::has_returned(AgentId from, TaskName name) const {
@@ -326,11 +294,11 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
   if (report == reports_.end()) return {};
   const auto entry = report->second.given.find(name);
   if (entry == report->second.given.end()) return {.handled = held_.contains(name)};  // it has moved already
-  const Given given = entry->second;
-  if (given.claimant == kNobody || given.over || doubled_.contains(name)) return {};
+  const TaskAssignment given = entry->second;
+  if (given.claimant == kNobody || given.redundant || doubled_.contains(name)) return {};
   take(view, report->second, entry);
   report->second.returned.insert(name);
-  const OrderPtr order = without_plan(given.order);
+  const OrderPtr order = TaskQueue::without_plan(given.order);
   if (given.claimant != view.self) {
     held_.erase(name);
     return {true, order, given.claimant};
@@ -341,13 +309,13 @@ Team::Returned Team::note_returned(const View& view, AgentId from, TaskName name
     const AgentId worker = report->second.members > 1 ? opening_for(view, *order, idle_beats).worker : kNobody;
     if (worker == kNobody) continue;
     const AgentId to = agent(workforce_.kind(worker).branch);
-    const Time arrival = arrival_time(view, missing_bytes(*order, to));
+    const Time arrival = sender_.arrival_time(view.now, *order, to);
     if (to != from && ends_no_later(view, given, arrival + workforce_.time_on(worker, work_of(*order)))) {
       give(view, to, order, workforce_.of(worker, work_of(*order), arrival));
       return {.handled = true};
     }
   }
-  wait(order);
+  queue_.add(order);
   return {.handled = true};
 }
 

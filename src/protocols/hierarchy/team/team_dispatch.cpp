@@ -22,12 +22,6 @@ struct WorkAhead {
 
 }  // namespace
 
-Team::PlacementClass Team::placement_class(const HierarchyDelegate& order) {
-  const TaskDetails& details = details_of(order.task);
-  const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
-  return {order.kind, order.task.kind, details.cores, details.memory, table, details.author};
-}
-
 bool Team::has_room(const Report& report, const HierarchyDelegate& order) const {
   const std::uint32_t kind = order.task.kind;
   const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill ||
@@ -75,22 +69,16 @@ bool Team::follows_plan(const HierarchyDelegate& order) const {
   return !misjudged_.contains(order.only) || details_of(order.task).previous != kNoTask;
 }
 
-Time Team::arrival_time(const View& view, std::uint64_t bytes) const {
-  const std::uint64_t before = bytes > kBulkBytes ? leaving_.bytes() : 0;
-  return view.now + rules_.latency + transfer_time(before + bytes, rules_.bandwidth);
-}
-
 Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now) {
-  const std::uint64_t all = missing_bytes(order, kNobody);
+  const std::uint64_t all = sender_.missing_bytes(order, kNobody);
   std::vector<std::uint32_t> near;  // the branches that already hold some of the inputs
   if (all > kBulkBytes)
-    for (const std::uint32_t before : order.task.after)
-      if (const auto result = results_.find({order.name.job, before}); result != results_.end())
-        for (const AgentId agent : result->second.there)
-          if (has(agent)) near.push_back(index(agent));
+    sender_.for_each_holder_of_input(order, [&](AgentId holder) {
+      if (has(holder)) near.push_back(index(holder));
+    });
   std::sort(near.begin(), near.end());
   near.erase(std::unique(near.begin(), near.end()), near.end());
-  const Time there = arrival_time(view, all);
+  const Time there = sender_.arrival_time(view.now, all);
   Workforce::Work work = work_of(order);
   // Without a priority or several cores, has_room() depends only on the role that a task needs.
   if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
@@ -103,8 +91,7 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
       found_full.push_back(branch);
       return kFarFuture;
     }
-    return std::binary_search(near.begin(), near.end(), branch) ? arrival_time(view, missing_bytes(order, agent))
-                                                                : there;
+    return std::binary_search(near.begin(), near.end(), branch) ? sender_.arrival_time(view.now, order, agent) : there;
   };
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
@@ -141,7 +128,7 @@ Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDele
   for (const AgentId worker : workforce_.able_workers(work)) {
     const AgentId branch = agent(workforce_.kind(worker).branch);
     if (const Report& report = reports_.at(branch); !report.accepts(order.name) || !has_room(report, order)) continue;
-    const Time arrival = arrival_time(view, missing_bytes(order, branch));
+    const Time arrival = sender_.arrival_time(view.now, order, branch);
     Workforce::Choice choice = workforce_.of(worker, work, arrival);
     const WorkAhead& before = ahead[worker];
     const std::uint32_t cores = workforce_.cores(worker);
@@ -181,7 +168,7 @@ Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate&
     const AgentId branch = agent(workforce_.kind(worker).branch);
     const Report& report = reports_.at(branch);
     if (!report.accepts(order.name) || !has_room(report, order)) continue;
-    const Workforce::Choice choice = workforce_.of(worker, work, arrival_time(view, missing_bytes(order, branch)));
+    const Workforce::Choice choice = workforce_.of(worker, work, sender_.arrival_time(view.now, order, branch));
     choices.push_back(choice);
     candidates.push_back({worker, loads_[worker].tasks, choice.done - choice.takes, choice.done});
   }
@@ -216,17 +203,6 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
   return with_room.worker != kNobody && (with_room.done - best.done) / PlanningBudget::kRounds <= best.takes;
 }
 
-/// The next entry that may be of another class than those `skipped`.
-Team::QueueEntry Team::skip_classes(QueueEntry from, const std::set<PlacementClass>& skipped) {
-  std::optional<Rank> next;
-  for (const auto& [what, first] : classes_) {
-    if (skipped.contains(what)) continue;
-    if (first <= from->first) return std::next(from);
-    next = std::min(first, next.value_or(first));
-  }
-  return next ? queue_.lower_bound(*next) : std::next(from);
-}
-
 void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings) {
   for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
     workforce_.release(each->worker, each->done, now, each->slots);
@@ -238,77 +214,67 @@ void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& booki
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
   if (reports_.empty()) return give_away_all();
   std::vector<OrderPtr> own;
-  const auto keep = [&](auto& entry) {
-    held_.erase(entry->second->name);
-    own.push_back(entry->second);
-    entry = queue_.erase(entry);
+  TaskQueue::Pass pass(queue_);
+  const auto keep = [&] {
+    held_.erase(pass.order()->name);
+    own.push_back(pass.order());
+    pass.take();
   };
-  std::set<PlacementClass> hopeless, seen;
   std::vector<Workforce::Choice> reserved;          // provisional bookings for waiting tasks; undone below
   std::map<std::uint32_t, std::uint64_t> blocking;  // by kind: the job whose task waits for several free cores
   const auto is_blocked = [&](const HierarchyDelegate& order) {
     const auto first = blocking.find(order.task.kind);
     return first != blocking.end() && first->second != order.name.job;
   };
-  auto waiting = queue_.begin();
-  bool skipping = false;  // one jump is enough for a run of skipped tasks
-  while (waiting != queue_.end() && hopeless.size() < classes_.size() &&
-         (!full() || priority_of(*waiting->second) > 0)) {
-    const OrderPtr order = waiting->second;
-    const PlacementClass what = placement_class(*order);
-    const bool after_skip = std::exchange(skipping, false);
-    if (seen.insert(what).second) classes_[what] = waiting->first;
-    if (is_blocked(*order)) hopeless.insert(what);
-    if (hopeless.contains(what) || pausing_.contains(order->name)) {
-      waiting = after_skip ? std::next(waiting) : skip_classes(waiting, hopeless);
-      skipping = true;
-      continue;
-    }
+  while (pass.has_task() && (!full() || priority_of(*pass.order()) > 0)) {
+    const OrderPtr order = pass.order();
+    if (!pass.examine(is_blocked(*order))) continue;
     const Workforce::Choice choice = choose(view, *order);
     if (choice.worker == kNobody) {
       if (forgive(order->name)) continue;
       if (details_of(order->task).constrained() && !has_worker_for(*order) && manager_fits(view.self, *order)) {
-        keep(waiting);
+        keep();
         continue;
       }
-      hopeless.insert(what);
+      pass.skip_class();
       stranded_ = true;
-      ++waiting;
+      pass.leave();
       continue;
     }
     const AgentId to = agent(choice.branch);
     Report& report = reports_.at(to);
     if (!has_room(report, *order)) {
-      if (!plans_further(view, *order, choice, reserved.size())) hopeless.insert(what);
+      if (!plans_further(view, *order, choice, reserved.size())) pass.skip_class();
       if (rules_.window == 1 && details_of(order->task).cores > 1)
         blocking.try_emplace(order->task.kind, order->name.job);
       reserved.push_back(choice);
       workforce_.book(choice.worker, choice.done, choice.slots);
-      ++waiting;
+      pass.leave();
       continue;
     }
     if (order->kind == OrderKind::by_manager && report.members == 1) {
-      keep(waiting);
+      keep();
       continue;
     }
-    if (give_in_role(view, waiting, choice.worker)) continue;
+    if (give_in_role(view, pass.position(), choice.worker)) continue;
     if (order->binding_plan && misjudged_.contains(order->only) && choice.worker != order->only)
       note_task_move(order->name.job, order->name.task, out);
-    waiting = queue_.erase(waiting);
+    pass.take();
     give(view, to, order, choice);
   }
-  if (waiting == queue_.end()) std::erase_if(classes_, [&](const auto& each) { return !seen.contains(each.first); });
+  pass.finish();
   send_waiting(view, epoch, out);
   cancel_bookings(view.now, reserved);
   return own;
 }
 
 /// True if the tasks that the worker was given earlier leave too few cores for this one.
-bool Team::waits_at_worker(const Report& report, const Given& given) const {
+bool Team::waits_at_worker(const Report& report, const TaskAssignment& given) const {
   std::uint32_t slots = 0;
   for (const auto& [name, other] : report.given) {
-    const bool is_ahead = other.worker == given.worker && std::tie(other.at, other.due) < std::tie(given.at, given.due);
-    if (is_ahead && !other.over && !other.finished) slots += other.slots;
+    const bool is_ahead =
+        other.worker == given.worker && std::tie(other.since, other.due) < std::tie(given.since, given.due);
+    if (is_ahead && !other.redundant && !other.finished) slots += other.slots;
   }
   return slots > 0 && slots + given.slots > workforce_.cores(given.worker);
 }
@@ -317,15 +283,15 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   // Waiting tasks have the first claim on idle workers. But pinned tasks cannot move there, so they would wait forever
   // behind a worker that hangs.
   const bool has_backlog = !queue_.empty() || given_ >= workers_;
-  const auto hangs = [&](const Given& given) {
-    return (view.now - given.due - std::chrono::seconds(1)) / 3 > longest_ && !given.waits && given.transfer == 0 &&
+  const auto hangs = [&](const TaskAssignment& given) {
+    return (view.now - given.due - std::chrono::seconds(1)) / 3 > deadlines_.longest_task() && given.is_delivered() &&
            is_pinned(*given.order);
   };
   std::vector<std::tuple<Duration, TaskName, AgentId>> late;  // expected remaining time, task and holder
   for (const auto& [agent, report] : reports_)
     for (const auto& [name, given] : report.given) {
       if (has_backlog && !hangs(given)) continue;
-      if (given.over || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
+      if (given.redundant || given.finished || doubled_.contains(name) || given.order->kind == OrderKind::by_manager)
         continue;
       if (overdue_copies(*given.order) > 0) continue;
       if (given.due >= view.now && follows_plan(*given.order)) continue;  // on schedule
@@ -337,7 +303,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
   if (has_backlog && late.empty()) return;
   std::sort(late.rbegin(), late.rend());
   for (const auto& [left, name, holder] : late) {
-    const Given& given = reports_.at(holder).given.at(name);
+    const TaskAssignment& given = reports_.at(holder).given.at(name);
     const OrderPtr order = given.order;
     const Workforce::Choice choice = soonest(view, *order, holder, false);
     if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
@@ -354,22 +320,22 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
 
 void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Workforce::Choice& choice) {
   Report& report = reports_.at(agent);
-  report.given.emplace(order->name, Given{.order = order,
-                                          .at = view.now,
-                                          .before = report.over,
-                                          .moved_before = moved_,
-                                          .worker = choice.worker,
-                                          .takes = choice.takes,
-                                          .due = choice.done,
-                                          .slots = choice.slots});
+  TaskAssignment assignment{.order = order,
+                            .since = view.now,
+                            .ended_work_at_start = report.over,
+                            .ended_bytes_at_start = deadlines_.ended_bytes(),
+                            .worker = choice.worker,
+                            .takes = choice.takes,
+                            .due = choice.done,
+                            .slots = choice.slots};
+  deadlines_.note_assigned(assignment);
+  report.given.emplace(order->name, std::move(assignment));
   count_given(report, *order, true);
   report.had += choice.takes;
-  if (details_of(order->task).calls) calls_seen_ = view.now;
-  longest_ = std::max(longest_, choice.takes);
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
-  given_++, to_move_ += volume(*order);
-  leaving_.add(agent, order, missing_bytes(*order, agent, true));
+  given_++;
+  sender_.add(agent, order);
   if (choice.worker == kNobody) return;
   if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);
   Load& load = loads_[choice.worker];
