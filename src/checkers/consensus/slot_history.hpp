@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/consensus/safety_scope.hpp"
+#include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/packed_table.hpp"
 #include "observe/consensus/short_digest.hpp"
@@ -51,7 +52,10 @@ class SlotHistory final : public Observer {
   }
 
   /// Requires that the latest event was a decision or execution within the scope.
-  const Claim& latest() const { return latest_; }
+  const Claim& latest() const {
+    CONCLAVE_ASSERT(latest_.slot);
+    return latest_;
+  }
 
  private:
   [[gnu::always_inline]] Slot& note(AgentId replica, std::uint64_t number, const Digest& digest) {

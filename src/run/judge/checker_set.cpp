@@ -16,8 +16,8 @@ namespace conclave {
 namespace {
 
 /// A check whose option `group` selects the agents that it examines is made once.
-std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, const RunFacts& facts,
-                                      RunInstances& instances) {
+std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, RunInstances& instances) {
+  const RunFacts& facts = instances.observer_facts().of(CheckerKind::kName, check.name);
   const ComponentInfo* info = find_component(CheckerKind::kName, check.name);
   const Value* selected = check.options.is_map() ? check.options.find("group") : nullptr;
   if (!info || (selected && selected->is_scalar())) return check.make(facts);
@@ -105,7 +105,7 @@ CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts)
   const LivenessBounds bounds(scenario, facts.estimate);
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     names_.push_back(scenario.checks[i].name);
-    checkers_.push_back(make_checker(bounds.check(i), facts, *instances_));
+    checkers_.push_back(make_checker(bounds.check(i), *instances_));
   }
 }
 
@@ -113,7 +113,7 @@ CheckerSet::CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const Run
     : instances_(std::make_shared<RunInstances>(InstanceFinder(facts.roster, facts.estimate), facts)) {
   for (const CheckerCatalog::Chosen& check : checks) {
     names_.push_back(check.name);
-    checkers_.push_back(make_checker(check, facts, *instances_));
+    checkers_.push_back(make_checker(check, *instances_));
   }
 }
 

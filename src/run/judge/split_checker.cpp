@@ -108,7 +108,10 @@ SplitChecker::SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInst
       instances_(instances),
       is_own_check_(std::ranges::any_of(
           instances.all, [&](const FamilyInstance& instance) { return instance.own_checks.contains(check.name); })) {
-  for (RunPart* part : parts) part->add(*pieces_.emplace_back(Piece{part, check.make(part->facts())}).checker);
+  for (RunPart* part : parts) {
+    const RunFacts& facts = part->observer_facts().of(CheckerKind::kName, check.name);
+    part->add(*pieces_.emplace_back(Piece{part, check.make(facts)}).checker);
+  }
 }
 
 bool SplitChecker::applies_to(const FamilyInstance* instance) const {

@@ -101,8 +101,8 @@ void InstanceOutcomes::add(const std::string& name, const Outcome& totals) {
   const OutcomeCatalog::Chosen chosen = OutcomeCatalog::configure(name, Value(), none);
   for (RunPart* part : parts) {
     if (!part->instance()) continue;
-    Outcome& outcome =
-        *entry_of(info.family, *part).outcomes.emplace_back(Named{name, chosen.make(part->facts())}).outcome;
+    const RunFacts& facts = part->observer_facts().of(OutcomeKind::kName, name);
+    Outcome& outcome = *entry_of(info.family, *part).outcomes.emplace_back(Named{name, chosen.make(facts)}).outcome;
     outcome.set_result_detail(detail);
     if (auto* borrower = dynamic_cast<ComputationBorrower*>(&outcome)) borrower->borrow_computations(totals);
     part->add(outcome);
