@@ -20,11 +20,12 @@
 namespace conclave {
 
 class MessageLedger;
-template <class Source>
-class WorkView;
 
 class OrderChecker : public DeliveryChecker {
  public:
+  /// A copy continues from the same state, and is independent of its original.
+  OrderChecker(const OrderChecker&);
+  OrderChecker(OrderChecker&&);  // NOLINT(performance-noexcept-move-constructor): it copies the constant members
   ~OrderChecker() override;
   void observe(const Event& event) final;
   Verdict conclude(const RunEnd&) final;
@@ -44,6 +45,22 @@ class OrderChecker : public DeliveryChecker {
     std::uint32_t is_exempt = 0;  ///< from this order
   };
   class LastMessages;
+  /// The run's MessageLedger if the facts offer it, and otherwise one of its own, which a copy duplicates.
+  class Ledger {
+   public:
+    explicit Ledger(const RunFacts& facts);
+    Ledger(const Ledger& other);
+    Ledger(Ledger&&) noexcept;
+    ~Ledger();
+
+    bool reads_record(const RecordType& kind) const;
+    void observe(const Event& event);
+    const MessageLedger* operator->() const { return source_; }
+
+   private:
+    std::unique_ptr<MessageLedger> own_;
+    const MessageLedger* source_;
+  };
 
   void on_submitted(AgentId author, const MessageSubmitted& message);
   /// The lane of the event's copy, if this order applies to it and it has not been received before.
@@ -55,7 +72,7 @@ class OrderChecker : public DeliveryChecker {
   GapRule rule_;
   LaneGaps gaps_;
   Incarnations incarnations_;
-  std::unique_ptr<WorkView<MessageLedger>> ledger_;
+  Ledger ledger_;
   AuthorLists<Lane> lanes_;         ///< of the messages, up to the last that has no default lane
   std::vector<LastMessages> last_;  ///< by receiver
   std::uint64_t received_ = 0;

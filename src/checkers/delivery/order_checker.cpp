@@ -54,6 +54,25 @@ class OrderChecker::LastMessages {
   std::size_t used_ = 0;
 };
 
+OrderChecker::Ledger::Ledger(const RunFacts& facts)
+    : own_(facts.work ? nullptr : std::make_unique<MessageLedger>(facts)),
+      source_(own_ ? own_.get() : &facts.work->source<MessageLedger>(facts)) {}
+
+OrderChecker::Ledger::Ledger(const Ledger& other)
+    : own_(other.own_ ? std::make_unique<MessageLedger>(*other.own_) : nullptr),
+      source_(own_ ? own_.get() : other.source_) {}
+
+OrderChecker::Ledger::Ledger(Ledger&&) noexcept = default;
+OrderChecker::Ledger::~Ledger() = default;
+
+bool OrderChecker::Ledger::reads_record(const RecordType& kind) const {
+  return own_ && own_->reads_record(kind);
+}
+
+void OrderChecker::Ledger::observe(const Event& event) {
+  if (own_) own_->observe(event);
+}
+
 OrderChecker::OrderChecker(std::string_view what, const DeliveryCheckerOptions& options, const RunFacts& facts,
                            std::initializer_list<std::string_view> orders, DeliveryOrder order)
     : DeliveryChecker(options, facts),
@@ -62,18 +81,20 @@ OrderChecker::OrderChecker(std::string_view what, const DeliveryCheckerOptions& 
       rule_(facts, order),
       gaps_(facts),
       incarnations_(facts.roster, options.faulty),
-      ledger_(std::make_unique<WorkView<MessageLedger>>(facts)),
+      ledger_(facts),
       last_(facts.roster.size()) {}
 
+OrderChecker::OrderChecker(const OrderChecker&) = default;
+OrderChecker::OrderChecker(OrderChecker&&) = default;  // NOLINT(performance-noexcept-move-constructor): see the header
 OrderChecker::~OrderChecker() = default;
 
 bool OrderChecker::is_order_record(const RecordType& kind) const {
-  return ledger_->reads_record(kind) ||
+  return ledger_.reads_record(kind) ||
          is_kind_among<MessageSubmitted, MessageReceived, MessageSettled, FaultInjected>(kind);
 }
 
 void OrderChecker::observe(const Event& event) {
-  ledger_->observe(event);
+  ledger_.observe(event);
   gaps_.observe(event);
   if (const auto* submitted = event.record->as<MessageSubmitted>()) {
     if (judges(event.agent)) on_submitted(event.agent, *submitted);
@@ -100,14 +121,14 @@ void OrderChecker::on_submitted(AgentId author, const MessageSubmitted& message)
   const Lane lane{lane_of(message), !scope_.covers(author, message.conversation)};
   if (message.to.count == 1 && index(message.to.first) < last_.size())
     last_[index(message.to.first)].prefetch({author, lane.id, message.life});  // The receipt usually follows soon.
-  if (!(*ledger_)->has_entered() || (lane.id == 0 && !lane.is_exempt)) return;
+  if (!ledger_->has_entered() || (lane.id == 0 && !lane.is_exempt)) return;
   CONCLAVE_ASSERT(lanes_.size(author, message.life) < message.number);
   while (lanes_.size(author, message.life) + 1 < message.number) lanes_.push_back(author, message.life, {});
   lanes_.push_back(author, message.life, lane);
 }
 
 std::optional<std::uint32_t> OrderChecker::open_lane(const MessageName& message) const {
-  const auto& copy = (*ledger_)->before();
+  const auto& copy = ledger_->before();
   if (!copy || copy->received || !judged_author(message.author, copy->is_byzantine)) return std::nullopt;
   const Lane lane = lanes_.get(message.author, message.life, message.number - 1).value_or(Lane());
   return lane.is_exempt ? std::nullopt : std::optional(lane.id);

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/order_checker.hpp"
 #include "core/catalog.hpp"
 #include "observe/work_recorder.hpp"
 #include "run/judge/checker_set.hpp"
@@ -60,6 +61,11 @@ class HandedEvents {
     const CheckResult result = checkers.conclude({Time(std::chrono::seconds(1)), false}).front();
     return result.violated() ? result.verdict.detail : "";
   }
+  /// Hands over the events since the last call.
+  void hand_to(Checker& checker) {
+    for (const Event& event : std::exchange(events_, {})) checker.observe(event);
+  }
+  RunFacts users_facts() const { return {roster_, 1, kStartOfRun, kNever}; }
   bool shares_a_source(std::string_view name) {
     const CheckerCatalog::Chosen check = configured_checker(name);
     const CheckerSet checkers({&check, 1}, facts_);
@@ -104,6 +110,25 @@ TEST_CASE("adapters: the auction checkers judge the bids that a user's checker h
   run.emit(0, AuctionOpened{.auction = 1, .terms = {.mechanism = "first_price"}, .tasks = {{.number = 1}}});
   run.emit(0, BidScored{.auction = 1, .task = 1, .bidder = agent(1), .price = 1});
   CHECK(run.violation("auction_awards").find("more than the reserve") != std::string::npos);
+}
+
+TEST_CASE("adapters: an OrderChecker keeps its messages when it is moved, and its copy is independent") {
+  struct OneLane final : OrderChecker {
+    explicit OneLane(const RunFacts& facts) : OrderChecker("author", {}, facts) {}
+    std::uint32_t lane_of(const MessageSubmitted&) const override { return 0; }
+  };
+  HandedEvents run;
+  OneLane original(run.users_facts());
+  for (const std::uint64_t number : {1, 2}) run.submit(number);
+  run.hand_to(original);
+  OneLane copy(original);
+  OneLane moved(std::move(original));
+  for (const std::uint64_t number : {1, 2}) run.receive(number);
+  run.hand_to(moved);
+  for (const std::uint64_t number : {2, 1}) run.receive(number);
+  run.hand_to(copy);
+  CHECK(moved.conclude({}).detail.starts_with("2 copies of messages received, none after"));
+  CHECK_FALSE(copy.conclude({}).holds);
 }
 
 TEST_CASE("adapters: a shipped checker that the scenario names shares the run's sources") {
