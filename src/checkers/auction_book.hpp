@@ -1,4 +1,4 @@
-// What the events tell of each auction: shared by the checkers of the family.
+// What the events tell of each auction, for users' checkers. The shipped ones use OpenAuctions, which shares the bids.
 #pragma once
 
 #include <algorithm>

@@ -31,12 +31,12 @@ class AuctionDeletion final : public Checker {
     }
   };
   AuctionDeletion(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), no_case_(facts), all_(options.all) {}
+      : roster_(facts.roster), no_case_(facts), all_(options.all), open_(facts, Auctioneers::truthful) {}
 
   bool reads_record(const RecordType& kind) const override { return open_.reads_record(kind); }
 
   void observe(const Event& event) override {
-    const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
+    const auto ended = open_.observe(event);
     if (!ended) return;
     judge(*ended, *open_.find(*ended));
     open_.forget(*ended);
@@ -76,9 +76,9 @@ class AuctionDeletion final : public Checker {
     return !replay.mechanism().by_score() && summary(one) == summary(other);
   }
 
-  void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+  void judge(const AuctionName& name, const OpenAuction& auction) {
     violation_.judging(name);
-    const AuctionReplay replay(auction);
+    const AuctionReplay replay(auction.for_replay());
     if (replay.considered().empty() || (!all_ && !replay.rule().independent() && replay.mechanism().by_score())) return;
     const Winners before = winners(replay, replay.considered());
     std::vector<AgentId> losers;

@@ -46,7 +46,7 @@ class AuctionDominance final : public Checker {
     }
   };
   AuctionDominance(const Options& options, const RunFacts& facts)
-      : roster_(facts.roster), no_case_(facts), options_(options) {}
+      : roster_(facts.roster), no_case_(facts), options_(options), open_(facts, Auctioneers::truthful) {}
 
   bool reads_record(const RecordType& kind) const override {
     return open_.reads_record(kind) || is_kind_among<BidPlaced>(kind);
@@ -55,7 +55,7 @@ class AuctionDominance final : public Checker {
   void observe(const Event& event) override {
     if (const auto* placed = event.record->as<BidPlaced>())
       costs_[{placed->auctioneer, placed->auction, placed->task, event.agent}] = placed->cost;
-    const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
+    const auto ended = open_.observe(event);
     if (!ended) return;
     judge(*ended, *open_.find(*ended));
     open_.forget(*ended);
@@ -80,7 +80,7 @@ class AuctionDominance final : public Checker {
   /// An auction with the bids as they were.
   struct Original {
     const AuctionName& name;
-    const AuctionBook::Auction& auction;
+    const OpenAuction& auction;
     const AuctionReplay& replay;
     std::vector<ScoredBid> scored;  ///< ascending by task
     AuctionReplay::Result result;
@@ -95,9 +95,9 @@ class AuctionDominance final : public Checker {
     std::vector<Millionths> prices{};
   };
 
-  void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+  void judge(const AuctionName& name, const OpenAuction& auction) {
     violation_.judging(name);
-    const AuctionReplay replay(auction);
+    const AuctionReplay replay(auction.for_replay());
     const std::vector<ConsideredBid>& bids = replay.considered();
     if (!replay.mechanism().truthful() && !options_.all) return;
     Original original{name, auction, replay, replay.score(bids), {}};

@@ -27,8 +27,7 @@ class AuctionEpsilon final : public Checker {
   EventKinds interests() const override { return stalls_.interests(); }
 
   bool reads_record(const RecordType& kind) const override {
-    return stalls_.reads_record(kind) ||
-           is_kind_among<AuctionOpened, BidScored, TaskAwarded, BidPlaced, PricesCutOff, PricesAgreed>(kind);
+    return stalls_.reads_record(kind) || is_kind_among<AuctionOpened, BidPlaced, PricesCutOff, PricesAgreed>(kind);
   }
 
   void observe(const Event& event) override {
@@ -36,9 +35,11 @@ class AuctionEpsilon final : public Checker {
     if (const auto* placed = event.record->as<BidPlaced>())
       return void(costs_[{placed->auctioneer, placed->auction}][event.agent][placed->task] = placed->cost);
     if (!roster_.truthful(event.agent)) return;
-    book_.observe(event);
+    if (const auto* opened = event.record->as<AuctionOpened>())
+      calls_.try_emplace({event.agent, opened->auction},
+                         Call{event, std::static_pointer_cast<const AuctionOpened>(event.record)});
     if (const auto* cut = event.record->as<PricesCutOff>()) {
-      const AuctionBook::Auction* auction = book_.find(event.agent, cut->auction);
+      const Call* auction = find_call(event.agent, cut->auction);
       if (auction && stalls_.faults().was_down(event.agent, {auction->opened_in.time, event.time})) return;
       fail(fmt::format("auction {} of {}: the deadline ended bidding after {} rounds, before prices were agreed",
                        cut->auction, roster_.name(event.agent), cut->rounds),
@@ -51,14 +52,24 @@ class AuctionEpsilon final : public Checker {
   Verdict conclude(const RunEnd& end) override {
     stalls_.finish(end.at);
     for (const auto& [said, agreed] : agreed_)
-      if (const AuctionBook::Auction* auction = book_.find(said.agent, agreed->auction)) judge(said, *auction, *agreed);
+      if (const Call* auction = find_call(said.agent, agreed->auction)) judge(said, *auction, *agreed);
     if (violation_) return violation_.verdict(judged_);
     if (judged_ == 0) return no_case_.verdict("no prices were agreed on");
     return {true, fmt::format("{} bidders within epsilon of their best at the final prices", judged_), judged_};
   }
 
  private:
-  void judge(const EventPlace& said, const AuctionBook::Auction& auction, const PricesAgreed& agreed) {
+  struct Call {
+    EventPlace opened_in;
+    std::shared_ptr<const AuctionOpened> opened;
+  };
+
+  const Call* find_call(AgentId auctioneer, std::uint64_t auction) const {
+    const auto found = calls_.find({auctioneer, auction});
+    return found == calls_.end() ? nullptr : &found->second;
+  }
+
+  void judge(const EventPlace& said, const Call& auction, const PricesAgreed& agreed) {
     const AgentId auctioneer = said.agent;
     const std::vector<AuctionTask>& tasks = auction.opened->tasks;
     const Millionths epsilon = auction.opened->terms.epsilon;
@@ -92,7 +103,7 @@ class AuctionEpsilon final : public Checker {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   StallTimeline stalls_;
-  AuctionBook book_;
+  std::map<AuctionName, Call> calls_;
   std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, Millionths>>> costs_;
   std::vector<std::pair<EventPlace, std::shared_ptr<const PricesAgreed>>> agreed_;  ///< and where it was said
   std::uint64_t judged_ = 0;

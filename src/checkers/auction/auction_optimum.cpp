@@ -14,7 +14,7 @@
 
 #include "checkers/auction/award_rule.hpp"
 #include "checkers/auction/no_auction_case.hpp"
-#include "checkers/auction_book.hpp"
+#include "checkers/auction/open_auctions.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -28,13 +28,13 @@ constexpr std::size_t kTasksMax = 12;
 
 class AuctionOptimum final : public Checker {
  public:
-  AuctionOptimum(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts), stalls_(facts) {}
+  AuctionOptimum(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), no_case_(facts), stalls_(facts), auctions_(facts, Auctioneers::truthful) {}
 
   EventKinds interests() const override { return stalls_.interests(); }
 
   bool reads_record(const RecordType& kind) const override {
-    return stalls_.reads_record(kind) ||
-           is_kind_among<AuctionOpened, BidScored, TaskAwarded, BidPlaced, PricesAgreed>(kind);
+    return stalls_.reads_record(kind) || auctions_.reads_record(kind) || is_kind_among<BidPlaced, PricesAgreed>(kind);
   }
 
   void observe(const Event& event) override {
@@ -43,7 +43,7 @@ class AuctionOptimum final : public Checker {
       const auto placed = std::static_pointer_cast<const BidPlaced>(event.record);
       placed_[{placed->auctioneer, placed->auction}].emplace_back(event.agent, placed);
     } else if (roster_.truthful(event.agent)) {
-      book_.observe(event);
+      auctions_.observe(event);
       if (const auto* agreed = event.record->as<PricesAgreed>())
         holders_[{event.agent, agreed->auction}] = agreed->holders;
     }
@@ -51,7 +51,7 @@ class AuctionOptimum final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     stalls_.finish(end.at);
-    for (const auto& [name, auction] : book_.auctions) {
+    for (const auto& [name, auction] : auctions_.all()) {
       if (auction.opened->tasks.size() > kTasksMax || auction.awarded.empty()) continue;
       const AwardRule rule = award_rule_of(auction.opened->terms);
       if (rule == AwardRule::optimal) judge_exact(name, auction);
@@ -78,7 +78,7 @@ class AuctionOptimum final : public Checker {
     return by_set.back();
   }
 
-  static Millionths& at(Savings& savings, AgentId bidder, const AuctionBook::Auction& auction, std::uint64_t task) {
+  static Millionths& at(Savings& savings, AgentId bidder, const OpenAuction& auction, std::uint64_t task) {
     std::vector<Millionths>& row = savings[bidder];
     row.resize(auction.opened->tasks.size());
     return row[task - auction.opened->tasks.front().number];
@@ -86,16 +86,15 @@ class AuctionOptimum final : public Checker {
 
   /// The first award of each task: what came of the mechanism before anybody failed.
   template <class Visit>
-  static void first_awards(const AuctionBook::Auction& auction, Visit&& visit) {
+  static void first_awards(const OpenAuction& auction, Visit&& visit) {
     for (const auto& [task, awards] : auction.awarded)
       if (awards.front().award->attempt == 1) visit(*awards.front().award);
   }
 
-  void judge_exact(const AuctionName& name, const AuctionBook::Auction& auction) {
+  void judge_exact(const AuctionName& name, const OpenAuction& auction) {
     Savings savings;
-    for (const auto& [task, bids] : auction.scored)
-      for (const auto& bid : bids)
-        if (bid->infeasible.empty()) at(savings, bid->bidder, auction, task) = auction.task(task)->reserve - bid->price;
+    for (const ScoredBids::Row& bid : auction.bids().rows())
+      if (bid.is_feasible()) at(savings, bid.bidder, auction, bid.task) = auction.task(bid.task)->reserve - bid.price;
     const std::size_t tasks = auction.opened->tasks.size();
     const Millionths most = best(savings, tasks);
     Millionths saved = 0;
@@ -115,7 +114,7 @@ class AuctionOptimum final : public Checker {
     note(name, auction, saved, most, 0);
   }
 
-  void judge_within(const AuctionName& name, const AuctionBook::Auction& auction) {
+  void judge_within(const AuctionName& name, const OpenAuction& auction) {
     const auto placed = placed_.find(name);
     if (placed == placed_.end()) return;
     const TimeWindow bidding{auction.opened_in.time, auction.awarded.begin()->second.front().said.time};
@@ -137,7 +136,7 @@ class AuctionOptimum final : public Checker {
     note(name, auction, saved, best(savings, tasks), static_cast<Millionths>(tasks) * auction.opened->terms.epsilon);
   }
 
-  void note(const AuctionName& name, const AuctionBook::Auction& auction, Millionths saved, Millionths most,
+  void note(const AuctionName& name, const OpenAuction& auction, Millionths saved, Millionths most,
             Millionths allowed) {
     judged_++;
     worst_ = std::max(worst_, most - saved);
@@ -151,7 +150,7 @@ class AuctionOptimum final : public Checker {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   StallTimeline stalls_;
-  AuctionBook book_;
+  OpenAuctions auctions_;  ///< None is forgotten, because they are judged once the stalls are known.
   std::map<AuctionName, std::vector<AgentId>> holders_;  ///< at the agreed prices
   std::map<AuctionName, std::vector<std::pair<AgentId, std::shared_ptr<const BidPlaced>>>> placed_;
   std::uint64_t judged_ = 0;

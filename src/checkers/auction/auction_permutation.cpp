@@ -16,12 +16,13 @@ namespace {
 
 class AuctionPermutation final : public Checker {
  public:
-  AuctionPermutation(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), no_case_(facts) {}
+  AuctionPermutation(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), no_case_(facts), open_(facts, Auctioneers::truthful) {}
 
   bool reads_record(const RecordType& kind) const override { return open_.reads_record(kind); }
 
   void observe(const Event& event) override {
-    const auto ended = roster_.truthful(event.agent) ? open_.observe(event) : std::nullopt;
+    const auto ended = open_.observe(event);
     if (!ended) return;
     judge(*ended, *open_.find(*ended));
     open_.forget(*ended);
@@ -35,10 +36,10 @@ class AuctionPermutation final : public Checker {
   }
 
  private:
-  void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
-    if (auction.scored.empty()) return;
+  void judge(const AuctionName& name, const OpenAuction& auction) {
+    if (auction.bids().rows().empty()) return;
     violation_.judging(name);
-    const AuctionReplay replay(auction);
+    const AuctionReplay replay(auction.for_replay());
     std::vector<ConsideredBid> bids = replay.considered();
     const auto middle = bids.begin() + static_cast<std::ptrdiff_t>(bids.size() / 2);
     compare(name, auction, replay, bids, "forwards");
@@ -48,7 +49,7 @@ class AuctionPermutation final : public Checker {
     compare(name, auction, replay, bids, "from the middle");
   }
 
-  void compare(const AuctionName& name, const AuctionBook::Auction& auction, const AuctionReplay& replay,
+  void compare(const AuctionName& name, const OpenAuction& auction, const AuctionReplay& replay,
                const std::vector<ConsideredBid>& bids, std::string_view order) {
     const AuctionReplay::Result result = replay.settle(replay.score(bids));
     for (std::size_t at = 0; at < replay.tasks().size(); at++) {

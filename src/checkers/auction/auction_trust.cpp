@@ -223,7 +223,8 @@ class SentPayments {
 
 class AuctionTrust final : public Checker, public TimeDemand {
  public:
-  AuctionTrust(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), faults_(facts), sent_(facts) {}
+  AuctionTrust(const NoOptions&, const RunFacts& facts)
+      : roster_(facts.roster), faults_(facts), sent_(facts), open_(facts, Auctioneers::all) {}
 
   EventKinds interests() const override {
     return FaultTimeline::kInterests | EventKinds{EventKind::sent, EventKind::delivered};
@@ -231,7 +232,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
 
   bool reads_record(const RecordType& kind) const override {
     return FaultTimeline::reads_record(kind) || open_.reads_record(kind) || SentPayments::reads_record(kind) ||
-           is_kind_among<BiddingShortened, PricesAgreed, BidPlaced, BidTaken, BidderPaid>(kind) ||
+           is_kind_among<BiddingShortened, PricesAgreed, BidPlaced, BidTaken, BidScored, BidderPaid>(kind) ||
            is_kind_among<MessageHeld, DeliveryRefused, SequenceViolation, MessageRefused>(kind);
   }
 
@@ -315,9 +316,9 @@ class AuctionTrust final : public Checker, public TimeDemand {
                        join_text(names, ", "), others > 0 ? " and " + counted(others, "other") : "");
   }
 
-  void judge(const AuctionName& name, const AuctionBook::Auction& auction) {
+  void judge(const AuctionName& name, const OpenAuction& auction) {
     if (auction.awarded.empty() && !closed_.contains(name)) return;  // bidding was not over
-    const AuctionReplay replay(auction);
+    const AuctionReplay replay(auction.for_replay());
     const bool in_rounds = replay.mechanism().in_rounds();
     if (in_rounds && roster_.truthful(name.first)) return;
     violation_.judging(name);
@@ -327,7 +328,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
 
   /// Requires that the auction has ended and its deadline has passed.
   void settle(const AuctionName& name) {
-    const AuctionBook::Auction* auction = open_.find(name);
+    const OpenAuction* auction = open_.find(name);
     if (!auction) return;
     judge(name, *auction);
     open_.forget(name);
@@ -430,12 +431,11 @@ class AuctionTrust final : public Checker, public TimeDemand {
     return events;
   }
 
-  void judge_considered(const AuctionName& name, const AuctionBook::Auction& auction, bool in_rounds) {
+  void judge_considered(const AuctionName& name, const OpenAuction& auction, bool in_rounds) {
     const auto bids = arrived_.find(name);
     if (bids == arrived_.end()) return;
     std::map<std::pair<AgentId, std::uint64_t>, Millionths> considered;
-    for (const auto& [task, all] : auction.scored)
-      for (const auto& scored : all) considered[{scored->bidder, task}] = scored->price;
+    for (const ScoredBids::Row& scored : auction.bids().rows()) considered[{scored.bidder, scored.task}] = scored.price;
     const Time deadline =
         std::min(auction.opened->deadline, early_ends_.contains(name) ? early_ends_.at(name) : kNever);
     for (const auto& [bidder, arrival] : bids->second) {
@@ -461,7 +461,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
     }
   }
 
-  void judge_payments(const AuctionName& name, const AuctionBook::Auction& auction, const AuctionReplay& replay) {
+  void judge_payments(const AuctionName& name, const OpenAuction& auction, const AuctionReplay& replay) {
     const auto due =
         replay.settle(replay.score(replay.considered(), [&](const BidScored& scored) { return price(name, scored); }));
     for (const auto& [task, awards] : auction.awarded) {

@@ -7,6 +7,12 @@
 
 namespace conclave {
 
+std::span<const ScoredBids::Row> ScoredBids::rows() const {
+  if (!table_) return {};
+  const std::size_t end = auctioneers_ == Auctioneers::all ? table_->rows.size() : table_->truthful_rows;
+  return std::span(table_->rows).first(end).subspan(std::min(first_, end));
+}
+
 BidScored ScoredBids::record(const Row& row) const {
   CONCLAVE_ASSERT(std::size_t{row.numbers_at} + row.measures + row.parts <= table_->numbers.size());
   const Millionths* measures = table_->numbers.data() + row.numbers_at;
@@ -28,11 +34,12 @@ void ScoredBidLog::observe(const Event& event) {
   if (const auto* opened = event.record->as<AuctionOpened>()) on_opened({event.agent, opened->auction}, opened->asked);
 }
 
-ScoredBids ScoredBidLog::follow(const Name& auction) const {
+ScoredBids ScoredBidLog::follow(const Name& auction, Auctioneers auctioneers) const {
   CONCLAVE_ASSERT(recent_ && auction == recent_name_);
   ScoredBids bids;
   bids.table_ = recent_;
   bids.first_ = recent_->rows.size();
+  bids.auctioneers_ = auctioneers;
   return bids;
 }
 
@@ -45,7 +52,7 @@ void ScoredBidLog::on_opened(const Name& auction, std::uint32_t asked) {
   recent_name_ = auction;
   recent_ = table.lock();
   if (!recent_) table = recent_ = std::make_shared<Table>();
-  recent_->expected_rows = std::min(asked, agents_);
+  recent_->expected_rows = std::min(asked, roster_.size());
 }
 
 void ScoredBidLog::on_scored(const Event& event, const BidScored& bid) {
@@ -74,6 +81,7 @@ void ScoredBidLog::on_scored(const Event& event, const BidScored& bid) {
                         .numbers_at = static_cast<std::uint32_t>(table.numbers.size()),
                         .measures = static_cast<std::uint32_t>(bid.measured.size()),
                         .parts = static_cast<std::uint32_t>(bid.parts.size())});
+  if (roster_.truthful(event.agent)) table.truthful_rows = table.rows.size();
   table.numbers.insert(table.numbers.end(), bid.measured.begin(), bid.measured.end());
   table.numbers.insert(table.numbers.end(), bid.parts.begin(), bid.parts.end());
 }

@@ -15,6 +15,9 @@
 
 namespace conclave {
 
+/// Whose events a reader takes. A truthful auctioneer can become Byzantine in the middle of an auction.
+enum class Auctioneers : std::uint8_t { all, truthful };
+
 /// The bids that were scored in one auction, in the order of their events.
 class ScoredBids {
  public:
@@ -30,7 +33,7 @@ class ScoredBids {
     bool is_feasible() const { return reason == 0; }
   };
 
-  std::span<const Row> rows() const { return table_ ? std::span(table_->rows).subspan(first_) : std::span<Row>(); }
+  std::span<const Row> rows() const;
   /// These two require one of rows(). The record lacks `auction` and `missed`.
   std::span<const Millionths> parts(const Row& row) const {
     return {table_->numbers.data() + row.numbers_at + row.measures, row.parts};
@@ -42,26 +45,29 @@ class ScoredBids {
   struct Table {
     std::size_t expected_rows = 0;
     std::vector<Row> rows;
+    std::size_t truthful_rows = 0;  ///< These rows come first, and were scored before the auctioneer became Byzantine.
     std::vector<Millionths> numbers;  ///< Each row's measures are followed by its parts.
     std::vector<std::string> reasons;
   };
 
   std::shared_ptr<const Table> table_;
   std::size_t first_ = 0;  ///< Earlier rows belong to an earlier auction of the same name.
+  Auctioneers auctioneers_ = Auctioneers::all;
 };
 
 class ScoredBidLog final : public Observer {
  public:
   using Name = std::pair<AgentId, std::uint64_t>;
 
-  explicit ScoredBidLog(const RunFacts& facts) : agents_(facts.roster.size()) {}
+  /// Borrows the roster.
+  explicit ScoredBidLog(const RunFacts& facts) : roster_(facts.roster) {}
 
   EventKinds interests() const override { return {EventKind::emitted}; }
   bool reads_record(const RecordType& kind) const override { return is_kind_among<AuctionOpened, BidScored>(kind); }
   void observe(const Event& event) override;
 
   /// The bids that are scored from now on. Requires that the current event has opened the auction.
-  ScoredBids follow(const Name& auction) const;
+  ScoredBids follow(const Name& auction, Auctioneers auctioneers = Auctioneers::all) const;
 
  private:
   using Table = ScoredBids::Table;
@@ -69,7 +75,7 @@ class ScoredBidLog final : public Observer {
   void on_opened(const Name& auction, std::uint32_t asked);
   void on_scored(const Event& event, const BidScored& bid);
 
-  const std::uint32_t agents_;
+  const Roster& roster_;
   std::map<Name, std::weak_ptr<Table>> tables_;
   std::size_t sweep_at_ = 0;  ///< At this size, the entries without a reader are removed from `tables_`.
   Name recent_name_{kNobody, 0};
