@@ -40,6 +40,13 @@ TaskExecutions::TaskExecutions(Of source, const Roster& roster, const FaultTimel
                 .role = WorkRole::auxiliary},
                faults, [this](Time, const WorkAccount::Visit& visit) { list_units(visit); }) {}
 
+bool TaskExecutions::reads_record(const RecordType& kind) const {
+  if (is_kind_among<FaultInjected>(kind)) return true;
+  if (source_ != Of::jobs) return is_kind_among<TaskBegun, TaskLeft>(kind);
+  return is_kind_among<TaskStarted, TaskFinished, TaskPreempted, TaskResumed>(kind) ||
+         is_kind_among<JobAccepted, JobStopped, JobAbandoned>(kind);
+}
+
 void TaskExecutions::observe(const Event& event) {
   const FaultEffect effect = fault_effect(event);
   if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) {

@@ -28,6 +28,7 @@ class TaskExecutions {
   /// Borrows the roster and the timeline.
   TaskExecutions(Of source, const Roster& roster, const FaultTimeline& faults);
 
+  bool reads_record(const RecordType& kind) const;
   void observe(const Event& event);
   /// As in ComputationReader.
   void annotated(Time at, const Record& note);

@@ -240,8 +240,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
     sent_.observe(event);
     if (event.kind == EventKind::sent) return on_sent(event);
     if (event.kind == EventKind::delivered) return on_delivered(event);
-    // Other records must not settle an auction, or its evidence would depend on the routing.
-    if (faults_.observe(event) || !reads_record(*event.record->type)) return;
+    if (faults_.observe(event)) return;
     const std::optional<AuctionName> over = open_.observe(event);
     if (over && roster_.truthful(event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);
     const auto ended = [&](const auto& task) { closed_.insert({event.agent, task.auction}); };
@@ -256,7 +255,9 @@ class AuctionTrust final : public Checker, public TimeDemand {
     if (const auto* placed = event.record->as<BidPlaced>()) on_placed(event, *placed);
     if (const auto* taken = event.record->as<BidTaken>()) on_taken(event, *taken);
     if (const auto* paid = event.record->as<BidderPaid>()) on_paid(event, *paid);
-    while (!ended_.empty() && ended_.begin()->first < event.time) settle(ended_.extract(ended_.begin()).value().second);
+    // Other records must not settle an auction, or its evidence would depend on the routing.
+    while (!ended_.empty() && ended_.begin()->first < event.time && reads_record(*event.record->type))
+      settle(ended_.extract(ended_.begin()).value().second);
   }
 
   bool needs_time(Time) const override { return sent_.may_be_held(); }

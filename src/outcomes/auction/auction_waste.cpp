@@ -23,6 +23,11 @@ Duration time_for(double operations, double speed) {
 
 }  // namespace
 
+bool AuctionWaste::reads_record(const RecordType& kind) {
+  return is_kind_among<AuctionOpened, TaskAwarded, TaskHeld, TaskBegun, TaskLeft, TaskClosed, TaskPutOff>(kind) ||
+         is_kind_among<BidderAbility, Accused>(kind);
+}
+
 void AuctionWaste::observe(const Event& event) {
   dispatch<AuctionOpened, TaskAwarded, TaskHeld, TaskBegun, TaskLeft, TaskClosed, TaskPutOff, BidderAbility, Accused>(
       *event.record,

@@ -24,6 +24,7 @@ class AuctionWaste {
   AuctionWaste(const Roster& roster, const AuctionTaskWork& work, const TaskExecutions& executions)
       : roster_(&roster), work_(&work), executions_(&executions) {}
 
+  static bool reads_record(const RecordType& kind);
   /// Requires an emitted event.
   void observe(const Event& event);
 

@@ -46,6 +46,10 @@ ReservationWaits::ReservationWaits(const RunFacts& facts) {
   }
 }
 
+bool ReservationWaits::reads_record(const RecordType& kind) {
+  return is_kind_among<AuctionOpened, TaskClosed, TaskQueued, TaskPutOff, TaskAwarded, ContractEnded>(kind);
+}
+
 void ReservationWaits::observe(const Event& event) {
   advance(event.time);
   const auto task_of = [&](std::uint64_t number) -> OpenTask& { return tasks_[{event.agent, number}]; };

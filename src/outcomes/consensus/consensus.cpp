@@ -110,7 +110,7 @@ class ConsensusOutcome final : public StreamedOutcome {
       diagnosis_.observe(event);
       observe_replica(event);
     }
-    if (TimerCosts::reads_record(*record.type)) timers_.observe(event);
+    timers_.on_emitted(event);
   }
 
   bool empty() const override {

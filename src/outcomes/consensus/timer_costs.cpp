@@ -71,23 +71,18 @@ void TimerCosts::observe(const Event& event) {
     disturbed_ = has_losses_ = true;
     return;
   }
-  if (const auto* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr) {
-    disturbed_ = true;
-    (only_delays(fault->what) ? delayed_at_ : lost_at_) = event.time;
-    has_losses_ = has_losses_ || lost_at_;
-  }
-  if (!roster_.truthful(event.agent)) return;
-  const auto after = groups_.upper_bound(event.agent);
-  // A client of several instances is in none of their groups.
-  if (after == groups_.begin() || !std::prev(after)->second.group->agents.contains(event.agent)) return;
-  GroupCosts& costs = std::prev(after)->second;
-  if (event.kind == EventKind::emitted) return on_emitted(event, costs);
-  if (event.kind != EventKind::timer || costs.retry.option.empty() || event.copy != 0 ||
-      event.amount != costs.retry.name)
-    return;
-  const Cost& cost = cost_of(costs, costs.retry.option);
+  GroupCosts* costs = costs_of(event.agent);
+  if (!costs || costs->retry.option.empty() || event.copy != 0 || event.amount != costs->retry.name) return;
+  const Cost& cost = cost_of(*costs, costs->retry.option);
   const bool progressed = event.time - executed_at_[event.agent] < cost.length;
-  if (!costs.retry.periodic || !progressed) charge(costs, costs.retry.option, event.time);
+  if (!costs->retry.periodic || !progressed) charge(*costs, costs->retry.option, event.time);
+}
+
+TimerCosts::GroupCosts* TimerCosts::costs_of(AgentId id) {
+  if (!roster_.truthful(id)) return nullptr;
+  const auto after = groups_.upper_bound(id);
+  if (after == groups_.begin() || !std::prev(after)->second.group->agents.contains(id)) return nullptr;
+  return &std::prev(after)->second;
 }
 
 void TimerCosts::set_open(bool open, Time now) {
@@ -95,18 +90,25 @@ void TimerCosts::set_open(bool open, Time now) {
   open ? void(open_since_ = now) : void(busy_ += now - open_since_);
 }
 
-void TimerCosts::on_emitted(const Event& event, GroupCosts& costs) {
+void TimerCosts::on_emitted(const Event& event) {
   const Record& record = *event.record;
   if (const auto* executed = record.as<Executed>()) {
+    GroupCosts* costs = costs_of(event.agent);
+    if (!costs) return;
     executed_at_[event.agent] = event.time;
-    if (executed->sequence > costs.executed) costs.progressed_at = event.time;
-    costs.executed = std::max(costs.executed, executed->sequence);
+    if (executed->sequence > costs->executed) costs->progressed_at = event.time;
+    costs->executed = std::max(costs->executed, executed->sequence);
   } else if (record.as<Proposed>()) {
-    proposed_at_ = event.time;
+    if (costs_of(event.agent)) proposed_at_ = event.time;
   } else if (record.as<RequestCompleted>()) {
-    costs.progressed_at = event.time;
+    if (GroupCosts* costs = costs_of(event.agent)) costs->progressed_at = event.time;
   } else if (const auto* timeout = record.as<PhaseTimedOut>(); timeout && timeout->phase != "fetch") {
-    charge(costs, option_of_phase(estimate_, *costs.group, timeout->phase), event.time);
+    if (GroupCosts* costs = costs_of(event.agent))
+      charge(*costs, option_of_phase(estimate_, *costs->group, timeout->phase), event.time);
+  } else if (const auto* fault = record.as<FaultInjected>()) {
+    disturbed_ = true;
+    (only_delays(fault->what) ? delayed_at_ : lost_at_) = event.time;
+    has_losses_ = has_losses_ || lost_at_;
   }
 }
 

@@ -39,8 +39,9 @@ class TimerCosts {
   static bool reads_record(const RecordType& kind) {
     return is_kind_among<Proposed, Executed, RequestCompleted, PhaseTimedOut, FaultInjected>(kind);
   }
-  /// Takes the `timer` and `dropped` events of all agents, and the records that it reads.
+  /// Takes the `timer` and `dropped` events of all agents.
   void observe(const Event& event);
+  void on_emitted(const Event& event);
   /// Whether any request is open from now on.
   void set_open(bool open, Time now);
   /// True if a message was dropped, or a fault has done more than to delay one, so that a retry could help.
@@ -84,7 +85,8 @@ class TimerCosts {
     bool is_retry(std::string_view option) const;
   };
 
-  void on_emitted(const Event& event, GroupCosts& costs);
+  /// Returns null for a Byzantine agent, and for a client of several instances, which is in none of their groups.
+  GroupCosts* costs_of(AgentId id);
   Cost& cost_of(GroupCosts& costs, std::string_view option) const;
   void charge(GroupCosts& costs, std::string_view option, Time now) const;
   Blame blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const;

@@ -169,17 +169,13 @@ class HierarchyOutcome final : public Outcome,
   EventKinds interests() const override {
     return JobProgress::kInterests | EventKinds{EventKind::delivered, EventKind::sent, EventKind::dropped};
   }
-  /// This covers the members that observe() passes events to.
   bool reads_record(const RecordType& kind) const override {
-    return UnfundedTasks::reads_record(kind) ||
-           is_kind_among<AbilityObserved, AssignmentCertified, AttemptFailed, CoresNote, ElectionCalled, Escalated,
-                         FallbackExecuted, FaultInjected, JobAbandoned, JobAccepted, JobDue, JobFinished, JobStarted,
-                         JobStopped, JobSubmitted, LeaderElected, MakespanBounded, MemberAccused, MemberDeclined,
-                         MemberJoined, PerformancePredicted, PlaceLeft, ProfileDeclared, Reorganised, ResultLost,
-                         RoleAssigned, RoleChanged, RoleUnassigned, StaffChosen, StaleRefused, StructureDesigned,
-                         StructureReady, Suspected, TaskAnalysed, TaskCreated, TaskFinished, TaskLostWorker,
-                         TaskMoveNote, TaskPreempted, TaskResumed, TaskSettled, TaskStarted, TaskUnplaceable,
-                         WorkTaken>(kind);
+    return HierarchyWaste::reads_record(kind) || progress_.reads_record(kind) || executions_.reads_record(kind) ||
+           JobChanges::reads_record(kind) || is_care_record(kind) ||
+           is_kind_among<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned>(kind) ||
+           is_kind_among<AssignmentCertified, PerformancePredicted, JobStarted, JobFinished, JobAccepted>(kind) ||
+           is_kind_among<TaskStarted, TaskFinished, TaskSettled, FallbackExecuted, MemberJoined>(kind) ||
+           is_kind_among<StaleRefused, RoleChanged>(kind);
   }
 
   void observe(const Event& event) override {
@@ -413,6 +409,12 @@ class HierarchyOutcome final : public Outcome,
                            [&](const JobSubmitted& job) { jobs_[job.job].submitted = event.time; },
                            [&](const FaultInjected&) { on_fault(event); },
                        });
+  }
+
+  /// Whether note_care() reads records of this kind.
+  static bool is_care_record(const RecordType& kind) {
+    return is_kind_among<Suspected, ElectionCalled, LeaderElected, Reorganised, MemberAccused, AbilityObserved>(kind) ||
+           is_kind_among<WorkTaken, Escalated, StructureReady, PlaceLeft, JobSubmitted, FaultInjected>(kind);
   }
 
   // Who is there.

@@ -30,6 +30,12 @@ bool shows_fault(const Event& event) {
 
 }  // namespace
 
+bool HierarchyWaste::reads_record(const RecordType& kind) {
+  return is_kind_among<FaultInjected, AssignmentCertified, RoleAssigned, MemberDeclined, JobStopped>(kind) ||
+         is_kind_among<TaskStarted, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused>(kind) ||
+         is_kind_among<FallbackExecuted, Reorganised, RoleChanged>(kind);
+}
+
 void HierarchyWaste::observe(const Event& event) {
   if (!faults_ && shows_fault(event)) faults_ = true, void_bounds(kAfterFault);
   if (event.kind != EventKind::emitted) return;

@@ -22,6 +22,7 @@ class HierarchyWaste {
   /// Borrows what `facts` refers to.
   explicit HierarchyWaste(const RunFacts& facts) : roster_(facts.roster), estimate_(facts.estimate) {}
 
+  static bool reads_record(const RecordType& kind);
   /// Takes the events that are emitted, delivered or dropped, and those of hosts.
   void observe(const Event& event);
 

@@ -19,6 +19,9 @@ namespace conclave {
 
 class JobChanges {
  public:
+  static bool reads_record(const RecordType& kind) {
+    return is_kind_among<TaskCreated, AttemptFailed, TaskPreempted>(kind);
+  }
   /// Takes the records that honest members emit. What a new root or a second execution repeats counts once.
   void observe(const Record& record) {
     if (const auto* task = record.as<TaskCreated>(); task && created_.emplace(task->job, task->task).second) {

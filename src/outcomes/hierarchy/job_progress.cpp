@@ -29,6 +29,14 @@ JobProgress::JobProgress(const RunFacts& facts)
                      .declared = jobs().kind().declared},
                     timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_tasks(end, visit); }) {}
 
+bool JobProgress::reads_record(const RecordType& kind) const {
+  return work_.reads_record(kind) || PolicyEffects::reads_record(kind) ||
+         is_kind_among<JobSubmitted, TaskStarted, TaskSettled, TaskCreated, TaskUnplaceable>(kind) ||
+         is_kind_among<PerformancePredicted, JobFinished, JobDue, JobStopped, JobAccepted>(kind) ||
+         is_kind_among<ProfileDeclared, PlaceLeft, MemberJoined, Suspected, RoleUnassigned>(kind) ||
+         is_kind_among<ElectionCalled, LeaderElected, ResultLost>(kind);
+}
+
 void JobProgress::observe(const Event& event) {
   work_.observe(event);
   if (event.kind != EventKind::emitted) return;

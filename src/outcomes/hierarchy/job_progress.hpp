@@ -24,6 +24,7 @@ class JobProgress {
 
   explicit JobProgress(const RunFacts& facts);
 
+  bool reads_record(const RecordType& kind) const;
   void observe(const Event& event);
 
   const FaultTimeline& timeline() const { return work_->timeline(); }

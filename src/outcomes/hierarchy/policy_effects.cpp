@@ -13,6 +13,11 @@
 
 namespace conclave {
 
+bool PolicyEffects::reads_record(const RecordType& kind) {
+  return is_kind_among<JobAbandoned, JobStarted, JobDue, StaffChosen, MemberDeclined, RoleAssigned>(kind) ||
+         is_kind_among<Suspected, TaskLostWorker, TaskSettled>(kind);
+}
+
 void PolicyEffects::observe(const Event& event) {
   if (!roster_.truthful(event.agent)) return;
   follow_staff(event);

@@ -23,6 +23,7 @@ class PolicyEffects {
   PolicyEffects(const RunFacts& facts, const FaultTimeline& faults)
       : roster_(facts.roster), estimate_(facts.estimate), faults_(faults) {}
 
+  static bool reads_record(const RecordType& kind);
   /// Takes emitted events.
   void observe(const Event& event);
 
