@@ -22,8 +22,8 @@ PACKAGES := g++ ccache cmake ninja-build pkg-config libsimgrid-dev libboost-dev 
 # What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib zstd
 
-# What `make test` needs on top. mold links the test programs.
-BASE_TESTS := mold git jq zstd python3-pandas python3-pytest
+# What `make test` needs on top. mold links the test programs. python3-clang compares the installed headers with a release.
+BASE_TESTS := mold git jq zstd python3-pandas python3-pytest python3-clang
 
 # The tests that `make test` leaves out, because they need further packages. Each suite is a label of ctest.
 SUITES := python browser external
@@ -303,7 +303,7 @@ large-units:
 
 # Files that are new since the first release; moved and copied ones are not.
 RELEASED := fdddf99
-NEWEST_RELEASE := eb8a0b53
+NEWEST_RELEASE := 8fe675c0
 NEW := /usr/bin/python3 tests/new_files.py $(if $(CHANGED),--changed-since $(NEWEST_RELEASE)) $(RELEASED)
 lint: tools ## clang-format, clang-tidy, flake8 and mypy on files that are new since the first release (CHANGED=1: and changed since the newest)
 	@git cat-file -e '$(RELEASED)^{commit}' || { echo "lint: this clone does not go back to $(RELEASED), so new files cannot be identified: git fetch --unshallow"; exit 1; }
