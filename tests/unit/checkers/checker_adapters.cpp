@@ -28,7 +28,7 @@ CheckerCatalog::Chosen configured_checker(std::string_view name) {
 const bool registered = [] {
   struct Silent final : Checker {
     void observe(const Event&) override {}
-    Verdict conclude(const RunEnd&) override { return {}; }
+    Verdict conclude(const RunEnd&) override { return {.judged = 0}; }
   };
   return CheckerCatalog::add<Silent>({.name = "test_adapter", .family = "any", .summary = "a checker of the tests"});
 }();
