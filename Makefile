@@ -22,8 +22,8 @@ PACKAGES := g++ ccache cmake ninja-build pkg-config libsimgrid-dev libboost-dev 
 # What only analysis/ needs on top.
 ANALYSIS := python3-pandas python3-matplotlib zstd
 
-# What `make test` needs on top. mold links the test programs.
-BASE_TESTS := mold git jq zstd python3-pandas python3-pytest
+# What `make test` needs on top. mold links the test programs. python3-clang compares the installed headers with a release.
+BASE_TESTS := mold git jq zstd python3-pandas python3-pytest python3-clang
 
 # The tests that `make test` leaves out, because they need further packages. Each suite is a label of ctest.
 SUITES := python browser external
