@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "behaviours/queued_messages.hpp"
-#include "core/random_duration.hpp"
+#include "core/options/random_duration.hpp"
 #include "host/stop.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/behaviour.hpp"
-#include "core/raw_bytes.hpp"
+#include "core/faults/raw_bytes.hpp"
 
 namespace conclave {
 namespace {

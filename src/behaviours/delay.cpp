@@ -3,7 +3,7 @@
 
 #include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
-#include "core/delay_effects.hpp"
+#include "core/faults/delay_effects.hpp"
 
 namespace conclave {
 namespace {

@@ -15,7 +15,7 @@
 
 #include "behaviours/consensus/rival_values.hpp"
 #include "behaviours/field_names.hpp"
-#include "core/message_parts.hpp"
+#include "core/faults/message_parts.hpp"
 
 namespace conclave {
 namespace {

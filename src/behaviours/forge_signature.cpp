@@ -3,7 +3,7 @@
 // made with: whoever verifies must find out. A proposal that travels in another message is forged there.
 
 #include "core/behaviour.hpp"
-#include "core/message_parts.hpp"
+#include "core/faults/message_parts.hpp"
 
 namespace conclave {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "core/behaviour.hpp"
 #include "core/estimate.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 
 namespace conclave {
 namespace {

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
+#include "core/hosting/work_control.hpp"
 #include "core/outbox.hpp"
 #include "core/params.hpp"
-#include "core/work_control.hpp"
 
 namespace conclave {
 

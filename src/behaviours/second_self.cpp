@@ -22,9 +22,9 @@
 #include "behaviours/field_names.hpp"
 #include "behaviours/named_agents.hpp"
 #include "behaviours/two_instances.hpp"
-#include "core/field_transplant.hpp"
-#include "core/message_parts.hpp"
-#include "core/own_statement.hpp"
+#include "core/faults/field_transplant.hpp"
+#include "core/faults/message_parts.hpp"
+#include "core/faults/own_statement.hpp"
 #include "words/field_leaves.hpp"
 
 namespace conclave {
@@ -40,7 +40,7 @@ struct Choices<FalseWord> {
                                                                       {FalseWord::invented, "invented"}};
 };
 
-/// The part of the agent that is duplicated. core/stack.cpp places the behaviour accordingly.
+/// The part of the agent that is duplicated. core/groups/stack.cpp places the behaviour accordingly.
 enum class TwinScope { stack, protocol };
 template <>
 struct Choices<TwinScope> {

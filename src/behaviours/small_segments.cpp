@@ -2,7 +2,7 @@
 // writes, so a receiver must find the end of each message itself.
 
 #include "core/behaviour.hpp"
-#include "core/stream_segmenter.hpp"
+#include "core/faults/stream_segmenter.hpp"
 
 namespace conclave {
 namespace {

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/behaviour.hpp"
-#include "core/fault_events.hpp"
-#include "core/work_control.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/work_control.hpp"
 
 namespace conclave {
 

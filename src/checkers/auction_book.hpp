@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/auction/events.hpp"
 

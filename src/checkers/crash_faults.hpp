@@ -1,8 +1,8 @@
 // Which injected faults leave an agent truthful: whoever is only gone, for a while or for good, says nothing false.
 #pragma once
 
-#include "core/fault_events.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/fault_traits.hpp"
 
 namespace conclave {
 

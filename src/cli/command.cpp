@@ -13,7 +13,7 @@
 #include "cli/commands.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
-#include "engine/cores.hpp"
+#include "engine/system/cores.hpp"
 #include "process/interrupt.hpp"
 #include "process/jobs.hpp"
 #include "scenario/files/shipped.hpp"

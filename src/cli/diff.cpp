@@ -8,7 +8,7 @@
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
 #include "cli/style.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "process/scratch.hpp"
 #include "trace/output.hpp"

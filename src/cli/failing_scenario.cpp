@@ -5,11 +5,11 @@
 #include <tuple>
 
 #include "cli/style.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "process/shell_word.hpp"
 #include "run/results/report.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {

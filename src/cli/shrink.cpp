@@ -12,13 +12,13 @@
 #include "cli/progress.hpp"
 #include "cli/run_sources.hpp"
 #include "cli/verdict_counts.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "explorer/shrinking/failure_shrinker.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
-#include "run/results/output_guard.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "run/trials/given_scenario.hpp"
 
 namespace conclave {

@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "cli/commands.hpp"
-#include "core/json.hpp"
-#include "run/results/output_guard.hpp"
+#include "core/text/json.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "trace/output.hpp"
-#include "trace/result_table.hpp"
-#include "trace/run_folder.hpp"
+#include "trace/results/result_table.hpp"
+#include "trace/results/run_folder.hpp"
 
 namespace conclave {
 

@@ -10,12 +10,12 @@
 #include "cli/commands.hpp"
 #include "cli/run_sources.hpp"
 #include "core/diagnostics.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "process/scratch.hpp"
-#include "run/results/output_guard.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "run/trials/recorded_runs.hpp"
-#include "trace/exporters.hpp"
-#include "trace/trace_reader.hpp"
+#include "trace/export/exporters.hpp"
+#include "trace/format/trace_reader.hpp"
 
 namespace conclave {
 

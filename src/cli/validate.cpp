@@ -10,7 +10,7 @@
 #include "cli/commands.hpp"
 #include "cli/style.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "core/protocol_growth.hpp"
+#include "core/estimates/protocol_growth.hpp"
 #include "core/user_error.hpp"
 #include "engine/run.hpp"
 #include "process/jobs.hpp"

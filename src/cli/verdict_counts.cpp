@@ -5,9 +5,9 @@
 #include <map>
 
 #include "cli/style.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "process/shell_word.hpp"
-#include "run/results/shown_verdict.hpp"
+#include "run/results/verdicts/shown_verdict.hpp"
 
 namespace conclave {
 

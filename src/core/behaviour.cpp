@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/fault_events.hpp"
-#include "core/work_control.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/work_control.hpp"
 
 namespace conclave {
 

@@ -1,6 +1,6 @@
 // What injected faults share: when they act, on which messages, how they draw, and how they say what they have done.
 // A behaviour is a layer: around the whole of an agent, or, if it lies in the words of a family, right around what
-// speaks them (core/stack.hpp). It knows neither the protocol nor the other behaviours.
+// speaks them (core/groups/stack.hpp). It knows neither the protocol nor the other behaviours.
 #pragma once
 
 #include <optional>
@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "core/catalog.hpp"
-#include "core/moment.hpp"
+#include "core/faults/moment.hpp"
+#include "core/options/time_window.hpp"
 #include "core/random.hpp"
-#include "core/time_window.hpp"
 
 namespace conclave {
 
@@ -116,7 +116,7 @@ class Behaviour : public Layer {
   /// Itself when it is alone in the run.
   AgentId draw_other(const View& view, bool of_whole_run = false);
 
-  /// Says in the trace what was done. A crash (core/fault_events.hpp) also ends the work of everything inside.
+  /// Says in the trace what was done. A crash (core/faults/fault_events.hpp) also ends the work of everything inside.
   void inject(Outbox& out, std::string_view what, std::string_view message = {}, AgentId peer = kNobody,
               std::uint64_t count = 1) const;
   void inject(Outbox& out, std::string_view what, const Outgoing& message) const {

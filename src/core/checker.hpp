@@ -10,11 +10,11 @@
 
 #include "core/advisory.hpp"
 #include "core/crypto.hpp"
+#include "core/estimates/ideal_network.hpp"
 #include "core/event.hpp"
-#include "core/ideal_network.hpp"
+#include "core/options/time_window.hpp"
 #include "core/roster.hpp"
 #include "core/time.hpp"
-#include "core/time_window.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "core/field_editor.hpp"
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 
 namespace conclave {
 

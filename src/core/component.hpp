@@ -11,10 +11,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ideal_network.hpp"
+#include "core/estimates/ideal_network.hpp"
 #include "core/ids.hpp"
+#include "core/options/time_window.hpp"
 #include "core/params.hpp"
-#include "core/time_window.hpp"
 #include "core/traits.hpp"
 #if __has_include("core/headers_fit.hpp")  // among installed headers: refuses the objects of other headers
 #include "core/headers_fit.hpp"

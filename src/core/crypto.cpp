@@ -13,9 +13,9 @@
 
 #include "core/digest.hpp"
 #include "core/hash.hpp"
+#include "core/hosting/signature_count.hpp"
 #include "core/quorum.hpp"
 #include "core/random.hpp"
-#include "core/signature_count.hpp"
 
 namespace conclave {
 

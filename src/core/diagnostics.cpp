@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 
 namespace conclave {
 

@@ -1,7 +1,7 @@
 #include "core/disk.hpp"
 
 #include "core/assert.hpp"
-#include "core/disk_request.hpp"
+#include "core/hosting/disk_request.hpp"
 
 namespace conclave {
 

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "core/clock_tolerance.hpp"
+#include "core/estimates/relay_estimate.hpp"
+#include "core/estimates/tcp.hpp"
 #include "core/offers.hpp"
-#include "core/recording.hpp"
-#include "core/relay_estimate.hpp"
+#include "core/options/recording.hpp"
 #include "core/roster.hpp"
-#include "core/tcp.hpp"
 
 namespace conclave {
 

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/ideal_network.hpp"
+#include "core/estimates/ideal_network.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
 #include "core/units.hpp"
@@ -119,7 +119,7 @@ class NetworkEstimate {
   /// True if the run has neither a `clock` nor a clock fault.
   virtual bool perfect_clocks() const { return true; }
 
-  /// The estimate for messages that no layer relays (core/relay_estimate.hpp).
+  /// The estimate for messages that no layer relays (core/estimates/relay_estimate.hpp).
   virtual const NetworkEstimate& direct() const { return *this; }
   /// The estimate without `hold` and `stall`, for the layers that hold messages and those outside them.
   virtual const NetworkEstimate& unheld() const { return *this; }

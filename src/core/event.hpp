@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/fault_sources.hpp"
+#include "core/faults/fault_sources.hpp"
 #include "core/ids.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"

@@ -2,8 +2,8 @@
 
 #include <vector>
 
-#include "core/fault_events.hpp"
-#include "core/work_control.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/work_control.hpp"
 
 namespace conclave {
 

@@ -10,7 +10,7 @@
 #include <map>
 #include <utility>
 
-#include "core/result_units.hpp"
+#include "core/results/result_units.hpp"
 #include "core/units.hpp"
 
 namespace conclave {

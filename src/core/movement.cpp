@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/hosting/work_control.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
-#include "core/work_control.hpp"
 
 namespace conclave {
 

@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <span>
 
-#include "core/downtime.hpp"
 #include "core/estimate.hpp"
+#include "core/faults/downtime.hpp"
 
 namespace conclave {
 
@@ -73,7 +73,7 @@ class OfferedLoad {
   virtual Time last_offer() const = 0;
   /// True if the workload models arrival times, so that a client should issue each request as it arrives.
   virtual bool open_loop() const = 0;
-  /// The token counts of one agent's requests; see core/offered_tokens.hpp.
+  /// The token counts of one agent's requests; see core/work/offered_tokens.hpp.
   virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const;
 };
 

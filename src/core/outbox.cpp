@@ -2,7 +2,7 @@
 
 #include <stdexcept>
 
-#include "core/work_control.hpp"
+#include "core/hosting/work_control.hpp"
 
 namespace conclave {
 

@@ -21,7 +21,7 @@ struct WorkCount {
   std::string kind;  ///< in the plural, and a key in the results: `requests`
   std::uint64_t offered = 0;
   std::uint64_t completed = 0;
-  std::uint64_t failed = 0;  ///< given up, rejected or ended with an error
+  std::uint64_t failed = 0;     ///< given up, rejected or ended with an error
   std::uint64_t cancelled = 0;  ///< by its owner
   std::uint64_t expired = 0;    ///< its deadline passed
   std::uint64_t refused = 0;    ///< by an admission limit
@@ -64,7 +64,7 @@ class Outcome : public Observer {
   void set_result_detail(const ResultDetail& wanted) { result_detail_ = &wanted; }
 
  protected:
-  /// Which lists must be complete (core/result_detail.hpp).
+  /// Which lists must be complete (core/results/result_detail.hpp).
   const ResultDetail& result_detail() const;
 
  private:

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "core/implied_options.hpp"
+#include "core/options/implied_options.hpp"
 
 namespace conclave {
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <map>
 
-#include "core/join_text.hpp"
 #include "core/setting_scope.hpp"
+#include "core/text/join_text.hpp"
 #include "core/variants.hpp"
 
 namespace conclave {

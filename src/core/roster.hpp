@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/ids.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 
 namespace conclave {
 
@@ -87,7 +87,7 @@ class Roster {
   /// The overlay graphs of the run (core/overlay.hpp), or nullptr if there are none.
   const Overlays* overlays() const { return overlays_.get(); }
   void set_overlays(std::shared_ptr<const Overlays> overlays) { overlays_ = std::move(overlays); }
-  /// The places of the groups and the radio range (core/geography.hpp), or nullptr if no agent has a position.
+  /// The places of the groups and the radio range (core/groups/geography.hpp), or nullptr if no agent has a position.
   const Geography* geography() const { return geography_.get(); }
   void set_geography(std::shared_ptr<const Geography> geography) { geography_ = std::move(geography); }
 

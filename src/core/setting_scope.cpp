@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "core/variants.hpp"
 

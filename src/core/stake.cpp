@@ -6,7 +6,7 @@
 #include <bit>
 #include <numeric>
 
-#include "core/proposer_priorities.hpp"
+#include "core/groups/proposer_priorities.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include <limits>
 #include <span>
 
-#include "core/decimal.hpp"
+#include "core/text/decimal.hpp"
 
 namespace conclave {
 

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "core/ideal_network.hpp"
+#include "core/estimates/ideal_network.hpp"
 #include "core/value.hpp"
 
 namespace conclave {

@@ -21,11 +21,11 @@
 #include <utility>
 
 #include "core/assert.hpp"
-#include "core/raw_bytes.hpp"
-#include "core/run_end.hpp"
-#include "core/unpaced_workload.hpp"
-#include "core/work_control.hpp"
-#include "engine/agent_process.hpp"
+#include "core/faults/raw_bytes.hpp"
+#include "core/hosting/work_control.hpp"
+#include "core/work/run_end.hpp"
+#include "core/work/unpaced_workload.hpp"
+#include "engine/agents/agent_process.hpp"
 #include "engine/departure.hpp"
 #include "engine/event_queue.hpp"
 #include "engine/handover.hpp"
@@ -33,7 +33,7 @@
 #include "engine/network/wire.hpp"
 #include "engine/pool.hpp"
 #include "engine/simulation.hpp"
-#include "engine/step_beacon.hpp"
+#include "engine/system/step_beacon.hpp"
 #include "engine/tcp/transport.hpp"
 
 namespace conclave {

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/agent_process.hpp"
+#include "engine/agents/agent_process.hpp"
 #include "engine/mechanics.hpp"
 
 namespace conclave {

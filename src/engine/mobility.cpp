@@ -14,10 +14,10 @@
 #include <utility>
 #include <vector>
 
+#include "core/containers/plane_grid.hpp"
 #include "core/distribution.hpp"
-#include "core/geography.hpp"
-#include "core/plane_grid.hpp"
-#include "engine/ended_processes.hpp"
+#include "core/groups/geography.hpp"
+#include "engine/agents/ended_processes.hpp"
 #include "observe/movement_log.hpp"
 #include "scenario/scenario.hpp"
 

@@ -3,10 +3,10 @@
 
 #include <memory>
 
+#include "core/hosting/work_control.hpp"
 #include "core/link_rule.hpp"
+#include "core/options/time_window.hpp"
 #include "core/protocol.hpp"
-#include "core/time_window.hpp"
-#include "core/work_control.hpp"
 
 namespace conclave {
 

@@ -8,10 +8,10 @@
 
 #include "core/checker.hpp"
 #include "core/hash.hpp"
-#include "engine/end_rule.hpp"
+#include "engine/ending/end_rule.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/scenario.hpp"
-#include "trace/metrics.hpp"
+#include "trace/counters/metrics.hpp"
 
 namespace conclave {
 

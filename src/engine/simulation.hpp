@@ -11,10 +11,11 @@
 #include <vector>
 
 #include "core/crypto.hpp"
-#include "engine/agent.hpp"
-#include "engine/early_end.hpp"
-#include "engine/end_rule.hpp"
-#include "engine/leader_choice.hpp"
+#include "engine/agents/agent.hpp"
+#include "engine/agents/leader_choice.hpp"
+#include "engine/agents/processors.hpp"
+#include "engine/ending/early_end.hpp"
+#include "engine/ending/end_rule.hpp"
 #include "engine/mobility.hpp"
 #include "engine/network/changing_links.hpp"
 #include "engine/network/departure_log.hpp"
@@ -24,11 +25,10 @@
 #include "engine/network/routes.hpp"
 #include "engine/network/slow_start_note.hpp"
 #include "engine/platform/host_meter.hpp"
-#include "engine/processors.hpp"
 #include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
+#include "trace/counters/metrics.hpp"
 #include "trace/event_stream.hpp"
-#include "trace/metrics.hpp"
 
 namespace conclave {
 

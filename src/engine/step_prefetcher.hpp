@@ -1,5 +1,6 @@
-// Loads the memory of coming steps into the cache (core/prefetch.hpp). An executor passes each entry through the stages
-// as it nears the front of the queue. A stage follows only pointers in memory that the stage before it has loaded:
+// Loads the memory of coming steps into the cache (core/containers/prefetch.hpp). An executor passes each entry through
+// the stages as it nears the front of the queue. A stage follows only pointers in memory that the stage before it has
+// loaded:
 //
 //   0  the agent
 //   1  its timers, its outermost layer, and the message
@@ -14,7 +15,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/prefetch.hpp"
+#include "core/containers/prefetch.hpp"
 #include "engine/simulation.hpp"
 
 namespace conclave {

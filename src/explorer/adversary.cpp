@@ -10,12 +10,12 @@
 #include <tuple>
 #include <utility>
 
-#include "core/fault_traits.hpp"
-#include "core/group_stake.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "core/groups/group_stake.hpp"
 #include "core/quorum.hpp"
 #include "core/setting_scope.hpp"
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
-#include "core/wording.hpp"
 #include "scenario/groups/instances.hpp"
 #include "scenario/groups/selection.hpp"
 

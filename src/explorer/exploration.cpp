@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/hash.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "explorer/execution/survey.hpp"
 #include "explorer/execution/timer_survey.hpp"
 #include "explorer/generation/lasting_faults.hpp"
@@ -17,7 +17,7 @@
 #include "explorer/shrinking/finding.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
-#include "run/results/output_guard.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "run/results/report.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "scenario/document/yaml.hpp"

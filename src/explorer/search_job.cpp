@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "core/file_changes.hpp"
+#include "core/hosting/file_changes.hpp"
 #include "explorer/generation/application_faults.hpp"
 #include "explorer/generation/generators.hpp"
 #include "explorer/generation/lasting_faults.hpp"

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 #include "core/units.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/stack.hpp"
+#include "core/groups/stack.hpp"
 #include "host/agent_clock.hpp"
 
 namespace conclave {

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "core/component.hpp"
-#include "core/drift.hpp"
+#include "core/options/drift.hpp"
 #include "host/agent_clock.hpp"
 
 namespace conclave {

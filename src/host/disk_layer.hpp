@@ -12,7 +12,7 @@
 #include <string_view>
 
 #include "core/catalog.hpp"
-#include "core/disk_request.hpp"
+#include "core/hosting/disk_request.hpp"
 
 namespace conclave {
 

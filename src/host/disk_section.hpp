@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/delay_distribution.hpp"
+#include "core/options/delay_distribution.hpp"
 #include "core/params.hpp"
 
 namespace conclave {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/stack.hpp"
+#include "core/groups/stack.hpp"
 
 namespace conclave {
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "core/assert.hpp"
-#include "core/disk_events.hpp"
-#include "core/fault_events.hpp"
-#include "core/work_control.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/disk_events.hpp"
+#include "core/hosting/work_control.hpp"
 
 namespace conclave {
 

@@ -15,8 +15,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/host_sockets.hpp"
-#include "core/stack.hpp"
+#include "core/groups/stack.hpp"
+#include "core/hosting/host_sockets.hpp"
 #include "host/stop.hpp"
 
 namespace conclave {
@@ -107,7 +107,7 @@ class Process {
   /// The stack has handled an input.
   void note_step();
 
-  // The host's part in streams (core/host_sockets.hpp).
+  // The host's part in streams (core/hosting/host_sockets.hpp).
 
   bool has_sockets() const { return !sockets_.empty(); }
   /// Closes the streams, if the host has just become responsible for those of a killed process.

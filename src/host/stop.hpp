@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "core/behaviour.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 
 namespace conclave {
 

@@ -4,8 +4,8 @@
 // unless the scenario moves it.
 
 #include "core/component.hpp"
-#include "core/delay_distribution.hpp"
 #include "core/link_rule.hpp"
+#include "core/options/delay_distribution.hpp"
 #include "core/plain_rule.hpp"
 
 namespace conclave {

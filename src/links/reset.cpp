@@ -2,7 +2,7 @@
 // table. Both processes continue, and may connect again at once.
 
 #include "core/component.hpp"
-#include "core/host_sockets.hpp"
+#include "core/hosting/host_sockets.hpp"
 #include "core/link_rule.hpp"
 
 namespace conclave {

@@ -1,5 +1,6 @@
-// The engine's notes on computations (core/work_control.hpp) do not name their agent, so they cannot be divided among
-// the instances of a family. If every instance recorded them all, the cost would grow with the square of their number.
+// The engine's notes on computations (core/hosting/work_control.hpp) do not name their agent, so they cannot be divided
+// among the instances of a family. If every instance recorded them all, the cost would grow with the square of their
+// number.
 #pragma once
 
 namespace conclave {

@@ -7,7 +7,7 @@
 
 #include "core/assert.hpp"
 #include "core/estimate.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 
 namespace conclave {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/deadline_clock.hpp"
 #include "observe/service_stop.hpp"
 

@@ -1,5 +1,5 @@
-// With `derived_waits: worst_case`, a run waits for DelayedEffects (core/derived_end.hpp) only if a checker needs them,
-// so that other runs of editions 1 to 3 keep their fingerprints.
+// With `derived_waits: worst_case`, a run waits for DelayedEffects (core/work/derived_end.hpp) only if a checker needs
+// them, so that other runs of editions 1 to 3 keep their fingerprints.
 #pragma once
 
 namespace conclave {

@@ -5,7 +5,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "observe/fault_recorder.hpp"
 
 namespace conclave {

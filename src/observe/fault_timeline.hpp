@@ -16,11 +16,11 @@
 #include <utility>
 #include <vector>
 
-#include "core/downtime.hpp"
 #include "core/event.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/downtime.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/options/time_window.hpp"
 #include "core/roster.hpp"
-#include "core/time_window.hpp"
 #include "core/traits.hpp"
 
 namespace conclave {

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "core/ids.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 
 namespace conclave {
 

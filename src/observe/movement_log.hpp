@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/agent_track.hpp"
+#include "core/groups/agent_track.hpp"
 
 namespace conclave {
 

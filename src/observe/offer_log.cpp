@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 
 namespace conclave {
 

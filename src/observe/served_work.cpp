@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/offers.hpp"
-#include "core/unpaced_workload.hpp"
+#include "core/work/unpaced_workload.hpp"
 
 namespace conclave {
 

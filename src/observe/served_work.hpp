@@ -7,8 +7,8 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/group_stack.hpp"
-#include "core/time_window.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/options/time_window.hpp"
 
 namespace conclave {
 

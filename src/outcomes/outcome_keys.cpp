@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/main_figures.hpp"
-#include "core/metric_catalogue.hpp"
+#include "core/results/metric_catalogue.hpp"
 
 namespace conclave {
 

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <string_view>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "words/auction/events.hpp"
 #include "words/execution_note.hpp"
 #include "words/hierarchy/events.hpp"

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/result_detail.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
+#include "core/results/result_detail.hpp"
 #include "observe/work_account.hpp"
 #include "outcomes/values.hpp"
 

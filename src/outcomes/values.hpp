@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
 #include "core/record.hpp"
+#include "core/text/json.hpp"
 
 namespace conclave {
 

@@ -21,8 +21,8 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
-#include "core/json.hpp"
-#include "core/protocol_growth.hpp"
+#include "core/estimates/protocol_growth.hpp"
+#include "core/text/json.hpp"
 #include "core/user_error.hpp"
 #include "programs/envelope.hpp"
 #include "programs/launch_hint.hpp"

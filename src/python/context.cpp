@@ -1,7 +1,7 @@
 #include "python/context.hpp"
 
 #include "core/user_error.hpp"
-#include "python/records.hpp"
+#include "python/declarations/records.hpp"
 
 namespace conclave::python {
 

@@ -9,7 +9,7 @@
 #include "core/clock.hpp"
 #include "core/protocol.hpp"
 #include "observe/fault_timeline.hpp"
-#include "python/object.hpp"
+#include "python/cpython/object.hpp"
 
 namespace conclave::python {
 

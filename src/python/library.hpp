@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "python/declared_kind.hpp"
-#include "python/declared_traits.hpp"
-#include "python/options.hpp"
+#include "python/declarations/declared_kind.hpp"
+#include "python/declarations/declared_traits.hpp"
+#include "python/declarations/options.hpp"
 #include "scenario/files/input_files.hpp"
 
 namespace conclave::python {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string_view>
 
-#include "core/moment.hpp"
+#include "core/faults/moment.hpp"
 #include "core/random.hpp"
 #include "core/units.hpp"
 #include "scenario/document/yaml.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/time.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -9,13 +9,13 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "process/jobs.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
 #include "run/trials/trial.hpp"
 #include "trace/parting.hpp"
-#include "trace/run_folder.hpp"
+#include "trace/results/run_folder.hpp"
 
 namespace conclave {
 

@@ -8,8 +8,8 @@
 #include <iterator>
 #include <sstream>
 
-#include "core/join_text.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "regression/test_figures.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -11,9 +11,9 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "core/join_text.hpp"
-#include "core/json.hpp"
-#include "core/result_units.hpp"
+#include "core/results/result_units.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
 
 namespace conclave {
 

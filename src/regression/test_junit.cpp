@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "trace/xml_text.hpp"
+#include "trace/export/xml_text.hpp"
 
 namespace conclave {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/join_text.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "explorer/execution/survey.hpp"
 #include "explorer/exploration.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"

@@ -10,9 +10,9 @@
 #include <map>
 #include <utility>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
-#include "core/wording.hpp"
 #include "process/interrupt.hpp"
 #include "process/shell_word.hpp"
 #include "regression/test_trials.hpp"

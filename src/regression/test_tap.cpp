@@ -8,7 +8,7 @@
 #include <filesystem>
 
 #include "core/codec.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 
 namespace conclave {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/join_text.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "process/shell_word.hpp"
 #include "regression/test_difference.hpp"
 #include "regression/verdict_change.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "run/judge/strict_check.hpp"
 
 namespace conclave {

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "core/diagnostics.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
-#include "run/results/output_guard.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "run/trials/trial.hpp"
 #include "scenario/files/shipped.hpp"
 

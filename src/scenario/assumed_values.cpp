@@ -7,10 +7,10 @@
 #include <utility>
 #include <variant>
 
-#include "core/addressed_groups.hpp"
-#include "core/implied_options.hpp"
-#include "core/join_text.hpp"
-#include "core/wording.hpp"
+#include "core/groups/addressed_groups.hpp"
+#include "core/options/implied_options.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/groups/host_demand.hpp"

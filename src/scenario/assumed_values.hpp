@@ -19,7 +19,7 @@ class AssumedValues {
  public:
   /// Adds the seed, the kind of platform and the counts of 1.
   void complete_document(Value& document);
-  /// Names the groups that clients address (core/addressed_groups.hpp). Returns whether it has changed anything.
+  /// Names the groups that clients address (core/groups/addressed_groups.hpp). Returns whether it has changed anything.
   /// Requires that the components of Python files are declared.
   bool address_groups(Value& document);
   /// Gives a generated platform without `hosts` one for each agent. Requires the platform and the roster.

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/stack_components.hpp"
 

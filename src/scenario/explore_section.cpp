@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/selection.hpp"
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "core/derived_end.hpp"
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
+#include "core/work/derived_end.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/override.hpp"
 #include "scenario/document/yaml.hpp"

@@ -7,9 +7,9 @@
 #include <nlohmann/json.hpp>
 #include <numeric>
 
-#include "core/join_text.hpp"
-#include "core/json.hpp"
 #include "core/random.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
 
 namespace conclave {
 

@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <string>
 
-#include "core/derived_end.hpp"
 #include "core/estimate.hpp"
-#include "core/fault_traits.hpp"
-#include "core/group_stack.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/member_plan.hpp"
 #include "core/offers.hpp"
 #include "core/promises.hpp"
+#include "core/work/derived_end.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/stack_components.hpp"
 #include "scenario/workload/section.hpp"

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/estimate.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/files/named_file.hpp"
-#include "scenario/import/round_trip_table.hpp"
+#include "scenario/import/datasets/round_trip_table.hpp"
 
 namespace conclave {
 

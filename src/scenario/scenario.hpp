@@ -16,8 +16,8 @@
 
 #include "core/component.hpp"
 #include "core/crypto.hpp"
+#include "core/faults/moment.hpp"
 #include "core/ids.hpp"
-#include "core/moment.hpp"
 #include "core/params.hpp"
 #include "core/roster.hpp"
 #include "core/time.hpp"
@@ -221,7 +221,7 @@ struct LinkFault {
   Time from;
   Time until;  ///< exclusive
   Probability probability;
-  std::uint32_t line = 0;  ///< of the scenario's file; 0 if it came from an override
+  std::uint32_t line = 0;                ///< of the scenario's file; 0 if it came from an override
   std::uint32_t entry = kUnlistedFault;  ///< its position in the resolved `faults`
 };
 
@@ -237,7 +237,7 @@ struct OutageSection {
   static const ParamTable& params();
 };
 
-/// How the results tell the course of the run, see run/results/time_series.hpp.
+/// How the results tell the course of the run, see run/results/work/time_series.hpp.
 struct OverTimeSection {
   Duration every{};
   Duration after{};

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
-#include "core/quantity.hpp"
-#include "core/wording.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/json.hpp"
+#include "core/text/wording.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/document/include.hpp"
 #include "sweep/design/axis.hpp"

@@ -6,7 +6,7 @@
 #include <deque>
 #include <set>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "trace/ladder.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "trace/trace_reader.hpp"
+#include "trace/format/trace_reader.hpp"
 
 namespace conclave {
 

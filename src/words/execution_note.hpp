@@ -1,13 +1,13 @@
-// What an agent tells the outcome about an execution, outside the events (core/work_control.hpp).
+// What an agent tells the outcome about an execution, outside the events (core/hosting/work_control.hpp).
 #pragma once
 
 #include <cstdint>
 #include <string_view>
 #include <utility>
 
+#include "core/hosting/work_control.hpp"
 #include "core/outbox.hpp"
 #include "core/record.hpp"
-#include "core/work_control.hpp"
 
 namespace conclave {
 

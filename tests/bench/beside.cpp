@@ -8,7 +8,7 @@
 #include <set>
 #include <stdexcept>
 
-#include "core/median.hpp"
+#include "core/statistics/median.hpp"
 
 namespace conclave::bench {
 

@@ -18,8 +18,8 @@
 #include "bench/beside.hpp"
 #include "bench/instructions.hpp"
 #include "bench/process.hpp"
-#include "core/median.hpp"
-#include "engine/cores.hpp"
+#include "core/statistics/median.hpp"
+#include "engine/system/cores.hpp"
 
 namespace conclave::bench {
 

@@ -6,11 +6,11 @@
 #include <stdexcept>
 
 #include "bench/process.hpp"
-#include "engine/cores.hpp"
+#include "engine/system/cores.hpp"
 #include "process/scratch.hpp"
 #include "run/judge/judged_run.hpp"
 #include "scenario/load.hpp"
-#include "trace/trace_writer.hpp"
+#include "trace/format/trace_writer.hpp"
 
 namespace conclave::bench {
 

@@ -11,7 +11,7 @@
 #include "bench/bench.hpp"
 #include "bench/process.hpp"
 #include "process/scratch.hpp"
-#include "trace/trace_writer.hpp"
+#include "trace/format/trace_writer.hpp"
 
 namespace conclave::bench {
 

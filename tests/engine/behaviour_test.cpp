@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "core/fault_events.hpp"
-#include "core/raw_bytes.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/raw_bytes.hpp"
 #include "engine/stage.hpp"
 
 using namespace conclave;

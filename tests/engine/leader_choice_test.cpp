@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "engine/stage.hpp"
 #include "lab/consensus_protocols.hpp"
 

@@ -1,4 +1,4 @@
-// The program's own lists of freed memory (src/engine/memory.cpp).
+// The program's own lists of freed memory (src/engine/system/memory.cpp).
 
 #ifdef __GLIBC__
 #include <malloc.h>

@@ -7,8 +7,8 @@
 #include <set>
 #include <vector>
 
+#include "core/faults/raw_bytes.hpp"
 #include "core/random.hpp"
-#include "core/raw_bytes.hpp"
 
 using namespace conclave;
 

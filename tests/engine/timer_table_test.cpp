@@ -1,6 +1,6 @@
 // The table holds what a map would, whatever was set and erased in whatever order, and however names collide.
 
-#include "engine/timer_table.hpp"
+#include "engine/agents/timer_table.hpp"
 
 #include <doctest/doctest.h>
 

@@ -7,16 +7,16 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "scenario/import/arrival_table.hpp"
-#include "scenario/import/edge_list.hpp"
-#include "scenario/import/graph_links.hpp"
+#include "scenario/import/datasets/arrival_table.hpp"
+#include "scenario/import/datasets/round_trip_table.hpp"
+#include "scenario/import/datasets/stake_table.hpp"
+#include "scenario/import/datasets/track_table.hpp"
+#include "scenario/import/graphs/edge_list.hpp"
+#include "scenario/import/graphs/graph_links.hpp"
 #include "scenario/import/gzip.hpp"
 #include "scenario/import/recordings/recorded_calls.hpp"
-#include "scenario/import/round_trip_table.hpp"
-#include "scenario/import/stake_table.hpp"
-#include "scenario/import/table_options.hpp"
-#include "scenario/import/track_table.hpp"
-#include "scenario/import/workflow.hpp"
+#include "scenario/import/tables/table_options.hpp"
+#include "scenario/import/workflows/workflow.hpp"
 #include "scenario/natural_order.hpp"
 
 namespace conclave::fuzz {

@@ -5,8 +5,8 @@
 #include <cstdlib>
 
 #include "core/catalog.hpp"
-#include "core/decimal.hpp"
-#include "core/raw_bytes.hpp"
+#include "core/faults/raw_bytes.hpp"
+#include "core/text/decimal.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/load.hpp"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/stack.hpp"
-#include "core/work_control.hpp"
+#include "core/groups/stack.hpp"
+#include "core/hosting/work_control.hpp"
 #include "host/disk_layer.hpp"
 #include "host/disk_section.hpp"
 #include "lab/timed_process.hpp"

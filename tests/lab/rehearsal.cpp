@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/raw_bytes.hpp"
+#include "core/faults/raw_bytes.hpp"
 #include "core/stake.hpp"
 #include "run/judge/checker_set.hpp"
 

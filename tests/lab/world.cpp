@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/raw_bytes.hpp"
+#include "core/faults/raw_bytes.hpp"
 
 namespace conclave::lab {
 

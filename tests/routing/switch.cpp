@@ -2,7 +2,7 @@
 
 #include <cstdlib>
 
-#include "core/observer_list.hpp"
+#include "core/results/observer_list.hpp"
 
 namespace conclave {
 namespace {

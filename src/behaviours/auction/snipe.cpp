@@ -6,7 +6,7 @@
 
 #include "behaviours/auction/bidding.hpp"
 #include "behaviours/put_off.hpp"
-#include "core/delay_effects.hpp"
+#include "core/faults/delay_effects.hpp"
 
 namespace conclave {
 namespace {

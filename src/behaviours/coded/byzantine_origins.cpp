@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/behaviour.hpp"
-#include "core/own_statement.hpp"
+#include "core/faults/own_statement.hpp"
 #include "words/coded/messages.hpp"
 
 namespace conclave {

@@ -5,8 +5,8 @@
 #include <memory>
 #include <string_view>
 
+#include "core/faults/own_statement.hpp"
 #include "core/field_access.hpp"
-#include "core/own_statement.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include "behaviours/collusion.hpp"
 #include "behaviours/consensus/rival_proposal.hpp"
 #include "core/estimate.hpp"
-#include "core/stack.hpp"
+#include "core/groups/stack.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

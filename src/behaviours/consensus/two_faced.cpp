@@ -24,7 +24,7 @@
 
 #include "behaviours/collusion.hpp"
 #include "core/behaviour.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 
 namespace conclave {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <utility>
 
-#include "core/delay_effects.hpp"
-#include "core/disk_events.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/delay_effects.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/disk_events.hpp"
 
 namespace conclave {
 

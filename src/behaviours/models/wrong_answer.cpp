@@ -26,7 +26,7 @@ class WrongAnswer final : public Behaviour {
   struct Options : WindowOptions {
     Probability probability = Probability::of(1);
     DeliberateAnswer answer = DeliberateAnswer::shared;
-    WrongAnswerPlace wraps = WrongAnswerPlace::protocol;  ///< read by core/stack.cpp
+    WrongAnswerPlace wraps = WrongAnswerPlace::protocol;  ///< read by core/groups/stack.cpp
     static const ParamTable& params() {
       static const auto table =
           window_params<Options>()

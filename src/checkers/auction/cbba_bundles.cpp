@@ -24,7 +24,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/geography.hpp"
+#include "core/groups/geography.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/auction/best_bundles.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/checker.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "observe/served_work.hpp"
 
 namespace conclave {

@@ -15,9 +15,9 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/new_checkers.hpp"
-#include "core/run_end.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
+#include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/consensus/events.hpp"
 

@@ -21,8 +21,8 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/fault_events.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"
 #include "observe/consensus/member_changes.hpp"

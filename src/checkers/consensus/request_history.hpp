@@ -10,8 +10,8 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
-#include "core/fault_events.hpp"
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
+#include "core/faults/fault_events.hpp"
 #include "observe/agent_table.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/packed_place.hpp"

@@ -8,7 +8,7 @@
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/assert.hpp"
 #include "core/checker.hpp"
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/group_table.hpp"
 #include "observe/packed_place.hpp"

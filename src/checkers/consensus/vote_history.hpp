@@ -12,8 +12,8 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "core/checker.hpp"
-#include "core/fault_events.hpp"
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
+#include "core/faults/fault_events.hpp"
 #include "core/quorum.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/group_table.hpp"

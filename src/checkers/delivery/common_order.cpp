@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "checkers/delivery_checker.hpp"
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 
 namespace conclave {
 namespace {

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "checkers/delivery_checker.hpp"
-#include "core/liveness_options.hpp"
 #include "core/new_checkers.hpp"
-#include "core/wording.hpp"
+#include "core/options/liveness_options.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {

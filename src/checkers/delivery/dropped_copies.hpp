@@ -11,7 +11,7 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/served_work.hpp"
 #include "words/delivery/named_messages.hpp"

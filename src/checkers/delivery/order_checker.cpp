@@ -1,6 +1,6 @@
 #include "checkers/order_checker.hpp"
 
-#include "core/prefetch.hpp"
+#include "core/containers/prefetch.hpp"
 #include "observe/delivery/message_ledger.hpp"
 #include "observe/work_recorder.hpp"
 

@@ -4,11 +4,11 @@
 // last answer can always be lost. Such errors are counted.
 
 #include "checkers/delivery_checker.hpp"
-#include "core/derived_end.hpp"
-#include "core/group_stack.hpp"
-#include "core/run_end.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/setting_scope.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
+#include "core/work/derived_end.hpp"
+#include "core/work/run_end.hpp"
 #include "observe/delivery/copy_book.hpp"
 
 namespace conclave {

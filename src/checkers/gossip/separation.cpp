@@ -5,8 +5,8 @@
 #include <iterator>
 #include <optional>
 
-#include "core/geography.hpp"
-#include "core/plane_grid.hpp"
+#include "core/containers/plane_grid.hpp"
+#include "core/groups/geography.hpp"
 
 namespace conclave {
 namespace {

@@ -10,8 +10,8 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/hierarchy/events.hpp"
 

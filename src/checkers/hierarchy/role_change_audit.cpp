@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/estimate.hpp"
-#include "core/fault_events.hpp"
-#include "core/group_stack.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/groups/group_stack.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"

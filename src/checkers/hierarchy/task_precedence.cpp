@@ -21,7 +21,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "core/new_checkers.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/job_graph.hpp"
 #include "words/hierarchy/stop_events.hpp"

@@ -5,7 +5,7 @@
 
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/maelstrom/register_search.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 
 namespace conclave {
 namespace {

@@ -9,7 +9,7 @@
 #include "checkers/maelstrom/dependencies.hpp"
 #include "checkers/maelstrom/history.hpp"
 #include "checkers/violation.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "checkers/membership/membership_checker.hpp"
-#include "core/run_end.hpp"
+#include "core/work/run_end.hpp"
 #include "observe/deadline_tally.hpp"
 
 namespace conclave {

@@ -9,7 +9,7 @@
 #include "checkers/met_bound.hpp"
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
-#include "core/liveness_options.hpp"
+#include "core/options/liveness_options.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_tally.hpp"
 #include "observe/models/conversation_work.hpp"

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/sweep/sweep.hpp"
-#include "core/join_text.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "report/wrapped_line.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/sensitivity/ranking.hpp"

@@ -4,7 +4,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "run/results/output_guard.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "sweep/storage/merge.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "cli/sweep/sweep.hpp"
-#include "core/quantity.hpp"
-#include "run/results/output_guard.hpp"
+#include "core/options/quantity.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/storage/run_inputs.hpp"
 #include "trace/output.hpp"

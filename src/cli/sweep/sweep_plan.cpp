@@ -7,7 +7,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "sweep/design/where.hpp"
 #include "sweep/running/progress_tally.hpp"
 

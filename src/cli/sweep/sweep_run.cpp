@@ -7,7 +7,7 @@
 #include "cli/style.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "process/interrupt.hpp"
-#include "run/results/output_guard.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "sweep/cluster/sweep_shard.hpp"
 #include "sweep/running/runner.hpp"
 

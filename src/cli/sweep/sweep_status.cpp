@@ -7,7 +7,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "process/shell_word.hpp"
 #include "sweep/sensitivity/ranking.hpp"
 #include "sweep/statistics/summary.hpp"

@@ -4,8 +4,8 @@
 
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
-#include "core/join_text.hpp"
-#include "run/results/output_guard.hpp"
+#include "core/text/join_text.hpp"
+#include "run/results/files/output_guard.hpp"
 #include "sweep/cluster/submission.hpp"
 #include "sweep/cluster/submit.hpp"
 

@@ -1,7 +1,7 @@
-// Moved: core/random_duration.hpp. Kept for what was written against the released headers.
+// Moved: core/options/random_duration.hpp. Kept for what was written against the released headers.
 #pragma once
 
-#include "core/random_duration.hpp"
+#include "core/options/random_duration.hpp"
 
 namespace conclave {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/distribution.hpp"
-#include "core/host_sockets.hpp"
+#include "core/hosting/host_sockets.hpp"
 #include "engine/network/edge_loss.hpp"
 #include "engine/platform/placement.hpp"
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/geography.hpp"
+#include "core/groups/geography.hpp"
 #include "engine/simulation.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/movement_log.hpp"

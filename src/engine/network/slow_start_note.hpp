@@ -9,7 +9,7 @@
 #include <tuple>
 
 #include "core/advisory.hpp"
-#include "core/tcp.hpp"
+#include "core/estimates/tcp.hpp"
 #include "engine/network/routes.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <limits>
 #include <numeric>
 
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 

@@ -11,7 +11,7 @@
 
 #include "core/advisory.hpp"
 #include "engine/network/trunk_crossings.hpp"
-#include "trace/usage.hpp"
+#include "trace/counters/usage.hpp"
 
 namespace conclave {
 

@@ -8,7 +8,7 @@
 
 #include "engine/executor.hpp"
 #include "engine/platform/platform.hpp"
-#include "trace/usage_history.hpp"
+#include "trace/counters/usage_history.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <simgrid/s4u.hpp>
 
 #include "core/assert.hpp"
-#include "engine/process_reuse.hpp"
+#include "engine/system/process_reuse.hpp"
 
 namespace conclave {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "trace/usage_history.hpp"
+#include "trace/counters/usage_history.hpp"
 
 namespace simgrid::s4u {
 class Host;

@@ -8,7 +8,7 @@
 #include <span>
 #include <string>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "engine/platform/host_meter.hpp"
 
 namespace conclave {

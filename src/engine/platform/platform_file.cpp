@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "engine/platform/host_meter.hpp"
 
 namespace conclave {

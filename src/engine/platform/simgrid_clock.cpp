@@ -12,7 +12,7 @@
 // clang-format on
 
 #include "core/assert.hpp"
-#include "engine/process_reuse.hpp"
+#include "engine/system/process_reuse.hpp"
 
 namespace conclave {
 

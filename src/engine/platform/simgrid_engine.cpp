@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "engine/platform/simgrid_clock.hpp"
-#include "engine/process_reuse.hpp"
+#include "engine/system/process_reuse.hpp"
 
 namespace conclave {
 

@@ -1,4 +1,4 @@
-// SimGrid's engine, of which a process has one at a time (engine/process_reuse.hpp).
+// SimGrid's engine, of which a process has one at a time (engine/system/process_reuse.hpp).
 #pragma once
 
 #include <memory>

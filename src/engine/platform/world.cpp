@@ -12,7 +12,7 @@
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/platform.hpp"
 #include "engine/platform/simgrid_clock.hpp"
-#include "engine/process_reuse.hpp"
+#include "engine/system/process_reuse.hpp"
 
 namespace conclave {
 

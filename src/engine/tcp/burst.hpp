@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/tcp.hpp"
+#include "core/estimates/tcp.hpp"
 #include "engine/copy_id.hpp"
 #include "engine/pool.hpp"
 

@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-#include "engine/agent.hpp"
+#include "engine/agents/agent.hpp"
 #include "engine/tcp/burst.hpp"
 #include "scenario/scenario.hpp"
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <limits>
 
-#include "core/tcp.hpp"
+#include "core/estimates/tcp.hpp"
 
 namespace conclave {
 

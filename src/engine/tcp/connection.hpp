@@ -15,13 +15,13 @@
 #include <span>
 #include <vector>
 
-#include "engine/agent.hpp"
+#include "engine/agents/agent.hpp"
 #include "engine/tcp/burst.hpp"
 #include "engine/tcp/congestion_window.hpp"
 #include "engine/tcp/socket_buffers.hpp"
 #include "engine/tcp/stream_ranges.hpp"
 #include "scenario/scenario.hpp"
-#include "trace/tcp_metrics.hpp"
+#include "trace/counters/tcp_metrics.hpp"
 
 namespace conclave {
 

@@ -16,7 +16,7 @@
 
 #include "core/assert.hpp"
 #include "core/outbox.hpp"
-#include "engine/agent.hpp"
+#include "engine/agents/agent.hpp"
 #include "engine/departure.hpp"
 
 namespace conclave {

@@ -12,8 +12,8 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/tcp.hpp"
-#include "engine/agent.hpp"
+#include "core/estimates/tcp.hpp"
+#include "engine/agents/agent.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

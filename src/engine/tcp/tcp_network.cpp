@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 
 namespace conclave {
 

@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 
 namespace conclave {
 

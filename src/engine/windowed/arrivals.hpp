@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/containers/sort_by_offset.hpp"
 #include "core/event.hpp"
-#include "core/sort_by_offset.hpp"
 #include "engine/windowed/late_arrivals.hpp"
 #include "engine/windowed/sparse_broadcasts.hpp"
 #include "engine/windowed/window_state.hpp"

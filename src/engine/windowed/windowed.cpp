@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "core/fault_traits.hpp"
-#include "engine/memory.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "engine/system/memory.hpp"
 #include "engine/windowed/window_crew.hpp"
 
 namespace conclave {

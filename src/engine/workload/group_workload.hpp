@@ -6,8 +6,8 @@
 #include <mutex>
 #include <vector>
 
-#include "core/offered_jobs.hpp"
-#include "core/offered_tokens.hpp"
+#include "core/work/offered_jobs.hpp"
+#include "core/work/offered_tokens.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "explorer/deviation.hpp"
 #include "explorer/execution/step_watch.hpp"
 #include "explorer/execution/timer_probe.hpp"

@@ -12,7 +12,7 @@
 #include "core/reporting.hpp"
 #include "engine/run.hpp"
 #include "explorer/execution/search_scenario.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -8,7 +8,7 @@
 
 #include "explorer/deviation.hpp"
 #include "explorer/execution/search_scenario.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

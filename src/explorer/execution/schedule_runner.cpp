@@ -4,10 +4,10 @@
 #include <bit>
 #include <map>
 
-#include "core/fault_events.hpp"
-#include "core/file_changes.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/own_statement.hpp"
 #include "core/hash.hpp"
-#include "core/own_statement.hpp"
+#include "core/hosting/file_changes.hpp"
 #include "run/judge/checker_set.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/selection.hpp"

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/liveness_options.hpp"
 #include "core/member_plan.hpp"
+#include "core/options/liveness_options.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/deviation.hpp"
 #include "scenario/document/yaml.hpp"

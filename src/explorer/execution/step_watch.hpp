@@ -14,7 +14,7 @@
 #include <string>
 
 #include "core/roster.hpp"
-#include "engine/step_beacon.hpp"
+#include "engine/system/step_beacon.hpp"
 #include "explorer/shared_memory.hpp"
 
 namespace conclave {

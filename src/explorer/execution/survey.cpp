@@ -6,9 +6,9 @@
 
 #include "core/estimate.hpp"
 #include "core/field_editor.hpp"
-#include "core/file_changes.hpp"
-#include "core/join_text.hpp"
+#include "core/hosting/file_changes.hpp"
 #include "core/member_plan.hpp"
+#include "core/text/join_text.hpp"
 #include "explorer/shrinking/named_faults.hpp"
 #include "observe/fault_timeline.hpp"
 #include "process/interrupt.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
 #include "explorer/generation/sampler.hpp"
 #include "explorer/generation/variations.hpp"
 #include "words/field_leaves.hpp"

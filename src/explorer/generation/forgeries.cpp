@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/field_transplant.hpp"
+#include "core/faults/field_transplant.hpp"
 #include "explorer/generation/sampler.hpp"
 #include "explorer/generation/timed_faults.hpp"
 #include "words/field_leaves.hpp"

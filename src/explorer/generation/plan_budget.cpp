@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
 #include "core/member_plan.hpp"
 
 namespace conclave {

@@ -5,8 +5,8 @@
 #include <iterator>
 #include <utility>
 
-#include "core/disk_events.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/disk_events.hpp"
 #include "explorer/generation/generators.hpp"
 #include "explorer/generation/sampler.hpp"
 

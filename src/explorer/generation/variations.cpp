@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/field_transplant.hpp"
+#include "core/faults/field_transplant.hpp"
 #include "explorer/generation/power_failures.hpp"
 #include "explorer/generation/sampler.hpp"
 #include "explorer/generation/timed_faults.hpp"

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "run/results/report.hpp"
 #include "scenario/document/include.hpp"

@@ -8,15 +8,15 @@
 #include <tuple>
 #include <utility>
 
-#include "core/disk_events.hpp"
-#include "core/fault_events.hpp"
-#include "core/fault_traits.hpp"
-#include "core/file_changes.hpp"
-#include "core/join_text.hpp"
-#include "core/utf8.hpp"
-#include "core/wording.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "core/hosting/disk_events.hpp"
+#include "core/hosting/file_changes.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
 #include "explorer/execution/schedule_runner.hpp"
-#include "report/phrases.hpp"
+#include "report/explanations/phrases.hpp"
 #include "run/causes/fault_list.hpp"
 #include "scenario/python/python_application.hpp"
 

@@ -7,17 +7,17 @@
 #include <stdexcept>
 #include <utility>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "explorer/shrinking/counterexample_file.hpp"
 #include "explorer/shrinking/named_faults.hpp"
 #include "process/scratch.hpp"
 #include "process/shell_word.hpp"
-#include "report/causal_trace.hpp"
-#include "report/phrases.hpp"
+#include "report/causality/causal_trace.hpp"
+#include "report/explanations/phrases.hpp"
 #include "run/trials/trial.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/groups/stake_section.hpp"
-#include "trace/trace_writer.hpp"
+#include "trace/format/trace_writer.hpp"
 
 namespace conclave {
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "core/behaviour.hpp"
-#include "core/fault_events.hpp"
-#include "core/file_changes.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/file_changes.hpp"
 #include "explorer/execution/schedule_runner.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/groups/selection.hpp"

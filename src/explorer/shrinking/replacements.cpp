@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "explorer/execution/schedule_runner.hpp"
 #include "explorer/generation/timed_faults.hpp"
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/group_stake.hpp"
-#include "core/join_text.hpp"
+#include "core/groups/group_stake.hpp"
+#include "core/text/join_text.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/reconfiguration.hpp"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/fault_events.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "observe/served_work.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"

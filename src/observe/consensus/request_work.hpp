@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 #include "observe/consensus/request_ledger.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/work_account.hpp"

@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/containers/packed_table.hpp"
 #include "core/ids.hpp"
-#include "core/packed_table.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 #include "observe/delivery/traffic_offers.hpp"
 #include "observe/offer_log.hpp"
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "words/delivery/handler_events.hpp"
 #include "words/delivery/policies.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "core/params.hpp"
 #include "observe/offer_schedule.hpp"
 #include "words/delivery/events.hpp"

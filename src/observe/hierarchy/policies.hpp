@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/estimate.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {

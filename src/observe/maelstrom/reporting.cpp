@@ -2,7 +2,7 @@
 
 #include "core/reporting.hpp"
 
-#include "core/work_path.hpp"
+#include "core/work/work_path.hpp"
 
 namespace conclave {
 namespace {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <set>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/reporting.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "observe/models/providers.hpp"
 #include "words/models/events.hpp"
 

@@ -1,7 +1,7 @@
 // How the events of model calls appear in reports.
 
 #include "core/reporting.hpp"
-#include "core/work_path.hpp"
+#include "core/work/work_path.hpp"
 
 namespace conclave {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "words/models/answer_events.hpp"
 #include "words/models/review_inverted.hpp"
 

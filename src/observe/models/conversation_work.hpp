@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <functional>
 
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 #include "observe/models/call_tracker.hpp"
 #include "observe/models/task_log.hpp"
 #include "observe/models/unfunded_tasks.hpp"

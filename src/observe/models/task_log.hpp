@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 #include "observe/models/call_tracker.hpp"
 #include "observe/offer_log.hpp"
 

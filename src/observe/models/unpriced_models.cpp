@@ -6,8 +6,8 @@
 #include <map>
 #include <set>
 
-#include "core/join_text.hpp"
 #include "core/reporting.hpp"
+#include "core/text/join_text.hpp"
 #include "words/models/events.hpp"
 #include "words/models/provider_options.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
 #include "words/auction/ability.hpp"

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "core/estimate.hpp"
-#include "core/group_stack.hpp"
-#include "core/join_text.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
+#include "core/text/join_text.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/task_queued.hpp"
 

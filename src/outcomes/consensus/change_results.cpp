@@ -6,10 +6,10 @@
 #include <set>
 #include <utility>
 
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
 #include "core/reporting.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "outcomes/consensus/stake_results.hpp"
 
 namespace conclave {

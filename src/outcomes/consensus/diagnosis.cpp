@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/component.hpp"
-#include "core/disk_events.hpp"
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
+#include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"
 #include "core/units.hpp"
 #include "observe/fault_recorder.hpp"

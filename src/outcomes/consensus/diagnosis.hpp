@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/containers/packed_table.hpp"
 #include "core/digest.hpp"
-#include "core/packed_table.hpp"
 #include "observe/agent_table.hpp"
 #include "observe/connectivity.hpp"
 #include "observe/consensus/member_changes.hpp"

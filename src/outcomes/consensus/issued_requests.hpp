@@ -6,9 +6,9 @@
 #include <optional>
 #include <utility>
 
+#include "core/containers/packed_table.hpp"
 #include "core/event.hpp"
-#include "core/packed_table.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <set>
 
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/values.hpp"
 

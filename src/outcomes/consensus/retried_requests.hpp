@@ -13,7 +13,7 @@
 
 #include "core/advisory.hpp"
 #include "core/checker.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "core/result_detail.hpp"
+#include "core/results/result_detail.hpp"
 #include "core/roster.hpp"
 #include "observe/consensus/member_changes.hpp"
 

@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "core/component.hpp"
-#include "core/delay_effects.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/delay_effects.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/component.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {

@@ -12,7 +12,7 @@
 
 #include "core/advisory.hpp"
 #include "core/event.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "core/roster.hpp"
 #include "words/consensus/events.hpp"
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "core/component.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/quorum.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_recorder.hpp"
 #include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"

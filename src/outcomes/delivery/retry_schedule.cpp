@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 
 namespace conclave {
 namespace {

@@ -8,13 +8,13 @@
 #include <string>
 
 #include "core/component.hpp"
-#include "core/join_text.hpp"
 #include "core/outcome.hpp"
-#include "core/percentile.hpp"
-#include "core/result_detail.hpp"
-#include "core/run_end.hpp"
+#include "core/results/result_detail.hpp"
+#include "core/statistics/percentile.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
+#include "core/work/run_end.hpp"
 #include "observe/dissemination_causes.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/gossip/gossip_traffic.hpp"

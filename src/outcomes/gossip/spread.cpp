@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/percentile.hpp"
+#include "core/statistics/percentile.hpp"
 
 namespace conclave {
 namespace {

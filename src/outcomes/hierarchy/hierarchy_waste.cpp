@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/fault_events.hpp"
-#include "core/join_text.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/served_work.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/events.hpp"

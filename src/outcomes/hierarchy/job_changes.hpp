@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/join_text.hpp"
 #include "core/outcome.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/group_stack.hpp"
-#include "core/join_text.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/params.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/fault_recorder.hpp"
 #include "observe/hierarchy/electorate.hpp"
 #include "words/hierarchy/replayed_jobs.hpp"

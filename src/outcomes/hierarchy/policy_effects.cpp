@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/hierarchy/policies.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/stop_events.hpp"

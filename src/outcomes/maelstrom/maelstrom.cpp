@@ -8,7 +8,7 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "observe/maelstrom/operation_faults.hpp"
 #include "observe/maelstrom/operation_work.hpp"
 #include "observe/maelstrom/set_history.hpp"

@@ -12,12 +12,12 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/derived_end.hpp"
-#include "core/join_text.hpp"
 #include "core/outcome.hpp"
-#include "core/percentile.hpp"
-#include "core/result_detail.hpp"
-#include "core/wording.hpp"
+#include "core/results/result_detail.hpp"
+#include "core/statistics/percentile.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
+#include "core/work/derived_end.hpp"
 #include "observe/keyed_units.hpp"
 #include "observe/membership/model.hpp"
 #include "observe/work_account.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/ids.hpp"
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 
 namespace conclave {
 

@@ -4,7 +4,7 @@
 
 #include <cmath>
 
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "outcomes/values.hpp"
 #include "words/models/review_inverted.hpp"
 

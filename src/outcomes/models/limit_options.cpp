@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "words/models/events.hpp"
 
 namespace conclave {

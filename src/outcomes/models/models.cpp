@@ -7,10 +7,10 @@
 #include <array>
 
 #include "core/component.hpp"
-#include "core/join_text.hpp"
 #include "core/outcome.hpp"
-#include "core/result_detail.hpp"
-#include "core/wording.hpp"
+#include "core/results/result_detail.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/models/conversation_log.hpp"
 #include "outcomes/models/correctness.hpp"

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/percentile.hpp"
+#include "core/statistics/percentile.hpp"
 #include "observe/models/call_tracker.hpp"
 #include "observe/models/providers.hpp"
 #include "outcomes/models/call_totals.hpp"

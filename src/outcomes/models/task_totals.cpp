@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "core/utf8.hpp"
-#include "core/wording.hpp"
+#include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {

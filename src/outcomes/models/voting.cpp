@@ -9,7 +9,7 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "observe/models/unfunded_tasks.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"

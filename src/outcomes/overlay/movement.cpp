@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/geography.hpp"
+#include "core/containers/plane_grid.hpp"
+#include "core/groups/geography.hpp"
 #include "core/outcome.hpp"
-#include "core/plane_grid.hpp"
-#include "core/result_detail.hpp"
+#include "core/results/result_detail.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
 #include "observe/movement_log.hpp"
 #include "outcomes/values.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "core/component.hpp"
 #include "core/outcome.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "outcomes/values.hpp"
 
 namespace conclave {

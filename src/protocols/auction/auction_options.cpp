@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "core/distribution.hpp"
-#include "core/join_text.hpp"
-#include "core/keyed_list.hpp"
+#include "core/options/keyed_list.hpp"
 #include "core/setting_scope.hpp"
-#include "protocols/auction/price_rounds.hpp"
+#include "core/text/join_text.hpp"
+#include "protocols/auction/selling/price_rounds.hpp"
 
 namespace conclave {
 

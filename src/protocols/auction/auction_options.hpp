@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/auction/history.hpp"
+#include "protocols/auction/assessment/history.hpp"
 #include "protocols/auction/own_data.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bid_measure.hpp"

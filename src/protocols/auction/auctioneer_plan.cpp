@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/auction/auction_options.hpp"
 #include "words/auction/task_plan.hpp"
 

@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "protocols/auction/adaptive_window.hpp"
 #include "protocols/auction/auctioneer.hpp"
+#include "protocols/auction/selling/adaptive_window.hpp"
 #include "words/auction/bidding_shortened.hpp"
 
 namespace conclave {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include "protocols/auction/bidding/strategy.hpp"
 #include "protocols/auction/own_data.hpp"
-#include "protocols/auction/strategy.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "words/auction/bidding_strategy.hpp"
 

@@ -1,6 +1,6 @@
 // A mechanism that pays a difference of scores needs scores in money, so it chooses the scoring rule that gives them.
 
-#include "core/implied_options.hpp"
+#include "core/options/implied_options.hpp"
 #include "protocols/auction/auction_options.hpp"
 
 namespace conclave {

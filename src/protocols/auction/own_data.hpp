@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
-#include "core/table_of.hpp"
+#include "core/options/table_of.hpp"
 #include "words/auction/ability.hpp"
 
 namespace conclave {

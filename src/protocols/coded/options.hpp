@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/derivation.hpp"
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "core/stake.hpp"
 #include "words/coded/code.hpp"
 

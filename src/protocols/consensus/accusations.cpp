@@ -1,7 +1,7 @@
 #include "protocols/consensus/accusations.hpp"
 
 #include "core/component.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 
 namespace conclave {
 

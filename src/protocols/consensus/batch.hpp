@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/memo.hpp"
+#include "core/containers/memo.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"

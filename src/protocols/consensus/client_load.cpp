@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/group_stack.hpp"
+#include "core/estimates/tcp.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
-#include "core/tcp.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/configured.hpp"
 

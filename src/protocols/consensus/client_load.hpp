@@ -8,7 +8,7 @@
 
 #include "core/component.hpp"
 #include "core/derivation.hpp"
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/containers/memo.hpp"
 #include "core/digest.hpp"
-#include "core/memo.hpp"
 #include "core/record.hpp"
 #include "core/signature.hpp"
 #include "protocols/consensus/client_session.hpp"

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "core/memo.hpp"
+#include "core/containers/memo.hpp"
 
 namespace conclave {
 

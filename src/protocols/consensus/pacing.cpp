@@ -3,7 +3,7 @@
 #include <numeric>
 
 #include "core/backoff.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/consensus/client_load.hpp"
 
 namespace conclave {

@@ -33,7 +33,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/memo.hpp"
+#include "core/containers/memo.hpp"
 #include "core/optional_part.hpp"
 #include "core/quorum.hpp"
 #include "core/stake.hpp"

@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/fault_events.hpp"
-#include "core/join_text.hpp"
-#include "core/layer_warning_source.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/results/layer_warning_source.hpp"
 #include "core/roster.hpp"
+#include "core/text/join_text.hpp"
 #include "protocols/delivery/reliable/stated_schedule.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/messages.hpp"

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "core/derivation.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "words/delivery/directions.hpp"
 
 namespace conclave {

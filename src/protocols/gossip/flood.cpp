@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "core/geography.hpp"
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
+#include "core/groups/geography.hpp"
 #include "protocols/gossip/dissemination.hpp"
 #include "protocols/gossip/sizing.hpp"
 

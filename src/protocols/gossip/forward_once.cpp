@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "protocols/gossip/dissemination.hpp"
 #include "protocols/gossip/sizing.hpp"
 

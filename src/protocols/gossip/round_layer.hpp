@@ -10,7 +10,7 @@
 #include <tuple>
 
 #include "core/derivation.hpp"
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "protocols/gossip/dissemination.hpp"
 
 namespace conclave {

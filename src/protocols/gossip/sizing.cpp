@@ -4,8 +4,8 @@
 #include <bit>
 
 #include "core/derivation.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "core/offers.hpp"
-#include "core/relay_estimate.hpp"
 #include "protocols/gossip/peers.hpp"
 #include "words/gossip/publishing_plan.hpp"
 

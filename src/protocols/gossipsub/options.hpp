@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "protocols/gossip/dissemination.hpp"
 
 namespace conclave {

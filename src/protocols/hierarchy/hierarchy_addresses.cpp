@@ -1,6 +1,6 @@
 // Which groups the owner of a job can address.
 
-#include "core/addressed_groups.hpp"
+#include "core/groups/addressed_groups.hpp"
 
 namespace conclave {
 namespace {

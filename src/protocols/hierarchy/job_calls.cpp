@@ -6,7 +6,7 @@
 #include <functional>
 #include <set>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/member/member_options.hpp"
 #include "protocols/models/caller/model_caller.hpp"

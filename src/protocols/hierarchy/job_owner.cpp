@@ -18,10 +18,10 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
-#include "core/group_stack.hpp"
-#include "core/offered_tokens.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/promises.hpp"
+#include "core/work/offered_tokens.hpp"
 #include "protocols/hierarchy/election_messages.hpp"
 #include "protocols/hierarchy/job_advice.hpp"
 #include "protocols/hierarchy/job_calls.hpp"

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <string>
 
+#include "core/text/wording.hpp"
 #include "core/user_error.hpp"
-#include "core/wording.hpp"
 
 namespace conclave {
 

@@ -13,7 +13,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/recording.hpp"
+#include "core/options/recording.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "words/hierarchy/job_model.hpp"

@@ -1,7 +1,7 @@
 // What Maelstrom's workloads require of a program, and which groups their clients can address.
 
-#include "core/addressed_groups.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/addressed_groups.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave::python {

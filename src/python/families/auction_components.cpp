@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "python/instance.hpp"
-#include "python/records.hpp"
+#include "python/declarations/records.hpp"
+#include "python/hosting/instance.hpp"
 #include "words/auction/bid_measure.hpp"
 #include "words/auction/bidding_strategy.hpp"
 #include "words/auction/rules.hpp"

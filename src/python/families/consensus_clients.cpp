@@ -9,13 +9,13 @@
 
 #include "core/clock.hpp"
 #include "core/derivation.hpp"
-#include "core/group_addressed.hpp"
+#include "core/groups/group_addressed.hpp"
 #include "core/offers.hpp"
 #include "core/user_error.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "python/context.hpp"
-#include "python/native.hpp"
+#include "python/cpython/native.hpp"
 #include "words/consensus/command_events.hpp"
 #include "words/consensus/request_queued.hpp"
 

@@ -3,7 +3,7 @@
 #include "protocols/consensus/batch.hpp"
 #include "protocols/consensus/service.hpp"
 #include "python/context.hpp"
-#include "python/native.hpp"
+#include "python/cpython/native.hpp"
 
 namespace conclave::python {
 

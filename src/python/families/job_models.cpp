@@ -1,6 +1,6 @@
 // Job models in Python. After an exception, which fails the run, the job's own options decide.
 
-#include "python/instance.hpp"
+#include "python/hosting/instance.hpp"
 #include "words/hierarchy/job_model.hpp"
 
 namespace conclave::python {

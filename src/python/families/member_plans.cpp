@@ -4,11 +4,11 @@
 
 #include <vector>
 
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
 #include "core/member_plan.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"
-#include "python/native.hpp"
+#include "python/cpython/native.hpp"
 
 namespace conclave::python {
 

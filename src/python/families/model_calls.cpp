@@ -6,10 +6,10 @@
 #include <cmath>
 #include <utility>
 
-#include "core/offered_tokens.hpp"
 #include "core/user_error.hpp"
+#include "core/work/offered_tokens.hpp"
 #include "python/context.hpp"
-#include "python/native.hpp"
+#include "python/cpython/native.hpp"
 #include "words/models/deliberate_answer.hpp"
 
 namespace conclave::python {

@@ -7,9 +7,9 @@
 
 #include "protocols/models/caller/budget_keeper.hpp"
 #include "protocols/models/caller/model_caller.hpp"
+#include "python/cpython/object.hpp"
 #include "python/families/account_keepers.hpp"
 #include "python/families/model_agent_options.hpp"
-#include "python/object.hpp"
 
 namespace conclave::python {
 

@@ -1,7 +1,7 @@
 // Task schedulers in Python. After an exception, which fails the run, a scheduler gives the default answers.
 
-#include "python/instance.hpp"
-#include "python/native.hpp"
+#include "python/cpython/native.hpp"
+#include "python/hosting/instance.hpp"
 #include "words/hierarchy/scheduler.hpp"
 
 namespace conclave::python {

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "python/native.hpp"
+#include "python/cpython/native.hpp"
 
 namespace conclave::python {
 

@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
+#include "python/cpython/slot.hpp"
 #include "python/loop/running_loop.hpp"
-#include "python/slot.hpp"
 
 namespace conclave::python {
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "python/context.hpp"
-#include "python/native_class.hpp"
+#include "python/cpython/native_class.hpp"
 
 namespace conclave::python {
 

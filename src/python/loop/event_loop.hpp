@@ -12,7 +12,7 @@
 #include <span>
 #include <vector>
 
-#include "python/asks.hpp"
+#include "python/hosting/asks.hpp"
 #include "python/loop/asyncio.hpp"
 #include "python/loop/timer_queue.hpp"
 

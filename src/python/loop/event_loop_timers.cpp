@@ -6,7 +6,7 @@
 #include "python/context.hpp"
 #include "python/library.hpp"
 #include "python/loop/event_loop.hpp"
-#include "python/native_effects.hpp"
+#include "python/natives/native_effects.hpp"
 
 namespace conclave::python {
 

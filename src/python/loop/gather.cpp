@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "python/cpython/native_class.hpp"
 #include "python/loop/asyncio.hpp"
-#include "python/native_class.hpp"
 
 namespace conclave::python {
 

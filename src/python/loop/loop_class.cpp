@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "python/clock_readings.hpp"
 #include "python/context.hpp"
+#include "python/cpython/native_class.hpp"
+#include "python/guards/clock_readings.hpp"
 #include "python/loop/event_loop.hpp"
-#include "python/native_class.hpp"
 
 namespace conclave::python {
 

@@ -4,7 +4,7 @@
 // whenever it is read or set. This class changes the current holder in place instead.
 #pragma once
 
-#include "python/object.hpp"
+#include "python/cpython/object.hpp"
 
 namespace conclave::python {
 

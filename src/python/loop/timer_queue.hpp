@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "python/object.hpp"
+#include "python/cpython/object.hpp"
 
 namespace conclave::python {
 

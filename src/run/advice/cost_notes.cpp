@@ -7,9 +7,9 @@
 #include <system_error>
 #include <vector>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "core/units.hpp"
-#include "run/results/trace_recorder.hpp"
+#include "run/results/files/trace_recorder.hpp"
 
 namespace conclave {
 

@@ -9,7 +9,7 @@
 #include "core/advisory.hpp"
 #include "observe/heartbeat_kinds.hpp"
 #include "scenario/scenario.hpp"
-#include "trace/send_sample.hpp"
+#include "trace/counters/send_sample.hpp"
 
 namespace conclave {
 

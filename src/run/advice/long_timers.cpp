@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/derivation.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "core/units.hpp"
 #include "run/advice/stall_traffic.hpp"
 #include "run/results/report.hpp"

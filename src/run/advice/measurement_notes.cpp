@@ -10,7 +10,7 @@
 #include "core/units.hpp"
 #include "run/causes/fault_list.hpp"
 #include "run/results/report.hpp"
-#include "run/results/work_summary.hpp"
+#include "run/results/work/work_summary.hpp"
 
 namespace conclave {
 

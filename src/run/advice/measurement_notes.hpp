@@ -5,7 +5,7 @@
 
 #include "core/advisory.hpp"
 #include "run/causes/fault_list.hpp"
-#include "run/results/work_ledger.hpp"
+#include "run/results/work/work_ledger.hpp"
 
 namespace conclave {
 

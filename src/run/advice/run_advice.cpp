@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "core/signature_count.hpp"
+#include "core/hosting/signature_count.hpp"
 #include "run/advice/cost_notes.hpp"
 #include "run/advice/long_timers.hpp"
 #include "run/advice/measurement_notes.hpp"

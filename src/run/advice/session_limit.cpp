@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-#include "core/percentile.hpp"
+#include "core/statistics/percentile.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

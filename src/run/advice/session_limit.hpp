@@ -6,7 +6,7 @@
 
 #include "core/advisory.hpp"
 #include "core/estimate.hpp"
-#include "run/results/work_ledger.hpp"
+#include "run/results/work/work_ledger.hpp"
 
 namespace conclave {
 

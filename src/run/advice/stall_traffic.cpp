@@ -7,8 +7,8 @@
 #include <string>
 
 #include "core/component.hpp"
-#include "core/group_stack.hpp"
-#include "core/join_text.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/text/join_text.hpp"
 
 namespace conclave {
 

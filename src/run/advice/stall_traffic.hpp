@@ -12,8 +12,8 @@
 #include "core/checker.hpp"
 #include "core/estimate.hpp"
 #include "run/results/report.hpp"
-#include "run/results/work_ledger.hpp"
-#include "trace/send_sample.hpp"
+#include "run/results/work/work_ledger.hpp"
+#include "trace/counters/send_sample.hpp"
 
 namespace conclave {
 

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "core/assumption_text.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/setting_scope.hpp"
 #include "core/stake.hpp"
-#include "core/wording.hpp"
+#include "core/text/assumption_text.hpp"
+#include "core/text/wording.hpp"
 #include "observe/fault_recorder.hpp"
 #include "scenario/groups/instances.hpp"
 #include "scenario/groups/stack_components.hpp"

@@ -11,7 +11,7 @@
 #include "core/time.hpp"
 #include "core/value.hpp"
 #include "run/causes/cause_search.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "core/join_text.hpp"
-#include "run/results/shown_verdict.hpp"
+#include "core/text/join_text.hpp"
+#include "run/results/verdicts/shown_verdict.hpp"
 
 namespace conclave {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "core/join_text.hpp"
 #include "core/params.hpp"
+#include "core/text/join_text.hpp"
 #include "core/units.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/document/yaml.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/time_window.hpp"
+#include "core/options/time_window.hpp"
 #include "core/value.hpp"
 
 namespace conclave {

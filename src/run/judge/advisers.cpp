@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "core/layer_warning_source.hpp"
+#include "core/results/layer_warning_source.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

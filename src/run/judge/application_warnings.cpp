@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/assert.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "host/stop.hpp"
 #include "observe/fault_timeline.hpp"
 #include "run/results/report.hpp"

@@ -11,7 +11,7 @@
 #include "core/checker.hpp"
 #include "core/component.hpp"
 #include "run/judge/evidence.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
 #include "observe/effects_demand.hpp"
 #include "observe/fault_recorder.hpp"

@@ -19,9 +19,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/derived_end.hpp"
-#include "core/run_end.hpp"
-#include "engine/end_rule.hpp"
+#include "core/work/derived_end.hpp"
+#include "core/work/run_end.hpp"
+#include "engine/ending/end_rule.hpp"
 #include "observe/work_account.hpp"
 #include "scenario/scenario.hpp"
 

@@ -6,7 +6,7 @@
 #include <chrono>
 
 #include "core/assert.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 

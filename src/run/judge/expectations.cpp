@@ -7,14 +7,14 @@
 #include <nlohmann/json.hpp>
 
 #include "core/diagnostics.hpp"
-#include "core/json.hpp"
-#include "core/result_units.hpp"
+#include "core/results/result_units.hpp"
+#include "core/text/json.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
-#include "core/wording.hpp"
-#include "run/results/shown_verdict.hpp"
+#include "run/results/verdicts/shown_verdict.hpp"
 #include "scenario/expectations/stated_warnings.hpp"
 #include "scenario/python/python_files.hpp"
-#include "trace/result_path.hpp"
+#include "trace/results/result_path.hpp"
 
 namespace conclave {
 

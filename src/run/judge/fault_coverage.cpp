@@ -8,10 +8,10 @@
 #include <string_view>
 
 #include "core/diagnostics.hpp"
-#include "core/fault_events.hpp"
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/faults/fault_traits.hpp"
+#include "core/faults/moment.hpp"
 #include "core/meaning.hpp"
-#include "core/moment.hpp"
 #include "core/record.hpp"
 #include "core/units.hpp"
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <tuple>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/units.hpp"
 #include "scenario/scenario.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "core/units.hpp"
 
 namespace conclave {

@@ -9,7 +9,7 @@
 #include "observe/service_stop.hpp"
 #include "run/judge/evidence.hpp"
 #include "run/results/instance_outcomes.hpp"
-#include "run/results/work_summary.hpp"
+#include "run/results/work/work_summary.hpp"
 
 namespace conclave {
 

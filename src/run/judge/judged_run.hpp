@@ -21,14 +21,14 @@ Report judge_run(const Scenario& scenario, Run& run, RunOptions options = {}, Re
 
 /// Where the results go, and whether with a trace.
 struct Recording {
-  /// `small` is plain, and given up beyond kSmallTraceEventsMax (run/results/trace_recorder.hpp).
+  /// `small` is plain, and given up beyond kSmallTraceEventsMax (run/results/files/trace_recorder.hpp).
   enum class Trace { none, plain, compressed, small };
   std::filesystem::path folder;
   Trace trace = Trace::plain;
   std::function<void(Report&)> amend{};  ///< adds what only the caller knows, before the report is written
   ResultDetail detail{};
-  bool work_table = false;  ///< also without a trace
-  CauseTester* causes = nullptr;  ///< borrowed; tests the causes of a failure
+  bool work_table = false;           ///< also without a trace
+  CauseTester* causes = nullptr;     ///< borrowed; tests the causes of a failure
   bool finds_settled_point = false;  ///< even without `stop_early`, for RunResult::settled
 
   /// As `conclave run --tables` does.

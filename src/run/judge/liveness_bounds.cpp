@@ -8,9 +8,9 @@
 
 #include "core/checker.hpp"
 #include "core/derivation.hpp"
-#include "core/group_stack.hpp"
-#include "core/liveness_options.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
+#include "core/options/liveness_options.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "observe/served_work.hpp"

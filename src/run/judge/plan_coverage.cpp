@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/geography.hpp"
+#include "core/groups/geography.hpp"
 #include "core/member_plan.hpp"
 #include "core/offers.hpp"
 #include "core/units.hpp"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "run/results/report.hpp"
-#include "run/results/work_ledger.hpp"
+#include "run/results/work/work_ledger.hpp"
 
 namespace conclave {
 

@@ -16,8 +16,8 @@
 #include <span>
 #include <vector>
 
-#include "core/run_end.hpp"
-#include "engine/end_rule.hpp"
+#include "core/work/run_end.hpp"
+#include "engine/ending/end_rule.hpp"
 #include "observe/fault_timeline.hpp"
 #include "run/judge/checker_set.hpp"
 #include "scenario/scenario.hpp"

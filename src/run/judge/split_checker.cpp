@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "run/judge/advisers.hpp"
 
 namespace conclave {

@@ -12,8 +12,8 @@
 
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/derived_end.hpp"
-#include "core/run_end.hpp"
+#include "core/work/derived_end.hpp"
+#include "core/work/run_end.hpp"
 #include "observe/effects_demand.hpp"
 #include "run/judge/checker_set.hpp"
 #include "run/judge/run_instances.hpp"

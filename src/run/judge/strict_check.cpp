@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "run/results/report.hpp"
 #include "scenario/expectations/expect_advice.hpp"
 #include "scenario/expectations/stated_warnings.hpp"

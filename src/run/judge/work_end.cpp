@@ -8,9 +8,9 @@
 
 #include "core/assert.hpp"
 #include "core/estimate.hpp"
-#include "core/fault_traits.hpp"
-#include "core/join_text.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
+#include "core/text/join_text.hpp"
 #include "core/units.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/served_work.hpp"

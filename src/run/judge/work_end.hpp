@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "engine/end_rule.hpp"
+#include "engine/ending/end_rule.hpp"
 #include "engine/run.hpp"
-#include "run/results/work_ledger.hpp"
+#include "run/results/work/work_ledger.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

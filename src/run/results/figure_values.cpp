@@ -10,7 +10,7 @@
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "run/results/report.hpp"
-#include "trace/result_path.hpp"
+#include "trace/results/result_path.hpp"
 
 namespace conclave {
 

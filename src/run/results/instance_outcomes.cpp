@@ -7,12 +7,12 @@
 #include <utility>
 
 #include "core/assert.hpp"
-#include "core/metric_catalogue.hpp"
+#include "core/results/metric_catalogue.hpp"
 #include "observe/computation_borrower.hpp"
 #include "observe/served_work.hpp"
-#include "run/results/measurement_period.hpp"
-#include "run/results/work_ledger.hpp"
-#include "run/results/work_summary.hpp"
+#include "run/results/usage/measurement_period.hpp"
+#include "run/results/work/work_ledger.hpp"
+#include "run/results/work/work_summary.hpp"
 
 namespace conclave {
 

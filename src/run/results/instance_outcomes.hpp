@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "core/result_detail.hpp"
+#include "core/results/result_detail.hpp"
 #include "observe/user_work.hpp"
 #include "run/judge/run_instances.hpp"
 #include "run/results/report.hpp"
-#include "run/results/work_assessment.hpp"
+#include "run/results/work/work_assessment.hpp"
 
 namespace conclave {
 

@@ -5,15 +5,15 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "run/judge/streamed_run.hpp"
-#include "run/results/advisory_json.hpp"
 #include "run/results/figure_values.hpp"
-#include "run/results/kept_outputs.hpp"
-#include "run/results/movement_file.hpp"
-#include "run/results/stored_scenario.hpp"
-#include "run/results/work_summary.hpp"
+#include "run/results/files/kept_outputs.hpp"
+#include "run/results/files/movement_file.hpp"
+#include "run/results/files/stored_scenario.hpp"
+#include "run/results/verdicts/advisory_json.hpp"
+#include "run/results/work/work_summary.hpp"
 #include "scenario/assumed_values.hpp"
 #include "trace/output.hpp"
 

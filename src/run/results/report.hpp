@@ -10,14 +10,14 @@
 #include <vector>
 
 #include "core/outcome.hpp"
-#include "core/result_detail.hpp"
+#include "core/results/result_detail.hpp"
 #include "engine/run.hpp"
 #include "run/judge/checker_set.hpp"
-#include "run/results/disk_use.hpp"
+#include "run/results/usage/disk_use.hpp"
 #include "scenario/expectations/expect.hpp"
 #include "scenario/scenario.hpp"
-#include "trace/input_copy.hpp"
-#include "trace/run_folder.hpp"
+#include "trace/results/input_copy.hpp"
+#include "trace/results/run_folder.hpp"
 
 namespace conclave {
 
@@ -46,24 +46,24 @@ struct Report {
   RunResult result;
   std::vector<CheckResult> checks;
   std::vector<OutcomeResult> outcomes;
-  nlohmann::ordered_json over_time{};   ///< null unless the scenario asks for it
-  std::vector<Advisory> warnings{};     ///< what makes the verdict say less than it seems to
+  nlohmann::ordered_json over_time{};  ///< null unless the scenario asks for it
+  std::vector<Advisory> warnings{};    ///< what makes the verdict say less than it seems to
   std::vector<WorkCount> work{};
   nlohmann::ordered_json work_timing{};  ///< by kind of work: its period, rate and latencies
   ResultDetail detail{};
   std::vector<std::string> causes{};  ///< evidence of why work is undone or late
   std::optional<DiskUse> disk{};      ///< if a group has disks
   double wall_time_s = 0;
-  std::string folder;         ///< where the results are
-  std::string command;        ///< that repeats the run
-  std::string scenario_hash;  ///< of scenario.yaml; set by write_results()
-  std::vector<Advisory> notes{};            ///< advice that does not make the result misleading
-  std::vector<std::string> fault_causes{};  ///< those of `causes` that only say when agents were faulty
-  nlohmann::ordered_json cause_test{};      ///< of a failed run, see run/causes/cause_tester.hpp; else null
-  std::vector<std::string> injected_faults{};  ///< those that triggered, in words
-  std::vector<InputCopy> input_copies{};       ///< set by write_results()
-  nlohmann::ordered_json performance{};        ///< see run/results/performance.hpp; may be null
-  Expect expect{};                             ///< the scenario's
+  std::string folder;                             ///< where the results are
+  std::string command;                            ///< that repeats the run
+  std::string scenario_hash;                      ///< of scenario.yaml; set by write_results()
+  std::vector<Advisory> notes{};                  ///< advice that does not make the result misleading
+  std::vector<std::string> fault_causes{};        ///< those of `causes` that only say when agents were faulty
+  nlohmann::ordered_json cause_test{};            ///< of a failed run, see run/causes/cause_tester.hpp; else null
+  std::vector<std::string> injected_faults{};     ///< those that triggered, in words
+  std::vector<InputCopy> input_copies{};          ///< set by write_results()
+  nlohmann::ordered_json performance{};           ///< see run/results/work/performance.hpp; may be null
+  Expect expect{};                                ///< the scenario's
   std::vector<ExpectationResult> expectations{};  ///< see run/judge/expectations.hpp; no part of the run folder
   std::vector<InstanceResult> instances{};        ///< empty unless a family has several
   std::vector<GroupZones> group_zones{};

@@ -15,13 +15,13 @@
 #include <vector>
 
 #include "core/digest.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "process/jobs.hpp"
 #include "process/state_folder.hpp"
 #include "scenario/files/input_files.hpp"
 #include "scenario/python/python_files.hpp"
-#include "trace/input_copy.hpp"
-#include "trace/run_folder.hpp"
+#include "trace/results/input_copy.hpp"
+#include "trace/results/run_folder.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 
 #include "core/component.hpp"
 #include "engine/platform/simgrid_engine.hpp"
-#include "engine/process_reuse.hpp"
+#include "engine/system/process_reuse.hpp"
 
 namespace conclave {
 

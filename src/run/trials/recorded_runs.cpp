@@ -7,16 +7,16 @@
 #include <fstream>
 #include <stdexcept>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "core/user_error.hpp"
 #include "process/jobs.hpp"
 #include "run/judge/judged_run.hpp"
 #include "run/judge/streamed_run.hpp"
-#include "run/results/stored_scenario.hpp"
+#include "run/results/files/stored_scenario.hpp"
 #include "run/trials/given_scenario.hpp"
 #include "scenario/files/input_files.hpp"
-#include "trace/trace_writer.hpp"
+#include "trace/format/trace_writer.hpp"
 
 namespace conclave {
 

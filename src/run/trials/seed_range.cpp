@@ -5,7 +5,7 @@
 
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
-#include "trace/result_path.hpp"
+#include "trace/results/result_path.hpp"
 
 namespace conclave {
 

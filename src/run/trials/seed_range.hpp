@@ -10,7 +10,7 @@
 
 #include "core/time.hpp"
 #include "run/results/figure_values.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 #include "run/trials/given_scenario.hpp"
 
 namespace conclave {

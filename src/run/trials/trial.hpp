@@ -12,7 +12,7 @@
 #include "process/jobs.hpp"
 #include "process/transfer.hpp"
 #include "run/judge/judged_run.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/component.hpp"
-#include "core/keyed_list.hpp"
+#include "core/options/keyed_list.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {

@@ -11,7 +11,7 @@
 #include <sstream>
 #include <unordered_map>
 
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/document/yaml_aliases.hpp"
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "core/checker.hpp"
-#include "core/join_text.hpp"
 #include "core/new_checkers.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/expectations/merged_checks.hpp"

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/metric_catalogue.hpp"
 #include "core/params.hpp"
-#include "core/result_units.hpp"
+#include "core/results/metric_catalogue.hpp"
+#include "core/results/result_units.hpp"
 #include "core/units.hpp"
 #include "scenario/draft.hpp"
 

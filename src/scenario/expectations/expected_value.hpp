@@ -1,4 +1,4 @@
-// One entry of `expect.values`: a path in the results (trace/result_path.hpp), and what must be there.
+// One entry of `expect.values`: a path in the results (trace/results/result_path.hpp), and what must be there.
 #pragma once
 
 #include <limits>
@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/diagnostics.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
 #include "core/value.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/metric_catalogue.hpp"
+#include "core/results/metric_catalogue.hpp"
 
 namespace conclave {
 

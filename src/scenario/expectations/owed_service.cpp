@@ -8,8 +8,8 @@
 #include <tuple>
 #include <utility>
 
-#include "core/group_stack.hpp"
-#include "core/liveness_options.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/options/liveness_options.hpp"
 #include "core/promises.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/groups/instances.hpp"

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "core/checker.hpp"
-#include "core/default_promise.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/new_checkers.hpp"
+#include "core/options/default_promise.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "core/variants.hpp"

@@ -27,8 +27,8 @@ std::optional<std::size_t> promised_position(const Scenario& scenario, std::size
 bool is_promised_check(const Scenario& scenario, std::size_t check);
 /// True if its bounds are derived and it requires service: it is promised, or listed under `merge_checks`.
 bool has_derived_rules(const Scenario& scenario, std::size_t check);
-/// True if no check is listed or declared, so all come from core/default_promise.hpp. Its protocols need not emit the
-/// events of those checks.
+/// True if no check is listed or declared, so all come from core/options/default_promise.hpp. Its protocols need not
+/// emit the events of those checks.
 bool has_only_default_promises(const Scenario& scenario);
 /// The number of checks under both keys.
 std::size_t written_check_count(const Scenario& scenario);

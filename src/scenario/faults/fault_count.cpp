@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "core/random.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/selection.hpp"
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/leader_order.hpp"
 #include "host/stop.hpp"
 #include "scenario/draft.hpp"

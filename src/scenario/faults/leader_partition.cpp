@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "scenario/groups/selection.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/fault_traits.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/leader_order.hpp"
 #include "scenario/planned_times.hpp"
 

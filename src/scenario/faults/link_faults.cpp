@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "core/host_sockets.hpp"
+#include "core/hosting/host_sockets.hpp"
 #include "core/link_rule.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/groups/selection.hpp"

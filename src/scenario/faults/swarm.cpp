@@ -6,7 +6,7 @@
 #include <charconv>
 #include <map>
 
-#include "core/group_stake.hpp"
+#include "core/groups/group_stake.hpp"
 #include "core/member_plan.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/document/yaml.hpp"

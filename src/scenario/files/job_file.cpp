@@ -7,12 +7,12 @@
 #include <cmath>
 #include <set>
 
-#include "core/join_text.hpp"
-#include "core/offered_jobs.hpp"
-#include "core/utf8.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
+#include "core/work/offered_jobs.hpp"
 #include "scenario/files/named_file.hpp"
 #include "scenario/files/shipped.hpp"
-#include "scenario/import/workflow.hpp"
+#include "scenario/import/workflows/workflow.hpp"
 
 namespace conclave {
 

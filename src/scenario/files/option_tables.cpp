@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "core/component.hpp"
-#include "core/table_of.hpp"
+#include "core/options/table_of.hpp"
 #include "scenario/import/recordings/recorded_calls.hpp"
-#include "scenario/import/table_options.hpp"
+#include "scenario/import/tables/table_options.hpp"
 
 namespace conclave {
 

@@ -1,6 +1,6 @@
-// Options that are given as table files. Where an option's type is a list "or a table" (core/table_of.hpp), a text
-// or a map with `file` names a file, whose rows replace it. All later stages, and the resolved scenario, see a list.
-// A recording of model calls (core/recording.hpp) keeps its file's name, and gets the rows attached.
+// Options that are given as table files. Where an option's type is a list "or a table" (core/options/table_of.hpp), a
+// text or a map with `file` names a file, whose rows replace it. All later stages, and the resolved scenario, see a
+// list. A recording of model calls (core/options/recording.hpp) keeps its file's name, and gets the rows attached.
 #pragma once
 
 #include <map>

@@ -6,13 +6,13 @@
 #include <set>
 #include <utility>
 
-#include "core/group_stake.hpp"
-#include "core/join_text.hpp"
+#include "core/groups/group_stake.hpp"
 #include "core/member_plan.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/groups/stake_section.hpp"
-#include "scenario/import/stake_table.hpp"
+#include "scenario/import/datasets/stake_table.hpp"
 
 namespace conclave {
 

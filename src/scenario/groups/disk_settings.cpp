@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 
 namespace conclave {

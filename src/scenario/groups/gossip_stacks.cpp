@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/join_text.hpp"
 #include "core/overlay.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/groups/stack_rules.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/overlay.hpp"
 #include "scenario/scenario.hpp"

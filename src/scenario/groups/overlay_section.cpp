@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "core/geography.hpp"
-#include "core/plane_grid.hpp"
+#include "core/containers/plane_grid.hpp"
+#include "core/groups/geography.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/import/edge_list.hpp"
+#include "scenario/import/graphs/edge_list.hpp"
 #include "scenario/overlay_generators.hpp"
 
 namespace conclave {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/geography.hpp"
-#include "core/wording.hpp"
+#include "core/groups/geography.hpp"
+#include "core/text/wording.hpp"
 #include "scenario/draft.hpp"
 
 namespace conclave {

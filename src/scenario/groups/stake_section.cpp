@@ -9,12 +9,12 @@
 
 #include "core/distribution.hpp"
 #include "core/hash.hpp"
-#include "core/join_text.hpp"
 #include "core/stake.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/groups/stake_selection.hpp"
-#include "scenario/import/stake_table.hpp"
+#include "scenario/import/datasets/stake_table.hpp"
 
 namespace conclave {
 

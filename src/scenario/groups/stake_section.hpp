@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/row_filter.hpp"
+#include "core/options/row_filter.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "core/hash.hpp"
-#include "core/join_text.hpp"
 #include "core/member_plan.hpp"
 #include "core/stake.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/groups/stake_share.hpp"

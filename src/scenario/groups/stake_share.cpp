@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "core/decimal.hpp"
+#include "core/text/decimal.hpp"
 
 namespace conclave {
 

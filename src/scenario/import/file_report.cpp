@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/join_text.hpp"
-#include "core/utf8.hpp"
-#include "core/wording.hpp"
-#include "scenario/import/sheet_cell.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
+#include "scenario/import/tables/sheet_cell.hpp"
 
 namespace conclave {
 

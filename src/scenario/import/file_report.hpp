@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/diagnostics.hpp"
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/tables/sheet.hpp"
 
 namespace conclave {
 

@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "scenario/files/input_files.hpp"
-#include "scenario/import/sheet.hpp"
+#include "scenario/import/tables/sheet.hpp"
 
 namespace conclave {
 

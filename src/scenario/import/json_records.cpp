@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/import/file_report.hpp"
 
 namespace conclave {

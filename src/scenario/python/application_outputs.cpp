@@ -7,8 +7,8 @@
 #include <iterator>
 #include <utility>
 
-#include "core/join_text.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/checker.hpp"
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/files/named_file.hpp"

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/join_text.hpp"
-#include "core/utf8.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/schema/corrections.hpp"
 #include "scenario/schema/sections.hpp"

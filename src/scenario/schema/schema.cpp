@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "scenario/faults/fault_period.hpp"
 #include "scenario/schema/schema_leniency.hpp"
 #include "scenario/schema/sections.hpp"

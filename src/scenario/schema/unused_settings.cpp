@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "core/join_text.hpp"
 #include "core/overlay.hpp"
 #include "core/setting_scope.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/expectations/promised_checks.hpp"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 
 namespace conclave {
 

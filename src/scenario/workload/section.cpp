@@ -7,9 +7,9 @@
 #include <numeric>
 #include <utility>
 
-#include "core/decimal.hpp"
-#include "core/group_stack.hpp"
-#include "core/quantity.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/decimal.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/workload/rate_profile.hpp"

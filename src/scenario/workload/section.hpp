@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "core/random_duration.hpp"
-#include "scenario/import/arrival_table.hpp"
+#include "core/options/random_duration.hpp"
+#include "scenario/import/datasets/arrival_table.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -50,7 +50,7 @@ struct ReplaySection : ArrivalColumns {
 /// Whether the requests have other times than `start`, `start` + `every`, and so on.
 bool has_listed_times(const WorkloadSection& workload);
 
-/// See core/unpaced_workload.hpp. Its `requests` is only a limit.
+/// See core/work/unpaced_workload.hpp. Its `requests` is only a limit.
 inline bool is_unpaced(const WorkloadSection& workload) {
   return workload.every == Duration::zero();
 }

@@ -5,7 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "scenario/files/input_files.hpp"
 #include "sweep/cluster/slurm.hpp"
 #include "trace/output.hpp"

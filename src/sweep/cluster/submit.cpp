@@ -5,8 +5,8 @@
 #include <charconv>
 #include <numeric>
 
-#include "core/join_text.hpp"
-#include "core/utf8.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
 #include "process/shell_word.hpp"
 #include "sweep/cluster/sbatch_options.hpp"
 #include "sweep/cluster/slurm.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/diagnostics.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
 #include "core/value.hpp"
 
 namespace conclave {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/join_text.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/files/file_kind.hpp"

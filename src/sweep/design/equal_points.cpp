@@ -4,8 +4,8 @@
 
 #include <utility>
 
-#include "core/decimal.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/decimal.hpp"
 #include "core/units.hpp"
 #include "scenario/document/yaml.hpp"
 

@@ -6,12 +6,12 @@
 #include <array>
 #include <cmath>
 
-#include "core/decimal.hpp"
 #include "core/diagnostics.hpp"
-#include "core/join_text.hpp"
-#include "core/metric_catalogue.hpp"
-#include "core/result_units.hpp"
-#include "core/utf8.hpp"
+#include "core/results/metric_catalogue.hpp"
+#include "core/results/result_units.hpp"
+#include "core/text/decimal.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
 #include "sweep/design/paths.hpp"
 
 namespace conclave {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {

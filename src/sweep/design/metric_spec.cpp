@@ -6,10 +6,10 @@
 #include <array>
 #include <utility>
 
-#include "core/join_text.hpp"
 #include "core/main_figures.hpp"
-#include "core/quantity.hpp"
-#include "core/result_units.hpp"
+#include "core/options/quantity.hpp"
+#include "core/results/result_units.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/expectations/known_results.hpp"
 #include "scenario/scenario.hpp"
 #include "sweep/design/unit_conversion.hpp"

@@ -31,7 +31,7 @@ MetricShape metric_shape_named(std::string_view name);
 /// A number that is kept of each run.
 struct MetricSpec {
   std::string name;  ///< in exports
-  std::string path;  ///< within the results (trace/result_path.hpp), or arithmetic on such paths
+  std::string path;  ///< within the results (trace/results/result_path.hpp), or arithmetic on such paths
   std::string unit;
   Location at{};
   std::optional<Expression> arithmetic{};

@@ -7,8 +7,8 @@
 #include <set>
 
 #include "core/component.hpp"
-#include "core/json.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/json.hpp"
 #include "run/results/figure_values.hpp"
 #include "sweep/design/design.hpp"
 #include "sweep/design/paths.hpp"

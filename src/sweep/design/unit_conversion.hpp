@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
 
 namespace conclave {
 

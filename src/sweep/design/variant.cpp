@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
-#include "core/utf8.hpp"
+#include "core/text/json.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/document/yaml.hpp"
 #include "sweep/design/design.hpp"
 

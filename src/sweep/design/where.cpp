@@ -8,9 +8,9 @@
 #include <compare>
 #include <set>
 
-#include "core/decimal.hpp"
 #include "core/diagnostics.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/decimal.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/paths.hpp"
 

@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "core/diagnostics.hpp"
-#include "core/join_text.hpp"
-#include "core/json.hpp"
-#include "core/result_units.hpp"
+#include "core/results/result_units.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
 #include "engine/platform/platform.hpp"
-#include "run/results/advisory_json.hpp"
 #include "run/results/figure_values.hpp"
+#include "run/results/verdicts/advisory_json.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"
@@ -21,8 +21,8 @@
 #include "sweep/storage/program_files.hpp"
 #include "sweep/storage/run_inputs.hpp"
 #include "sweep/storage/series_names.hpp"
-#include "trace/result_path.hpp"
-#include "trace/stored_results.hpp"
+#include "trace/results/result_path.hpp"
+#include "trace/results/stored_results.hpp"
 
 namespace conclave {
 

@@ -10,8 +10,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "core/json.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/json.hpp"
 #include "core/units.hpp"
 #include "run/math_policy.hpp"
 #include "sweep/statistics/point_statistics.hpp"

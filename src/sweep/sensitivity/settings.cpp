@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/derivation.hpp"
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
 #include "core/setting_scope.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/schema/sections.hpp"

@@ -10,9 +10,9 @@
 #include <span>
 #include <utility>
 
-#include "core/join_text.hpp"
-#include "core/json.hpp"
-#include "core/wording.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
+#include "core/text/wording.hpp"
 #include "run/results/figure_values.hpp"
 #include "sweep/statistics/summary.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "run/causes/fault_list.hpp"
 
 namespace conclave {

@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "core/assert.hpp"
-#include "core/percentile.hpp"
+#include "core/statistics/percentile.hpp"
 #include "run/math_policy.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 

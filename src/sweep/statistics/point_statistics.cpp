@@ -5,7 +5,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/storage/series_names.hpp"
 

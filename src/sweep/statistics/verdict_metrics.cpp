@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 #include "scenario/expectations/expect.hpp"
 
 namespace conclave {

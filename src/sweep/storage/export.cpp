@@ -7,9 +7,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "core/csv.hpp"
-#include "core/join_text.hpp"
-#include "core/json.hpp"
+#include "core/text/csv.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
 #include "sweep/statistics/summary.hpp"
 #include "sweep/storage/series_names.hpp"
 

@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/hash.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "scenario/files/input_files.hpp"
 #include "sweep/statistics/stop_rule.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "process/shell_word.hpp"
 #include "scenario/document/override.hpp"
 #include "scenario/document/yaml.hpp"

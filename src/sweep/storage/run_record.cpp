@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "run/results/advisory_json.hpp"
+#include "run/results/verdicts/advisory_json.hpp"
 
 namespace conclave {
 

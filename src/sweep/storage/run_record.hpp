@@ -6,7 +6,7 @@
 #include <tuple>
 #include <vector>
 
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 
@@ -52,7 +52,7 @@ struct RunRecord {
   std::vector<std::string> warnings{};
   std::vector<RunInput> inputs{};  ///< the run is valid only while these files have these hashes
   std::vector<std::string> notes{};
-  /// See trace/stored_results.hpp. Only a new run and Store::with_whole_results() have them; journals do not.
+  /// See trace/results/stored_results.hpp. Only a new run and Store::with_whole_results() have them; journals do not.
   std::string packed_results{};
   std::string results_key{};  ///< see results_key()
   /// The kinds and values of `warnings` and `notes`, as advisories_json() writes them. Earlier versions stored none.

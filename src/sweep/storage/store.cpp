@@ -11,7 +11,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 #include "scenario/files/file_kind.hpp"
 #include "sweep/statistics/stop_rule.hpp"
 #include "sweep/storage/writer_lock.hpp"

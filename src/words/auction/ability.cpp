@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/distribution.hpp"
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {

@@ -1,6 +1,6 @@
 // Which groups an auctioneer can address.
 
-#include "core/addressed_groups.hpp"
+#include "core/groups/addressed_groups.hpp"
 #include "core/variants.hpp"
 
 namespace conclave {

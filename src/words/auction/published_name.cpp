@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/derivation.hpp"
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 
 namespace conclave {
 

@@ -17,7 +17,7 @@
 
 #include "core/crypto.hpp"
 #include "core/digest.hpp"
-#include "core/ideal_network.hpp"
+#include "core/estimates/ideal_network.hpp"
 #include "core/roster.hpp"
 #include "words/consensus/events.hpp"
 

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/disk_events.hpp"
 #include "core/event.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/disk_events.hpp"
 #include "core/record.hpp"
 
 namespace conclave {

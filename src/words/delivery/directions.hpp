@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 
 namespace conclave {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/containers/memo.hpp"
 #include "core/ids.hpp"
-#include "core/memo.hpp"
 #include "core/record.hpp"
 #include "core/time.hpp"
 #include "words/delivery/ordering_facts.hpp"

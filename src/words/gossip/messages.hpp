@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/containers/memo.hpp"
 #include "core/ids.hpp"
-#include "core/memo.hpp"
 #include "core/record.hpp"
 
 namespace conclave {

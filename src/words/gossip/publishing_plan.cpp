@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/variants.hpp"
 
 namespace conclave {

@@ -1,4 +1,4 @@
-// What a member tells the outcome about its cores, outside the events (core/work_control.hpp).
+// What a member tells the outcome about its cores, outside the events (core/hosting/work_control.hpp).
 #pragma once
 
 #include <cstdint>

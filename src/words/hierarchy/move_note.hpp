@@ -1,12 +1,12 @@
-// What a member tells the outcome about a task that moves, outside the events (core/work_control.hpp).
+// What a member tells the outcome about a task that moves, outside the events (core/hosting/work_control.hpp).
 #pragma once
 
 #include <cstdint>
 #include <string_view>
 
+#include "core/hosting/work_control.hpp"
 #include "core/outbox.hpp"
 #include "core/record.hpp"
-#include "core/work_control.hpp"
 
 namespace conclave {
 

@@ -6,8 +6,8 @@
 #include <span>
 
 #include "core/estimate.hpp"
-#include "core/offered_jobs.hpp"
 #include "core/roster.hpp"
+#include "core/work/offered_jobs.hpp"
 
 namespace conclave {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/json.hpp"
+#include "core/text/json.hpp"
 
 namespace conclave {
 

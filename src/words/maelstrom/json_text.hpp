@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "core/json.hpp"
 #include "core/record.hpp"
+#include "core/text/json.hpp"
 #include "words/maelstrom/exact_json.hpp"
 
 namespace conclave {

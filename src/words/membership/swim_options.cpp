@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/variants.hpp"
 
 namespace conclave {

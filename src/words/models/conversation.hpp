@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/recording.hpp"
+#include "core/options/recording.hpp"
 #include "words/models/messages.hpp"
 #include "words/models/money.hpp"
 
@@ -15,7 +15,7 @@ namespace conclave {
 
 inline constexpr std::uint32_t kTurnsMax = 100'000;
 
-/// `400ms`, which is constant and may be zero, or a distribution as in core/random_duration.hpp.
+/// `400ms`, which is constant and may be zero, or a distribution as in core/options/random_duration.hpp.
 struct ModelTime {
   Duration constant{};
   std::optional<RandomDuration> random{};

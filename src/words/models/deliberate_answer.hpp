@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/stream_interceptor.hpp"
+#include "core/faults/stream_interceptor.hpp"
 #include "words/models/answers.hpp"
 
 namespace conclave {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "core/decimal.hpp"
+#include "core/text/decimal.hpp"
 
 namespace conclave {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/setting_scope.hpp"
 
 namespace conclave {

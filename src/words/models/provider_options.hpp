@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/estimate.hpp"
-#include "core/recording.hpp"
+#include "core/options/recording.hpp"
 #include "core/roster.hpp"
 #include "words/models/answers.hpp"
 #include "words/models/conversation.hpp"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "core/random_duration.hpp"
+#include "core/options/random_duration.hpp"
 
 namespace conclave {
 

@@ -28,7 +28,7 @@ class Catalogue(CliTest):
 
     @in_both_sizes
     def test_knows_the_results_of_all_shipped_scenarios(self) -> None:
-        """Add a missing key to outcomes/outcome_keys.cpp or core/common_result_keys.cpp."""
+        """Add a missing key to outcomes/outcome_keys.cpp or core/results/common_result_keys.cpp."""
         found = set(paths(self.run_json(self.write("a.yaml", SMALL + "measure: requests\nover_time: { every: 1s }\n")), ""))
         built_in = {each["name"] for each in json.loads(self.conclave("explain", "--all", "--json").stdout)}
         for scenario in sample(shipped.SCENARIOS, 5):

@@ -1,5 +1,5 @@
 # The timers of an event loop never fire, so an application that sleeps does not exit.
-set(source src/python/hosted_protocol.cpp)
+set(source src/python/hosting/hosted_protocol.cpp)
 replace([[return loop_->fire_timer(timer.key.id);]] [[return;]])
 set(scenario tests/mutants/python/sleeper.yaml)
 set(checker application_states)

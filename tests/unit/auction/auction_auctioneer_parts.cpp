@@ -16,7 +16,7 @@
 #include "protocols/auction/detail/call_queue.hpp"
 #include "protocols/auction/detail/call_schedule.hpp"
 #include "protocols/auction/detail/call_times.hpp"
-#include "protocols/auction/input_link.hpp"
+#include "protocols/auction/selling/input_link.hpp"
 
 namespace conclave {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "protocols/auction/commitments.hpp"
+#include "protocols/auction/bidding/commitments.hpp"
 
 namespace conclave {
 

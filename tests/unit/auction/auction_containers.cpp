@@ -6,10 +6,10 @@
 #include <map>
 #include <set>
 
-#include "protocols/auction/commitments.hpp"
-#include "protocols/auction/open_bids.hpp"
-#include "protocols/auction/session.hpp"
-#include "protocols/auction/signed_auctions.hpp"
+#include "protocols/auction/bidding/commitments.hpp"
+#include "protocols/auction/bidding/open_bids.hpp"
+#include "protocols/auction/bidding/signed_auctions.hpp"
+#include "protocols/auction/selling/session.hpp"
 
 namespace conclave {
 

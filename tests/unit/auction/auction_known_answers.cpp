@@ -9,8 +9,8 @@
 
 #include "core/distribution.hpp"
 #include "lab/rehearsal.hpp"
-#include "protocols/auction/price_rounds.hpp"
-#include "protocols/auction/strategy.hpp"
+#include "protocols/auction/bidding/strategy.hpp"
+#include "protocols/auction/selling/price_rounds.hpp"
 #include "words/auction/best_assignment.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"

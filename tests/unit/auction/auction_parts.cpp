@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "protocols/auction/evaluation.hpp"
-#include "protocols/auction/strategy.hpp"
+#include "protocols/auction/assessment/evaluation.hpp"
+#include "protocols/auction/bidding/strategy.hpp"
 
 namespace conclave {
 namespace {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/auction/session.hpp"
+#include "protocols/auction/selling/session.hpp"
 
 namespace conclave {
 namespace {

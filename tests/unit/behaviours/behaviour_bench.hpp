@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/catalog.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "core/raw_bytes.hpp"
+#include "core/faults/raw_bytes.hpp"
 #include "unit/behaviours/behaviour_bench.hpp"
 
 namespace conclave {

@@ -6,7 +6,7 @@
 
 #include "checkers/crashed.hpp"
 #include "core/catalog.hpp"
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "words/consensus/events.hpp"
 
 using namespace conclave;

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "core/fault_events.hpp"
+#include "core/faults/fault_events.hpp"
 #include "observe/fault_timeline.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
-#include "core/json.hpp"
-#include "core/json_sink.hpp"
+#include "core/text/json.hpp"
+#include "core/text/json_sink.hpp"
 
 namespace conclave {
 

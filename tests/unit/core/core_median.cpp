@@ -3,7 +3,7 @@
 #include <string>
 
 #include "core/codec.hpp"
-#include "core/median.hpp"
+#include "core/statistics/median.hpp"
 #include "core/time.hpp"
 
 namespace conclave {

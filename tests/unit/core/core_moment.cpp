@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "core/moment.hpp"
+#include "core/faults/moment.hpp"
 #include "scenario/document/yaml.hpp"
 
 using namespace conclave;

@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-#include "core/packed_table.hpp"
+#include "core/containers/packed_table.hpp"
 #include "core/random.hpp"
 #include "observe/delivery/copy_book.hpp"
 #include "observe/number_set.hpp"

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "core/quantity.hpp"
+#include "core/options/quantity.hpp"
 
 namespace conclave {
 

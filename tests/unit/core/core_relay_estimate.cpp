@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "core/clock_tolerance.hpp"
-#include "core/relay_estimate.hpp"
+#include "core/estimates/relay_estimate.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {

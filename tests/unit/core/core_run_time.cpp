@@ -7,8 +7,8 @@
 #include <map>
 
 #include "core/catalog.hpp"
+#include "core/faults/field_transplant.hpp"
 #include "core/field_access.hpp"
-#include "core/field_transplant.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {

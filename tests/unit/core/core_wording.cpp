@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "core/summary_figures.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 
 using namespace conclave;
 

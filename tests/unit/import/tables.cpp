@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "core/table_of.hpp"
+#include "core/options/table_of.hpp"
 #include "scenario/document/yaml.hpp"
-#include "scenario/import/table_options.hpp"
+#include "scenario/import/tables/table_options.hpp"
 #include "scenario/load.hpp"
 
 using namespace conclave;

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/distribution.hpp"
-#include "core/duration_fit.hpp"
-#include "core/percentile.hpp"
+#include "core/estimates/duration_fit.hpp"
+#include "core/statistics/percentile.hpp"
 #include "words/models/conversation.hpp"
 #include "words/models/flat_map.hpp"
 

@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numbers>
 
-#include "core/random_duration.hpp"
+#include "core/options/random_duration.hpp"
 
 namespace conclave {
 

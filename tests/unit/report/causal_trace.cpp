@@ -1,6 +1,6 @@
 // A trace in memory, what is read off its lines, and what the page gets of it.
 
-#include "report/causal_trace.hpp"
+#include "report/causality/causal_trace.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -13,12 +13,12 @@
 #include <tuple>
 
 #include "core/random.hpp"
-#include "report/abbreviation.hpp"
-#include "report/columns.hpp"
-#include "report/explanation.hpp"
-#include "report/phrases.hpp"
-#include "report/space_time_svg.hpp"
-#include "trace/line_fields.hpp"
+#include "report/causality/abbreviation.hpp"
+#include "report/explanations/explanation.hpp"
+#include "report/explanations/phrases.hpp"
+#include "report/explanations/space_time_svg.hpp"
+#include "report/page/columns.hpp"
+#include "trace/format/line_fields.hpp"
 
 namespace conclave {
 namespace {

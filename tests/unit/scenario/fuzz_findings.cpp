@@ -8,8 +8,8 @@
 #include <iterator>
 #include <string>
 
+#include "core/faults/raw_bytes.hpp"
 #include "core/random.hpp"
-#include "core/raw_bytes.hpp"
 #include "fuzz/properties.hpp"
 #include "source_dir.hpp"
 

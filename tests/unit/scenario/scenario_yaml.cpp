@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "core/random.hpp"
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {

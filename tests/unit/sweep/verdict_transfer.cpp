@@ -4,7 +4,7 @@
 
 #include "core/random.hpp"
 #include "process/transfer.hpp"
-#include "run/results/run_verdict.hpp"
+#include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
 namespace {

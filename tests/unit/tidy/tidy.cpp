@@ -34,7 +34,7 @@ TEST_CASE("tidy: CMake builds every source file") {
   for (const Source& file : tree())
     if (file.path.starts_with("src/") && file.path.ends_with(".cpp"))
       CHECK_MESSAGE(covered(file.path, cmake), file.path);
-  CHECK(!covered("src/core/deep/x.cpp", cmake));
+  CHECK(!covered("src/report/deep/x.cpp", cmake));
   CHECK(!covered("src/nowhere/x.cpp", cmake));
   CHECK(covered("src/protocols/consensus/x.cpp", cmake));
 }

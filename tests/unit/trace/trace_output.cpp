@@ -6,7 +6,7 @@
 #include <csignal>
 #include <cstdio>
 
-#include "trace/line_reader.hpp"
+#include "trace/format/line_reader.hpp"
 #include "trace/output.hpp"
 #include "unit/trace/trace_samples.hpp"
 

@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "trace/exporters.hpp"
-#include "trace/trace_event.hpp"
+#include "trace/export/exporters.hpp"
+#include "trace/format/trace_event.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;

@@ -7,8 +7,8 @@
 #include <regex>
 #include <sstream>
 
-#include "trace/exporters.hpp"
-#include "trace/line_reader.hpp"
+#include "trace/export/exporters.hpp"
+#include "trace/format/line_reader.hpp"
 #include "unit/trace/trace_samples.hpp"
 
 using namespace conclave;

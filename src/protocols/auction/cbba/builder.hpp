@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "protocols/auction/bundle_consensus.hpp"
+#include "protocols/auction/cbba/bundle_consensus.hpp"
 #include "words/auction/bundle_worth.hpp"
 
 namespace conclave {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "core/estimates/protocol_growth.hpp"
 #include "core/overlay.hpp"
-#include "core/protocol_growth.hpp"
 #include "protocols/auction/cbba/graph.hpp"
 #include "protocols/auction/cbba/witnesses.hpp"
 #include "words/auction/bundle_stream.hpp"

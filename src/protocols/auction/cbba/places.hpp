@@ -4,7 +4,7 @@
 #include <cmath>
 #include <optional>
 
-#include "core/geography.hpp"
+#include "core/groups/geography.hpp"
 #include "words/auction/terms.hpp"
 
 namespace conclave {

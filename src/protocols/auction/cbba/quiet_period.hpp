@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/auction/bundle_consensus.hpp"
+#include "protocols/auction/cbba/bundle_consensus.hpp"
 #include "protocols/auction/cbba/options.hpp"
 
 namespace conclave {

@@ -10,9 +10,9 @@
 #include <optional>
 #include <set>
 
-#include "protocols/auction/bundle_finals.hpp"
 #include "protocols/auction/cbba/agents.hpp"
 #include "protocols/auction/cbba/builder.hpp"
+#include "protocols/auction/cbba/bundle_finals.hpp"
 #include "protocols/auction/cbba/graph.hpp"
 #include "protocols/auction/cbba/quiet_period.hpp"
 #include "protocols/auction/cbba/tasks.hpp"

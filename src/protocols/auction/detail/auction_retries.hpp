@@ -19,7 +19,7 @@
 #include "protocols/auction/detail/call_queue.hpp"
 #include "protocols/auction/detail/call_schedule.hpp"
 #include "protocols/auction/detail/call_times.hpp"
-#include "protocols/auction/task_limits.hpp"
+#include "protocols/auction/timing/task_limits.hpp"
 
 namespace conclave {
 

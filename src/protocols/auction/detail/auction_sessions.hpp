@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "protocols/auction/session.hpp"
+#include "protocols/auction/selling/session.hpp"
 
 namespace conclave {
 

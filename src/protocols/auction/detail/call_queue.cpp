@@ -8,9 +8,9 @@
 #include "core/clock.hpp"
 #include "core/distribution.hpp"
 #include "core/estimate.hpp"
-#include "protocols/auction/adaptive_window.hpp"
-#include "protocols/auction/input_link.hpp"
-#include "protocols/auction/waiting_tasks.hpp"
+#include "protocols/auction/selling/adaptive_window.hpp"
+#include "protocols/auction/selling/input_link.hpp"
+#include "protocols/auction/selling/waiting_tasks.hpp"
 #include "words/auction/task_queued.hpp"
 
 namespace conclave {

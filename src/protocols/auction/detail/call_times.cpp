@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/assert.hpp"
-#include "protocols/auction/shortest_promise.hpp"
+#include "protocols/auction/timing/shortest_promise.hpp"
 
 namespace conclave {
 

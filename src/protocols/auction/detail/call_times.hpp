@@ -12,9 +12,9 @@
 #include <memory>
 
 #include "protocols/auction/auction_options.hpp"
-#include "protocols/auction/session.hpp"
-#include "protocols/auction/task_limits.hpp"
-#include "protocols/auction/timers.hpp"
+#include "protocols/auction/selling/session.hpp"
+#include "protocols/auction/timing/task_limits.hpp"
+#include "protocols/auction/timing/timers.hpp"
 
 namespace conclave {
 

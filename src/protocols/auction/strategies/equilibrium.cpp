@@ -1,6 +1,6 @@
 // The symmetric Bayes-Nash equilibrium among bidders whose costs are sampled alike. strategy.hpp has the formulas.
 
-#include "protocols/auction/strategy.hpp"
+#include "protocols/auction/bidding/strategy.hpp"
 #include "words/auction/bidding_strategy.hpp"
 
 namespace conclave {

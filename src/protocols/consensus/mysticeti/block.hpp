@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/memo.hpp"
+#include "core/containers/memo.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/evidence.hpp"

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/containers/memo.hpp"
 #include "core/digest.hpp"
-#include "core/memo.hpp"
 #include "core/quorum_proof.hpp"
 #include "core/record.hpp"
 #include "core/signature.hpp"

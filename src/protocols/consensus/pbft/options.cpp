@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/protocol_growth.hpp"
+#include "core/estimates/protocol_growth.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/tcp.hpp"
+#include "core/estimates/tcp.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"

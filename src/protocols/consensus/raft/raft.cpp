@@ -48,7 +48,7 @@
 //   group_rule.cpp    options that are unsafe, or that conflict with the disk, the clocks or the clients
 
 #include "core/assert.hpp"
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/raft/replica.hpp"

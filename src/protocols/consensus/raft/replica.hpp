@@ -12,8 +12,8 @@
 
 #include "core/catalog.hpp"
 #include "core/derivation.hpp"
-#include "core/drift.hpp"
 #include "core/member_plan.hpp"
+#include "core/options/drift.hpp"
 #include "core/quorum.hpp"
 #include "protocols/consensus/pacing.hpp"
 #include "protocols/consensus/raft/detail/read_index.hpp"

@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "core/containers/memo.hpp"
 #include "core/crypto.hpp"
 #include "core/digest.hpp"
-#include "core/memo.hpp"
 #include "core/quorum_proof.hpp"
 #include "core/record.hpp"
 #include "protocols/consensus/batch.hpp"

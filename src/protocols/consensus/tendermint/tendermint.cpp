@@ -3,7 +3,8 @@
 //
 // n >= 3f + 1 replicas decide one height after the other, each in rounds until one succeeds. The proposer of a round is
 // height + round mod n, so everybody's turn comes. With stake, a quorum is more than two thirds of the voting power,
-// f + 1 stands for more than one third, and proposers follow CometBFT's priorities (core/proposer_priorities.hpp).
+// f + 1 stands for more than one third, and proposers follow CometBFT's priorities
+// (core/groups/proposer_priorities.hpp).
 //
 //   proposer              all                        all
 //      |---- proposal ---->|                          |

@@ -1,6 +1,7 @@
 // The validators of each height in a group with a plan of members, and their proposers. Both follow from the heights
 // that decided the changes, as in CometBFT: a change decided at height H applies from H + 2, and proposer priorities
-// carry over. core/proposer_priorities.hpp has the simpler order for fixed members, which all replicas can share.
+// carry over. core/groups/proposer_priorities.hpp has the simpler order for fixed members, which all replicas can
+// share.
 #pragma once
 
 #include <cstdint>

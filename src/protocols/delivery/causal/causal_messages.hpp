@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "core/memo.hpp"
+#include "core/containers/memo.hpp"
 #include "core/record.hpp"
 #include "protocols/delivery/causal/causal_counts.hpp"
 #include "words/delivery/ordering_facts.hpp"

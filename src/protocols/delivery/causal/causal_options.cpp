@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
-#include "core/layer_holds.hpp"
+#include "core/estimates/layer_holds.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/setting_scope.hpp"
 #include "core/variants.hpp"

@@ -8,10 +8,10 @@
 #include <map>
 
 #include "core/checker.hpp"
-#include "core/group_stack.hpp"
-#include "core/layer_warning_source.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/results/layer_warning_source.hpp"
 #include "core/roster.hpp"
-#include "core/wording.hpp"
+#include "core/text/wording.hpp"
 #include "protocols/delivery/causal/causal_messages.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
 

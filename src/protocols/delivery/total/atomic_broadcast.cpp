@@ -34,8 +34,8 @@
 
 #include "core/backoff.hpp"
 #include "core/clock.hpp"
-#include "core/group_stack.hpp"
-#include "core/layer_holds.hpp"
+#include "core/estimates/layer_holds.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/delivery/reports.hpp"

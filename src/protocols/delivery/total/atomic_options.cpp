@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
-#include "core/layer_holds.hpp"
+#include "core/estimates/layer_holds.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 
 namespace conclave::atomic {

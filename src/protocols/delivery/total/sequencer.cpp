@@ -29,7 +29,7 @@
 
 #include "core/catalog.hpp"
 #include "core/clock.hpp"
-#include "core/layer_holds.hpp"
+#include "core/estimates/layer_holds.hpp"
 #include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"

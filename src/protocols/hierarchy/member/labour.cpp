@@ -5,7 +5,7 @@
 
 #include "core/assert.hpp"
 #include "core/clock.hpp"
-#include "core/parallel_note.hpp"
+#include "core/hosting/parallel_note.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/models/caller/model_caller.hpp"

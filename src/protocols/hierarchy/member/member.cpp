@@ -37,9 +37,9 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/hosting/work_control.hpp"
 #include "core/promises.hpp"
-#include "core/work_control.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/hierarchy/member/amendment.hpp"
 #include "protocols/hierarchy/member/idle_messages.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 
 namespace conclave {

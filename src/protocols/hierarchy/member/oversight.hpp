@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/agent_map.hpp"
+#include "core/containers/agent_map.hpp"
 #include "core/params.hpp"
 #include "core/protocol.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "core/agent_map.hpp"
+#include "core/containers/agent_map.hpp"
 #include "core/ids.hpp"
 #include "core/time.hpp"
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/hierarchy/job_calls.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-#include "core/percentile.hpp"
+#include "core/statistics/percentile.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {

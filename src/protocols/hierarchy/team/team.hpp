@@ -40,7 +40,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/agent_map.hpp"
+#include "core/containers/agent_map.hpp"
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <set>
 
-#include "core/group_stack.hpp"
-#include "core/join_text.hpp"
+#include "core/groups/group_stack.hpp"
+#include "core/text/join_text.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 
 namespace conclave {
 

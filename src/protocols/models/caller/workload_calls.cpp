@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <set>
 
-#include "core/join_text.hpp"
-#include "core/offered_tokens.hpp"
 #include "core/roster.hpp"
+#include "core/text/join_text.hpp"
+#include "core/work/offered_tokens.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {

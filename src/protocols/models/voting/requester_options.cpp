@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/group_stack.hpp"
+#include "core/groups/group_stack.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
 #include "protocols/models/caller/workload_calls.hpp"

@@ -1,4 +1,4 @@
-"""Describes a process at the end of a run, for python/application_states.cpp."""
+"""Describes a process at the end of a run, for python/hosting/application_states.cpp."""
 
 import traceback
 from types import FrameType

@@ -1,4 +1,4 @@
-"""What an agent's host does with its streams while the process cannot (core/host_sockets.hpp).
+"""What an agent's host does with its streams while the process cannot (core/hosting/host_sockets.hpp).
 
 These functions run outside the agent's steps, so they only send packets, and never call a transport or the event loop.
 `loop` is None if the agent has not started.

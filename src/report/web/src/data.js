@@ -1,4 +1,4 @@
-// Reads the block that the program has packed (src/report/columns.hpp).
+// Reads the block that the program has packed (src/report/page/columns.hpp).
 import { decompress } from "fzstd";
 
 function bytesOf(base64) {

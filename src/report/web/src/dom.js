@@ -29,7 +29,7 @@ export function save(name, type, text) {
   setTimeout(() => URL.revokeObjectURL(link.href), 1000);
 }
 
-/** A cell that no spreadsheet evaluates as a formula. src/core/csv.hpp has the same rule. */
+/** A cell that no spreadsheet evaluates as a formula. src/core/text/csv.hpp has the same rule. */
 export function csvCell(value) {
   const text = String(value ?? "");
   const formula = /^ *[=+\-@\t\r\n]/.test(text) && !/^-(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text);

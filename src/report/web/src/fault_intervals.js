@@ -1,4 +1,4 @@
-// The fault timeline (src/report/fault_periods.hpp): a figure of its own, and the intervals that plots shade.
+// The fault timeline (src/report/explanations/fault_periods.hpp): a figure of its own, and the intervals that plots shade.
 // The figure also marks the changes of members.
 import { h, section, svg } from "./dom.js";
 import { count, duration } from "./units.js";

@@ -1,4 +1,4 @@
-// The entry point for report/figure_script.cpp. The build translates it to ES5 for Duktape, so the modules in figure/
+// The entry point for report/sweeps/figure_script.cpp. The build translates it to ES5 for Duktape, so the modules in figure/
 // use no DOM, no Map or Set, and of the newer array methods only those that are defined here.
 import { axesOf } from "./figure/axes.js";
 import { markup } from "./figure/markup.js";

@@ -83,7 +83,7 @@ function isDiagonal({ latencies, steps }) {
   return span(latencies.map(([end, latency]) => end - latency)) <= OFFERS_SHARE_MAX * span(latencies.map(([end]) => end));
 }
 
-/** From the offer to the completion. `work` is one kind of the work ledger (src/report/work_plots.hpp). */
+/** From the offer to the completion. `work` is one kind of the work ledger (src/report/page/work_plots.hpp). */
 export function latencyPlot(title, work, faults) {
   if (isDiagonal(work)) return null;
   if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms");

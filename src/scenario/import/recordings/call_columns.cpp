@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/import/recordings/call_spans.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "core/recording.hpp"
-#include "scenario/import/job_log.hpp"
+#include "core/options/recording.hpp"
+#include "scenario/import/datasets/job_log.hpp"
 
 namespace conclave {
 

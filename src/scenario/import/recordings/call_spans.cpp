@@ -9,11 +9,11 @@
 #include <set>
 #include <utility>
 
-#include "core/join_text.hpp"
-#include "core/utf8.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/import/json_records.hpp"
-#include "scenario/import/record_rows.hpp"
 #include "scenario/import/recordings/call_columns.hpp"
+#include "scenario/import/tables/record_rows.hpp"
 
 namespace conclave {
 

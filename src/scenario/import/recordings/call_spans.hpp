@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenario/import/table_rows.hpp"
+#include "scenario/import/tables/table_rows.hpp"
 
 namespace conclave {
 

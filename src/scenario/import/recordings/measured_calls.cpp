@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "core/utf8.hpp"
+#include "core/text/utf8.hpp"
 
 namespace conclave {
 

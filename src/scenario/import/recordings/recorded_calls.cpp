@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/duration_fit.hpp"
-#include "core/utf8.hpp"
+#include "core/estimates/duration_fit.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/import/recordings/call_selection.hpp"
 
 namespace conclave {

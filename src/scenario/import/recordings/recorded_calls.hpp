@@ -5,7 +5,7 @@
 
 #include <string_view>
 
-#include "core/recording.hpp"
+#include "core/options/recording.hpp"
 #include "scenario/import/file_report.hpp"
 
 namespace conclave {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/containers/prefetch.hpp"
 #include "core/ids.hpp"
 #include "core/outbox.hpp"
-#include "core/prefetch.hpp"
 #include "core/time.hpp"
 #include "protocols/delivery/copies.hpp"
 
@@ -79,7 +79,7 @@ class DelayedAcks {
         out);
   }
 
-  // Prefetching (core/prefetch.hpp).
+  // Prefetching (core/containers/prefetch.hpp).
 
   [[gnu::always_inline]] void prefetch_for_delay() const { prefetch_bytes(senders_.data()); }
   [[gnu::always_inline]] void prefetch_for_send() const {

@@ -7,7 +7,7 @@ const entriesAt = (series, point) => shownAs({ ...series, numeric: true, stored:
 
 /**
  * Each value of a time series holds for its step, which needs the next time as its end. All runs have that time until one is
- * cut off, because report/finished_steps.hpp extends the finished ones. Without an `x`, the entries are counted from 0.
+ * cut off, because report/sweeps/finished_steps.hpp extends the finished ones. Without an `x`, the entries are counted from 0.
  */
 function timelineCurve(x, y, point) {
   const places = {};

@@ -1,0 +1,163 @@
+#include "cli/new/new_input.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <memory>
+
+#include "cli/commands.hpp"
+#include "cli/explain/families.hpp"
+#include "cli/new/starters.hpp"
+#include "core/text/join_text.hpp"
+#include "core/user_error.hpp"
+#include "process/shell_word.hpp"
+#include "run/results/files/output_guard.hpp"
+#include "run/trials/given_scenario.hpp"
+#include "scenario/document/include.hpp"
+#include "scenario/expectations/known_results.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/files/shipped.hpp"
+#include "trace/output.hpp"
+
+namespace conclave {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+struct NewInputCommand {
+  std::string subject;
+  std::string out;
+};
+
+int write_new_input(const fs::path& target, const std::string& content, std::string_view what, std::string_view next) {
+  if (content.empty()) throw UserError("the templates are missing: expected share/conclave/docs/templates");
+  std::error_code failed;
+  if (fs::exists(fs::symlink_status(target, failed)))
+    throw UserError(fmt::format("{} exists already\n      = name another file with --out", target.string()));
+  check_output(target, OutputKind::scenario, {}, "--out");
+  prepare_output(target);
+  Output file(target);
+  file.write(content);
+  file.close();
+  fmt::print("{} holds {}\n\n  {} {} {}\n", target.string(), what, program_name(), next, shell_word(target.string()));
+  return kExitOk;
+}
+
+int create_scenario(const NewInputCommand& command) {
+  const std::string family = family_named(command.subject);
+  const std::vector<std::string> families = starter_families();
+  if (!families.empty() && std::ranges::count(families, family) == 0)
+    throw UserError(fmt::format("there is no scenario for the family `{}`\n      = {}", command.subject,
+                                suggestion(command.subject, families)));
+  return write_new_input(command.out.empty() ? family + ".yaml" : command.out, starter_text(family),
+                         "a scenario with the usual faults of its family", "run");
+}
+
+struct SuggestedParameter {
+  std::string path;
+  std::vector<std::string> values;
+};
+
+/// The written number times each factor, with its unit. Without values if it is no number.
+SuggestedParameter scaled_parameter(const std::string& path, const Value* written, const std::vector<double>& factors) {
+  SuggestedParameter parameter{path, {}};
+  if (!written) return parameter;
+  double number = 0;
+  const char* unit = std::from_chars(written->text.data(), written->text.data() + written->text.size(), number).ptr;
+  for (const double factor : factors)
+    if (number > 0) parameter.values.push_back(fmt::format("{}{}", number * factor, unit));
+  return parameter;
+}
+
+/// Loads, probabilities of faults and sizes of groups with which the scenario loads. The first two only get lighter.
+std::vector<SuggestedParameter> suggested_parameters(const fs::path& file) {
+  constexpr std::size_t kSuggestedMax = 4;
+  Diagnostics ignored;
+  const Value document = read_document(*read_input(file, InputKind::yaml).text, file, ignored).value_or(Value());
+  const auto items = [&](const char* key) { return document.find(key) ? document.find(key)->items : Value().items; };
+  std::vector<SuggestedParameter> all, sizes, valid;
+  for (const Value& group : items("agents")) {
+    const std::string path = "agents." + group.find("group")->text;
+    if (const Value* workload = group.find("workload"))
+      all.push_back(scaled_parameter(path + ".workload.rate", workload->find("rate"), {0.25, 0.5, 1}));
+    if (const Value* count = group.find("count"); count && count->text != "1")
+      sizes.push_back(scaled_parameter(path + ".count", count, {1, 2}));
+  }
+  const std::vector<Value> faults = items("faults");
+  for (std::size_t i = 0; i < faults.size(); i++)
+    all.push_back(scaled_parameter(fmt::format("faults[{}].probability", i), faults[i].find("probability"), {0.5, 1}));
+  all.insert(all.end(), sizes.begin(), sizes.end());
+  for (const SuggestedParameter& parameter : all) {
+    const auto loads = [&](const std::string& value) {
+      return load_scenario(file, {.set = {parameter.path + "=" + value}}).scenario.has_value();
+    };
+    if (valid.size() < kSuggestedMax && !parameter.values.empty() && std::ranges::all_of(parameter.values, loads))
+      valid.push_back(parameter);
+  }
+  return valid;
+}
+
+std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
+  std::string grids;
+  for (const auto& [path, values] : suggested_parameters(scenario.file))
+    grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", path,
+                         join_text(values, ", "));
+  return fmt::format(
+      "# `conclave explain sweep` lists all keys, such as `designs` to compare alternatives.\n"
+      "scenario: {}\n"
+      "# A parameter is a path into the scenario, as for `--set`. All combinations are run.\n"
+      "{}"
+      "repetitions: 5   # seeds for each combination\n"
+      "metrics:         # `conclave explain metrics` lists them\n"
+      "{}"
+      "  passed: verdict\n",
+      flow_text(Value::scalar(named.string(), true)),
+      grids.empty() ? "# parameters: [{ grid: { platform.star.latency: [1ms, 10ms] } }]\n" : grids,
+      measured_kinds(scenario).size() == 1 ? "  latency: performance.latency_ns.p50\n"
+                                             "  completed: performance.completed_share\n"
+                                             "  messages: performance.messages_per_unit\n"
+                                           : "  messages: metrics.messages_sent\n");
+}
+
+int create_sweep(const NewInputCommand& command) {
+  const fs::path given = command.subject, file = or_shipped(given);
+  std::error_code failed;
+  if (!fs::exists(file, failed) && command.out.empty())
+    return write_new_input(given, starter_text("sweep"),
+                           "a sweep with a scenario of its own, because no scenario had that name", "sweep run");
+  require_scenario(file);
+  const Loaded loaded = load_scenario(file);
+  if (!loaded.scenario) {
+    fmt::print(stderr, "{}", loaded.errors);
+    return kExitUsage;
+  }
+  const fs::path target = command.out.empty() ? file.stem().string() + "_sweep.yaml" : command.out;
+  const fs::path named = file == given ? fs::proximate(file, fs::absolute(target).parent_path()) : given;
+  return write_new_input(target, first_sweep_text(named, *loaded.scenario), "a sweep of " + command.subject,
+                         "sweep run");
+}
+
+}  // namespace
+
+void add_new_inputs(const Command& parent) {
+  auto command = std::make_shared<NewInputCommand>();
+  const Command scenario = parent.add("scenario", "write a short scenario with the usual faults of a family");
+  scenario.option("FAMILY", command->subject, "a family, such as consensus, auction, hierarchy or delivery")
+      .required()
+      .such_as(starter_families);
+  scenario.option("-o,--out", command->out, "the file to create (default: FAMILY.yaml)").of("FILE");
+  scenario.examples("conclave new scenario consensus\nconclave new scenario auction -o market.yaml");
+  scenario.runs([command] { return create_scenario(*command); });
+
+  const Command sweep = parent.add("sweep", "write a sweep that varies a scenario and repeats it with several seeds");
+  sweep.option("FILE", command->subject, "the scenario; if there is no such file, it is created as a complete sweep")
+      .required();
+  sweep.option("-o,--out", command->out, "the file to create (default: NAME_sweep.yaml)").of("FILE");
+  sweep.examples("conclave new sweep consensus.yaml");
+  sweep.runs([command] { return create_sweep(*command); });
+}
+
+}  // namespace conclave

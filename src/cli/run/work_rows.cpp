@@ -1,0 +1,107 @@
+#include "cli/run/work_rows.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
+#include "core/units.hpp"
+#include "run/results/work/work_summary.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct WorkRow {
+  std::string name;
+  std::vector<std::string> cells;  ///< those at the end can be missing
+  std::vector<std::string> remarks{};
+};
+
+Duration duration_at(const nlohmann::ordered_json& object, const std::string& key) {
+  return Duration(object.at(key).get<std::int64_t>());
+}
+
+/// A long outage also raises the median. So a gap near the median is ordinary only if few units would have ended in it.
+bool is_ordinary_gap(Duration gap, const nlohmann::ordered_json& latency, double per_s) {
+  constexpr double kFewUnits = 5, kSmallShare = 0.01;
+  const double missed_units = seconds(gap) * per_s;
+  const Duration median = duration_at(latency, "p50");
+  return gap / 2 <= duration_at(latency, "min") || (gap / 3 <= median && missed_units < kFewUnits) ||
+         (gap <= median && missed_units < kSmallShare * latency.at("count").get<double>());
+}
+
+/// `timing` is the kind's entry of `work_timing` or of `over_time`.
+void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::ordered_json& timing, double per_s,
+                  bool full, WorkRow& row) {
+  if (work.offered <= 1 || timing.value("longest_gap_ns", std::int64_t{0}) == 0) return;
+  const auto is_shown = [&](Duration gap) {
+    return gap > Duration::zero() && (full || !is_ordinary_gap(gap, timing.at("latency_ns"), per_s));
+  };
+  const auto gap_text = [](Duration gap, Duration from) {
+    return fmt::format("{} (at {})", rounded(gap), from == Duration::zero() ? "0 s" : rounded(from));
+  };
+  const Duration gap = duration_at(timing, "longest_gap_ns"), from = duration_at(timing, "longest_gap_from_ns");
+  if (!is_shown(gap)) return;
+  row.cells.push_back(gap_text(gap, from));
+  // The length of such a gap depends on the end of the run, which can be long after its last event.
+  if (work.open() > 0 && from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
+    row.remarks.emplace_back("the gap lasted until the run stopped waiting for the open work");
+  const Duration later = duration_at(timing, "later_gap_ns");
+  const bool is_measured = report.performance.is_null() || report.performance.value("kind", "") == work.kind;
+  if (!report.injected_faults.empty() && (full || is_measured) && is_shown(later) && rounded(later) != rounded(gap))
+    row.remarks.push_back("longest gap after the first completion " +
+                          gap_text(later, duration_at(timing, "later_gap_from_ns")));
+}
+
+WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
+  WorkRow row{kind_in_words(work.kind), {fmt::format("{} of {}", work.completed, work.offered)}};
+  for (const auto& [count, how] : {std::pair(work.failed, "failed"),
+                                   {work.cancelled, "cancelled"},
+                                   {work.expired, "expired"},
+                                   {work.refused, "refused"},
+                                   {work.open(), "open"}})
+    if (count > 0) row.remarks.push_back(fmt::format("{} {}", count, how));
+  if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
+    row.remarks.push_back(counted(left->second, "request") + " never offered");
+  if (!report.work_timing.contains(work.kind)) return row;
+  const auto& steps = report.scenario.over_time;
+  const bool is_steady = !full && steps && steps->after > Duration::zero() && report.over_time.contains(work.kind);
+  const auto& timing = (is_steady ? report.over_time : report.work_timing).at(work.kind);
+  const auto &latency = timing.at("latency_ns"), &rate = timing.at(is_steady ? "done_per_s" : "completed_per_s");
+  const bool is_empty = latency.at("count") == 0 || rate.is_null();
+  if (is_steady)
+    row.remarks.push_back((is_empty ? "nothing to measure from " : "measured from ") + rounded(steps->after));
+  if (is_empty) return row;
+  const std::string throughput = rounded_rate(rate.get<double>());
+  row.cells.push_back(throughput.substr(0, throughput.find(' ')) + '/' + throughput[throughput.rfind(' ') + 1]);
+  for (const char* key : {"mean", "p50", "p99", "max"}) row.cells.push_back(rounded(duration_at(latency, key)));
+  add_gap_cell(report, work, timing, rate.get<double>(), full, row);
+  return row;
+}
+
+}  // namespace
+
+std::vector<InstanceLine> work_rows(const Report& report, bool full) {
+  if (report.work.empty()) return {};
+  std::vector<WorkRow> rows{
+      {"work", {"completed", "throughput", "mean latency", "median", "p99", "worst", "longest gap in service"}}};
+  std::size_t columns = 0;
+  for (const WorkCount& work : report.work)
+    columns = std::max(columns, rows.emplace_back(work_row(report, work, full)).cells.size());
+  rows.front().cells.resize(columns);
+  std::vector<std::size_t> widths(columns);
+  for (const WorkRow& row : rows)
+    for (std::size_t i = 0; i < row.cells.size(); i++) widths[i] = std::max(widths[i], row.cells[i].size());
+  std::vector<InstanceLine> lines;
+  for (WorkRow& row : rows) {
+    for (std::size_t i = 0; i + 1 < row.cells.size(); i++) row.cells[i].resize(widths[i], ' ');
+    lines.push_back({row.name, join_text(row.cells, "  ") + '\n' + join_text(row.remarks, " · ")});
+  }
+  return lines;
+}
+
+}  // namespace conclave

@@ -1,0 +1,34 @@
+#include "core/faults/fault_traits.hpp"
+
+#include "core/hosting/disk_request.hpp"
+
+namespace conclave {
+
+BenignFault benign_fault(std::string_view behaviour) {
+  return traits_of(BehaviourKind::kName, behaviour).fault.kind;
+}
+
+bool is_disk_fault(std::string_view behaviour) {
+  return traits_of(BehaviourKind::kName, behaviour).fault.controls_disk;
+}
+
+std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behaviour) {
+  const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
+  if (traits.kind != BenignFault::restart) return std::nullopt;
+  if (traits.controls_disk) return RestartState::disk;
+  const Value* state = behaviour.options.find(traits.state_option);
+  Diagnostics reported_before;
+  return state ? ParamType<RestartState>::read(*state, reported_before) : std::nullopt;
+}
+
+bool loses_unsent(const BehaviourCatalog::Chosen& behaviour) {
+  const std::string_view option = traits_of(BehaviourKind::kName, behaviour.name).fault.queue_option;
+  const Value* chosen = option.empty() ? nullptr : behaviour.options.find(option);
+  return chosen && chosen->text == "lost";
+}
+
+bool controls_disk(const BehaviourCatalog::Chosen& behaviour) {
+  return is_disk_fault(behaviour.name) || restart_state(behaviour) == RestartState::disk;
+}
+
+}  // namespace conclave

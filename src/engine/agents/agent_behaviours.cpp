@@ -1,0 +1,86 @@
+#include "engine/agents/agent_behaviours.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "core/assert.hpp"
+#include "engine/platform/platform.hpp"
+#include "engine/setup/derived_options.hpp"
+#include "engine/windowed/windowed.hpp"
+
+namespace conclave {
+
+AgentBehaviours::AgentBehaviours(Simulation& simulation)
+    : by_agent_(simulation.scenario.roster.size()),
+      choices_(simulation.scenario.groups.size()),
+      resets_streams_(!simulation.link_faults.resets().empty()),
+      has_host_outages_(!simulation.outages.hosts.empty()) {
+  for (const BehaviourFault& fault : simulation.scenario.faults) {
+    const LayerGate* gate = fault.leader_only ? &choose_leader(fault, simulation) : nullptr;
+    faults_.push_back({fault.behaviour, fault.entry, gate});
+    faults_.back().behaviour.make = [make = fault.behaviour.make, entry = fault.entry,
+                                     gate](const Deployment& deployment) {
+      std::unique_ptr<Layer> layer = make(deployment);
+      layer->set_fault(entry);
+      if (gate) layer->set_gate(*gate);
+      return layer;
+    };
+    for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(&faults_.back());
+  }
+  rebooted_ = [&simulation](AgentId id, Time since, Time now) {
+    return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
+  };
+}
+
+AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std::size_t position,
+                                               const GroupSection& group,
+                                               const std::shared_ptr<const StackPlan>& honest) const {
+  const std::vector<const Fault*>& faults = by_agent_[index(deployment.self)];
+  if (faults.empty() && !group.disk && !resets_streams_) return {honest, nullptr};
+  auto process = std::make_shared<AgentProcess>(group.disk != nullptr);
+  std::vector<const BehaviourCatalog::Chosen*> layers;
+  for (const Fault* fault : faults) {
+    std::optional<StopPlan> stop = stop_plan_of(fault->behaviour, deployment);
+    stop ? process->add_stop(std::move(*stop), fault->entry, fault->gate) : layers.push_back(&fault->behaviour);
+  }
+  const bool can_lose_writes = group.disk && has_host_outages_;  // those of a step that an outage interrupts
+  if (layers.size() == faults.size() && !resets_streams_ && !can_lose_writes) process = nullptr;
+  MakeLayer disk;
+  if (group.disk) disk = disk_layer(group.disk, rebooted_, process);
+  if (process && process->needs_restart_layer()) disk = restart_layer(process);
+  return {std::make_shared<const StackPlan>(
+              stack(process ? with_host_sockets(*honest, process) : *honest, position, group, layers, disk)),
+          process};
+}
+
+StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
+                                 const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const {
+  if (choices_[position].empty()) return with_behaviours(honest, group.stack, own, disk);
+  // Any element of the stack may be the one with a leader, and layers further out hide its messages.
+  StackPlan observed{.protocol = honest.protocol, .layers = {}};
+  for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
+    for (LeaderChoice* choice : choices_[position])
+      observed.layers.emplace_back([choice](const Deployment&) { return choice->make_observer(); });
+    if (inside < honest.layers.size()) observed.layers.push_back(honest.layers[inside]);
+  }
+  std::vector<std::string> names;  // an observer goes by the name of the element that it observes
+  for (const std::string& name : group.stack) names.insert(names.end(), choices_[position].size() + 1, name);
+  if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
+    throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
+  return with_behaviours(observed, names, own, disk);
+}
+
+const LeaderChoice& AgentBehaviours::choose_leader(const BehaviourFault& fault, Simulation& simulation) {
+  CONCLAVE_ASSERT(!fault.agents.empty());
+  const Roster& roster = simulation.scenario.roster;
+  const Group& group = roster.group_of(fault.agents.front());
+  const auto position = static_cast<std::size_t>(&group - roster.groups().data());
+  const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
+  LeaderChoice& choice = *simulation.leader_choices.emplace_back(std::make_unique<LeaderChoice>(
+      group, leader_order(protocol.name, protocol.options, group), fault.behaviour.window.from,
+      std::min(simulation.routes.smallest_latency, kLookaheadMax)));
+  choices_[position].push_back(&choice);
+  return choice;
+}
+
+}  // namespace conclave

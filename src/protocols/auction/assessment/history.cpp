@@ -1,0 +1,89 @@
+#include "protocols/auction/assessment/history.hpp"
+
+#include <algorithm>
+
+namespace conclave {
+
+namespace {
+
+/// The part of a promise that was not kept.
+Millionths shortfall(Millionths promised, Millionths delivered) {
+  if (promised <= 0 || delivered >= promised) return 0;
+  return scaled(promised - std::max<Millionths>(0, delivered), kOne, promised);
+}
+
+}  // namespace
+
+Assessment History::assess(AgentId bidder) const {
+  const auto known = tracks_.find(bidder);
+  const Track& track = known == tracks_.end() ? stranger_ : known->second;
+  if (!track.assessment) track.assessment = assess(track);
+  Assessment assessment = *track.assessment;
+  // A single breach may be an accident. It is forgiven once every known bidder could have had a turn.
+  const bool forgiven = track.breaches.count == 1 && fulfilled_ - track.breaches.fulfilled > tracks_.size();
+  assessment.forfeits_innovation = track.breaches.count > 0 && !forgiven;
+  assessment.distrusted = distrusts(track.breaches);
+  if (assessment.distrusted) {
+    assessment.reliability = 0;
+    assessment.failure = assessment.risk = kOne;
+  }
+  return assessment;
+}
+
+/// The rate of accidents is measured, so that a lossy network does not discredit its honest bidders.
+bool History::distrusts(const Breaches& breaches) const {
+  constexpr Millionths kImplausible = kOne / 200;
+  constexpr std::uint64_t kProbationContracts = 4, kCountMost = 24;
+  if (breaches.count < 2 || learning_.memory == 0) return false;
+  const std::uint64_t count = std::min(breaches.count, kCountMost);
+  if (breaches.has_fulfilled && fulfilled_ - breaches.fulfilled >= kProbationContracts << (2 * count)) return false;
+  Millionths probability = kOne;
+  for (std::uint64_t i = 0; i < count; i++)
+    probability = scaled(probability, static_cast<Millionths>(accidents_ + 1), static_cast<Millionths>(fulfilled_ + 2));
+  return probability < kImplausible;
+}
+
+Assessment History::assess(const Track& own) const {
+  Track track = own;
+  const Millionths unknown = own.unknown;
+  track.reputation.add(newcomers_.reputation, unknown);
+  track.quality.add(newcomers_.quality, unknown);
+  track.performance.add(newcomers_.performance, unknown);
+  track.losses.add(newcomers_.losses, unknown);
+  return {.contracts = track.contracts,
+          .quality_calibration = track.quality.ratio(learning_.prior),
+          .performance_calibration = track.performance.ratio(learning_.prior),
+          .reliability = track.reputation.lower(learning_.caution),
+          .failure = kOne - track.reputation.mean(),
+          .risk = track.losses.conditional_value_at_risk(learning_.risk_tail)};
+}
+
+void History::learn(const ContractEnded& contract, std::uint64_t latest_auction) {
+  if (contract.end == ContractEnd::declined || contract.end == ContractEnd::called_off) return;
+  Track& track = tracks_[contract.bidder];
+  if (Breaches& breaches = track.breaches; contract.end == ContractEnd::fulfilled) {
+    fulfilled_++;
+    breaches = {.has_fulfilled = true};
+  } else if (breaches.count == 0 || contract.auction > breaches.latest_auction) {
+    accidents_ += breaches.count == 0 && breaches.has_fulfilled;
+    breaches = {breaches.count + 1, latest_auction, fulfilled_, breaches.has_fulfilled};
+  }
+  record(contract, track);
+  track.unknown = scaled(track.unknown, learning_.memory, kOne);
+  track.assessment.reset();
+  if (track.contracts++ >= kNewUntil) return;
+  record(contract, newcomers_);
+  stranger_.assessment.reset();
+  for (auto& [bidder, other] : tracks_) other.assessment.reset();
+}
+
+void History::record(const ContractEnded& contract, Track& track) const {
+  const bool delivered = contract.end == ContractEnd::fulfilled || contract.end == ContractEnd::below_specification;
+  track.reputation.record(contract.end == ContractEnd::fulfilled, learning_.memory);
+  if (!delivered) return track.losses.record(kOne, learning_.memory);
+  track.quality.record(contract.quality_promised, contract.quality_delivered, learning_.memory);
+  track.performance.record(contract.performance_promised, contract.performance_delivered, learning_.memory);
+  track.losses.record(shortfall(contract.quality_promised, contract.quality_delivered), learning_.memory);
+}
+
+}  // namespace conclave

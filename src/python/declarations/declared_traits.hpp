@@ -1,0 +1,32 @@
+// The traits of a component in Python.
+#pragma once
+
+#include <deque>
+#include <string>
+
+#include "core/params.hpp"
+#include "core/promises.hpp"
+#include "core/traits.hpp"
+#include "python/cpython/object.hpp"
+
+namespace conclave::python {
+
+/// Owns the texts of the traits.
+class DeclaredTraits {
+ public:
+  /// `declared` is a `conclave.Traits`. Throws UserError for a malformed condition, or an option that is not in the
+  /// table.
+  DeclaredTraits(const Object& declared, const ParamTable& options);
+  DeclaredTraits(const DeclaredTraits&) = delete;
+  DeclaredTraits& operator=(const DeclaredTraits&) = delete;
+
+  const Traits& traits() const { return traits_; }
+  const Promises& promises() const { return promises_; }
+
+ private:
+  std::deque<std::string> texts_;
+  Traits traits_;
+  Promises promises_;
+};
+
+}  // namespace conclave::python

@@ -1,0 +1,75 @@
+// Connects `conclave/_applications` to the loader.
+
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/hash.hpp"
+#include "core/user_error.hpp"
+#include "python/context.hpp"
+#include "python/cpython/native.hpp"
+#include "scenario/files/folder_entries.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/python/python_application.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+/// Commands that make many runs fork, so no run of theirs has this number.
+const pid_t first_process = ::getpid();
+
+std::vector<std::string> texts_of_option(const Value& options, std::string_view key) {
+  std::vector<std::string> texts;
+  if (const Value* list = options.find(key))
+    for (const Value& item : list->items) texts.push_back(item.text);
+  return texts;
+}
+
+std::string read_application(const Value& options) {
+  const Value* folder = options.find("folder");
+  Random random(Stream(0, "python import"));
+  Context context{.random = &random};
+  const ContextScope scope(context);
+  try {
+    const Object read = Object::own(api.PyImport_ImportModule("conclave._applications._protocol"))["read_sources"];
+    const Object identity = read(options.find("run")->text, options.find("source")->text,
+                                 texts_of_option(options, "arguments"), texts_of_option(options, "environment"),
+                                 folder && folder->is_scalar() ? std::optional(folder->text) : std::nullopt,
+                                 texts_of_option(options, "fresh"));
+    return hash128(identity.as<std::string>()).text();
+  } catch (const Raised&) {
+    throw UserError(Object::own(api.PyObject_Str(take_exception().get())).as<std::string>());
+  }
+}
+
+/// The interpreter is never finalised, so Python cannot do this itself. Takes at most one folder in a process.
+void remove_at_exit(std::string folder) {
+  static const std::string removed = std::move(folder);
+  const auto remove_folder = [] {
+    std::error_code ignored;
+    if (::getpid() == first_process) std::filesystem::remove_all(removed, ignored);
+  };
+  std::atexit(remove_folder);
+  std::at_quick_exit(remove_folder);
+}
+
+int role_number(const Bytes& path) {
+  const auto& [name] = path;
+  return static_cast<int>(role_in_folder(name));
+}
+
+const bool registered =
+    set_application_reader(&read_application) &&
+    add_native<1>("read_input", [](Arguments given) { return Bytes{*read_input(as<std::string>(given[0])).text}; }) &&
+    add_native<1>("role_in_folder", [](Arguments given) { return role_number(as<Bytes>(given[0])); }) &&
+    add_native<1>("remove_at_exit", [](Arguments given) { remove_at_exit(as<std::string>(given[0])); }) &&
+    add_native<0>("is_first_process", [](Arguments) { return ::getpid() == first_process; });
+
+}  // namespace
+
+}  // namespace conclave::python

@@ -1,0 +1,192 @@
+// Checkers and outcomes in Python. They are called only for the kinds of events that they have handlers for.
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <utility>
+
+#include "core/catalog.hpp"
+#include "core/reporting.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
+#include "python/guards/call_counts.hpp"
+#include "python/hosting/instance.hpp"
+
+namespace conclave::python {
+
+namespace {
+
+template <class Base>
+class HostedObserver : public Base {
+ public:
+  HostedObserver(const ConfigurationPtr& configuration, const RunFacts& facts)
+      : instance_(configuration),
+        roster_(facts.roster),
+        faults_(facts),
+        random_(Stream(facts.seed, configuration->component.name)),
+        sees_byzantine_(configuration->component.has_flag("byzantine")) {}
+
+  EventKinds interests() const override { return FaultTimeline::kInterests; }
+
+  void observe(const Event& event) override {
+    if (FaultTimeline::kInterests.contains(event.kind)) faults_.observe(event);
+    if (event.kind != EventKind::emitted || !sees(event.agent)) return;
+    const Object& handler = instance_.entry().handler(*event.type);
+    if (!handler) return;
+    handled_++;
+    count_input(instance_.configuration().component, event.type->name);
+    call(event.time, &event, [&](const Object& self) { handler(self, event.agent, event.record); });
+  }
+
+ protected:
+  bool sees(AgentId id) const { return sees_byzantine_ || roster_.truthful(id); }
+
+  template <class Work>
+  bool call(Time now, const Event* event, const Work& work) const {
+    Context context{.random = &random_, .roster = &roster_, .now = now, .event = event, .faults = &faults_};
+    return instance_.run(context, work);
+  }
+
+  mutable Instance instance_;
+  std::uint64_t handled_ = 0;
+  const Roster& roster_;
+
+ private:
+  FaultTimeline faults_;
+  mutable Random random_;
+  const bool sees_byzantine_;
+};
+
+class HostedChecker final : public HostedObserver<Checker>, private StateWatcher {
+ public:
+  HostedChecker(const ConfigurationPtr& configuration, const RunFacts& facts)
+      : HostedObserver(configuration, facts),
+        StateWatcher(configuration->component.has_flag("invariants")),
+        has_invariants_(configuration->component.has_flag("invariants")) {}
+
+  EventKinds interests() const override { return has_invariants_ ? EventKinds::all() : HostedObserver::interests(); }
+
+  /// An executor may run one agent ahead of another. So the copy of a state waits for its step's turn in the stream.
+  void observe(const Event& event) override {
+    HostedObserver::observe(event);
+    if (changes_.empty()) return;
+    const auto due = [&](auto change) {
+      return change != changes_.end() && change->first == event.agent && change->second <= event.time;
+    };
+    for (auto change = changes_.lower_bound({event.agent, kStartOfRun}); due(change); change = changes_.erase(change)) {
+      handled_++;
+      call(event.time, &event, [&](const Object&) { states_.call<"apply_change">(event.agent, sees(event.agent)); });
+    }
+  }
+
+  Verdict conclude(const RunEnd& end) override {
+    count_input(instance_.configuration().component, kConcludeHook);
+    Verdict verdict;
+    const bool concluded = call(end.at, nullptr, [&](const Object& self) {
+      const Object result = instance_.entry().described["conclude"](self, handled_, end.interrupted);
+      verdict = {result["holds"].as<bool>(), result["detail"].as<std::string>(), result["judged"].as<std::uint64_t>()};
+      verdict.kind = result["kind"].as<std::string>();
+      verdict.values = values_in(result["values"].as<std::string>());
+      for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);
+    });
+    has_failed_ = !concluded || !verdict.holds;
+    return concluded ? verdict
+                     : Verdict{.holds = false,
+                               .detail = instance_.failure()->detail,
+                               .judged = std::max<std::uint64_t>(handled_, 1),
+                               .kind = "exception",
+                               .values = {{"exception", instance_.failure()->type}}};
+  }
+
+  /// The instance may have been stopped by an assertion, so the states are asked directly.
+  Advisories advisories() const override {
+    if (!has_failed_ || !states_) return {};
+    Random random(Stream(0, "python close"));
+    Context context{.random = &random, .roster = &roster_};
+    const ContextScope scope(context);
+    Advisories found;
+    try {
+      const auto changes = states_.call<"last_changes">().as<std::vector<std::string>>();
+      if (!changes.empty())
+        found.note(kStateChanges, "the last changes of its attributes: " + join_text(changes, " "),
+                   {{"changes", changes}});
+    } catch (const Raised&) {  // a user's class can fail to compare
+      api.PyErr_Clear();
+    }
+    return found;
+  }
+
+ private:
+  void after_step(const Object& object, const View& view) override {
+    const Time now = true_time(view);
+    call(now, nullptr, [&](const Object& self) {
+      if (!states_) states_ = self["_conclave_states"];
+      if (states_.call<"copy_change">(object).as<bool>()) changes_.emplace(view.self, now);
+    });
+  }
+
+  /// From a JSON object of numbers and texts.
+  static NamedValues values_in(const std::string& text) {
+    NamedValues values;
+    const auto object = parse_json<nlohmann::ordered_json>(text);
+    for (const auto& [name, value] : object.items()) {
+      if (value.is_string())
+        values.emplace_back(name, value.get<std::string>());
+      else if (value.is_number_unsigned())
+        values.emplace_back(name, value.get<std::uint64_t>());
+      else if (value.is_number_integer())
+        values.emplace_back(name, value.get<std::int64_t>());
+      else
+        values.emplace_back(name, value.get<double>());
+    }
+    return values;
+  }
+
+  static void add_event(const Object& place, Subject& subject) {
+    const auto numbers = place.as<std::vector<std::int64_t>>();
+    if (numbers.size() != 3) wrong_type(place.get(), "a value of `self.event`");
+    EventPlace& event = subject.events.emplace_back();
+    event.time = Time(Duration(numbers[0]));
+    event.agent = agent(static_cast<std::size_t>(numbers[1]));
+    event.number = static_cast<std::uint64_t>(numbers[2]);
+    if (std::count(subject.agents.begin(), subject.agents.end(), event.agent) == 0)
+      subject.agents.push_back(event.agent);
+  }
+
+  const bool has_invariants_;
+  bool has_failed_ = false;
+  Object states_;                                    ///< a `WatchedStates`, from the first step of an agent on
+  std::multiset<std::pair<AgentId, Time>> changes_;  ///< of states, which the invariants have not seen yet
+};
+
+class HostedOutcome final : public HostedObserver<Outcome>, private FinalCall {
+ public:
+  using HostedObserver::HostedObserver;
+
+  nlohmann::ordered_json value(const RunEnd& end) const override {
+    return parse_json<nlohmann::ordered_json>(results(end).first);
+  }
+  std::string summary(const RunEnd& end) const override { return results(end).second; }
+
+ private:
+  void finish(const RunEnd& end) const override { results(end); }
+
+  /// JSON and a summary. After an exception, which fails `no_exceptions`, the value is null.
+  const std::pair<std::string, std::string>& results(const RunEnd& end) const {
+    if (results_) return *results_;
+    auto& results = results_.emplace("null", "");
+    call(end.at, nullptr, [&](const Object& self) {
+      const auto texts = instance_.entry().described["conclude"](self).as<std::vector<std::string>>();
+      results = {texts.at(0), texts.at(1)};
+    });
+    return results;
+  }
+
+  mutable std::optional<std::pair<std::string, std::string>> results_;
+};
+
+const bool registered = add_binding<CheckerKind, HostedChecker>() && add_binding<OutcomeKind, HostedOutcome>();
+
+}  // namespace
+
+}  // namespace conclave::python

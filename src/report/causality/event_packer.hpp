@@ -1,0 +1,18 @@
+// A run for a report hands its events over in packed form, so that no trace is written and parsed.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "report/causality/causal_trace.hpp"
+#include "run/trials/recorded_runs.hpp"
+
+namespace conclave {
+
+std::unique_ptr<TraceSubstitute> make_event_packer(std::string header, const Roster& roster);
+
+/// What such a packer has left in the folder. Requires that a child of this process has written it.
+CausalTrace packed_trace(const std::filesystem::path& folder);
+
+}  // namespace conclave

@@ -1,0 +1,118 @@
+// An explanation: the few events that a violation depends on, or the path of one request, with the messages between
+// them.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "report/causality/causal_trace.hpp"
+#include "report/explanations/known_faults.hpp"
+
+namespace conclave {
+
+struct ExplanationStep {
+  std::size_t row = 0;  ///< the event, or the first of those that are told together
+  std::string text;
+  std::string fault;  ///< what no correct run would have had here: `two_faced`, `lost`, `host off`; else empty
+  std::optional<std::int64_t> time_ns{};  ///< of something that has no event; `row` is then its first effect
+
+  std::int64_t time_in(const CausalTrace& trace) const { return time_ns.value_or(trace.rows()[row].time_ns); }
+};
+
+/// A unit of work that never ended, or ended too late.
+struct Stall {
+  struct Wait {
+    std::string waits_for;
+    std::int64_t from_ns = 0;
+    std::int64_t length_ns = 0;
+    bool open = false;  ///< it lasted until the end of the run
+    std::vector<std::string> between{};
+  };
+  std::string unit;
+  std::int64_t from_ns = 0;
+  std::optional<std::int64_t> until_ns{};
+  std::vector<Wait> waits{};  ///< the long ones
+};
+
+/// A message of the story, by the row of its arrival.
+struct ExplanationArrow {
+  std::size_t row = 0;
+  std::uint32_t side = 0;  ///< position in `sides`
+};
+
+struct Explanation {
+  std::string sentence;
+  std::vector<ExplanationStep> steps;  ///< in the order of their times
+  std::vector<ExplanationArrow> arrows;
+  std::vector<std::string> sides;      ///< told apart by colours: parts of a contradiction, or kinds of messages
+  std::vector<std::size_t> decisions;  ///< rows of those that no step tells of
+  std::vector<std::pair<std::string, std::string>> values;  ///< short names, and what they stand for
+
+  std::string work;                     ///< of a passing run: what the steps follow, such as `request`
+  std::vector<std::uint32_t> agents{};  ///< that the sentence names; each has a lane
+  std::optional<Stall> stall{};
+
+  static constexpr std::size_t kStepsMax = 8;
+
+  /// Adds the message of an arrival in the colour of its kind.
+  void add_arrow(const CausalTrace& trace, std::size_t arrival);
+};
+
+struct TracedFailure {
+  std::vector<std::size_t> evidence;  ///< the rows that show the failure
+  std::string detail;
+  std::string name{};
+  std::vector<std::uint32_t> agents{};                         ///< of its subject
+  std::map<std::string, std::uint64_t, std::less<>> things{};  ///< of its subject
+  KnownFaults faults{};
+  std::optional<std::string> kind{};        ///< nothing in the results of earlier versions
+  std::vector<std::uint32_t> mentioned{};   ///< the agents among its values
+  std::optional<std::uint32_t> receiver{};  ///< its value `receiver`
+};
+
+/// Tells why a check has failed.
+Explanation tell(const CausalTrace& trace, const TracedFailure& check);
+
+/// The part of a story that is about work that was stuck or late. Nothing if the failure is of another kind.
+std::optional<Explanation> tell_of_stall(const CausalTrace& trace, const TracedFailure& check);
+
+class UnitProgress;
+struct Forwarding {
+  std::vector<ExplanationStep> steps;
+  std::vector<std::size_t> arrivals;
+};
+/// Where the neighbours of a peer sent a gossip message that it missed.
+Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& check, const UnitProgress& message);
+
+/// The beginning of the link fault that dropped the message of a step; nothing if it was there from the start.
+std::optional<ExplanationStep> onset_of(const CausalTrace& trace, const KnownFaults& faults,
+                                        const ExplanationStep& step);
+
+/// The part of a story that is about two decisions on one slot that differ. `sides` are their rows.
+Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::size_t second);
+
+/// How the first request, message, job or auction of a run went, from its beginning to its end. No steps if there is
+/// none.
+Explanation tell_of_first(const CausalTrace& trace);
+
+/// The path on which the first gossip message reached its last receiver. No steps if there is none.
+Explanation tell_of_gossip(const CausalTrace& trace);
+
+/// The messages that left in that time, and what was decided; no steps.
+Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);
+
+/// The arrivals that led to a row, the last first: three at most, and none from before a timer.
+std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row);
+
+/// Rows that a row's step has led to, in messages and reactions.
+std::vector<char> consequences(const CausalTrace& trace, std::size_t row);
+
+/// Which rows may have had a part in this one: all that its agent went through before, and what led to that elsewhere.
+std::vector<char> causal_past(const CausalTrace& trace, std::size_t row);
+
+}  // namespace conclave

@@ -1,0 +1,162 @@
+#include "report/explanations/explanation_faults.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include "core/faults/fault_events.hpp"
+#include "core/hosting/disk_events.hpp"
+#include "core/hosting/file_changes.hpp"
+#include "core/units.hpp"
+#include "report/explanations/phrases.hpp"
+#include "trace/format/line_fields.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Something that a fault-free run would not have. Those from `timed_out` on are symptoms, not injected faults.
+enum class Anomaly { injected, host_off, dropped, delayed, duplicated, timed_out, dead_lettered, refused, suspected };
+
+struct AnomalyKind {
+  Anomaly anomaly;
+  std::string what{};
+  std::string message{};    ///< the kind of message concerned
+  std::string behaviour{};  ///< of `injected`
+  auto operator<=>(const AnomalyKind&) const = default;
+};
+
+/// The most relevant occurrences of one kind, which are told in one sentence.
+struct Occurrences {
+  Relevance relevance = Relevance::none;
+  std::size_t first = 0;  ///< row
+  std::size_t count = 0;
+  std::set<std::uint32_t> agents{};
+  std::set<std::uint32_t> peers{};
+  std::set<std::string> messages{};
+  std::uint64_t longest_delay_ns = 0;
+};
+
+/// Says between which two changes of its files an agent has crashed. Empty unless its last event was such a change.
+std::string place_of_crash(const CausalTrace& trace, std::size_t crash) {
+  std::string before;
+  for (std::size_t i = crash; i-- > 0 && trace.rows()[i].time_ns == trace.rows()[crash].time_ns;) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (row.agent != trace.rows()[crash].agent) continue;
+    if (row.kind != EventKind::emitted) break;
+    const auto field = [&](std::string_view key) { return LineFields::find_text(trace.text(row), key); };
+    const std::string change = fmt::format("{} ({} {})", field("line"), field("operation"), field("file"));
+    if (trace.subject(row) == FileChanged::kName) return fmt::format(" after {}{}", change, before);
+    if (trace.subject(row) == FileChangePrevented::kName) before = " and before " + change;
+  }
+  return {};
+}
+
+std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTraceRow& row) {
+  const std::string& subject = trace.subject(row);
+  if (row.kind == EventKind::dropped) {
+    const auto reason = static_cast<DropReason>(row.reason);
+    const bool any_message = reason != DropReason::loss && reason != DropReason::undecodable;
+    return AnomalyKind{Anomaly::dropped, std::string(in_words(reason)), any_message ? "" : subject};
+  }
+  if (row.kind == EventKind::delivered && row.copy > 0) return AnomalyKind{Anomaly::duplicated};
+  if (row.kind == EventKind::delivered && row.amount > 0) return AnomalyKind{Anomaly::delayed};
+  if (row.kind == EventKind::stopped) return AnomalyKind{Anomaly::host_off};
+  if (row.kind != EventKind::emitted) return std::nullopt;
+  const auto field = [&](std::string_view key) { return std::string(LineFields::find_text(trace.text(row), key)); };
+  if (subject == "fault_injected")
+    return AnomalyKind{Anomaly::injected, field("what"), field("message"), field("behaviour")};
+  if (subject == "disk_interrupted" && LineFields::find(trace.text(row), "lost") != "0")
+    return AnomalyKind{Anomaly::injected, "lost unsynced writes", "", std::string(kPowerFailure)};
+  if (subject == "phase_timed_out") return AnomalyKind{Anomaly::timed_out, field("phase")};
+  if (subject == "dead_lettered") return AnomalyKind{Anomaly::dead_lettered, field("reason"), field("message")};
+  if (subject == "proposal_refused") return AnomalyKind{Anomaly::refused, field("reason")};
+  if (subject == "suspected") return AnomalyKind{Anomaly::suspected};
+  return std::nullopt;
+}
+
+ExplanationStep message_step(const CausalTrace& trace, const AnomalyKind& kind, const Occurrences& found) {
+  const std::string to = agents_text(found.agents, trace.roster()), from = agents_text(found.peers, trace.roster());
+  const bool several = found.messages.size() > 1;
+  const std::string what = several ? fmt::format("{} messages", found.count) : spoken(*found.messages.begin());
+  const std::string times = found.count > 1 && !several ? fmt::format(" ({} times)", found.count) : "";
+  if (kind.anomaly == Anomaly::dropped && found.agents == found.peers && found.agents.size() > 1)
+    return {found.first, fmt::format("{} among {}: {}{}", what, to, kind.what, times), "lost"};
+  if (kind.anomaly == Anomaly::dropped)
+    return {found.first,
+            fmt::format("{} from {} {} not reach {}: {}{}", what, from, several ? "do" : "does", to, kind.what, times),
+            "lost"};
+  const std::string subject = fmt::format("{} from {} to {} {}", what, from, to, several ? "are" : "is");
+  if (kind.anomaly == Anomaly::duplicated) return {found.first, subject + " duplicated" + times, "duplicated"};
+  return {found.first,
+          fmt::format("{} delayed by {}{}{}", subject, found.count > 1 ? "up to " : "",
+                      rounded(Duration(static_cast<std::int64_t>(found.longest_delay_ns))), times),
+          "delayed"};
+}
+
+ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const Occurrences& found) {
+  const std::string who = agents_text(found.agents, trace.roster());
+  const std::string times = found.count > found.agents.size() ? fmt::format(" ({} times)", found.count) : "";
+  const std::size_t row = found.first;
+  switch (kind.anomaly) {
+    case Anomaly::injected: {
+      const std::string about =
+          kind.message.empty() || kind.message.ends_with("_envelope") || kind.message == "node_message"
+              ? ""
+              : " (" + spoken(kind.message) + ")";
+      const bool is_one_crash = found.count == 1 && effect_of(kind.what) == FaultEffect::crashed;
+      const std::string place = is_one_crash ? place_of_crash(trace, row) : "";
+      return {row, fmt::format("{}: {}{}{}{}", who, shown_fault(kind.what), place, about, times), kind.behaviour};
+    }
+    case Anomaly::host_off: return {row, fmt::format("{}: host down", who), "host off"};
+    case Anomaly::timed_out: return {row, fmt::format("{} timed out: {}{}", who, kind.what, times), {}};
+    case Anomaly::dead_lettered:
+      return {row, fmt::format("{} dead-lettered a {}: {}{}", who, spoken(kind.message), kind.what, times), {}};
+    case Anomaly::refused: return {row, fmt::format("{} rejected a proposal: {}{}", who, kind.what, times), {}};
+    case Anomaly::suspected: return {row, in_words(trace, trace.rows()[row]), {}};
+    default: return message_step(trace, kind, found);
+  }
+}
+
+}  // namespace
+
+std::vector<ExplanationStep> fault_steps(const CausalTrace& trace, const std::vector<Relevance>& relevance) {
+  std::map<AnomalyKind, Occurrences> kinds;
+  bool close_fault = false;
+  for (std::size_t i = 0; i < relevance.size(); i++) {
+    const CausalTraceRow& row = trace.rows()[i];
+    const std::optional<AnomalyKind> kind = relevance[i] == Relevance::none ? std::nullopt : anomaly_of(trace, row);
+    if (!kind) continue;
+    // Jitter delays every message, so a delay alone does not rule out the other faults.
+    close_fault = close_fault || (relevance[i] > Relevance::possible && kind->anomaly < Anomaly::timed_out &&
+                                  kind->anomaly != Anomaly::delayed);
+    Occurrences& found = kinds[*kind];
+    if (relevance[i] < found.relevance) continue;
+    if (relevance[i] > found.relevance) found = {.relevance = relevance[i], .first = i};
+    found.count++;
+    found.agents.insert(row.agent);
+    if (!row.arrival()) continue;
+    found.peers.insert(row.peer);
+    found.messages.insert(trace.subject(row));
+    found.longest_delay_ns = std::max(found.longest_delay_ns, row.amount);
+  }
+  std::vector<const decltype(kinds)::value_type*> order;
+  for (const auto& kind : kinds)
+    if (kind.second.relevance > Relevance::possible || !close_fault) order.push_back(&kind);
+  std::ranges::stable_sort(order, std::greater(), [](const auto* kind) {
+    const Anomaly anomaly = kind->first.anomaly;
+    return std::tuple(anomaly < Anomaly::timed_out, anomaly != Anomaly::delayed, anomaly <= Anomaly::host_off,
+                      kind->second.relevance, kind->second.count);
+  });
+  std::vector<ExplanationStep> steps;
+  steps.reserve(order.size());
+  for (const auto* kind : order) steps.push_back(step_of(trace, kind->first, kind->second));
+  return steps;
+}
+
+}  // namespace conclave

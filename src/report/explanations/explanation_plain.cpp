@@ -1,0 +1,275 @@
+// Explanations that need no violation: the path of one unit of work, and the messages within a period.
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <set>
+#include <string_view>
+
+#include "core/component.hpp"
+#include "report/explanations/down_periods.hpp"
+#include "report/explanations/explanation.hpp"
+#include "report/explanations/phrases.hpp"
+#include "report/explanations/work_paths.hpp"
+#include "trace/format/line_fields.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// The records that begin and end a unit of work.
+struct Course {
+  std::string_view work;  ///< its name in a heading
+  std::string_view beginning;
+  std::string_view end;
+  std::string_view field{};       ///< the field that identifies the unit's records where timers break the causal chain
+  std::string_view task_end{};    ///< the first such record selects the one task that is followed
+  std::string_view milestones{};  ///< the records to show, each between spaces; if empty, nearly all
+  bool is_of_down_agent = false;  ///< `field` must name an agent that is down when the unit begins
+};
+constexpr std::string_view kSuspicionRecords = " member_suspected suspicion_confirmed ";
+/// In a run with several families, the first entry with a completed unit is explained.
+constexpr Course kCourses[] = {
+    {"job", "job_submitted", "job_accepted", "job", "task_settled",
+     " performance_predicted job_started task_started task_finished task_settled job_finished "},
+    {"auction", "auction_opened", "task_closed", "auction", "task_closed",
+     " bid_placed bid_scored task_awarded task_held task_left bidder_paid "},
+    {"bundle", "bundles_begun", "bundle_agreed"},
+    {"conversation", "conversation_began", "conversation_ended", "conversation", "",
+     " call_sent call_admitted call_refused "},
+    {"request", "request_issued", "request_completed"},
+    {"broadcast", "broadcast_started", "broadcast_delivered"},
+    {"operation", "operation_begun", "operation_ended"},
+    {"message", "message_submitted", "message_received"},
+    {"failure detection", "probe_failed", "member_dead", "member", {}, kSuspicionRecords, true},
+    {"false death", "probe_failed", "member_dead", "member", {}, kSuspicionRecords}};
+
+/// A diagram with more arrows is unreadable.
+constexpr std::size_t kArrowsMax = 80;
+
+/// How many units are examined to find one that completed.
+constexpr int kTriesMax = 20;
+
+/// Records that are omitted, because they are numerous or explain little.
+constexpr std::string_view kUntold[] = {"voted",           "buffer_level",      "capability_assessed",
+                                        "message_held",    "message_submitted", "message_received",
+                                        "message_settled", "program_log",       "gossip_published",
+                                        "gossip_received", "gossip_duplicate"};
+
+/// The rule of the mechanism that an opened auction names. A published name can go on with options.
+AwardRule opened_award_rule(std::string_view opened) {
+  std::string_view name = value_at(opened, "terms.mechanism");
+  if (name.starts_with('"')) name.remove_prefix(1);
+  return traits_of("mechanism", name.substr(0, name.find_first_of("\"{"))).award_rule;
+}
+
+/// Decides which records belong to the work that begins at a row.
+class WorkFilter {
+ public:
+  WorkFilter(const CausalTrace& trace, const Course& course, std::size_t first)
+      : trace_(trace),
+        course_(course),
+        owner_(trace.rows()[first].agent),
+        led_(consequences(trace, first)),
+        key_(LineFields::find(trace.text(trace.rows()[first]), course.field)) {
+    for (std::size_t i = first; i < trace.rows().size() && task_.empty() && !course.task_end.empty(); i++) {
+      const CausalTraceRow& row = trace.rows()[i];
+      if (row.kind != EventKind::emitted || trace.subject(row) != course.task_end || !has_key(row)) continue;
+      task_ = field(row, "task");
+      bidder_ = field(row, "bidder");
+      rule_ = opened_award_rule(trace.text(trace.rows()[first]));
+      if (rule_ == AwardRule::next_price) find_second_bid(first, i);
+    }
+    for (const WorkPath& path : work_paths())
+      if (const auto unit = path.thing == "request" ? unit_beginning_at(trace, path, first) : std::nullopt)
+        request_.emplace(trace, *unit);
+  }
+
+  bool led_to(std::size_t row) const { return led_[row]; }
+
+  /// The row of the losing bid whose price the winner is paid; CausalTrace::kNone if there is none.
+  std::size_t second_bid() const { return second_bid_; }
+
+  /// True if the row belongs to the unit. Requires that it is an emitted record.
+  bool contains(std::size_t at) const {
+    const CausalTraceRow& row = trace_.rows()[at];
+    const std::string& name = trace_.subject(row);
+    if (name == "bundle_agreed") return course_.end == name && row.agent == owner_;
+    if (name == "bid_scored" && (rule_ == AwardRule::lowest_price || rule_ == AwardRule::next_price)) return false;
+    if (request_) return belongs_to_request(at);
+    if (key_.empty()) return led_[at];
+    if (name != course_.end && course_.milestones.find(" " + name + " ") == std::string_view::npos) return false;
+    // Each caller numbers its own conversations, and a provider's records name only the call.
+    if (course_.field == "conversation") return row.agent == owner_ ? has_key(row) : led_[at] != 0;
+    const auto differs = [](std::string_view value, std::string_view wanted) {
+      return !value.empty() && !wanted.empty() && value != wanted;
+    };
+    if (differs(field(row, "task"), task_) || differs(field(row, "bidder"), bidder_)) return false;
+    // A bidder's own records name the auctioneer, but not always the auction.
+    const std::string_view auctioneer = field(row, "auctioneer");
+    if (auctioneer.empty()) return has_key(row);
+    return auctioneer == std::to_string(owner_) && !differs(std::to_string(row.agent), bidder_);
+  }
+
+  /// True for the beginning or the end of a contract for the unit's task with a bidder that did not complete it.
+  bool is_failed_contract(const CausalTraceRow& row) const {
+    const std::string& name = trace_.subject(row);
+    return (name == "task_awarded" || name == "contract_ended") && !bidder_.empty() && has_key(row) &&
+           field(row, "task") == task_ && field(row, "bidder") != bidder_;
+  }
+
+ private:
+  /// Searches backwards from the end of the task, so that its award comes before the bids.
+  void find_second_bid(std::size_t first, std::size_t closed) {
+    std::string_view payment;
+    for (std::size_t i = closed; i > first; i--) {
+      const CausalTraceRow& row = trace_.rows()[i];
+      if (row.kind != EventKind::emitted) continue;
+      const std::string& name = trace_.subject(row);
+      if ((name != "task_awarded" && name != "bid_placed") || field(row, "task") != task_) continue;
+      if (name == "task_awarded" && has_key(row) && payment.empty()) payment = field(row, "payment");
+      if (name == "bid_placed" && field(row, "auction") == key_ && field(row, "auctioneer") == std::to_string(owner_) &&
+          std::to_string(row.agent) != bidder_ && field(row, "price") == payment)
+        second_bid_ = i;
+    }
+  }
+
+  /// The messages of one request also carry the votes and decisions of other slots.
+  bool belongs_to_request(std::size_t at) const {
+    const CausalTraceRow& row = trace_.rows()[at];
+    const std::vector<UnitProgress::Reached>& reached = request_->reached();
+    if (std::ranges::find(reached, at, &UnitProgress::Reached::row) != reached.end()) return true;
+    if (const std::string_view number = field(row, "request"); !number.empty())
+      return led_[at] && number == request_->unit().number &&
+             (row.agent == owner_ || field(row, "client") == std::to_string(owner_));
+    if (field(row, "sequence").empty()) return led_[at];
+    return request_->has_slot() ? request_->in_slot(row) : led_[at];
+  }
+
+  std::string_view field(const CausalTraceRow& row, std::string_view key) const {
+    return LineFields::find(trace_.text(row), key);
+  }
+  /// Each auctioneer numbers its own auctions.
+  bool has_key(const CausalTraceRow& row) const {
+    return field(row, course_.field) == key_ && (course_.field != "auction" || row.agent == owner_);
+  }
+
+  const CausalTrace& trace_;
+  const Course& course_;
+  const std::uint32_t owner_;
+  const std::vector<char> led_;
+  const std::string_view key_;
+  std::string_view task_;
+  std::string_view bidder_;  ///< that won the task
+  AwardRule rule_ = AwardRule::undeclared;
+  std::size_t second_bid_ = CausalTrace::kNone;
+  std::optional<UnitProgress> request_;
+};
+
+/// Adds an arrow for the prober's last message to the member. The messages that follow its failure are the next probe.
+void add_unanswered_probe(const CausalTrace& trace, Explanation& story) {
+  const CausalTraceRow& failed = trace.rows()[story.steps.front().row];
+  const std::string_view member = LineFields::find(trace.text(failed), "member");
+  for (std::size_t i = story.steps.front().row; i-- > 0;) {
+    const CausalTraceRow& row = trace.rows()[i];
+    if (row.arrival() && row.cause != i && row.peer == failed.agent && std::to_string(row.agent) == member)
+      return story.add_arrow(trace, i);
+  }
+}
+
+/// Adds arrows for the messages that led to the steps, and for all messages that the unit caused unless they are too
+/// many.
+void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& story) {
+  std::set<std::size_t> arrivals;
+  for (std::size_t i = story.steps.front().row; i < story.steps.back().row && arrivals.size() <= kArrowsMax; i++)
+    if (work.led_to(i) && trace.rows()[i].arrival() && trace.rows()[i].cause != i) arrivals.insert(i);
+  if (arrivals.size() > kArrowsMax) arrivals.clear();
+  for (const ExplanationStep& step : story.steps)
+    for (const std::size_t arrival : way_to(trace, step.row))
+      if (trace.rows()[arrival].cause > story.steps.front().row) arrivals.insert(arrival);
+  for (const std::size_t arrival : arrivals) story.add_arrow(trace, arrival);
+}
+
+/// Explains the unit that begins at the row `first`. The result has no steps if the unit never ends.
+Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first) {
+  const CausalRows& rows = trace.rows();
+  const WorkFilter work(trace, course, first);
+  Explanation story;
+  story.steps.push_back({first, in_words(trace, rows[first]), {}});
+  ShortNames names;
+  std::set<std::string_view> told(std::begin(kUntold), std::end(kUntold));
+  told.insert(course.beginning);
+  std::size_t steps_max = Explanation::kStepsMax;
+  for (std::size_t i = first + 1; i < rows.size(); i++) {
+    if (rows[i].kind != EventKind::emitted) continue;
+    if (work.is_failed_contract(rows[i])) {
+      story.steps.push_back({i, in_words(trace, rows[i]), trace.subject(rows[i]) == "contract_ended" ? "failed" : ""});
+      steps_max++;
+    }
+    if (i == work.second_bid()) {
+      story.steps.push_back({i, in_words(trace, rows[i]) + "; this second-lowest bid sets the payment", {}});
+      steps_max++;
+    }
+    if (!work.contains(i)) continue;
+    const std::string_view subject = trace.subject(rows[i]);
+    if (subject == "proposed" && names.empty()) {
+      const std::string_view digest = LineFields::find_text(trace.text(rows[i]), "digest");
+      names.emplace(digest, "value A");
+      story.values.emplace_back("value A", digest);
+    }
+    const bool end = subject == course.end;
+    if (end || (story.steps.size() + 1 < steps_max && told.insert(subject).second))
+      story.steps.push_back({i, in_words(trace, rows[i], names), subject == "fault_injected" ? "fault" : ""});
+    if (!end) continue;
+    if (course.milestones == kSuspicionRecords)
+      add_unanswered_probe(trace, story);
+    else
+      add_arrows(trace, work, story);
+    return story;
+  }
+  return {};
+}
+
+bool is_about_down_agent(const CausalTrace& trace, const CausalTraceRow& row, std::string_view field,
+                         const std::vector<DownPeriod>& down) {
+  const std::string_view named = LineFields::find(trace.text(row), field);
+  return std::ranges::any_of(down, [&](const DownPeriod& period) {
+    return period.from_ns <= row.time_ns && row.time_ns < period.until_ns && std::to_string(period.agent) == named;
+  });
+}
+
+}  // namespace
+
+Explanation tell_of_first(const CausalTrace& trace) {
+  const CausalRows& rows = trace.rows();
+  for (const Course& course : kCourses) {
+    if (std::ranges::find(trace.names(), course.beginning) == trace.names().end()) continue;
+    const auto down = course.is_of_down_agent ? down_periods(trace, {}) : std::vector<DownPeriod>();
+    int tried = 0;
+    for (std::size_t i = 0; i < rows.size() && tried < kTriesMax; i++) {
+      if (rows[i].kind != EventKind::emitted || trace.subject(rows[i]) != course.beginning) continue;
+      if (course.is_of_down_agent && !is_about_down_agent(trace, rows[i], course.field, down)) continue;
+      tried++;
+      Explanation story = tell_course(trace, course, i);
+      story.work = course.work;
+      if (tried > 1 && course.milestones != kSuspicionRecords)
+        story.work += course.end == course.task_end ? " that closed a task" : " that ended";
+      if (!story.steps.empty()) return story;
+    }
+  }
+  return tell_of_gossip(trace);
+}
+
+Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns) {
+  Explanation story;
+  const CausalRows& rows = trace.rows();
+  for (std::size_t i = 0; i < rows.size(); i++) {
+    const std::int64_t left_ns = rows[rows[i].arrival() ? rows[i].cause : i].time_ns;
+    if (left_ns < from_ns || left_ns > until_ns) continue;
+    if (rows[i].arrival() && rows[i].cause != i) story.add_arrow(trace, i);
+    if (rows[i].kind == EventKind::emitted && trace.subject(rows[i]) == "decided") story.decisions.push_back(i);
+  }
+  return story;
+}
+
+}  // namespace conclave

@@ -1,0 +1,24 @@
+// The fault timeline of a run: when each of the scenario's faults was in force.
+#pragma once
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/options/time_window.hpp"
+#include "report/explanations/down_periods.hpp"
+
+namespace conclave {
+
+struct FaultPeriods {
+  std::string fault;                ///< `partition between seller and bidder`
+  std::vector<TimeWindow> periods;  ///< in order and apart; one that never ends lasts until kNever
+};
+
+/// In the order of the scenario. A fault that takes agents down or stalls their disks lasts as long as that does. One
+/// with `when` has the times of its effects. Any other has its planned period, but a behaviour only if it has had an
+/// effect.
+std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
+                                        std::span<const DownPeriod> down);
+
+}  // namespace conclave

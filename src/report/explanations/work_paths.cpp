@@ -1,0 +1,156 @@
+#include "report/explanations/work_paths.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <utility>
+
+#include "report/explanations/phrases.hpp"
+#include "trace/format/line_fields.hpp"
+
+namespace conclave {
+
+namespace {
+
+using StageMark = WorkStage::Mark;
+
+const bool registered = add_work_path(
+    {.family = "",
+     .thing = "",
+     .name = "{0} of {1}",
+     .stages = {{"work_unit_started", "", "kind number", "its end"}, {"work_unit_ended", "owner", "kind number"}}});
+
+bool is_stage_record(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
+  if (stage.mark == StageMark::offer) return row.kind == EventKind::requested;
+  if (stage.mark != StageMark::failure) return row.kind == EventKind::emitted && trace.subject(row) == stage.record;
+  const FaultEffect effect = trace.effect(row);
+  return effect == FaultEffect::crashed || effect == FaultEffect::host_off;
+}
+
+std::uint32_t stage_owner(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
+  const std::string_view written = value_at(trace.text(row), stage.owner);
+  std::uint32_t owner = row.agent;  // stays if there is no number
+  if (!written.empty()) std::from_chars(written.data(), written.data() + written.size(), owner);
+  return owner;
+}
+
+/// A list of tasks has several.
+std::vector<std::string> stage_numbers(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
+  if (stage.mark == StageMark::offer) return {std::to_string(row.message)};
+  const auto value = [&](std::string_view key) { return value_at(trace.text(row), key); };
+  if (const std::size_t space = stage.number.find(' '); space != std::string_view::npos)
+    return {fmt::format("{} {}", LineFields::find_text(trace.text(row), stage.number.substr(0, space)),
+                        value(stage.number.substr(space + 1)))};
+  std::string_view written = value(stage.number);
+  if (!written.starts_with('[')) return {std::string(written)};
+  constexpr std::string_view kItem = R"({"number":)";
+  std::vector<std::string> numbers;
+  for (std::size_t at = written.find(kItem); at != std::string_view::npos; at = written.find(kItem)) {
+    written.remove_prefix(at + kItem.size());
+    numbers.emplace_back(written.substr(0, written.find(',')));
+  }
+  return numbers;
+}
+
+}  // namespace
+
+std::string TracedUnit::name(const Roster& roster) const {
+  // The lower half of a job's id is its owner's number for it.
+  const std::string own = path->thing == "job" ? std::to_string(std::stoull("0" + number) & 0xffffffffu) : number;
+  return fmt::format(fmt::runtime(path->name), own, roster.name(agent(owner)));
+}
+
+std::optional<TracedUnit> unit_beginning_at(const CausalTrace& trace, const WorkPath& path, std::size_t row) {
+  const CausalTraceRow& begin = trace.rows()[row];
+  if (!is_stage_record(trace, path.beginning(), begin)) return std::nullopt;
+  std::vector<std::string> numbers = stage_numbers(trace, path.beginning(), begin);
+  if (numbers.empty()) return std::nullopt;
+  return TracedUnit{&path, begin.agent, std::move(numbers.front()), &path.beginning() == path.stages.data() ? row : 0};
+}
+
+std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path) {
+  std::vector<UnitSpan> spans;
+  std::map<std::pair<std::uint32_t, std::string>, std::size_t> open;
+  const WorkStage& last = path.stages.back();
+  for (std::size_t i = 0; i < trace.rows().size(); i++) {
+    const CausalTraceRow& row = trace.rows()[i];
+    const bool ends = is_stage_record(trace, last, row);
+    if (!ends && !is_stage_record(trace, path.beginning(), row)) continue;
+    const WorkStage& stage = ends ? last : path.beginning();
+    for (const std::string& number : stage_numbers(trace, stage, row)) {
+      const std::pair key(last.owner == "*" ? 0 : stage_owner(trace, stage, row), number);
+      if (!ends && open.try_emplace(key, spans.size()).second) spans.push_back({{&path, row.agent, number}, i});
+      if (const auto found = open.find(key); ends && found != open.end()) {
+        spans[found->second].end = i;
+        open.erase(found);
+      }
+    }
+  }
+  for (UnitSpan& span : spans) span.unit.first = &path.beginning() == path.stages.data() ? span.begin : 0;
+  return spans;
+}
+
+UnitProgress::UnitProgress(const CausalTrace& trace, TracedUnit unit)
+    : trace_(trace), unit_(std::move(unit)), led_(trace.rows().size()) {
+  const CausalRows& rows = trace.rows();
+  const std::vector<WorkStage>& stages = unit_.path->stages;
+  if (std::ranges::find(stages, StageMark::of_slot, &WorkStage::mark) != stages.end()) find_slot();
+  for (std::size_t i = unit_.first; i < rows.size() && !ended(); i++) {
+    if (led_[rows[i].cause] || carries_request(rows[i])) led_[i] = 1;
+    if (rows[i].kind == EventKind::sent || rows[i].arrival()) continue;
+    const auto marked = std::find_if(stages.rbegin(), stages.rend(), [&](const auto& one) { return marks(one, i); });
+    if (marked == stages.rend()) continue;
+    const WorkStage* stage = &*marked;
+    if (reached_.empty() && stage > &unit_.path->beginning()) continue;
+    led_[i] = led_[rows[i].cause] = 1;
+    const WorkStage* current = reached_.empty() ? nullptr : reached_.back().stage;
+    if (!current || stage > current || (stage < current && stage->mark == StageMark::each_attempt))
+      reached_.push_back({i, stage});
+  }
+  // A step can send before it emits the record.
+  for (std::size_t i = 0; i < rows.size(); i++)
+    if (led_[rows[i].cause]) led_[i] = 1;
+}
+
+bool UnitProgress::marks(const WorkStage& stage, std::size_t at) const {
+  const CausalTraceRow& row = trace_.rows()[at];
+  if (!is_stage_record(trace_, stage, row)) return false;
+  if (stage.mark == StageMark::of_slot) return in_slot(row);
+  const bool elsewhere = unit_.receiver && row.agent != *unit_.receiver;
+  if (stage.mark == StageMark::consequence) return led_[at] && !elsewhere;
+  if (stage.mark == StageMark::at_receiver && elsewhere) return false;
+  if (stage.owner != "*" && stage_owner(trace_, stage, row) != unit_.owner) return false;
+  const std::vector<std::string> numbers = stage_numbers(trace_, stage, row);
+  return std::ranges::find(numbers, unit_.number) != numbers.end();
+}
+
+bool UnitProgress::in_slot(const CausalTraceRow& row) const {
+  return has_slot() && LineFields::find(trace_.text(row), "sequence") == slot_ &&
+         LineFields::find(trace_.text(row), "digest") == digest_;
+}
+
+bool UnitProgress::carries_request(const CausalTraceRow& row) const {
+  return row.kind == EventKind::sent && !request_text_.empty() &&
+         trace_.text(row).find(request_text_) != std::string_view::npos;
+}
+
+/// The slot in which the request was executed, or else the first that was proposed in a step that sent the request.
+void UnitProgress::find_slot() {
+  request_text_ = fmt::format(R"("client":{},"number":{},)", unit_.owner, unit_.number);
+  const CausalRows& rows = trace_.rows();
+  const WorkStage& executed = *std::ranges::find(unit_.path->stages, "executed", &WorkStage::record);
+  std::optional<CausalTraceRow> proposal;
+  const auto take = [&](const CausalTraceRow& row) {
+    slot_ = LineFields::find(trace_.text(row), "sequence");
+    digest_ = LineFields::find(trace_.text(row), "digest");
+  };
+  for (std::size_t i = 0; i < rows.size(); i++) {
+    if (marks(executed, i)) return take(rows[i]);
+    if (rows[i].kind == EventKind::emitted && trace_.subject(rows[i]) == "proposed") proposal = rows[i];
+    if (slot_.empty() && proposal && proposal->cause == rows[i].cause && carries_request(rows[i])) take(*proposal);
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,86 @@
+#include "report/page/work_plots.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "report/page/plot_steps.hpp"
+#include "run/results/work/time_series.hpp"
+#include "run/results/work/work_table.hpp"
+#include "trace/results/run_folder.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// With more completed units, the latency plot shows the mean and the maximum of each step.
+constexpr std::uint64_t kLatencyDotsMax = 20'000;
+/// Steps with fewer units would show mostly noise.
+constexpr std::uint64_t kUnitsPerPlotStep = 6, kPlotStepsMin = 8, kPlotStepsMax = 60;
+
+nlohmann::ordered_json records_by_step(const CausalTrace& trace, const std::vector<Time>& borders) {
+  std::map<std::string_view, std::vector<std::uint64_t>> counts;
+  for (const CausalTraceRow& row : trace.rows()) {
+    const Time at{Duration(row.time_ns)};
+    if (row.kind != EventKind::emitted || borders.size() < 2 || at < borders.front() || at > borders.back()) continue;
+    std::vector<std::uint64_t>& of_name = counts[trace.subject(row)];
+    of_name.resize(borders.size() - 1);
+    of_name[step_containing(borders, at - Duration(1))]++;
+  }
+  auto out = nlohmann::ordered_json::object();
+  for (const auto& [name, of_name] : counts) out[std::string(name)] = of_name;
+  return out;
+}
+
+/// The units are final, so no fault timeline changes them.
+nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, const CausalTrace* trace) {
+  const Roster nobody;
+  const FaultTimeline no_faults(nobody);
+  const WorkAccount account({}, no_faults, [&](Time, const WorkAccount::Visit& visit) {
+    for (const WorkUnit& unit : units) visit(unit);
+  });
+  const WorkCount count = account.count(end);
+  const auto parts =
+      static_cast<std::int64_t>(std::clamp(count.offered / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
+  std::vector<Time> offers(units.size());
+  std::ranges::transform(units, offers.begin(), &WorkUnit::offered);
+  const std::vector<Time> borders = plot_step_borders(std::move(offers), account.active_until(end), parts);
+  nlohmann::ordered_json steps = work_steps(account, borders, end), latencies;
+  if (count.completed <= kLatencyDotsMax) {
+    latencies = nlohmann::ordered_json::array();
+    for (const WorkUnit& unit : units)
+      if (unit.state == WorkState::completed)
+        latencies.push_back({nanoseconds(unit.ended), (unit.ended - unit.offered).count()});
+  }
+  auto records = trace ? records_by_step(*trace, borders) : nlohmann::ordered_json::object();
+  return {{"steps", std::move(steps)}, {"latencies", std::move(latencies)}, {"records", std::move(records)}};
+}
+
+}  // namespace
+
+nlohmann::ordered_json work_plots(const std::filesystem::path& folder, const nlohmann::ordered_json& verdict,
+                                  const CausalTrace* trace) {
+  const std::filesystem::path file = folder / kWorkTableFile;
+  if (std::error_code none; !verdict.contains("work_timing") || !std::filesystem::exists(file, none)) return {};
+  const nlohmann::ordered_json& timing = verdict.at("work_timing");
+  std::vector<std::string> kinds;
+  for (const auto& [kind, figures] : timing.items()) kinds.push_back(kind);
+  auto units = read_work_table(file, kinds);
+  auto out = nlohmann::ordered_json::object();
+  for (const std::string& kind : kinds) {
+    const auto completed = std::ranges::count(units[kind], WorkState::completed, &WorkUnit::state);
+    if (const auto& timed = timing.at(kind).at("latency_ns").at("count"); timed != completed)
+      throw UserError(fmt::format("{}: damaged: it has {} completed units of `{}`, and the run had {}", file.native(),
+                                  completed, kind, timed.get<std::uint64_t>()));
+    const auto& figures = timing.at(kind);
+    const auto& until_ns = figures.at(figures.contains("active_until_ns") ? "active_until_ns" : "until_ns");
+    if (!units[kind].empty()) out[kind] = plots_of(units[kind], Time(Duration(until_ns.get<std::int64_t>())), trace);
+  }
+  return out;
+}
+
+}  // namespace conclave

@@ -1,0 +1,78 @@
+#include "run/results/usage/bottleneck.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "engine/platform/placement.hpp"
+#include "run/results/usage/disk_use.hpp"
+#include "trace/counters/usage_history.hpp"
+
+namespace conclave {
+
+std::string_view ResourceUse::kind_text() const {
+  static constexpr std::array kTexts{"uplink", "downlink", "message handling", "CPU", "core link", "disk"};
+  return kTexts.at(static_cast<std::size_t>(kind));
+}
+
+std::string ResourceUse::name() const {
+  return kind == Kind::core_link ? "the link " + owner : fmt::format("{}'s {}", owner, kind_text());
+}
+
+ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
+                             const std::function<bool(const ResourceUse&)>& is_eligible) {
+  using Kind = ResourceUse::Kind;
+  ResourceUse most = std::move(disk);
+  const auto consider = [&](Kind kind, const std::string& owner, double utilisation, Duration waited) {
+    if (utilisation <= most.utilisation) return;
+    ResourceUse use{kind, owner, utilisation, waited};
+    if (!is_eligible || is_eligible(use)) most = std::move(use);
+  };
+  for (const HostUse& host : metrics.hosts) {
+    const std::uint32_t agents = std::max(host.agents, 1u);
+    consider(Kind::uplink, host.host, host.sending / agents, host.waited / agents);
+    consider(Kind::downlink, host.host, host.receiving / agents, host.waited / agents);
+    consider(Kind::handling, host.host, host.handling / agents, host.waited / agents);
+    consider(Kind::cpu, host.host, host.computing, {});
+  }
+  // Without TCP no message queues at a core link, whatever its load.
+  if (metrics.tcp)
+    for (const TrunkUse& link : metrics.links) consider(Kind::core_link, link.link, link.mean, {});
+  most.utilisation = std::min(most.utilisation, 1.0);
+  return most;
+}
+
+ResourceUse PartResources::busiest(const Roster& roster, TimeWindow period) const {
+  std::set<std::string_view> hosts;
+  std::set<std::uint32_t> zones;
+  for (const Group& group : roster.groups())
+    for (const AgentId id : group.agents) {
+      const std::uint32_t host = placement_.host_of_agent[index(id)];
+      hosts.insert(placement_.hosts[host]);
+      zones.insert(placement_.zones.of_host[host]);
+    }
+  const bool may_cross_core = zones.size() > 1 || placement_.zones.names.size() == 1;
+  Metrics metrics;
+  metrics.tcp = tcp_;
+  if (usage_) usage_->measure(period, metrics);
+  return busiest_resource(
+      metrics, disks_ ? disks_->busiest(roster, period) : ResourceUse(), [&](const ResourceUse& use) {
+        return use.kind == ResourceUse::Kind::core_link ? may_cross_core : hosts.contains(use.owner);
+      });
+}
+
+std::vector<HostUse> PartResources::hosts(std::span<const Group* const> groups, TimeWindow period) const {
+  if (!usage_) return {};
+  std::set<std::string_view> names;
+  for (const Group* group : groups)
+    for (const AgentId id : group->agents) names.insert(placement_.hosts[placement_.host_of_agent[index(id)]]);
+  Metrics metrics;
+  usage_->measure({period.from, std::min(period.until, usage_->end())}, metrics);
+  std::erase_if(metrics.hosts, [&](const HostUse& use) { return !names.contains(use.host); });
+  return std::move(metrics.hosts);
+}
+
+}  // namespace conclave

@@ -1,0 +1,57 @@
+// Ranks the links, processors and disks of a run by their utilisation. Every text that names a bottleneck asks here.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/roster.hpp"
+#include "trace/counters/metrics.hpp"
+
+namespace conclave {
+
+class DiskObserver;
+struct Placement;
+
+struct ResourceUse {
+  enum class Kind : std::uint8_t { uplink, downlink, handling, cpu, core_link, disk };
+
+  Kind kind = Kind::disk;
+  std::string owner{};  ///< a host, a core link, or the agent of a disk
+  /// From 0 to 1. Each agent has its own link and handles its own messages, so for a host this is their mean.
+  double utilisation = 0;
+  Duration waited{};  ///< the total queueing delay at the host, per agent
+
+  std::string_view kind_text() const;
+  /// Such as "host-0's uplink".
+  std::string name() const;
+};
+
+/// Of the metrics' eligible resources and this disk, which wins a tie. Its utilisation is 0 if none was used.
+ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk = {},
+                             const std::function<bool(const ResourceUse&)>& is_eligible = {});
+
+/// The same ranking for a part of a run.
+class PartResources {
+ public:
+  /// Requires metrics that still have their usage history. Borrows the others; `disks` may be null.
+  PartResources(const Metrics& metrics, const Placement& placement, const DiskObserver* disks)
+      : usage_(metrics.usage), tcp_(metrics.tcp), placement_(placement), disks_(disks) {}
+
+  /// Of the resources that the roster's groups use, in a period within the run.
+  ResourceUse busiest(const Roster& roster, TimeWindow period) const;
+  /// The hosts of these groups. The period is cut at the run's last event.
+  std::vector<HostUse> hosts(std::span<const Group* const> groups, TimeWindow period) const;
+
+ private:
+  std::shared_ptr<const UsageHistory> usage_;
+  std::optional<TcpMetrics> tcp_;
+  const Placement& placement_;
+  const DiskObserver* disks_;
+};
+
+}  // namespace conclave

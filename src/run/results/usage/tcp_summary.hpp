@@ -1,0 +1,16 @@
+// What the console and the diagnosis of a run say about TCP.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "trace/counters/metrics.hpp"
+
+namespace conclave {
+
+/// One line. Requires `metrics.tcp`.
+std::string tcp_text(const Metrics& metrics);
+/// Why TCP can have made work late or incomplete. Adds nothing without TCP.
+void add_tcp_causes(const Metrics& metrics, std::vector<std::string>& causes);
+
+}  // namespace conclave

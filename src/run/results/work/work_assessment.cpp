@@ -1,0 +1,206 @@
+#include "run/results/work/work_assessment.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+#include "core/text/join_text.hpp"
+#include "core/units.hpp"
+#include "observe/served_work.hpp"
+#include "run/results/report.hpp"
+#include "run/results/work/work_summary.hpp"
+#include "scenario/import/file_report.hpp"
+
+namespace conclave {
+
+namespace {
+
+Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceStop>& stop) {
+  std::vector<std::string> parts;
+  if (work.failed > 0) parts.push_back(fmt::format("{} failed", work.failed));
+  if (work.open() > 0) parts.push_back(fmt::format("{} still open at the end", work.open()));
+  if (stop && stop->shed > 0)
+    parts.push_back(fmt::format("{} expired or were refused while none completed, from {} on", stop->shed,
+                                rounded(stop->since - kStartOfRun)));
+  Advisory warning(
+      "incomplete_work",
+      fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
+                  work.offered, kind_in_words(work.kind), join_text(parts, ", ")),
+      {{"work", work.kind},
+       {"offered", work.offered},
+       {"completed", work.completed},
+       {"failed", work.failed},
+       {"open", work.open()}});
+  if (stop) warning.values.emplace_back("stopped_ns", stop->since);
+  return warning;
+}
+
+bool has_flows(const Report& report) {
+  const NetworkSection& network = report.scenario.network;
+  return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
+}
+
+/// A limit of the protocol that the run has measured, or an empty text. An outcome names it in one of its notes.
+std::string measured_limit(const WorkAccount& account, std::span<const Outcome* const> outcomes, const RunEnd& end) {
+  std::string limit;
+  // A request starts when a session of its client is free.
+  if (account.kind().name == kRequestsWork &&
+      account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)
+    limit = "the wait for a free session of the client (`outstanding`)";
+  for (const Outcome* outcome : outcomes)
+    for (const Advisory& note : outcome->notes(end))
+      if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
+  return limit;
+}
+
+std::string rate_in_note(double per_s) {
+  return rounded_number(per_s, 3);
+}
+
+/// A system that works at its capacity completes equally much in both halves of its time.
+void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& note) {
+  constexpr double kFactorLeast = 1.5, kDeviationsLeast = 2;
+  const Time from = account.offer_period(end).from, until = account.active_until(end);
+  const Duration half = (until - from) / 2;
+  const auto first = static_cast<double>(account.completed_in({from, from + half}, end));
+  const double second = static_cast<double>(account.count(end).completed) - first;
+  if (std::max(first, second) < kFactorLeast * std::min(first, second) ||
+      std::abs(second - first) <= kDeviationsLeast * std::sqrt(first + second))
+    return;
+  note.text += fmt::format(
+      ". The throughput depends on the end of the run too: it was {} per second until {}, and then {}",
+      rate_in_note(first / seconds(half)), rounded(from + half - kStartOfRun), rate_in_note(second / seconds(half)));
+  if (account.kind().name == kRequestsWork) note.text += ". To measure the capacity, limit the clients' `outstanding`";
+  note.values.emplace_back("first_half_per_s", first / seconds(half));
+  note.values.emplace_back("second_half_per_s", second / seconds(half));
+}
+
+Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& busiest, const std::string& limit,
+                         const Report& report) {
+  Bottleneck found{busiest.name(), busiest.utilisation};
+  if (busiest.utilisation < kBottleneckLeast) found = entry.backlog.bottleneck.value_or(found);
+  std::string reason =
+      fmt::format("The bottleneck is {}, busy for {:.0f}% of the time{}", found.name, found.utilisation * 100,
+                  busiest.utilisation < kBottleneckLeast ? " during the overload" : "");
+  if (busiest.utilisation < kBottleneckLeast && !entry.backlog.bottleneck) {
+    found.name = limit.empty() ? "unknown" : limit;
+    reason =
+        fmt::format("No link, processor or disk was busy for more than {:.0f}% of the time{}. {}",
+                    std::ceil(found.utilisation * 100),
+                    has_flows(report) ? ", but the load of flows on a link in the network's core is not measured" : "",
+                    limit.empty() ? "`conclave sweep sensitivity SCENARIO` finds the settings that limit the system"
+                                  : "The bottleneck is " + limit);
+  }
+  const double growth = entry.backlog.growth_per_s;
+  return {"saturated",
+          fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
+                      "the run. {}",
+                      kind_in_words(entry.name), rate_in_note(growth), reason),
+          {{"work", entry.name},
+           {"backlog_growth_per_s", growth},
+           {"bottleneck", found.name},
+           {"utilisation", found.utilisation}}};
+}
+
+std::vector<Advisory>::iterator advisory_about(std::string_view kind, std::vector<Advisory>& advisories) {
+  return std::ranges::find(advisories, kind, [](const Advisory& each) { return text_named(each.values, "work"); });
+}
+
+/// The instances that have the same finding about one kind of work.
+struct SharedFinding {
+  static constexpr std::size_t kNamedMost = 4;
+
+  std::string kind;
+  Advisory first;
+  std::vector<std::string> instances{};
+
+  Advisory labelled() const {
+    Advisory advisory = first;
+    advisory.text = fmt::format("`{}`: {}", instances.front(), first.text);
+    if (instances.size() > 1)
+      advisory.text += "; likewise " + listed_names({instances.begin() + 1, instances.end()}, kNamedMost);
+    advisory.values.emplace_back("instances", instances);
+    return advisory;
+  }
+};
+
+std::vector<SharedFinding> shared_findings(std::span<const WorkAssessment> instances,
+                                           std::vector<Advisory> WorkAssessment::*list) {
+  std::vector<SharedFinding> findings;
+  for (const WorkAssessment& assessment : instances)
+    for (const Advisory& advisory : assessment.*list) {
+      const std::string kind(text_named(advisory.values, "work"));
+      auto same = std::ranges::find(findings, kind, &SharedFinding::kind);
+      if (same == findings.end()) same = findings.insert(same, SharedFinding{kind, advisory});
+      same->instances.push_back(assessment.instance);
+    }
+  return findings;
+}
+
+}  // namespace
+
+WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes, const RunEnd& end,
+                           const Report& report, const std::function<ResourceUse()>& find_busiest) {
+  WorkAssessment found;
+  found.timing = ledger.timing_value();
+  const auto require_done = [&](const WorkCount& work, const std::optional<ServiceStop>& stop) {
+    const bool is_overdue = stop || ledger.has_overdue(work);
+    if (work.failed > 0 || is_overdue) found.incomplete.push_back(incomplete_warning(work, stop));
+    found.has_overdue = found.has_overdue || is_overdue;
+  };
+  for (const WorkLedger::Entry& entry : ledger.entries()) {
+    const WorkKind& kind = entry.account->kind();
+    if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
+    if (kind.role == WorkRole::workload) require_done(entry.count, entry.stop);
+    if (entry.backlog.saturated != true) continue;
+    Advisory note = saturation_note(entry, find_busiest(), measured_limit(*entry.account, outcomes, end), report);
+    add_unsteady_throughput(*entry.account, end.at, note);
+    found.timing[entry.name]["bottleneck"] = text_named(note.values, "bottleneck");
+    found.saturated.push_back(std::move(note));
+  }
+  for (const Outcome* outcome : outcomes)
+    for (const WorkCount& work : outcome->work(end)) {
+      if (work.offered == 0) continue;
+      require_done(work, std::nullopt);
+      // An outcome's own count replaces that of a tracker for the same kind.
+      std::erase_if(found.counts, [&](const WorkCount& known) { return known.kind == work.kind; });
+      found.counts.push_back(work);
+    }
+  return found;
+}
+
+void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssessment& totals) {
+  totals.has_overdue = totals.has_overdue || std::ranges::any_of(instances, &WorkAssessment::has_overdue);
+  for (const SharedFinding& finding : shared_findings(instances, &WorkAssessment::incomplete)) {
+    const auto total = advisory_about(finding.kind, totals.incomplete);
+    if (total == totals.incomplete.end()) {
+      totals.incomplete.push_back(finding.labelled());
+      continue;
+    }
+    if (finding.instances.size() < instances.size())
+      total->text += fmt::format(" (in {})", listed_names(finding.instances, SharedFinding::kNamedMost));
+    total->values.emplace_back("instances", finding.instances);
+  }
+  for (const SharedFinding& finding : shared_findings(instances, &WorkAssessment::saturated)) {
+    // The busiest resource of the run can belong to an instance that keeps up.
+    const auto total = advisory_about(finding.kind, totals.saturated);
+    totals.saturated.insert(total == totals.saturated.end() ? total : totals.saturated.erase(total),
+                            finding.labelled());
+    if (!totals.timing.contains(finding.kind)) continue;
+    nlohmann::ordered_json& timing = totals.timing[finding.kind];
+    timing["bottleneck"] = text_named(finding.first.values, "bottleneck");
+    if (timing["saturated"] == true) continue;
+    double growth_per_s = 0;
+    for (const WorkAssessment& assessment : instances)
+      if (assessment.timing.contains(finding.kind))
+        growth_per_s += assessment.timing[finding.kind]["backlog_growth_per_s"].get<double>();
+    timing["saturated"] = true;
+    timing["backlog_growth_per_s"] = growth_per_s;
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,93 @@
+// Counters of a run. Each executor thread has its own; they are added up at the end.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/event.hpp"
+#include "core/options/time_window.hpp"
+#include "core/record.hpp"
+#include "core/statistics/duration_histogram.hpp"
+#include "core/time.hpp"
+#include "trace/counters/tcp_metrics.hpp"
+#include "trace/counters/usage.hpp"
+
+namespace conclave {
+
+/// How many, by kind of message. There are few kinds, and what is counted is mostly of the kind before.
+class KindCounts {
+ public:
+  void add(const RecordType& kind, std::uint64_t count) {
+    if (last_ == counts_.size() || counts_[last_].kind != &kind) last_ = find(kind);
+    counts_[last_].count += count;
+  }
+  void merge(const KindCounts& other) {
+    for (const Count& each : other.counts_) add(*each.kind, each.count);
+  }
+  std::map<std::string_view, std::uint64_t> by_name() const {
+    std::map<std::string_view, std::uint64_t> named;
+    for (const Count& each : counts_) named[each.kind->name] += each.count;
+    return named;
+  }
+
+ private:
+  struct Count {
+    const RecordType* kind;
+    std::uint64_t count;
+  };
+  [[gnu::noinline]] std::size_t find(const RecordType& kind) {
+    const auto found =
+        std::find_if(counts_.begin(), counts_.end(), [&](const Count& each) { return each.kind == &kind; });
+    if (found != counts_.end()) return static_cast<std::size_t>(found - counts_.begin());
+    counts_.push_back({&kind, 0});
+    return counts_.size() - 1;
+  }
+
+  std::vector<Count> counts_;
+  std::size_t last_ = 0;
+};
+
+class UsageHistory;
+
+struct Metrics {
+  std::uint64_t messages_sent = 0;  ///< copies: a broadcast to n counts n
+  std::uint64_t messages_delivered = 0;
+  std::uint64_t messages_duplicated = 0;  ///< further copies that link rules have made
+  std::array<std::uint64_t, kDropReasons> messages_dropped{};
+  std::uint64_t bytes_sent = 0;  ///< of all copies, headers included
+  std::uint64_t timers_fired = 0;
+  std::uint64_t requests = 0;
+  std::uint64_t computations = 0;
+  std::uint64_t transfers = 0;
+  std::uint64_t messages_to_self = 0;  ///< those of `messages_sent` that an agent addressed to itself
+  KindCounts sent_by_kind;
+  DurationHistogram latency;  ///< from leaving the sender's protocol to being taken up by the receiver's
+  /// Only with `network.transport: tcp`.
+  std::optional<TcpMetrics> tcp;
+
+  // Known when the run is over.
+  Duration waited_to_leave{};       ///< a message, for its sender's access link
+  Duration waited_to_come_in{};     ///< a message, for its receiver's
+  Duration waited_to_be_handled{};  ///< any input, until its agent was free
+  std::vector<HostUse> hosts;       ///< as busiest() gives them
+  std::vector<TrunkUse> links;      ///< the same, of links between access links
+  std::vector<HostEnergy> energy;   ///< of the hosts that have wattages
+  TimeWindow period{};              ///< that `hosts`, `links` and `energy` refer to
+  bool period_estimated = false;    ///< traffic that went on after its end was told apart by an estimate
+  /// Gives the five members above for any period (trace/counters/usage_history.hpp).
+  std::shared_ptr<const UsageHistory> usage;
+
+  std::uint64_t dropped() const;
+  void merge(const Metrics& other);
+  /// The object `metrics` of the results (docs/trace.md names its fields).
+  nlohmann::ordered_json value() const;
+};
+
+}  // namespace conclave
