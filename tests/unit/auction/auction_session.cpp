@@ -58,7 +58,7 @@ void check_map_lookup(Map& map) {
   CHECK((map.upper_bound(kNobody) == map.cend()));
   CHECK(std::distance(map.equal_range(kBen).first, map.equal_range(kBen).second) == 1);
   for (auto& [bidder, reason] : map) reason += "!";
-  CHECK(joined_reasons(std::ranges::subrange(map.crbegin(), map.crend())) == "d!c!b!a!");
+  CHECK(joined_reasons(std::vector(map.crbegin(), map.crend())) == "d!c!b!a!");
 }
 
 template <class Map>
