@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "core/text/join_text.hpp"
+#include "core/text/utf8.hpp"
 #include "core/text/wording.hpp"
 
 namespace conclave {
