@@ -2,8 +2,9 @@
 
     declarations.py [--release COMMIT] [FOLDER...]
 
-The folders are the include path of the other headers: `PREFIX/include/conclave` of an installation, or `src src/compat` of a
-source tree. The release is read from the git history, and is the Makefile's NEWEST_RELEASE by default.
+The folders are the include path of the other headers: `PREFIX/include/conclave` of an installation, or by default
+`src src/compat build/forwarding` of a configured source tree. The release is read from the git history, and is the
+Makefile's NEWEST_RELEASE by default.
 
 Each public or protected declaration yields facts, such as its type, or that a class can be moved. Declarations are matched by
 their qualified names, so they may move between files, and members may move to a base. A released header must still include
@@ -396,7 +397,7 @@ def problems(found, accepted):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--release", default=newest_release())
-    parser.add_argument("folders", nargs="*", default=[PROJECT / "src", PROJECT / "src/compat"])
+    parser.add_argument("folders", nargs="*", default=[PROJECT / name for name in ("src", "src/compat", "build/forwarding")])
     arguments = parser.parse_args()
     accepted = accepted_changes(ACCEPTED.read_text()) if arguments.release == newest_release() else set()
     found = problems(incompatibilities_with(arguments.release, arguments.folders), accepted)
