@@ -11,6 +11,7 @@
 #include "lab/rehearsal.hpp"
 #include "protocols/auction/bidding/strategy.hpp"
 #include "protocols/auction/selling/price_rounds.hpp"
+#include "words/auction/amounts.hpp"
 #include "words/auction/best_assignment.hpp"
 #include "words/auction/events.hpp"
 #include "words/auction/messages.hpp"
@@ -22,9 +23,6 @@ constexpr double kSigmas = 5;
 
 Millionths parts(double value) {
   return static_cast<Millionths>(value * 1e6 + (value < 0 ? -0.5 : 0.5));
-}
-double units(Millionths value) {
-  return static_cast<double>(value) / 1e6;
 }
 
 /// Sums of draws, for their mean and its standard error.
