@@ -55,7 +55,7 @@ class OrderChecker::LastMessages {
 };
 
 OrderChecker::Ledger::Ledger(const RunFacts& facts)
-    : own_(facts.work ? nullptr : std::make_unique<MessageLedger>(facts)),
+    : own_(WorkRecorder::own_source<MessageLedger>(facts)),
       source_(own_ ? own_.get() : &facts.work->source<MessageLedger>(facts)) {}
 
 OrderChecker::Ledger::Ledger(const Ledger& other)

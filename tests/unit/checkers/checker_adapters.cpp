@@ -66,8 +66,10 @@ class HandedEvents {
     for (const Event& event : std::exchange(events_, {})) checker.observe(event);
   }
   RunFacts users_facts() const { return {roster_, 1, kStartOfRun, kNever}; }
-  bool shares_a_source(std::string_view name) {
-    const CheckerCatalog::Chosen check = configured_checker(name);
+  /// Whether a shipped checker reads a source of the run if it is made with the facts of the checker `holder`.
+  bool shares_a_source(std::string_view shipped, std::string_view holder) {
+    CheckerCatalog::Chosen check = configured_checker(holder);
+    check.make = configured_checker(shipped).make;
     const CheckerSet checkers({&check, 1}, facts_);
     return work_.interests().contains(EventKind::emitted);
   }
@@ -132,5 +134,11 @@ TEST_CASE("adapters: an OrderChecker keeps its messages when it is moved, and it
 }
 
 TEST_CASE("adapters: a shipped checker that the scenario names shares the run's sources") {
-  CHECK(HandedEvents().shares_a_source("agreement"));
+  CHECK(HandedEvents().shares_a_source("agreement", "agreement"));
+}
+
+TEST_CASE("adapters: a liveness checker inside a user's checker judges the run's own work") {
+  for (const char* shipped : {"progress", "completion", "conservation"})
+    CHECK(HandedEvents().shares_a_source(shipped, "test_adapter"));
+  CHECK_FALSE(HandedEvents().shares_a_source("agreement", "test_adapter"));
 }
