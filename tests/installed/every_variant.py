@@ -166,7 +166,7 @@ class Comparison:
         if fingerprint_with_loss("build/study_conclave", project, shipped) != self.fingerprints[shipped]:
             yield f"with {LOSS}, the original's fingerprint is not that of the installed program"
         if release in SAME_FIGURES:
-            figures = found["performance"], found["sim_time_s"], found["metrics"]["messages_sent"]
+            figures = found.get("performance"), found["sim_time_s"], found["metrics"]["messages_sent"]
             if judgement(found) != judgement(expected):
                 yield f"expected {judgement(expected)}\nfound {judgement(found)}"
             if figures != self.figures.setdefault(scenario, figures):
