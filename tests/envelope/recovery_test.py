@@ -5,11 +5,12 @@ import pathlib
 import unittest
 from typing import Optional
 
+from program import Program
 from recovery import RecoveryTrial
 
 
 def complaint(trial: RecoveryTrial) -> Optional[str]:
-    return trial.check(pathlib.Path(os.environ["CONCLAVE"]))["returns"]
+    return trial.check(Program(pathlib.Path(os.environ["CONCLAVE"])))["returns"]
 
 
 class Collapses(unittest.TestCase):
