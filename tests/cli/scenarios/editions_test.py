@@ -31,7 +31,9 @@ class Editions(CliTest):
     @in_both_sizes
     def test_edition_1_gives_the_same_results(self):
         ended_early = signed = 0
-        for scenario in sample(of_edition(2, shipped.SCENARIOS), 12, 1):
+        scenarios = of_edition(2, shipped.SCENARIOS)
+        early = next(scenario for scenario in scenarios if "settled_at_ns" in shipped.report(scenario))
+        for scenario in sorted({early, *sample(scenarios, 12, 1)}):
             with self.subTest(str(scenario.relative_to(PROJECT))):
                 second = shipped.report(scenario)
                 if "settled_at_ns" not in second and "signatures:" in scenario.read_text():
