@@ -1,4 +1,5 @@
-"""Counts the changes that a process makes to its files, and stops it after the one that a fault selects (core/hosting/file_changes.hpp).
+"""Counts the changes that a process makes to its files, and stops it after the one that a fault selects
+(core/hosting/file_changes.hpp).
 
 From then on the process has no effects. Its thread still runs until it waits or attempts another change, so that the explanation
 can name the change that the stop has prevented.

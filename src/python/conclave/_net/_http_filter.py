@@ -1,4 +1,5 @@
-"""Shows the HTTP requests and responses that an agent writes to its behaviours, each as a whole (core/faults/stream_interceptor.hpp).
+"""Shows the HTTP requests and responses that an agent writes to its behaviours, each as a whole
+(core/faults/stream_interceptor.hpp).
 
 Only the agents that have such a behaviour get a filter. It holds the pieces of a message back until the last one is written. Bytes
 that are not HTTP pass at once.
