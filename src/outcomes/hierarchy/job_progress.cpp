@@ -157,7 +157,7 @@ void JobProgress::add_ends(OrderedJson& out, Time warm_up_end, Time end) const {
 
 std::string JobProgress::deadline_summary(Time end) const {
   const Deadlines due = deadlines(end);
-  return due.jobs == 0 ? "" : fmt::format("{} of {} deadlines met", due.met, due.jobs);
+  return due.jobs == 0 ? "" : fmt::format("{} of {} met", due.met, counted(due.jobs, "deadline"));
 }
 
 JobProgress::Task* JobProgress::find_task(std::uint64_t job, std::uint32_t task) {

@@ -34,7 +34,7 @@ PHRASES = {
         r"<waste.unpaid_executions> unpaid executions?(?: \(<waste.unpaid_ns>\))?"),
     "hierarchy": (
         "of <structure.members> members?, span <structure.span>, <structure.levels> levels?",
-        "<deadlines.met> of <deadlines.jobs> deadlines met",
+        "<deadlines.met> of <deadlines.jobs> deadlines? met",
         r"job took <_first.measured.makespan_ns> after the tree was built \(<_first.predicted.makespan> predicted",
         "job took <_ratio> times its minimum of <_bound>",
         "managers moved <> scheduled tasks?",  # recounted by stated_schedules_test.py
