@@ -18,7 +18,7 @@ class Audit:
     def __init__(self, folder, results, summary):
         """Requires a run with `--trace --tables`. `results` is the union of its result files."""
         self.compared, self.disagreements = set(), []
-        run = RecordedRun(folder)
+        run = RecordedRun(folder, results.get("stopped_at_ns"))
         found = {name: FAMILIES[name](run) for name in results["outcome"] if name in FAMILIES}
         self.compare("outcome", found, results["outcome"])
         found.update(network=other_families.network(run), instances={})

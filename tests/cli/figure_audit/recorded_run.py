@@ -38,9 +38,9 @@ class Event(dict):
 
 
 class RecordedRun:
-    def __init__(self, folder):
+    def __init__(self, folder, derived_end=None):
         self.scenario = yaml.load((folder / "scenario.yaml").read_text(encoding="utf-8"), yaml.CSafeLoader)
-        self.end = nanoseconds(self.scenario["stop_at"])
+        self.end = nanoseconds(self.scenario["stop_at"]) if "stop_at" in self.scenario else derived_end
         self.warm_up = nanoseconds(self.scenario.get("over_time", {}).get("after", "0s"))
         self._events = collections.defaultdict(list)
         with open(folder / "trace.jsonl", encoding="utf-8") as lines:
