@@ -372,6 +372,36 @@ class TableRules(CliTest):
         self.assertIn("the file also has `bonded`", self.refusal(READERS[-1], '[{"bonded": 5}]'))
         self.assertIn("the file also has `bonded`", self.refusal(READERS[-1], '{"id": 1, "result": {"all": [{"bonded": 5}]}}'))
 
+    def test_a_missing_cell_that_takes_the_default_gets_a_note(self):
+        def notes(table):
+            return [note for note in self.results(READERS[0], table)["notes"] if note.startswith("t: ")]
+        self.assertEqual([], notes("name,reserve\ndig,25\nhaul,30\n"))
+        self.assertEqual(["t: line 3: the column `Reserve` has no value in 1 of 2 rows, "
+                          "where `reserve` keeps its default of `100`"],
+                         notes("name,Reserve,within\ndig,25,1s\nhaul,n/a,1s\n"))
+        self.assertIn("no value in 1 of 2 rows", notes('[{"name": "dig", "reserve": 25}, {"name": "haul", "reserve": null}]')[0])
+        self.assertIn("line 3: the table leaves out 1 row", notes("reserve\n25\nn/a\n30\n")[0])
+
+    def stake_of(self, reply, **options):
+        replicas, clients = READERS[-1].scenario["agents"]
+        agents = [{**replicas, "stake": {"file": "t", "rows": "largest", **options}}, clients]
+        results = self.results(dataclasses.replace(READERS[-1], scenario={"agents": agents, "stop_at": "2s"}), json.dumps(reply))
+        return results["outcome"]["consensus"]["stake"]["replica"]["weights"], results["warnings"]
+
+    def test_lists_that_share_members_get_a_warning_and_can_be_chosen(self):
+        now, later = ([{"account_id": name, "stake": stake + epoch, "epoch": epoch} for name, stake in zip("abc", (40, 30, 20))]
+                      for epoch in (0, 1))
+        reply = {"result": {"current": now, "next": later}}
+        (warning,) = self.stake_of(reply)[1]
+        self.assertRegex(warning, r"3 of the 6 records repeat .*`columns: \{ stake: result.current.stake \}`")
+        self.assertEqual(([40, 30, 20], []), self.stake_of(reply, columns={"stake": "result.current.stake"}))
+        self.assertEqual(([41, 31, 21], []), self.stake_of(reply, column="next.stake"))
+        self.assertEqual(([41, 31, 21], []), self.stake_of(reply, where={"epoch": 1}))
+        self.assertEqual(([40, 30, 20], []), self.stake_of({"active": now[:2], "jailed": now[2:]}))
+
+    def test_json_is_named_where_only_a_table_is_read(self):
+        self.assertIn("the file is in the format JSON", self.refusal(READERS[1], '{"a": {"b": 203}, "b": {"a": 203}}'))
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/text/utf8.hpp"
 #include "scenario/import/tables/sheet_matrix.hpp"
 #include "scenario/import/tables/sheet_numbers.hpp"
 #include "scenario/import/tables/table_options.hpp"
+#include "scenario/import/tables/table_rows.hpp"
 
 namespace conclave {
 
@@ -125,6 +127,8 @@ class CostRows {
 }  // namespace
 
 Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages) {
+  if (holds_json(decoded_text(text)))
+    throw TableError("the file is in the format JSON; expected a table with a row for each agent");
   Sheet sheet = read_sheet(text);
   regroup_or_library(sheet);
   const char separator = sheet.separator;

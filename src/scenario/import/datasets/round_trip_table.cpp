@@ -9,11 +9,13 @@
 #include <utility>
 
 #include "core/diagnostics.hpp"
+#include "core/text/utf8.hpp"
 #include "core/units.hpp"
 #include "scenario/import/graphs/edge_table.hpp"
 #include "scenario/import/tables/sheet_caption.hpp"
 #include "scenario/import/tables/sheet_matrix.hpp"
 #include "scenario/import/tables/sheet_numbers.hpp"
+#include "scenario/import/tables/table_rows.hpp"
 
 namespace conclave {
 
@@ -283,6 +285,9 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
 }
 
 RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& choice) {
+  if (holds_json(decoded_text(text)))
+    throw TableError(
+        "the file is in the format JSON; expected a table with a row of round-trip times for each region or each pair");
   Sheet sheet = read_edge_sheet(text, choice.columns);
   if (has_edge_titles(sheet) || choice.columns.from || choice.columns.to)
     return read_round_trip_rows(std::move(sheet), choice);

@@ -8,6 +8,7 @@
 
 #include "core/text/utf8.hpp"
 #include "scenario/import/json_records.hpp"
+#include "scenario/import/tables/list_overlap.hpp"
 
 namespace conclave {
 
@@ -32,22 +33,32 @@ class RecordReceiver final : public JsonRecordReceiver {
  public:
   explicit RecordReceiver(std::span<const Column> columns) : rows_(columns, TableRows::Format::records) {}
 
-  TableRows read(std::string_view text, FileReport& report) {
+  TableRows read(std::string_view text, FileReport& report, const std::function<void(TableRows&)>& select) {
     read_json_records(text, *this);
     if (rows_.size() == 0) throw TableError("the file has no records");
-    if (lists_.size() > 1)
-      report.notes.push_back(
-          fmt::format("the records of several lists are read: {}", listed_names({lists_.begin(), lists_.end()})));
-    return rows_.take();
+    const std::string choice = lists_.size() > 1 ? rows_.list_choice(*lists_.begin()) : "";
+    TableRows rows = rows_.take();
+    select(rows);
+    if (lists_.size() > 1) report_lists(rows, choice, report);
+    return rows;
   }
 
   void take_record(const Value& record) override {
     if (!record.is_map()) throw CellError(record.at, fmt::format("found {}, expected an object", record.describe()));
     if (rows_.has_quantity(record)) return add_row(record);
+    std::vector<RecordList> lists;
+    collect_lists(record, "", lists);
+    for (RecordList& list : lists) list.chosen_name = chosen_name_of(list);
+    has_chosen_list_ =
+        add_lists(lists, [](const RecordList& list) { return !list.chosen_name.empty(); }) || has_chosen_list_;
+    const auto has_quantity = [&](const RecordList& list) {
+      return std::ranges::any_of(list.records, [&](const Value& item) { return rows_.has_quantity(item); });
+    };
+    if (has_chosen_list_ || add_lists(lists, has_quantity)) return;
     // If nothing is wanted, the error should name the members of the records, and not those of their wrapper.
     const auto is_wanted = [&](const Value::Entry& entry) { return rows_.is_wanted(entry.key); };
-    if (add_lists(record, "", false)) return;
-    if (rows_.size() > 0 || std::ranges::any_of(record.entries, is_wanted) || !add_lists(record, "", true))
+    if (rows_.size() > 0 || std::ranges::any_of(record.entries, is_wanted) ||
+        !add_lists(lists, [](const RecordList&) { return true; }))
       add_row(record);
   }
   bool take_element(std::string_view /*list*/, const Value& /*element*/) override { return false; }
@@ -57,30 +68,71 @@ class RecordReceiver final : public JsonRecordReceiver {
   }
 
  private:
-  void add_row(const Value& record) {
-    rows_.begin_row(record.at);
-    for (const Value::Entry& entry : record.entries) rows_.add(entry.key, entry.value, entry.at);
-  }
+  struct RecordList {
+    std::string path;
+    std::span<const Value> records;
+    std::string chosen_name{};  ///< the end of the path with which a chosen title begins, with its dot
+  };
 
-  /// Returns false if the object has no list of records at any depth.
-  bool add_lists(const Value& object, const std::string& prefix, bool any) {
-    bool found = false;
+  static void collect_lists(const Value& object, const std::string& prefix, std::vector<RecordList>& lists) {
     for (const Value::Entry& entry : object.entries) {
       const std::string path = cut_off(prefix + entry.key, kMemberPathMax);
-      if (entry.value.is_map()) found = add_lists(entry.value, path + ".", any) || found;
-      const std::vector<Value>& items = entry.value.items;
-      if (std::ranges::none_of(items,
-                               [&](const Value& item) { return any ? item.is_map() : rows_.has_quantity(item); }))
-        continue;
-      found = true;
-      if (lists_.size() < kMemberColumnsMax) lists_.insert(path);
-      for (const Value& item : items) add_row(item);
+      if (entry.value.is_map()) collect_lists(entry.value, path + ".", lists);
+      if (std::ranges::any_of(entry.value.items, &Value::is_map)) lists.push_back({path, entry.value.items});
     }
-    return found;
+  }
+
+  /// Returns an empty name if no chosen title leads through the list to a member of its records.
+  std::string chosen_name_of(const RecordList& list) const {
+    for (std::size_t begin = 0; begin < list.path.size(); begin++) {
+      const std::string name = list.path.substr(begin);
+      if ((begin > 0 && list.path[begin - 1] != '.') || !rows_.leads_to_choice(name)) continue;
+      for (const Value& record : list.records)
+        for (const Value::Entry& entry : record.entries)
+          if (rows_.leads_to_choice(name + "." + entry.key)) return name + ".";
+    }
+    return {};
+  }
+
+  void add_row(const Value& record, const std::string& list_name = {}) {
+    rows_.begin_row(record.at);
+    for (const Value::Entry& entry : record.entries) {
+      const bool is_chosen = !list_name.empty() && rows_.leads_to_choice(list_name + entry.key);
+      rows_.add(is_chosen ? list_name + entry.key : entry.key, entry.value, entry.at);
+    }
+  }
+
+  /// Returns false if no list is taken.
+  bool add_lists(std::vector<RecordList> lists, const std::function<bool(const RecordList&)>& is_taken) {
+    std::erase_if(lists, std::not_fn(is_taken));
+    for (const RecordList& list : lists) {
+      if (lists_.size() < kMemberColumnsMax) lists_.insert(list.path);
+      for (const Value& record : list.records) {
+        add_row(record, list.chosen_name);
+        if (lists.size() > 1) overlap_.add(list.path, record);
+      }
+    }
+    return !lists.empty();
+  }
+
+  void report_lists(const TableRows& rows, const std::string& choice, FileReport& report) const {
+    const std::string advice = choice.empty() ? "" : fmt::format("; to read only one list, write `{}`", choice);
+    const std::string names = listed_names({lists_.begin(), lists_.end()});
+    const std::optional<ListOverlap::Repetition> repeated = overlap_.find(rows.row_places);
+    if (!repeated)
+      return report.notes.push_back(fmt::format("the records of several lists are read: {}{}", names, advice));
+    report.warnings.push_back(fmt::format(
+        "the lists {} are joined, although they share members, so {} of the {} records {} an earlier one: `{}` "
+        "is the `{}` in both `{}` and `{}`{}",
+        names, repeated->records, rows.rows.size(), repeated->records == 1 ? "repeats" : "repeat",
+        cut_off(repeated->identity, kMemberPathMax), repeated->title, repeated->first_list, repeated->second_list,
+        advice));
   }
 
   RecordRows rows_;
   std::set<std::string> lists_;
+  ListOverlap overlap_;
+  bool has_chosen_list_ = false;
 };
 
 }  // namespace
@@ -156,8 +208,27 @@ bool RecordRows::has_quantity(const Value& object, const std::string& prefix) {
          });
 }
 
-TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report) {
-  return RecordReceiver(columns).read(text, report);
+bool RecordRows::leads_to_choice(const std::string& title) const {
+  return std::ranges::any_of(columns_, [&](const Column& column) {
+    if (!column.chosen || !column.chosen->starts_with(title)) return false;
+    const std::string name = split_title(*column.chosen).name;
+    return *column.chosen == title || name == title || name.starts_with(title + ".");
+  });
+}
+
+std::string RecordRows::list_choice(const std::string& list) {
+  for (const std::string& title : out_.header.cells) {
+    const Column* column = member_called(title).column;
+    if (column == nullptr || column->kind == QuantityKind::text) continue;
+    std::string option = column->option.empty() ? choice_option(column->name) : column->option;
+    return option.replace(option.find("{}"), 2, fmt::format("{}.{}", list, title));
+  }
+  return {};
+}
+
+TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report,
+                           const std::function<void(TableRows&)>& select) {
+  return RecordReceiver(columns).read(text, report, select);
 }
 
 }  // namespace conclave

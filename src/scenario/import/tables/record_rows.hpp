@@ -1,6 +1,7 @@
 // Turns JSON records into the rows of a table. A member's path is its title: `usage.prompt_tokens`.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <span>
 #include <string>
@@ -25,6 +26,10 @@ class RecordRows {
   /// Whether the object has a member, outside lists, that stands for a column of numbers.
   bool has_quantity(const Value& object, const std::string& prefix = {});
   bool is_wanted(const std::string& title) { return member_called(title).column != nullptr; }
+  /// Whether the user has chosen this title, or the path of a member below it, for a column.
+  bool leads_to_choice(const std::string& title) const;
+  /// The option that chooses the first column of numbers from this list.
+  std::string list_choice(const std::string& list);
   /// Removes the rows for which `removed` is true.
   void remove_rows(const std::vector<bool>& removed) { out_.remove(removed); }
 
@@ -47,7 +52,9 @@ class RecordRows {
 };
 
 /// The records are the documents of the text, or the elements of one that is a list. A document that only wraps lists
-/// of records, as the reply of a web service does, stands for their elements. Throws TableError.
-TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report);
+/// of records, as the reply of a web service does, stands for their elements. A chosen title of the form `LIST.TITLE`
+/// selects one of these lists. `select` may remove rows, before several lists are reported. Throws TableError.
+TableRows read_record_rows(std::string_view text, std::span<const Column> columns, FileReport& report,
+                           const std::function<void(TableRows&)>& select);
 
 }  // namespace conclave

@@ -8,6 +8,7 @@
 
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
+#include "core/text/wording.hpp"
 #include "scenario/import/tables/table.hpp"
 #include "scenario/import/tables/table_options.hpp"
 
@@ -79,6 +80,24 @@ void check_other_titles(const Table& table, std::span<const Column> columns, con
   }
 }
 
+/// Notes each column in which some records have no value. `lines` has the line of each record.
+void note_defaulted_cells(const Table& table, const ParamTable& keys, const Value& records,
+                          std::span<const std::uint32_t> lines, FileReport& report) {
+  for (std::size_t key = 0; key < keys.params().size(); key++) {
+    const ParamTable::Param& option = keys.params()[key];
+    const Table::Source* source = table.find(key);
+    if (source == nullptr || option.required) continue;
+    std::vector<std::uint32_t> missing;
+    for (std::size_t i = 0; i < records.items.size(); i++)
+      if (records.items[i].find(option.name) == nullptr) missing.push_back(lines[i]);
+    if (missing.empty()) continue;
+    report.notes.push_back(
+        fmt::format("line {}: the column `{}` has no value in {} of {}, where `{}` keeps its default{}",
+                    missing.front(), source->title, missing.size(), counted(lines.size(), "row"), option.name,
+                    option.default_value.empty() ? "" : fmt::format(" of `{}`", option.default_value)));
+  }
+}
+
 Value read_records(std::string_view text, const ParamTable& keys, const TableMessages& messages,
                    const RecordChoice& choice) {
   const std::vector<Column> columns = columns_of_keys(keys, choice);
@@ -94,10 +113,19 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   for (std::size_t key = 0; key < columns.size(); key++)
     if (columns[key].chosen) table.require(key);
   Value list = Value::list();
-  for (std::size_t row = 0; row < table.size(); row++)
-    if (std::optional<Value> map = read_record(table, row, columns.size(), messages))
-      list.items.push_back(std::move(*map));
+  std::vector<std::uint32_t> lines, empty_lines;
+  for (std::size_t row = 0; row < table.size(); row++) {
+    std::optional<Value> map = read_record(table, row, columns.size(), messages);
+    (map ? lines : empty_lines).push_back(table.place(row).line);
+    if (map) list.items.push_back(std::move(*map));
+  }
   if (list.items.empty()) throw TableError("there are no rows below the header");
+  note_defaulted_cells(table, keys, list, lines, messages.report);
+  if (!empty_lines.empty()) {
+    messages.report.drop(empty_lines.size(), "no value");
+    messages.report.notes.push_back(fmt::format("line {}: the table leaves out {} without the value of any option",
+                                                empty_lines.front(), counted(empty_lines.size(), "row")));
+  }
   check_other_titles(table, columns, messages);
   table.report_columns();
   return list;

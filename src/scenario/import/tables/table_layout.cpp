@@ -219,13 +219,17 @@ TableRows read_rows(std::string_view text, std::vector<Column> columns, FileRepo
     if (std::optional<Sheet> slurm = arrivals ? read_sacct(text, report) : std::nullopt) return *std::move(slurm);
     return read_sheet(text, [&](const SheetRow& row) { return header_candidate(row, columns).score; });
   };
-  TableRows rows = holds_json(text) ? read_record_rows(text, columns, report) : find_layout(sheet(), columns, report);
-  report.count_rows(rows.rows, rows.captions, rows.separator);
-  if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
-    throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",
-                    "remove the `#` from rows of data, or put another column first");
-  if (group && !rows.rows.empty()) group(rows, std::span(columns).first(columns.size() - where.size()), report);
-  keep_matching(rows, where, report);
+  const auto select = [&](TableRows& rows) {
+    report.count_rows(rows.rows, rows.captions, rows.separator);
+    if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
+      throw CellError(cell_place(rows.captions.back(), 0), "there are no rows below the header, only comments",
+                      "remove the `#` from rows of data, or put another column first");
+    if (group && !rows.rows.empty()) group(rows, std::span(columns).first(columns.size() - where.size()), report);
+    keep_matching(rows, where, report);
+  };
+  if (holds_json(text)) return read_record_rows(text, columns, report, select);
+  TableRows rows = find_layout(sheet(), columns, report);
+  select(rows);
   return rows;
 }
 
