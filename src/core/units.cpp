@@ -104,11 +104,12 @@ std::optional<UnitError> parse(std::string_view text, Probability& value) {
   std::string_view rest = text;
   const std::optional<Decimal> number = Decimal::take(rest);
   if (!number) return failed("is not a probability");
+  while (rest.starts_with(' ')) rest.remove_prefix(1);
   double p = 0;
   if (rest == "%") {
     p = number->divided_by(100);
   } else if (!rest.empty() && rest[0] == '/' && number->places == 0) {
-    rest.remove_prefix(1);
+    rest.remove_prefix(std::min(rest.find_first_not_of(' ', 1), rest.size()));
     const std::optional<Decimal> bottom = Decimal::take(rest);
     if (!bottom || bottom->mantissa == 0 || bottom->places != 0 || !rest.empty()) return failed("is not a ratio");
     p = number->divided_by(static_cast<double>(bottom->mantissa));

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/component.hpp"
@@ -31,6 +33,7 @@ struct Draft {
   bool roster_complete = false;  ///< every group is well-formed: what depends on who takes part can be judged
   std::vector<std::function<void()>> checks_of_components;  ///< to be made once the roster is complete
   AssumedValues assumed{};
+  std::set<std::pair<std::string, std::string>> malformed_components{};  ///< by group and component
 };
 
 void read_platform(Draft& draft);

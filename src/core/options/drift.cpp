@@ -8,10 +8,12 @@ std::optional<Drift> ParamType<Drift>::read(const Value& value, Diagnostics& dia
   const std::string_view written = value.is_scalar() ? std::string_view(value.text) : std::string_view();
   const bool percent = written.ends_with('%');
   const std::uint64_t millionths_per_ppm = percent ? 100 : Factor::kOne;
-  if (percent || written.ends_with("ppm"))
-    if (const auto ppm = decimal_steps(written.substr(0, written.size() - (percent ? 1 : 3)),
-                                       Factor::kOne / millionths_per_ppm, Factor::kMost / millionths_per_ppm))
+  if (percent || written.ends_with("ppm")) {
+    std::string_view number = written.substr(0, written.size() - (percent ? 1 : 3));
+    while (number.ends_with(' ')) number.remove_suffix(1);
+    if (const auto ppm = decimal_steps(number, Factor::kOne / millionths_per_ppm, Factor::kMost / millionths_per_ppm))
       return Drift{*ppm};
+  }
   params_detail::wrong_type(value, "a whole number of parts per million, such as `200ppm` or `2%`", diagnostics);
   return std::nullopt;
 }

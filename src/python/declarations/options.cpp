@@ -51,6 +51,7 @@ std::optional<Number> read_number(const Value& value, std::string_view expected,
   std::string_view digits = value.text;
   const bool percent = std::is_floating_point_v<Number> && digits.ends_with('%');
   if (percent) digits.remove_suffix(1);
+  while (percent && digits.ends_with(' ')) digits.remove_suffix(1);
   Number number{};
   const auto [end, failed] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
   if (value.is_scalar() && (percent || !value.quoted) && failed == std::errc() &&

@@ -70,17 +70,23 @@ void report_misfit(const std::string& name, Location at, bool last, Diagnostics&
                     component_hint(kind, name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
 }
 
+/// Drops the errors of a check that has read a malformed component's options, because they may only follow from it.
+template <class Judge>
+void check_component(const Judge& judge, const Group& own, Draft& draft) {
+  const ConfiguredOptions configured(draft);
+  Diagnostics before = draft.malformed_components.empty() ? Diagnostics() : draft.diagnostics;
+  judge(Deployment{.roster = draft.scenario.roster, .group = own, .self = own.agents.first, .estimate = configured},
+        draft.diagnostics);
+  if (configured.has_shown_malformed()) draft.diagnostics = std::move(before);
+}
+
 /// Configures the elements of the stack; each is later shown its place as the group's first agent sees it.
 void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
   const Value* written = entry.find("stack");
   if (!written || !written->is_list()) return;
   if (written->items.empty()) return draft.diagnostics.error(written->at, "the stack is empty", "expected a protocol");
   const auto check = [&draft, position = draft.scenario.roster.groups().size()](const auto& judge) {
-    const Roster& roster = draft.scenario.roster;
-    const Group& own = roster.groups()[position];
-    const ConfiguredOptions configured(draft);
-    judge(Deployment{.roster = roster, .group = own, .self = own.agents.first, .estimate = configured},
-          draft.diagnostics);
+    check_component(judge, draft.scenario.roster.groups()[position], draft);
   };
   std::vector<std::string> seen;
   for (const Value& element : written->items) {
@@ -88,6 +94,7 @@ void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
     const std::string& name = element.text;
     const bool last = &element == &written->items.back();
     const ComponentInfo* component = find_component(last ? ProtocolKind::kName : LayerKind::kName, name);
+    const std::size_t errors_before = draft.diagnostics.count();
     const Value* given = entry.find(name);
     Value options;
     if (given && component) {
@@ -103,6 +110,7 @@ void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
     } else {
       report_misfit(name, element.at, last, draft.diagnostics);
     }
+    if (draft.diagnostics.count() > errors_before) draft.malformed_components.emplace(group.name, name);
     seen.push_back(name);
   }
   check_stack_order(entry, *written, draft.diagnostics);

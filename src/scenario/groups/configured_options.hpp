@@ -1,6 +1,7 @@
 // Shows the components of a scenario each other's options while they are checked. Its network is still the ideal one.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "core/estimate.hpp"
@@ -16,6 +17,9 @@ class ConfiguredOptions final : public NetworkEstimate {
 
   /// Also gives a group's section `workload` under the name `workload.tokens`, if it replays token counts.
   const Value* options(std::string_view group, std::string_view component) const override {
+    if (!draft_.malformed_components.empty() &&
+        draft_.malformed_components.contains({std::string(group), std::string(component)}))
+      has_shown_malformed_ = true;
     for (std::size_t i = 0; i < draft_.scenario.groups.size(); i++) {
       const GroupSection& section = draft_.scenario.groups[i];
       if (section.name != group) continue;
@@ -28,6 +32,9 @@ class ConfiguredOptions final : public NetworkEstimate {
     return nullptr;
   }
 
+  /// Whether options() has shown a component with an option that could not be read, and therefore looks absent.
+  bool has_shown_malformed() const { return has_shown_malformed_; }
+
  private:
   /// A table without rows counts, because its error has been reported.
   static bool replays_tokens(const GroupSection& group) {
@@ -36,6 +43,7 @@ class ConfiguredOptions final : public NetworkEstimate {
   }
 
   const Draft& draft_;
+  mutable bool has_shown_malformed_ = false;
 };
 
 }  // namespace conclave

@@ -22,6 +22,7 @@ std::optional<StakeShare> StakeShare::of(std::string_view text) {
   bool valid = false;
   if (text.ends_with('%')) {
     text.remove_suffix(1);
+    while (text.ends_with(' ')) text.remove_suffix(1);
     const std::size_t point = std::min(text.find('.'), text.size());
     const std::string_view decimals = text.substr(std::min(point + 1, text.size()));
     valid = decimals.size() <= kDecimalsMax &&

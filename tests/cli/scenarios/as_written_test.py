@@ -61,5 +61,25 @@ class ColumnNumbers(CliTest):
         self.assertIn("counts from 0 like a header", " ".join((result.stdout + result.stderr).split()))
 
 
+class TypedUnits(CliTest):
+    STAFFED = """edition: 4
+agents:
+  - { group: member, count: 7, stack: [hierarchy_member], hierarchy_member: { staffing: fewest } }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 10, work: 1Gf }, deadline: 5s }, workload: { requests: 1 } }
+faults: [{ link: loss, probability: 5% }]
+"""
+
+    def test_a_probability_may_have_spaces(self):
+        written = [self.STAFFED.replace("5%", each) for each in ("5%", "5 %", "1 / 20")]
+        self.assertEqual(1, len({self.run_json(self.write("s.yaml", text))["fingerprint"] for text in written}))
+
+    def test_an_unreadable_value_is_not_reported_as_absent(self):
+        def errors(deadline):
+            result = self.conclave("validate", self.write("s.yaml", self.STAFFED.replace(", deadline: 5s", deadline)))
+            return [line for line in self.expect(2, result).stderr.splitlines() if " error: " in line]
+        self.assertRegex("|".join(errors(", deadline: 5 seconds")), r"^[^|]*unknown unit `seconds`$")
+        self.assertRegex("|".join(errors("")), r"^[^|]*needs a deadline[^|]*$")
+
+
 if __name__ == "__main__":
     unittest.main()
