@@ -36,12 +36,19 @@ T95 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262, 2.228, 2.
        2.110, 2.101, 2.093, 2.086, 2.080, 2.074, 2.069, 2.064, 2.060, 2.056, 2.052, 2.048, 2.045, 2.042]
 
 
+def _without_quotes(text):
+    """A sweep stores a text such as `replica[0]` in YAML's double quotes."""
+    with contextlib.suppress(ValueError):
+        return json.loads(text) if text.startswith('"') else text
+    return text
+
+
 def number(text):
-    """A parameter's value as a number in the units of results; a text that is none stays as it is."""
+    """A parameter's value as a number in the units of results, or else as a text."""
     # Earlier versions stored the quotes.
     match = re.fullmatch(r'"?([0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?) ?(/?[A-Za-z%]*)"?', text)
     if not match or (match[2] and match[2] not in UNITS):
-        return text
+        return _without_quotes(text)
     value = float(match[1])
     if match[2]:
         return value * UNITS[match[2]]

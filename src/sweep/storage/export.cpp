@@ -53,7 +53,7 @@ class Exporter {
     std::vector<std::string> cells{plan_.sweep, fmt::format("{}", run.point)};
     for (const std::string& path : plan_.paths) {
       const std::string* value = plan_.points[run.point].find(path);
-      cells.push_back(value ? *value : "");
+      cells.push_back(value ? shown_value(*value) : "");
     }
     for (std::string cell : {fmt::format("{}", repetition(run)), fmt::format("{}", run.seed), run.status, run.reason,
                              run.verdict, run.fingerprint, run.decisions_fingerprint})
@@ -82,7 +82,7 @@ class Exporter {
     using Json = nlohmann::ordered_json;
     Json parameters = Json::object(), metrics = Json::object();
     for (const Point::Parameter& parameter : plan_.points[run.point].parameters)
-      parameters[parameter.path] = parameter.value;
+      parameters[parameter.path] = shown_value(parameter.value);
     for (const Metric& metric : run.metrics) metrics[metric.name] = {{"value", metric.value}, {"unit", metric.unit}};
     const Provenance& from = plan_.provenance;
     Json row{{"sweep", plan_.sweep},

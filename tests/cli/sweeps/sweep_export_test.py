@@ -1,10 +1,14 @@
 """conclave sweep export: every row tells all that is needed to understand it."""
 
 import json
+import sys
 import unittest
 
-from support import OK, USAGE
+from support import OK, PROJECT, USAGE
 from sweep_support import Sweeps
+
+sys.path.insert(0, str(PROJECT / "analysis"))
+import conclave_results  # noqa: E402
 
 
 class Export(Sweeps):
@@ -34,6 +38,21 @@ class Export(Sweeps):
         self.assertEqual(wanted, found)
         self.assertEqual("500us", lines[0]["parameters"]["platform.star.latency"])
         self.assertEqual({"version", "program", "scenario", "content"}, lines[0]["provenance"].keys())
+
+    def test_a_parameter_has_no_quotes(self):
+        self.write("sweep.yaml", """\
+scenario:
+  edition: 4
+  agents: [{ group: peer, count: 2, stack: [fifo, traffic], workload: { requests: 2 } }]
+  faults: [{ link: loss, probability: 1% }]
+parameters: [{ grid: { "faults[0].senders": ["peer[0]", peer] } }]
+repetitions: 1
+""")
+        self.run_sweep()
+        lines = map(json.loads, self.export("sweep.yaml", "--format", "jsonl").splitlines())
+        self.assertEqual(["peer[0]", "peer"], [line["parameters"]["faults[0].senders"] for line in lines])
+        self.assertEqual(["peer[0]", "peer"], [row["faults[0].senders"] for row in self.rows("--wide")])
+        self.assertEqual(["peer[0]", "peer"], list(conclave_results.load_sweep(self.folder / "results/sweep.sqlite")["senders"]))
 
     def test_of_a_part(self):
         self.run_sweep()
