@@ -122,7 +122,7 @@ struct Run::Parts {
     choose_executor(scenario.executor, needs_exact);
     energy = energy && !(needs_exact && windowed);
     simulation->host_meter.attach(hosts, energy);
-    if (file && !file->graph) notes = ignored_declarations(*engine, hosts, energy);
+    if (file && !file->graph) notes = ignored_declarations(*engine, hosts, energy, fatpipe_clusters(*file));
     one_thread = !scenario.python.empty() || scenario.network.range;  // checkers read the tracks
     plan = {.executor = windowed ? "windowed" : "exact",
             .executor_reason = executor_reason,

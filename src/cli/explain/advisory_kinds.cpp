@@ -82,7 +82,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`components`, `time_ns`"},
     {"idle_sampled_fault", AdvisoryLevels::note, "A fault that a swarm sampled never triggered.", "`fault`"},
     {"ignored_by_run", AdvisoryLevels::note,
-     "A platform file declares disks, power states or properties that a run [does not use](network-rules.md#energy).",
+     "A platform file declares disks, power states, properties or a cluster's `FATPIPE`, which a run "
+     "[does not use](network-rules.md#energy).",
      "`declarations`"},
     {"ignored_check", AdvisoryLevels::either, "A condition in Python code cannot fail a check."},
     {"ignored_seed", AdvisoryLevels::either, "A seed that Python code sets does not act as in a real process."},

@@ -22,10 +22,18 @@ std::string first_names(const std::vector<std::string>& names) {
   return listed == names.size() ? text : fmt::format("{} and {} more", text, names.size() - listed);
 }
 
+bool has_unshared_host_link(const std::string& cluster, const std::vector<simgrid::s4u::Link*>& links) {
+  return std::ranges::any_of(links, [prefix = cluster + "_link_"](const simgrid::s4u::Link* link) {
+    return link->get_sharing_policy() == simgrid::s4u::Link::SharingPolicy::FATPIPE &&
+           link->get_name().starts_with(prefix) && !link->get_name().ends_with("_loopback");
+  });
+}
+
 }  // namespace
 
 std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
-                                           const std::vector<simgrid::s4u::Host*>& hosts, bool energy) {
+                                           const std::vector<simgrid::s4u::Host*>& hosts, bool energy,
+                                           const std::vector<std::string>& fatpipe_clusters) {
   std::map<std::string, std::vector<std::string>> owners;  // by declaration
   std::vector<std::string> unmetered;
   for (const simgrid::s4u::Host* host : hosts) {
@@ -40,6 +48,10 @@ std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
           owners[fmt::format("the property `{}`", key)].push_back(host->get_name());
   }
   std::vector<simgrid::s4u::Link*> links = engine.get_all_links();
+  for (const std::string& cluster : fatpipe_clusters)
+    if (!has_unshared_host_link(cluster, links))
+      owners["`sharing_policy=\"FATPIPE\"`, which SimGrid ignores for a cluster, so that connections share the links"]
+          .push_back(cluster);
   std::erase_if(links, [](const auto* link) { return !link->get_properties() || link->get_properties()->empty(); });
   std::ranges::sort(links, {}, [](const auto* link) { return link->get_name(); });
   for (const simgrid::s4u::Link* link : links)

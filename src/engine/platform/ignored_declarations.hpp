@@ -1,6 +1,7 @@
 // What a platform file declares and a run does not use.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "core/advisory.hpp"
@@ -13,7 +14,9 @@ class Host;
 namespace conclave {
 
 /// Notes on disks, further power states and the properties of hosts and links. `energy` says that wattages are used.
+/// `fatpipe_clusters` are the clusters that ask for unshared links, which get a note unless SimGrid has built them so.
 std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
-                                           const std::vector<simgrid::s4u::Host*>& hosts, bool energy);
+                                           const std::vector<simgrid::s4u::Host*>& hosts, bool energy,
+                                           const std::vector<std::string>& fatpipe_clusters);
 
 }  // namespace conclave

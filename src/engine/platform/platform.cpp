@@ -169,6 +169,11 @@ ProfileKinds profiles_of(const PlatformFile& platform) {
   return platform.graph ? ProfileKinds{} : read_with_all_profiles(platform).profiled;
 }
 
+std::vector<std::string> fatpipe_clusters(const PlatformFile& platform) {
+  if (read_whole(platform.path).find("<cluster") == std::string::npos) return {};
+  return read_with_all_profiles(platform).fatpipe_clusters;
+}
+
 void record_platform_files(const Platform& platform) {
   if (const auto* file = std::get_if<PlatformFile>(&platform); file && !file->graph) read_with_all_profiles(*file);
 }

@@ -32,6 +32,9 @@ std::vector<std::string> build_platform(simgrid::s4u::Engine& engine, const Plat
 /// What of the file's hosts and links changes while time goes on.
 ProfileKinds profiles_of(const PlatformFile& platform);
 
+/// The names of the file's clusters that ask for unshared links to their hosts.
+std::vector<std::string> fatpipe_clusters(const PlatformFile& platform);
+
 /// Reads a platform's file and its profiles with read_input(), so that they enter the current InputRecord. Throws
 /// InputError.
 void record_platform_files(const Platform& platform);

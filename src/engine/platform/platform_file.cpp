@@ -94,6 +94,8 @@ class Tidier {
       return;
     }
     if (name == "prop" && value_of(tag, "id") == kWattages) out_.profiled.wattages = true;
+    if (name == "cluster" && value_of(tag, "sharing_policy") == "FATPIPE")
+      out_.fatpipe_clusters.push_back(value_of(tag, "id"));
     if (name == "config") in_config_ = !closed;
     if (tag.starts_with("</config")) in_config_ = false;
     if (in_config_ && name == "prop") {

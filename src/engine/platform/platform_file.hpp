@@ -17,9 +17,10 @@ struct ProfileKinds {
 
 struct PlatformText {
   std::string text;  ///< the text has as many lines as the file, so that SimGrid's errors name the right one
-  std::vector<std::string> notes;            ///< each note is one line on something that was left out
-  ProfileKinds profiled;                     ///< whether the hosts and links of the file have profiles or wattages
-  std::vector<std::string> profile_files{};  ///< names of the profile files that exist, as the platform spells them
+  std::vector<std::string> notes;               ///< each note is one line on something that was left out
+  ProfileKinds profiled;                        ///< whether the hosts and links of the file have profiles or wattages
+  std::vector<std::string> profile_files{};     ///< names of the profile files that exist, as the platform spells them
+  std::vector<std::string> fatpipe_clusters{};  ///< the clusters that ask for unshared links to their hosts
 };
 
 /// Profiles that are left to SimGrid.

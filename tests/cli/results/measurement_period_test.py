@@ -131,6 +131,14 @@ class PeriodTest(AllocationTest):
         self.assertIn("invalid_wattages", notes)
         self.assertNotIn("energy", report["metrics"])
 
+    def test_a_cluster_with_an_ignored_sharing_policy_is_named(self):
+        for policy, is_noted in (("FATPIPE", True), ("SPLITDUPLEX", False)):
+            self.write("c.xml", '<?xml version="1.0"?><!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">'
+                       '<platform version="4.1"><cluster id="rack" prefix="h" suffix="" radical="0-4" speed="1Gf" bw="1MBps" '
+                       f'lat="10us" sharing_policy="{policy}" loopback_bw="1GBps" loopback_lat="0"/></platform>')
+            report = self.run_document({**hierarchy(2, {}), "platform": {"file": "c.xml"}}, "--strict")
+            self.assertEqual(is_noted, any("connections share the links of rack" in note for note in report["notes"]))
+
 
 if __name__ == "__main__":
     unittest.main()
