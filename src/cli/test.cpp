@@ -93,7 +93,8 @@ Json test_search_json(const TestSearch& search) {
 /// Throws UserError unless the text is a percentage, which may exceed 100%.
 double read_tolerance(const std::string& written) {
   Factor percent;
-  if (!written.ends_with('%') || parse(std::string_view(written).substr(0, written.size() - 1), percent))
+  const std::size_t unit = written.ends_with(" %") ? 2 : 1;
+  if (!written.ends_with('%') || parse(std::string_view(written).substr(0, written.size() - unit), percent))
     throw UserError(fmt::format("--tolerance: expected a percentage such as `10%`, found `{}`", written));
   return static_cast<double>(percent.millionths) / (100.0 * Factor::kOne);
 }
@@ -170,6 +171,10 @@ int run_tests(const TestCommand& command) {
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);
   });
+  if (!result && command.update && done == selection.scenarios.size()) {
+    fmt::print(stderr, "interrupted before all results were recorded\n");
+    return kExitInterrupted;
+  }
   if (!result) {
     fmt::print(stderr, "interrupted: {} of {} scenarios have no result\n", selection.scenarios.size() - done,
                selection.scenarios.size());

@@ -1,12 +1,8 @@
 #include "regression/test_suite.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <map>
 #include <utility>
 
@@ -19,6 +15,7 @@
 #include "regression/trial_judge.hpp"
 #include "regression/variation_search.hpp"
 #include "scenario/expectations/stated_warnings.hpp"
+#include "trace/results/folder_lock.hpp"
 
 namespace conclave {
 
@@ -108,28 +105,15 @@ std::map<fs::path, Folder> read_folders(const ScenarioSelection& selection, bool
   return folders;
 }
 
-/// Waits until no other command is updating a folder's records. On a file system without locks, it does not wait.
-class RecordsLock {
- public:
-  explicit RecordsLock(const fs::path& folder) : descriptor_(::open((folder / ".").c_str(), O_RDONLY | O_CLOEXEC)) {
-    while (descriptor_ >= 0 && ::flock(descriptor_, LOCK_EX) != 0 && errno == EINTR) continue;
-  }
-  ~RecordsLock() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-  }
-  RecordsLock(const RecordsLock&) = delete;
-  RecordsLock& operator=(const RecordsLock&) = delete;
-
- private:
-  const int descriptor_;
-};
-
 /// Changes only the records of this command's results, and removes those that were stale when it began. Another
-/// command may have written the others since then, so they are read again.
-std::vector<fs::path> write_folders(const std::map<fs::path, Folder>& folders, const ScenarioSelection& selection) {
+/// command may have written the others since then, so they are read again. Returns nothing if an interrupt has
+/// ended the wait for a folder's lock.
+std::optional<std::vector<fs::path>> write_folders(const std::map<fs::path, Folder>& folders,
+                                                   const ScenarioSelection& selection) {
   std::vector<fs::path> written;
   for (const auto& [path, folder] : folders) {
-    const RecordsLock lock(path);
+    const FolderLock lock(path, &interrupt_asked);
+    if (lock.was_interrupted()) return std::nullopt;
     std::vector<std::string> damaged;  // an update drops such lines
     Expectations expectations = read_expectations(path, damaged);
     for (const auto& [name, record] : folder.expected)
@@ -181,7 +165,9 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
   for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
     if (!run_trials(batch, options, compare) || interrupt_asked) return std::nullopt;
   if (options.update) {
-    result.updated = write_folders(folders, selection);
+    std::optional<std::vector<fs::path>> written = write_folders(folders, selection);
+    if (!written) return std::nullopt;
+    result.updated = std::move(*written);
   } else {
     for (TestCase& test : stale(folders, selection)) add({std::move(test), std::nullopt});
   }

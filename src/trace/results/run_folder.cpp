@@ -18,6 +18,7 @@
 #include "core/hash.hpp"
 #include "core/text/json.hpp"
 #include "trace/output.hpp"
+#include "trace/results/folder_lock.hpp"
 #include "trace/results/input_copy.hpp"
 
 namespace conclave {
@@ -72,23 +73,6 @@ bool written_by_run(const fs::path& folder, std::string_view name) {
   return verdict["scenario_hash"] == scenario_hash({std::istreambuf_iterator<char>(stream), {}});
 }
 
-/// Keeps two runs from replacing the files of one folder at the same time, where the file system has locks.
-class FolderLock {
- public:
-  explicit FolderLock(const fs::path& folder) : file_(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC)) {
-    while (file_ >= 0 && ::flock(file_, LOCK_EX) != 0 && errno == EINTR) {
-    }
-  }
-  ~FolderLock() {
-    if (file_ >= 0) ::close(file_);
-  }
-  FolderLock(const FolderLock&) = delete;
-  FolderLock& operator=(const FolderLock&) = delete;
-
- private:
-  const int file_;
-};
-
 /// In a partial folder: its process locks this file, which holds the name of its host.
 constexpr std::string_view kOwnerFile = ".owner";
 
@@ -136,14 +120,12 @@ bool holds_finished_run(const fs::path& folder) {
 
 }  // namespace
 
-RunFolder::RunFolder(const fs::path& target)
-    : target_(resolve(target)),
+RunFolder::RunFolder(const fs::path& target, const std::atomic<bool>* interrupt)
+    : interrupt_(interrupt),
+      target_(resolve(target)),
       partial_(target_.parent_path() / fmt::format(".{}.partial-{}", target_.filename().native(), ::getpid())) {
   if (!target_.has_filename()) throw OutputError(target, fmt::format("is the root folder; {}", kElsewhere));
-  {
-    const FolderLock lock(target_);
-    check_target();
-  }
+  if (const FolderLock lock(target_, interrupt_); !lock.was_interrupted()) check_target();
   std::error_code error;
   fs::create_directories(target_.parent_path(), error);
   if (error) throw OutputError(target_.parent_path(), "cannot create the folder", error.value());
@@ -210,8 +192,8 @@ void RunFolder::check_target() const {
 
 /// The verdict goes first and comes last, so a folder that has one never mixes the files of two runs.
 bool RunFolder::replace_run_files(RunEnding ending) {
-  const FolderLock lock(target_);
-  if (ending == RunEnding::interrupted && holds_finished_run(target_)) return false;
+  const FolderLock lock(target_, interrupt_);
+  if (lock.was_interrupted() || (ending == RunEnding::interrupted && holds_finished_run(target_))) return false;
   check_target();  // again: the simulation may have taken hours
   const auto former = all_copies_in(verdict_in(target_, is_run_folder(target_) ? kVerdictFile : kReplacedVerdict));
   const auto copies = all_copies_in(verdict_in(partial_));

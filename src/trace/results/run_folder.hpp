@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <filesystem>
 #include <string>
@@ -39,8 +40,9 @@ enum class RunEnding : std::uint8_t { finished, interrupted };
 class RunFolder {
  public:
   /// Creates the sibling, and the target's parent folders, which stay. Throws OutputError when the target cannot be
-  /// published later: not writable, not a folder, or a folder of something else.
-  explicit RunFolder(const std::filesystem::path& target);
+  /// published later: not writable, not a folder, or a folder of something else. `interrupt` ends a wait for the
+  /// target's lock, and must outlive this object.
+  explicit RunFolder(const std::filesystem::path& target, const std::atomic<bool>* interrupt = nullptr);
   /// Removes what was not published.
   ~RunFolder();
   RunFolder(const RunFolder&) = delete;
@@ -53,7 +55,7 @@ class RunFolder {
 
   /// Puts the results under the target's name, in place of the files of a former run there. On failure it throws
   /// OutputError, and the results stay where the error says. An interrupted run does not replace a finished one: its
-  /// target becomes `NAME.interrupted`.
+  /// target becomes `NAME.interrupted`. So does the target of a run whose wait for the lock is interrupted.
   void publish(RunEnding ending = RunEnding::finished);
 
  private:
@@ -62,6 +64,7 @@ class RunFolder {
   bool replace_run_files(RunEnding ending);
   void release_owner();
 
+  const std::atomic<bool>* interrupt_;
   std::filesystem::path target_;
   std::filesystem::path partial_;
   int owner_ = -1;  ///< the locked file that shows that the sibling is in use

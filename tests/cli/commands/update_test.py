@@ -3,11 +3,13 @@
 import fcntl
 import json
 import os
+import select
 import shlex
+import signal
 import subprocess
 import unittest
 
-from support import CHECK_FAILED, OK, PROGRAM, SMALL, USAGE, CliTest, clean_environment, end
+from support import CHECK_FAILED, OK, PROGRAM, SMALL, TIME_LIMIT_S, USAGE, CliTest, clean_environment, end
 
 SOUND = SMALL.replace("client, count: 1", "client, count: 2").split("checks:")[0] + "checks: [agreement, progress]\n"
 FORK = 'faults: [{ behaviour: two_faced, agents: "replica[0..1]" }]\n'
@@ -55,6 +57,37 @@ class Updating(CliTest):
         self.assertEqual([OK] * 3, [command.wait() for command in commands])
         self.expect(OK, self.conclave("test", "."))
         self.assertIn("t.yaml values of 2 seeds", self.recorded())
+
+    def interrupt_at_lock(self, folder, *arguments):
+        """Locks the folder, and interrupts the command once it says that it waits. Returns its exit code."""
+        descriptor = os.open(self.folder / folder, os.O_RDONLY)
+        self.addCleanup(os.close, descriptor)
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        command = subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, env=clean_environment(), text=True,
+                                   stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+        self.addCleanup(end, command)
+        self.assertTrue(select.select([command.stderr], [], [], TIME_LIMIT_S)[0])
+        self.assertIn("waiting for another process to unlock the folder", command.stderr.readline())
+        command.send_signal(signal.SIGINT)
+        return command.wait(TIME_LIMIT_S)
+
+    def test_a_wait_for_the_lock_is_announced_and_ends_at_an_interrupt(self):
+        self.write("s.yaml", SOUND)
+        self.assertEqual(130, self.interrupt_at_lock(".", "test", "--update", "s.yaml"))
+        self.assertEqual(["s.yaml"], self.files())
+
+    def test_a_wait_for_a_run_folder_ends_at_an_interrupt_too(self):
+        self.expect(OK, self.conclave("run", self.write("s.yaml", SOUND), "--out", "out"))
+        verdict = (self.folder / "out/verdict.json").stat()
+        self.interrupt_at_lock("out", "run", "s.yaml", "--out", "out")
+        self.assertEqual(verdict.st_ino, (self.folder / "out/verdict.json").stat().st_ino)
+        self.assertTrue((self.folder / "out.interrupted/verdict.json").exists())
+
+    def test_an_inherited_lock_is_no_reason_to_wait(self):
+        self.write("s.yaml", SOUND)
+        subprocess.run(["flock", ".", PROGRAM, "test", "--update", "."], cwd=self.folder, env=clean_environment(), check=True,
+                       capture_output=True, timeout=TIME_LIMIT_S)
+        self.assertIn("s.yaml pass", self.recorded())
 
     def test_a_name_with_a_line_break_is_refused(self):
         self.write("a\nb.yaml", SOUND)
