@@ -92,6 +92,20 @@ void return_to_malloc(void* piece) {
   throw std::bad_alloc();
 }
 
+/// A tool such as Valgrind replaces the standard library's form with one that does not round the size up. The sized
+/// `delete` would then cache the block for a larger size class.
+[[gnu::weak]] void* operator new(std::size_t size, const std::nothrow_t& /*tag*/) noexcept {
+  try {
+    return operator new(size);
+  } catch (const std::bad_alloc&) {
+    return nullptr;
+  }
+}
+
+[[gnu::weak]] void operator delete(void* piece, const std::nothrow_t& /*tag*/) noexcept {
+  operator delete(piece);
+}
+
 /// Takes the size class from malloc's usable size, so it also works for blocks that were allocated elsewhere.
 [[gnu::weak]] void operator delete(void* piece) noexcept {
   if (!piece) return;
