@@ -29,7 +29,10 @@ def has_installed_program() -> bool:
 
 
 def has_bundled_program() -> bool:
-    """Whether a wheel that is installed for this interpreter contains the binary."""
+    """Whether a wheel that is installed for this interpreter contains the binary.
+
+    An installer that builds in a virtual environment of its own does not tell the backend where it will install the package.
+    """
     folders = [sysconfig.get_path("platlib")]
     if sys.prefix == sys.base_prefix:
         folders.append(sysconfig.get_path("platlib", "posix_user"))
