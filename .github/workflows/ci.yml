@@ -20,5 +20,11 @@ jobs:
         with: { fetch-depth: 0 }  # the lint and the tests of compatibility read earlier releases
       - uses: mamba-org/setup-micromamba@v3
       - uses: actions/cache@v6
-        with: { path: /ccache, key: "ccache-${{ github.sha }}", restore-keys: ccache- }
+        with:
+          path: /ccache
+          # A cache is never changed once its key exists, so each part of the complete mode has a key of its own.
+          key: "ccache-(${{ inputs.arguments }})-${{ github.sha }}"
+          restore-keys: |
+            ccache-(${{ inputs.arguments }})-
+            ccache-
       - run: git config --global --add safe.directory '*' && .ci/run ${{ inputs.arguments }}
