@@ -103,5 +103,9 @@ class RunsOfEb8a0b53(RunsOfB9649a94):
         self.assertEqual([recorded], values())
 
 
+class RunsOf8fe675c0(RunsOfEb8a0b53):
+    commit, version = "8fe675c0", "0.10.0"
+
+
 if __name__ == "__main__":
     unittest.main()

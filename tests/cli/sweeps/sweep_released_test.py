@@ -152,5 +152,9 @@ class HalfDoneByEb8a0b53(ReleasedHalfDone):
     commit = "eb8a0b53"
 
 
+class HalfDoneBy8fe675c0(ReleasedHalfDone):
+    commit = "8fe675c0"
+
+
 if __name__ == "__main__":
     unittest.main()
