@@ -23,9 +23,10 @@ constexpr auto holds = ContractStatus::holds;
 constexpr auto impossible = ContractStatus::impossible;
 constexpr auto not_offered = ContractStatus::not_offered;
 
-constexpr std::string_view kNoDetector =
-    "A message may be lost when its sender crashes, and a receiver cannot distinguish that from a delay. It must "
-    "either buffer dependent messages for ever or risk delivering them too early.";
+constexpr std::string_view kNoRelay =
+    "A sender can crash when only some receivers have its messages. `causal` does not relay them, so the other "
+    "receivers buffer dependent messages for ever. Causal broadcast over a reliable broadcast that relays would "
+    "tolerate such crashes, without a failure detector.";
 constexpr std::string_view kInflation =
     "In an asynchronous network with one Byzantine agent, causal order cannot have both strong safety and liveness "
     "(Misra and Kshemkalyani, TPDS 2024). Honest agents propagate forged dependencies, which block their own messages "
@@ -49,7 +50,7 @@ constexpr std::array<Cell, kFaults> kTotal = {
     Cell{holds, "exactly_once, sequencer", "Delivery stalls while the sequencer is down."},
     Cell{holds, "pbft", kConsensus}};
 
-constexpr std::array<Cell, kFaults> kCausal = {Cell{holds, "exactly_once, causal"}, Cell{impossible, "", kNoDetector},
+constexpr std::array<Cell, kFaults> kCausal = {Cell{holds, "exactly_once, causal"}, Cell{not_offered, "", kNoRelay},
                                                Cell{holds, "exactly_once, causal"}, Cell{impossible, "", kInflation}};
 
 constexpr Table kAtMostOnce = {

@@ -145,7 +145,7 @@ TEST_CASE("delivery contracts: the matrix is complete and says why not") {
     impossible += contract.status == ContractStatus::impossible;
   }
   CHECK(cells.size() == contracts().size());
-  CHECK(impossible == 4);
+  CHECK(impossible == 2);
   const std::string text = contracts_text();
   for (const char* part : {"at most once", "effectively once", "crash-recovery", "Byzantine", "imposs.", "per key"})
     CHECK(text.find(part) != std::string::npos);
@@ -186,7 +186,7 @@ TEST_CASE("delivery contracts: causal order and liveness cannot both be had with
   }
 }
 
-TEST_CASE("delivery contracts: causal order and liveness cannot both be had if senders stop") {
+TEST_CASE("delivery contracts: without relaying, causal order blocks if senders stop") {
   // To peer[2] the two runs look the same for ten seconds. If it had handed over what peer[1] wrote by then, that would
   // have been out of order in the second run; as it does not, it never does in the first.
   LostOrSlow lost(true, kStartOfRun + std::chrono::seconds(10)), slow(false, kStartOfRun + std::chrono::seconds(10));
