@@ -10,6 +10,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/quorum.hpp"
 #include "core/text/wording.hpp"
+#include "core/variants.hpp"
 #include "observe/fault_recorder.hpp"
 #include "words/consensus/events.hpp"
 #include "words/delivery/events.hpp"
@@ -110,8 +111,10 @@ void DeliveryCauses::observe(const Event& event) {
     sender.highest_token = std::max(sender.highest_token, again->token);
   } else if (record.as<MessageHeld>()) {
     held_++;
+    agents_[index(event.agent)].buffered++;
   } else if (const auto* drained = record.as<MessagesDrained>()) {
     drained_ += drained->count;
+    agents_[index(event.agent)].buffered -= static_cast<std::int64_t>(drained->count);
   } else if (const auto* discarded = record.as<MessagesDiscarded>()) {
     drained_ += discarded->count;
   } else if (const auto* violation = record.as<SequenceViolation>()) {
@@ -196,11 +199,38 @@ void DeliveryCauses::add_lost_majority(const Group& group, Time end, std::vector
                       restarted.size(), group.agents.count, group.name, layer->name));
 }
 
+/// Causal order blocks if a sender stays down when only some receivers have its messages. This names the first receiver
+/// that lacks such a message, still buffers others, and lacks later messages of live senders too.
+void DeliveryCauses::add_missing_predecessor(Time end, std::vector<std::string>& clauses) const {
+  const FaultTimeline& timeline = work_->timeline();
+  const auto is_blocked = [&](AgentId id) {
+    return agents_[index(id)].buffered > 0 && !timeline.down(id, end) && !timeline.lost_state(id, {}) &&
+           version_options(*estimate_, roster_->group_of(id).name, "causal") != nullptr;
+  };
+  std::map<AgentId, WorkUnit> lost;  // by receiver
+  std::map<AgentId, std::uint64_t> waiting;
+  work_->account().each_listed(end, [&](const WorkUnit& copy) {
+    if (copy.state != WorkState::open || copy.started == kNever || !is_blocked(copy.peer)) return;
+    if (timeline.down(copy.owner, end))
+      lost.try_emplace(copy.peer, copy);
+    else
+      waiting[copy.peer]++;
+  });
+  const auto first = std::ranges::find_if(lost, [&](const auto& entry) { return waiting.contains(entry.first); });
+  if (first == lost.end()) return;
+  const auto& [receiver, copy] = *first;
+  clauses.push_back(fmt::format(
+      "{} lacks message {} of {}, which is down, and {} of live senders: `causal` buffers those that depend on a "
+      "missing one, and no agent relays it",
+      roster_->name(receiver), copy.number, roster_->name(copy.owner), counted(waiting[receiver], "message")));
+}
+
 std::vector<std::string> DeliveryCauses::clauses(Time end) const {
   const MissingCopies missing = missing_copies(end);
   std::vector<std::string> clauses;
   for (const Group& group : roster_->groups()) add_lost_majority(group, end, clauses);
   const bool gaps_matter = clauses.empty() && !missing.all_due_to_downtime();
+  if (held_ > drained_ && missing.sender_failed > 0) add_missing_predecessor(end, clauses);
   const auto add = [&](std::uint64_t count, std::string_view rest, std::string_view unit = "message") {
     if (count > 0) clauses.push_back(fmt::format("{} {}s {}", count, unit, rest));
   };

@@ -35,6 +35,7 @@ class DeliveryCauses {
     std::uint64_t copies = 0;         ///< that it submitted
     std::uint64_t highest_token = 0;  ///< a lower bound on the messages of its reliable layer
     std::uint64_t retransmissions = 0;
+    std::int64_t buffered = 0;  ///< The messages that its ordering layers have buffered and not released.
     bool elects = false;  ///< it has entered a view of a consensus protocol
   };
   struct MissingCopies;
@@ -45,6 +46,7 @@ class DeliveryCauses {
   MissingCopies missing_copies(Time end) const;
   void on_gap(AgentId receiver, const GapSkipped& gap);
   void add_lost_majority(const Group& group, Time end, std::vector<std::string>& clauses) const;
+  void add_missing_predecessor(Time end, std::vector<std::string>& clauses) const;
   void add_retransmissions(std::vector<std::string>& clauses) const;
 
   const Roster* roster_;
