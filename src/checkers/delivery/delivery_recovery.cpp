@@ -3,28 +3,56 @@
 
 #include <algorithm>
 #include <chrono>
+#include <deque>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <utility>
 
 #include "checkers/delivery_checker.hpp"
+#include "core/estimate.hpp"
 #include "core/new_checkers.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/text/wording.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/temporary_faults_reader.hpp"
 
 namespace conclave {
 namespace {
 
-class DeliveryRecovery final : public DeliveryChecker {
+/// The recent receipts of one agent. They tell a message that waits behind older ones from a lost one.
+class RecentReceipts {
+ public:
+  /// Forgets the receipts that are more than `horizon` older than this one.
+  void add(Time submitted, Time received, Duration horizon) {
+    while (!receipts_.empty() && receipts_.back().submitted >= submitted) receipts_.pop_back();
+    while (!receipts_.empty() && receipts_.front().received + horizon < received) receipts_.pop_front();
+    receipts_.push_back({submitted, received});
+  }
+  /// The last receipt of a message that was submitted by this time, or kStartOfRun if there is no recent one.
+  Time last_of_older(Time submitted) const {
+    const auto newer = std::ranges::upper_bound(receipts_, submitted, {}, &Receipt::submitted);
+    return newer == receipts_.begin() ? kStartOfRun : std::prev(newer)->received;
+  }
+
+ private:
+  struct Receipt {
+    Time submitted;
+    Time received;
+  };
+  std::deque<Receipt> receipts_;  ///< Both times ascend.
+};
+
+class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsReader {
  public:
   struct Options : DeliveryCheckerOptions {
     std::optional<Duration> recovery;
     static const ParamTable& params() {
       static const auto table = delivery_checker_params<Options>().add(
           kRecoveryOption, &Options::recovery,
-          "a message must arrive if it is sent this long after `heal_at` and after any downtime of its sender or "
-          "receiver; by default the time until `heal_at`");
+          "a message must arrive if it is sent this long after `heal_at`, after the last temporary fault and after any "
+          "downtime of its sender or receiver; by default the time until `heal_at`, and after the last temporary "
+          "fault at least the total length of such faults");
       return table;
     }
   };
@@ -33,7 +61,14 @@ class DeliveryRecovery final : public DeliveryChecker {
         recovery_(options.recovery.value_or(facts.heal_at - kStartOfRun)),
         recovered_at_(facts.heal_at + recovery_),
         excuses_downtime_(!options.faulty),
+        has_stated_recovery_(options.recovery.has_value()),
+        estimate_(facts.estimate),
         timeline_(facts) {}
+
+  void set_temporary_faults(Time end, Duration length) override {
+    if (excuses_downtime_ && end > recovered_at_ - recovery_)
+      excused_until_ = end + (has_stated_recovery_ ? recovery_ : std::max(recovery_, length));
+  }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   bool reads_record(const RecordType& kind) const override {
@@ -41,9 +76,12 @@ class DeliveryRecovery final : public DeliveryChecker {
   }
 
   void observe(const Event& event) override {
-    if (timeline_.observe(event) || event.time < recovered_at_ || !judges(event.agent)) return;
+    if (timeline_.observe(event) || !judges(event.agent)) return;
     if (const auto* received = event.record->as<MessageReceived>()) {
-      cases_.held += missing_.erase({received->message, event.agent});
+      const auto copy = missing_.extract({received->message, event.agent});
+      if (!copy) return;
+      cases_.held += copy.mapped().time >= recovered_at_;
+      receipts_[event.agent].add(copy.mapped().time, event.time, transit_to(event.agent));
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       submitted->to.each(event.agent, [&](AgentId to) {
         if (judges(to)) missing_.try_emplace({{event.agent, submitted->life, submitted->number}, to}, event);
@@ -52,12 +90,16 @@ class DeliveryRecovery final : public DeliveryChecker {
   }
 
   Verdict conclude(const RunEnd& end) override {
-    for (const auto& [copy, submission] : missing_) judge_missing(copy.first, copy.second, submission, end);
+    for (const auto& [copy, submission] : missing_)
+      if (submission.time >= recovered_at_) judge_missing(copy.first, copy.second, submission, end);
     const std::uint64_t judged = cases_.held + cases_.violated;
-    const std::string holds =
+    std::string holds =
         judged == 0 ? fmt::format("no message that was sent from {:.6f} s on could be checked", seconds(recovered_at_))
                     : fmt::format("{} arrived, of those sent from {:.6f} s on", counted(cases_.held, "message"),
                                   seconds(recovered_at_));
+    if (met_faults_ > 0)
+      holds += fmt::format("; {} that were sent before {:.6f} s are excused by temporary faults", met_faults_,
+                           seconds(excused_until_));
     return with_cases(verdict(holds, judged), cases_);
   }
 
@@ -65,11 +107,19 @@ class DeliveryRecovery final : public DeliveryChecker {
   /// A missing message is lost only if the run has continued for `recovery`, and for at least this long.
   static constexpr Duration kTransitLeast = std::chrono::seconds(1);
 
+  /// The time in which a message must arrive once no older one is ahead of it.
+  Duration transit_to(AgentId receiver) const {
+    return std::max(recovery_, kTransitLeast) + estimate_.of(roster().group_of(receiver).agents).handling;
+  }
+
   void judge_missing(const MessageName& message, AgentId to, const EventPlace& submission, const RunEnd& end) {
     const TimeWindow needed{submission.time - recovery_, kNever};
-    const Time due = submission.time + std::max(recovery_, kTransitLeast);
+    const Time due = std::max(submission.time, receipts_[to].last_of_older(submission.time)) + transit_to(to);
     if (excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed))) {
       cases_.excused++;
+    } else if (submission.time < excused_until_) {
+      cases_.excused++;
+      met_faults_++;
     } else if (end.interrupted || end.at < due) {
       cases_.undecided++;
       cases_.decided_at = std::max(cases_.decided_at, due);
@@ -84,8 +134,13 @@ class DeliveryRecovery final : public DeliveryChecker {
   const Duration recovery_;
   const Time recovered_at_;
   const bool excuses_downtime_;
+  const bool has_stated_recovery_;
+  const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
-  /// The submission of each copy that was sent from `recovered_at_` on and has not arrived, by message and receiver.
+  Time excused_until_ = kStartOfRun;  ///< Temporary faults after `heal_at` excuse the messages sent before this time.
+  std::uint64_t met_faults_ = 0;      ///< The number of missing copies that have this excuse.
+  std::map<AgentId, RecentReceipts> receipts_;
+  /// The submission of each copy that has not arrived, by message and receiver.
   std::map<std::pair<MessageName, AgentId>, EventPlace> missing_;
   CaseCounts cases_;
 };
@@ -94,8 +149,10 @@ const bool registered = NewCheckerCatalog::add<DeliveryRecovery>(
     {.name = "delivery_recovery",
      .family = "delivery",
      .summary = "a message that is sent well after the faults arrives, also without retransmission",
-     .about = "A case is such a message for one receiver. A search adds a request for it to each workload of "
-              "`traffic`. A missing message is undecided if the run ends within `recovery` or 1 s after it was sent.",
+     .about =
+         "A case is such a message for one receiver. A search adds a request for it to each workload of "
+         "`traffic`. A missing message is undecided if the run ends within `recovery` or 1 s after it was sent, or "
+         "after its receiver got an older one.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

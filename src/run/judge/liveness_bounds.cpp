@@ -14,6 +14,7 @@
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "observe/served_work.hpp"
+#include "observe/temporary_faults_reader.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/faults/leader_rows.hpp"
 #include "scenario/faults/link_loss.hpp"
@@ -137,6 +138,12 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
 
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
+  chosen.make = [make = chosen.make, faults = temporary_faults(scenario_)](const RunFacts& facts) {
+    std::unique_ptr<Checker> checker = make(facts);
+    if (auto* reader = dynamic_cast<TemporaryFaultsReader*>(checker.get()))
+      reader->set_temporary_faults(faults.end, faults.length);
+    return checker;
+  };
   if (!has_derived_rules(scenario_, position)) return chosen;
   if (computes_own_bound(chosen) && chosen.options.find(kRecoveryOption)) return chosen;  // it counts from `heal_at`
   if (computes_own_bound(chosen)) {

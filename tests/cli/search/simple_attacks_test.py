@@ -146,8 +146,10 @@ class Stalls(ProjectTest):
         run = ("unit/scenarios/search.yaml", "--no-trace", "--cause-runs=0", "--set=faults=[{link: loss, until: 45ms}]",
                "--set=agents.sender.workload={requests: 6, every: 20ms, arrivals: periodic, phase: zero}")
         self.run_json(*run, "--set=heal_at=45ms")
-        self.run_json(*run, "--set=checks=[{delivery_recovery: {recovery: 40ms}}]", code=CHECK_FAILED)
-        self.run_json(*run, "--set=checks=[{delivery_recovery: {recovery: 45ms}}]")
+        self.run_json(*run, "--set=checks=[{delivery_recovery: {recovery: 40ms}}]")
+        # With `faulty`, the end of the loss excuses nothing, so `recovery` counts from the start of the run.
+        self.run_json(*run, "--set=checks=[{delivery_recovery: {recovery: 40ms, faulty: true}}]", code=CHECK_FAILED)
+        self.run_json(*run, "--set=checks=[{delivery_recovery: {recovery: 45ms, faulty: true}}]")
 
 
 class PlainRuns(ProjectTest):
