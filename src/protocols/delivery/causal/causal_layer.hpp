@@ -13,6 +13,7 @@
 #include "protocols/delivery/causal/causal_messages.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
 #include "protocols/delivery/causal/causal_unicasts.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -112,6 +113,7 @@ class CausalLayer final : public Layer {
   void on_notice(const View& view, const DeliveryNotice& notice, Outbox& out);
   bool on_control_notice(const View& view, const DeliveryNotice& notice, bool lost, Outbox& out);
   void on_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out);
+  void on_refused(const DeclarationRefused& refused, Outbox& out);
   void ask_later(Outbox& out);
   void ask(const View& view, Outbox& out);
   void tell_life(AgentId to, Outbox& out) const;
@@ -126,6 +128,7 @@ class CausalLayer final : public Layer {
   std::uint64_t held_ = 0;  ///< the number of messages in `waiting_`
   std::uint64_t arrivals_ = 0;
   Turns turns_;
+  InnerOrder inner_order_;
   /// The numbers that senders have declared lost, and that this agent has not skipped yet.
   std::map<CausalStream, GoneNumbers> gone_;
   std::map<std::pair<AgentId, CausalStream>, GoneNumbers> undeclared_;  ///< postponed declarations, by receiver
@@ -133,6 +136,8 @@ class CausalLayer final : public Layer {
   std::uint32_t asked_ = 0;  ///< how often the timer for questions has been set since the buffer was last empty
   HighWater high_water_;
   std::set<AgentId> unannounced_, unpermitted_;  ///< receivers whose announcement or permit must be sent again
+  /// The receivers whose current incarnation has been sent the announcement because it refused a declaration.
+  std::set<AgentId> reminded_;
 
   // `algorithm: acknowledged` and `hybrid`.
   UnconfirmedUnicasts unicasts_;

@@ -162,11 +162,12 @@ struct CausalLife : RecordOf<CausalLife> {
   static void fields(auto& self, auto& field) { field("began", self.began); }
 };
 
-/// Announces that the sender has lost its state.
+/// Announces that the sender has lost its state, and so declares that no message of a former life will come.
 struct CausalRestarted : RecordOf<CausalRestarted> {
   static constexpr std::string_view kName = "causal_restarted";
   std::uint64_t began = 0;
   static void fields(auto& self, auto& field) { field("began", self.began); }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
 }  // namespace conclave

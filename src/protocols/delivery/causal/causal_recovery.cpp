@@ -89,6 +89,7 @@ void CausalLayer::declare_again(const View& view, Outbox& out) {
 // Notices from the outer layers.
 
 void CausalLayer::on_own(const View& view, const Message& message, Outbox& out) {
+  if (const auto refused = refusal_in(*message.body)) return on_refused(*refused, out);
   if (turns_.hear(*message.body)) return;
   if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
   if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(view, *forgotten, out);
@@ -150,10 +151,20 @@ void CausalLayer::on_forgotten(const View& view, const DeliveryForgotten& forgot
   for (const CausalCount& count : knowledge_.sent())
     if (count.from == view.self && count.reaches(forgotten.to) && (counts_unicasts_ || !is_unicast(count.stream())))
       continue_stream(count.stream(), count.count);
-  if (counts_unicasts_) return;
-  continue_stream({forgotten.to, 1, view.self}, unicasts_.last(forgotten.to));
-  // A retransmitted message may need a permit that the previous incarnation received.
-  out.send(forgotten.to, permit(view));
+  if (!counts_unicasts_) {
+    continue_stream({forgotten.to, 1, view.self}, unicasts_.last(forgotten.to));
+    // A retransmitted message may need a permit that the previous incarnation received.
+    out.send(forgotten.to, permit(view));
+  }
+  reminded_.erase(forgotten.to);
+  if (const RecordPtr notice = inner_order_.notice(forgotten)) forward(view, Message{view.self, notice}, out);
+}
+
+/// A receiver that refuses a declaration may not know where this incarnation's numbers begin. Every other message that
+/// would tell it waits behind the refused one.
+void CausalLayer::on_refused(const DeclarationRefused& refused, Outbox& out) {
+  if (epoch_ == 0 || !refused.innermost().as<CausalGone>() || !reminded_.insert(refused.to).second) return;
+  out.send(refused.to, share(CausalRestarted{.began = epoch_}));
 }
 
 // Questions about missing messages, which are usually just in flight. The answer replaces a lost announcement of a

@@ -42,6 +42,7 @@ void CausalLayer::on_effect(const View& view, const Effect& wanted, Outbox& out)
     const auto* query = send->body->as<DeliveryQuery>();
     return query && query->token == 0 && !unsent_.empty() ? unsent_.push_back({*send}) : out.put(wanted);
   }
+  inner_order_.note_sent(*send->body);
   expire_awaited(view);
   Unsent unsent{*send, permits_ended_ + awaited_.size()};
   if (unsent_.empty() && may_leave(unsent)) return transmit(view, *send, out);

@@ -17,6 +17,7 @@
 #include "core/promises.hpp"
 #include "protocols/delivery/causal/causal_options.hpp"
 #include "protocols/delivery/declarations.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reports.hpp"
@@ -154,7 +155,10 @@ class Conversations final : public Layer, public RefusalReader {
     const auto* item = send->body->as<TrafficItem>();
     const std::size_t conversation = item ? item->conversation : 0;
     const ConversationOrder order = orders_[std::min(conversation, orders_.size() - 1)];
-    if (order == ConversationOrder::none) return out.put(enveloped(order, *send));
+    if (order == ConversationOrder::none) {
+      inner_order_.note_sent(*send->body);
+      return out.put(enveloped(order, *send));
+    }
     const auto line = static_cast<std::uint32_t>(order);
     lines_[line].ear->says = send;
     consult(view, line, Request{}, out);
@@ -181,6 +185,8 @@ class Conversations final : public Layer, public RefusalReader {
     if (!forgotten && !body->as<DeliveryCarried>()) return false;
     for (std::uint32_t line = 0; line < kLayers.size(); line++)
       consult(view, line, Message{view.self, forgotten ? part_of(*forgotten, line) : body}, out);
+    if (forgotten && inner_order_.exists())
+      forward(view, Message{view.self, part_of(*forgotten, static_cast<std::uint32_t>(ConversationOrder::none))}, out);
     return true;
   }
 
@@ -242,6 +248,7 @@ class Conversations final : public Layer, public RefusalReader {
 
   const std::vector<ConversationOrder> orders_;
   std::array<Line, kLayers.size()> lines_;
+  InnerOrder inner_order_;  ///< It follows only the messages without an order, because each line has its own.
 };
 
 const bool registered =

@@ -27,6 +27,7 @@
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
 #include "protocols/delivery/dedup_window.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
@@ -113,6 +114,7 @@ class Dag final : public Layer {
     if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || to_itself(*send, view.self)) return out.put(wanted);
+    inner_order_.note_sent(*send->body);
     const auto* item = send->body->as<TrafficItem>();
     const auto wrap = [&](Key key) {
       auto envelope = std::make_shared<DagEnvelope>();
@@ -362,7 +364,7 @@ class Dag final : public Layer {
 
   void on_own(const View& view, const Message& message, Outbox& out) {
     if (const auto* notice = message.body->as<DeliveryNotice>()) return on_notice(view, *notice, out);
-    if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(*forgotten, out);
+    if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(view, *forgotten, out);
     if (const auto* resumed = message.body->as<DeliveryResumed>()) return resume(*resumed);
     if (const auto* deferred = message.body->as<DeliveryDeferred>())
       return forward(view, Message{deferred->from, deferred->message}, out);
@@ -378,7 +380,7 @@ class Dag final : public Layer {
   }
 
   /// A receiver that has lost its memory does not know what it had.
-  void on_forgotten(const DeliveryForgotten& forgotten, Outbox& out) {
+  void on_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out) {
     const Outgoing* stream = outgoing_.find(index(forgotten.to));
     if (!stream) return;
     std::vector<std::uint64_t> awaited;
@@ -391,6 +393,7 @@ class Dag final : public Layer {
     }
     std::sort(awaited.begin(), awaited.end());
     declarations_.say_all_but(awaited, {forgotten.to, 0}, stream->last, out);
+    if (const RecordPtr notice = inner_order_.notice(forgotten)) forward(view, Message{view.self, notice}, out);
   }
 
   const Options options_;
@@ -399,6 +402,7 @@ class Dag final : public Layer {
   FlatTable<Outgoing> outgoing_;
   FlatTable<Incoming> incoming_;
   Turns turns_;
+  InnerOrder inner_order_;
   Positions positions_;
   Declarations declarations_;
   Copies<Key> copies_;

@@ -119,6 +119,7 @@ void AtomicBroadcast::on_effect(const View& view, const Effect& wanted, Outbox& 
     const RecordPtr answer = without_token(*send);
     return answer ? forward(view, Message{view.self, answer}, out) : out.put(wanted);
   }
+  inner_order_.note_sent(*send->body);
   written_.push_back({{Addressees::of(send->to), send->body}, sizes_.size_of(*send->body)});
   written_bytes_ += written_.back().bytes;
 }
@@ -180,6 +181,9 @@ void AtomicBroadcast::on_message(const View& view, const Message& message, Outbo
   } else if (const auto* rejoin = body.as<Rejoin>()) {
     member(view, from).supplied.clear();
     on_rejoin(from, *rejoin, out);
+    // The inner layer's declarations follow this author's earlier messages, so none of those need be listed.
+    if (const RecordPtr notice = inner_order_.notice({.to = from, .awaited = {}}))
+      forward(view, Message{view.self, notice}, out);
   } else if (const auto* answer = body.as<RejoinAnswer>()) {
     on_rejoin_answer(view, from, *answer);
   } else if (body.as<BarrierQuery>()) {

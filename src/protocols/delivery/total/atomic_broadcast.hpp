@@ -13,6 +13,7 @@
 #include "core/derivation.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "protocols/delivery/departures.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/flat_table.hpp"
 #include "protocols/delivery/total/atomic_log.hpp"
 #include "protocols/delivery/total/atomic_receipts.hpp"
@@ -179,6 +180,7 @@ class AtomicBroadcast final : public Layer {
   // As an author.
   std::deque<Written> written_;  ///< the messages of the inner protocol that are not in a bundle yet
   std::uint64_t written_bytes_ = 0;
+  InnerOrder inner_order_;
   std::uint64_t number_ = 0;  ///< the number of this member's last bundle
   /// The requests to order the bundles under way, whose numbers are consecutive up to `number_`.
   std::deque<ClientRequestPtr> asked_;

@@ -33,6 +33,7 @@
 #include "core/promises.hpp"
 #include "protocols/delivery/copies.hpp"
 #include "protocols/delivery/declarations.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/gone_numbers.hpp"
 #include "protocols/delivery/label.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
@@ -71,6 +72,15 @@ struct SequencerReceipt : RecordOf<SequencerReceipt> {
     field("attempts", self.attempts);
     field("body", self.body);
   }
+  void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
+};
+
+/// To the authors, which hear only from the sequencer: a member has lost its state. It is sent only if an ordering
+/// layer inside this one needs to know.
+struct SequencerForgotten : RecordOf<SequencerForgotten> {
+  static constexpr std::string_view kName = "sequencer_forgotten";
+  AgentId member = kNobody;
+  static void fields(auto& self, auto& field) { field("member", self.member); }
   void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
@@ -175,6 +185,7 @@ class Sequencer final : public Layer {
     }
     const Addressees to = Addressees::of(send->to);
     number_++;
+    inner_order_.note_sent(*send->body);
     if (view.self == sequencer_) return order(view, {view.self, number_}, to, send->body, out);
     keep(view, to, send->body);
     SequencerRequest request;
@@ -237,6 +248,7 @@ class Sequencer final : public Layer {
     if (polling_) return postponed_.push_back({name, to, body, author == view.self ? 0 : turns_.wait(view.self, out)});
     if (const auto* have = former_.receivers({author, name.second})) return settle_former(name, to, body, *have, out);
     position_++;
+    inner_order_.note_sent(*body);
     copies_.clear();
     bool for_itself = false;
     to.each(author, [&](AgentId receiver) {
@@ -271,6 +283,26 @@ class Sequencer final : public Layer {
     declarations_.say_all_but(awaited, {forgotten.to, 0}, count->second, out);
   }
 
+  /// Lets the ordering layer inside every member learn of a receiver that has lost its state.
+  void spread_forgotten(const View& view, const DeliveryForgotten& forgotten, Outbox& out) {
+    if (!inner_order_.exists() || !group_.contains(forgotten.to)) return;
+    DeliveryForgotten own{.to = forgotten.to, .awaited = {}};
+    for (const RecordPtr& body : forgotten.awaited) {
+      const auto* request = body->as<SequencerRequest>();
+      const auto* envelope = body->as<OrderedEnvelope>();
+      if ((request && request->to.contains(own.to)) || (envelope && envelope->author == view.self))
+        own.awaited.push_back(body);
+    }
+    if (view.self == sequencer_)
+      for (const AgentId author : group_)
+        if (author != view.self && author != own.to) out.send(author, share(SequencerForgotten{.member = own.to}));
+    tell_inner_order(view, own, out);
+  }
+
+  void tell_inner_order(const View& view, const DeliveryForgotten& forgotten, Outbox& out) {
+    if (const RecordPtr notice = inner_order_.notice(forgotten)) forward(view, Message{view.self, notice}, out);
+  }
+
   /// Tells the author what became of a copy. What could not be brought to a receiver leaves a hole there.
   void settle(const View& view, const DeliveryNotice& notice, const OrderedEnvelope& envelope, Outbox& out) {
     declarations_.on_end(notice, 0, envelope.sequence, timer(kDeclare), out);
@@ -289,6 +321,8 @@ class Sequencer final : public Layer {
   void on_sequencer(const View& view, const RecordPtr& body, Outbox& out) {
     if (const auto* receipt = body->as<SequencerReceipt>())
       return tell(view, receipt->number, receipt->to, *receipt, receipt->body, out);
+    if (const auto* forgotten = body->as<SequencerForgotten>())
+      return tell_inner_order(view, {.to = forgotten->member, .awaited = {}}, out);
     const auto* envelope = body->as<OrderedEnvelope>();
     const auto* gone = body->as<SequencedSkip>();
     const auto* restarted = body->as<SequencerRestarted>();
@@ -401,7 +435,10 @@ class Sequencer final : public Layer {
 
   void on_own(const View& view, const Message& message, Outbox& out) {
     if (turns_.hear(*message.body)) return turns_.confirmed() ? void() : letters_.clear();
-    if (const auto* forgotten = message.body->as<DeliveryForgotten>()) return on_forgotten(*forgotten, out);
+    if (const auto* forgotten = message.body->as<DeliveryForgotten>()) {
+      on_forgotten(*forgotten, out);
+      return spread_forgotten(view, *forgotten, out);
+    }
     const auto* notice = message.body->as<DeliveryNotice>();
     if (!notice) return forward(view, message, out);
     if (declarations_.hear(*notice, timer(kDeclare), out)) return;
@@ -410,7 +447,7 @@ class Sequencer final : public Layer {
       on_request_notice(view, *notice, *request, out);
     } else if (const auto* envelope = notice->body->as<OrderedEnvelope>()) {
       settle(view, *notice, *envelope, out);
-    } else if (!notice->body->as<SequencerReceipt>()) {
+    } else if (!notice->body->as<SequencerReceipt>() && !notice->body->as<SequencerForgotten>()) {
       forward(view, message, out);
     } else if (notice->state != "delivered") {  // its author must hear of it
       if (untold_.empty()) out.set_timer_after_send(timer(kTell), options_.again);
@@ -428,6 +465,7 @@ class Sequencer final : public Layer {
   const AgentRange group_;
   std::uint64_t epoch_ = 0;
   Turns turns_;
+  InnerOrder inner_order_;
   // Of the sequencer.
   bool polling_;  ///< it has lost its memory, and waits for the members' answers
   FormerDeliveries former_;

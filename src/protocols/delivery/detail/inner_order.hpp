@@ -1,0 +1,34 @@
+// A second ordering layer inside an ordering layer.
+#pragma once
+
+#include <utility>
+
+#include "core/record.hpp"
+#include "words/delivery/messages.hpp"
+
+namespace conclave {
+
+/// Tells an ordering layer whether another one numbers the messages inside it. That layer must also learn of a receiver
+/// that has lost its state, which would otherwise wait for its first number for ever. No other component is told.
+class InnerOrder {
+ public:
+  /// Takes each message that the outer layer gets from inside, before it is wrapped.
+  void note_sent(const Record& body) { exists_ = exists_ || ordering_facts(body).is_ordered; }
+  bool exists() const { return exists_; }
+
+  /// The notice for the inner layer, which lists the contents of the outer layer's envelopes. Null if there is no
+  /// inner layer.
+  RecordPtr notice(const DeliveryForgotten& outer) const {
+    if (!exists_) return nullptr;
+    DeliveryForgotten inner;
+    inner.to = outer.to;
+    for (const RecordPtr& envelope : outer.awaited)
+      if (const Record* body = envelope->enclosed()) inner.awaited.emplace_back(envelope, body);
+    return share(std::move(inner));
+  }
+
+ private:
+  bool exists_ = false;
+};
+
+}  // namespace conclave

@@ -1,0 +1,133 @@
+"""Ordering layers continue after a restart without state, and `delivery_recovery` tells a stall from a wait."""
+
+import itertools
+import unittest
+
+from sizes import in_both_sizes, sample
+from support import CHECK_FAILED, CliTest, OK
+
+ORDERS = ("fifo", "per_key", "dag", "causal", "conversations", "sequencer", "atomic_broadcast")
+RESTART = """\
+edition: 4
+agents:
+  - group: peer
+    count: 3
+    stack: [exactly_once, fifo, sequencer, traffic]
+    traffic: { pattern: all, requires: 50% }
+    workload: { every: 200ms, duration: 3s }
+faults: [{ behaviour: crash_recover, agents: "peer[2]", at: 1050ms, until: 1250ms, state: lost }]
+"""
+LOST_ANNOUNCEMENT = """\
+edition: 4
+platform: { star: { latency: 5ms } }
+agents:
+  - group: producer
+    stack: [exactly_once, causal, traffic]
+    exactly_once: { timeout: 100ms, factor: 1, attempts: 3, window: 2 }
+    traffic: { to: consumer, burst: 4 }
+    workload: { requests: 5, every: 2s }
+  - { group: consumer, stack: [exactly_once, causal, traffic], causal: { buffer: 1 } }
+faults:
+  - { behaviour: crash_recover, agents: producer, at: 1800ms, until: 1950ms, state: lost }
+  - { link: partition, agents: consumer, from: 1900ms, until: 2900ms }
+"""
+CRASHED_SENDER = """\
+edition: 4
+agents:
+  - { group: peer, count: 3, stack: [exactly_once, causal, traffic], traffic: { pattern: all },
+      workload: { every: 100ms, duration: 1s } }
+faults:
+  - { link: loss, probability: 100%, senders: "peer[0]", receivers: "peer[2]", from: 350ms, until: 600ms }
+  - { behaviour: crash, agents: "peer[0]", at: 550ms }
+"""
+PARTITION = """\
+edition: 4
+agents:
+  - { group: producer, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 100ms, duration: 10s } }
+  - { group: consumer, stack: [at_most_once, traffic] }
+faults: [{ link: partition, agents: consumer, from: 2s, until: 3s }]
+checks: [delivery_recovery]
+"""
+
+
+class StallTest(CliTest):
+    def simulate(self, scenario, *settings, code=OK):
+        options = [f"--set={setting}" for setting in settings]
+        return self.run_json(self.write("s.yaml", scenario), "--no-trace", "--cause-runs=0", *options, code=code)
+
+
+class Restarts(StallTest):
+    def assert_survives(self, layers, *settings):
+        report = self.simulate(RESTART, f"agents.peer.stack=[exactly_once, {', '.join(layers)}, traffic]", *settings)
+        self.assertEqual(0, report["work"]["messages"]["open"])
+        return report
+
+    @in_both_sizes
+    def test_any_two_ordering_layers_survive_lost_state(self):
+        for layers in sample(list(itertools.permutations(ORDERS, 2)), 5):
+            with self.subTest(layers):
+                self.assert_survives(layers)
+
+    def test_each_ordering_layer_tells_the_one_inside_it(self):
+        for outer in ORDERS:
+            with self.subTest(outer):
+                self.assert_survives([outer, "sequencer" if outer == "causal" else "causal"])
+        self.assert_survives(["conversations", "sequencer"], "agents.peer.conversations={orders: [none]}")
+        self.assert_survives(["dag", "fifo"], "agents.peer.fifo={naks: 0}")
+        self.assert_survives(["fifo", "sequencer", "causal"])
+
+    def test_a_sequencer_without_an_inner_order_tells_no_author(self):
+        self.assertNotIn("sequencer_forgotten", self.assert_survives(["fifo", "sequencer"])["metrics"]["messages_by_kind"])
+
+    def test_an_announcement_of_causal_overtakes_a_refused_declaration(self):
+        outcome = self.simulate(LOST_ANNOUNCEMENT)["outcome"]["delivery"]
+        self.assertGreater(outcome["violations"]["beyond_window"], 0)
+        self.assertEqual(self.simulate(LOST_ANNOUNCEMENT, "agents.consumer.causal.buffer=8")["outcome"]["delivery"]["delivered"],
+                         outcome["delivered"])
+
+
+class CrashedSender(StallTest):
+    def test_the_first_cause_names_the_message_that_nobody_relays(self):
+        self.assertRegex(self.simulate(CRASHED_SENDER, code=CHECK_FAILED)["causes"][0],
+                         r"peer\[2\] lacks message \d of peer\[0\], which is down")
+
+    def test_an_order_without_dependencies_has_no_such_cause(self):
+        report = self.simulate(CRASHED_SENDER, "agents.peer.stack=[exactly_once, fifo, traffic]")
+        self.assertNotIn("lacks message", str(report["causes"]))
+
+    def test_the_contract_is_not_called_impossible(self):
+        tables = self.conclave("explain", "contracts").stdout
+        self.assertNotIn("imposs.", tables.split("\n  crash-stop")[1].split("\n\n")[0])
+        self.assertIn("imposs.", tables.split("\n  Byzantine")[1].split("\n\n")[0])
+
+
+class Recovery(StallTest):
+    SLOW_CONSUMER = ("agents.consumer.handling=300ms", "stop_at=10s")
+
+    def cases(self, *settings, code=OK):
+        checks = self.simulate(PARTITION, *settings, code=code)["checks"]
+        return next(check["cases"] for check in checks if check["name"] == "delivery_recovery")
+
+    def test_a_temporary_fault_needs_no_heal_at(self):
+        cases = self.cases()
+        self.assertEqual((90, 10), (cases["held"], cases["excused"]))
+
+    def test_a_loss_after_the_temporary_faults_fails(self):
+        faults = "faults=[{link: partition, agents: consumer, from: 2s, until: 3s}, {link: loss, probability: 20%, from: 5s}]"
+        cases = self.cases(faults, code=CHECK_FAILED)
+        self.assertEqual(10, cases["excused"])
+        self.assertGreater(cases["violated"], 0)
+
+    def test_a_message_that_waits_at_a_slow_consumer_is_undecided(self):
+        for handling in "300ms", "3s":
+            with self.subTest(handling):
+                self.assertGreater(self.cases("faults=[]", f"agents.consumer.handling={handling}", "stop_at=10s")["undecided"], 60)
+
+    def test_a_slow_consumer_hides_no_loss(self):
+        cases = self.cases("faults=[{link: loss, probability: 20%}]", *self.SLOW_CONSUMER, code=CHECK_FAILED)
+        self.assertGreater(cases["violated"], 0)
+        self.assertGreater(cases["undecided"], 50)
+
+
+if __name__ == "__main__":
+    unittest.main()
