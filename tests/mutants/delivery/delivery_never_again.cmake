@@ -1,7 +1,7 @@
 # What is not acknowledged is not sent again.
 set(source src/protocols/delivery/reliable/reliable_retransmission.cpp)
 replace([[  repeated_++;
-  attempt(view, to, stream, sequence, out);
+  send_again(view, to, stream, sequence, out);
 ]] [[  repeated_++;
   note_attempt(view, to, stream, sequence);
 ]])
