@@ -92,6 +92,9 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   EventKinds interests() const override { return kInterests; }
   void observe(const Event& event) override { note_event(event); }
   Advisories advisories(const RunFacts& facts) const override { return collect(facts); }
+  // There are no bare texts, and the defaults of these two would collect the advisories again.
+  std::vector<std::string> warnings(const RunFacts&) const override { return {}; }
+  std::vector<std::string> notes(const RunFacts&) const override { return {}; }
   std::vector<ReachedCode> reached() const override {
     std::vector<ReachedCode> all;
     if (!is_python_execution()) return all;

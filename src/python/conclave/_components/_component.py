@@ -96,11 +96,16 @@ def is_async(function: object) -> bool:
                for each in (function, getattr(function, "__wrapped__", None)))
 
 
+@functools.cache
+def _hook_names(base: type) -> list[str]:
+    """Takes a class of this package."""
+    return [name for name in vars(base) if name.startswith("on_") or name in ("main", "conclude")]
+
+
 def reject_generators(cls: type, handlers: Iterable[Hook]) -> None:
     """Calling a function with `yield` executes none of its code."""
     is_generator = 0x20 | 0x200  # inspect.CO_GENERATOR and CO_ASYNC_GENERATOR
-    hooks = [getattr(cls, name) for base in cls.__mro__ if base.__module__.startswith(f"{PACKAGE}.")
-             for name in vars(base) if name.startswith("on_") or name in ("main", "conclude")]
+    hooks = [getattr(cls, name) for base in cls.__mro__ if base.__module__.startswith(f"{PACKAGE}.") for name in _hook_names(base)]
     for function in (*hooks, *handlers):
         if getattr(getattr(function, "__code__", None), "co_flags", 0) & is_generator:
             raise TypeError(f"{function.__name__}() has a `yield`, so its code would never run: a protocol waits with `await`")

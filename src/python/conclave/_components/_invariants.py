@@ -6,7 +6,7 @@ import operator
 import types
 from typing import Any, Callable, Mapping
 
-from .._declarations._registry import FunctionT
+from .._declarations._registry import FunctionT, cached_for_package
 from .._interpreter._warnings import note, remark
 from .._native import native
 from ._component import Hook, Participant, is_async, place_of, reject_generators, spend_watchers
@@ -42,10 +42,14 @@ def invariant(component: type, /, *attributes: str, **selectors: Callable[[Any],
     return mark
 
 
+@cached_for_package
+def _own_invariants(base: type) -> dict[str, tuple[type, Selectors]]:
+    return {name: getattr(member, "_watches") for name, member in vars(base).items() if hasattr(member, "_watches")}
+
+
 def invariants_of(cls: type) -> dict[str, tuple[type, Selectors]]:
     """What each method watches, by its name. A method that overrides an invariant is one too."""
-    return {name: getattr(member, "_watches") for base in reversed(getattr(cls, "__mro__", ()))
-            for name, member in vars(base).items() if hasattr(member, "_watches")}
+    return {name: watched for base in reversed(getattr(cls, "__mro__", ())) for name, watched in _own_invariants(base).items()}
 
 
 class _Watch:

@@ -35,6 +35,7 @@ class Reached(NamedTuple):
 class _Used(NamedTuple):
     component: Component
     inputs: collections.Counter[str]  # by kind, or by hook as in `on_timer()`
+    handlers: dict[str, Hook]  # by kind
 
 
 def begin_execution(counters: tuple[str, ...]) -> None:
@@ -54,19 +55,19 @@ def _used_components() -> list[_Used]:
     inputs: dict[tuple[str, str], collections.Counter[str]] = collections.defaultdict(collections.Counter)
     for kind, name, given, count in native.input_counts():
         inputs[kind, name][given] += count
-    return [_Used(each, inputs[each.kind, each.name]) for each in _registry.declared if isinstance(each, Component)
+    return [_Used(each, inputs[each.kind, each.name], _registry.handlers_of(each.python_class))
+            for each in _registry.declared if isinstance(each, Component)
             and each.kind != "outcome" and (each.kind, each.name) in inputs and not is_of_package(each.python_class)]
 
 
 def _other_kinds(used: _Used) -> dict[str, int]:
     """The messages for which the class has no @on."""
-    handlers = _registry.handlers_of(used.component.python_class)
-    return {kind: count for kind, count in used.inputs.items() if not kind.endswith(")") and kind not in handlers}
+    return {kind: count for kind, count in used.inputs.items() if not kind.endswith(")") and kind not in used.handlers}
 
 
 def _calls(used: _Used) -> Iterator[tuple[Hook | None, int]]:
     cls = used.component.python_class
-    for kind, handler in _registry.handlers_of(cls).items():
+    for kind, handler in used.handlers.items():
         yield handler, used.inputs[kind] - invalid_messages[cls, kind]
     for name in _HOOKS:
         yield hook(cls, name) if hasattr(cls, name) else None, used.inputs[f"{name}()"]
@@ -78,8 +79,12 @@ def _calls(used: _Used) -> Iterator[tuple[Hook | None, int]]:
 
 
 def reached_code() -> list[Reached]:
+    return _reached_in(_used_components())
+
+
+def _reached_in(components: list[_Used]) -> list[Reached]:
     calls = collections.Counter(invariant_calls)
-    for used in _used_components():
+    for used in components:
         for method, count in _calls(used):
             if method and not is_of_package(method):
                 calls[name_of(method)] += count
@@ -99,7 +104,7 @@ def report() -> None:
         if used.component.kind == "protocol":
             unhandled = sorted(kinds.keys() & _other_kinds(used).keys())
             _report_unhandled(used.component.python_class, {kind: kinds[kind] for kind in unhandled})
-    names = [f"the counter `{each.name}`" if each.is_counter else each.name for each in reached_code()
+    names = [f"the counter `{each.name}`" if each.is_counter else each.name for each in _reached_in(components)
              if not each.calls and not each.name.endswith(_NEED_FAULTS)]
     if names:
         more = f" and {len(names) - NAMES_MAX} more" if len(names) > NAMES_MAX else ""
@@ -137,7 +142,7 @@ def _report_unhandled(cls: Any, kinds: dict[str, type]) -> None:
 def _report_messages_as_events(checker: _Used, messages: dict[str, type]) -> None:
     """`messages` are the kinds that agents have received."""
     events = {each.python_class.__name__ for each in _registry.declared if isinstance(each, _registry.Kind)}
-    for kind, handler in _registry.handlers_of(checker.component.python_class).items():
+    for kind, handler in checker.handlers.items():
         if kind in messages and not checker.inputs[kind]:
             emitted = _source_facts.facts().emitted
             is_certain = emitted <= events - {messages[kind].__name__}

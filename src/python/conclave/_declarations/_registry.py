@@ -1,5 +1,6 @@
 """What the decorators have declared. The simulator collects it after it has executed a scenario's files."""
 
+import functools
 import re
 import sys
 import typing
@@ -11,6 +12,7 @@ from ._traits import Traits
 from ._types import FieldType, Form, Record, field_type, needs_conversion
 
 FAMILIES = ("any", "auction", "coded", "consensus", "delivery", "gossip", "hierarchy", "maelstrom", "membership", "models")
+T = TypeVar("T")
 ClassT = TypeVar("ClassT", bound=type)
 FunctionT = TypeVar("FunctionT", bound=Callable[..., Any])
 
@@ -167,14 +169,35 @@ def reject_lost_handlers(cls: type) -> None:
                 raise TypeError(f"the handler {name}() would never run: a later method has its name, or a decorator hides its @on")
 
 
+def cached_for_package(scan: Callable[[type], T]) -> Callable[[type], T]:
+    """Scans each class of this package only once. The user's classes are new in each execution, and are not remembered."""
+    known: dict[type, T] = {}
+
+    @functools.wraps(scan)
+    def cached_scan(base: type) -> T:
+        if base in known:
+            return known[base]
+        found = scan(base)
+        if base is object or base.__module__.startswith(f"{PACKAGE}."):
+            known[base] = found
+        return found
+    return cached_scan
+
+
+@cached_for_package
+def _own_handlers(base: type) -> dict[str, str]:
+    """The name of the method for each kind."""
+    own: dict[str, str] = {}
+    for name, member in vars(base).items():
+        for kind in getattr(member, "_handles", ()) if callable(member) else ():
+            if own.setdefault(kind, name) != name:
+                raise TypeError(f"{base.__name__} has two handlers for `{kind}`: {own[kind]} and {name}")
+    return own
+
+
 def handlers_of(cls: type) -> dict[str, Callable[..., Any]]:
     """By the name of the kind. A method that overrides a handler is a handler too."""
     methods: dict[str, str] = {}
     for base in reversed(cls.__mro__):
-        own: dict[str, str] = {}
-        for name, member in vars(base).items():
-            for kind in getattr(member, "_handles", ()) if callable(member) else ():
-                if own.setdefault(kind, name) != name:
-                    raise TypeError(f"{base.__name__} has two handlers for `{kind}`: {own[kind]} and {name}")
-        methods.update(own)
+        methods.update(_own_handlers(base))
     return {kind: getattr(cls, name) for kind, name in methods.items()}

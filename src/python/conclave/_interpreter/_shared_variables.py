@@ -8,7 +8,6 @@ variable has changed.
 """
 
 import collections
-import contextlib
 import itertools
 import sys
 import types
@@ -26,6 +25,7 @@ NAMES_MAX = 5  # in a note
 _NEVER = 1 << 62
 _PLAIN = {int, str, bytes, bool, type(None)}
 _CODE = (types.FunctionType, types.BuiltinFunctionType, types.ModuleType, type, classmethod, staticmethod, property)
+_HIDDEN = ("__", "_conclave", "_abc_", "_value2member_map_")  # a Flag caches its combinations
 _SEQUENCES = (list, tuple, collections.deque, set, bytearray)
 
 
@@ -33,6 +33,27 @@ class _Life(NamedTuple):
     agent: int
     number: int
     protocol: type
+
+
+class _Layout:
+    """Which variables of a module or class are watched. That depends only on their names and on the types of their values."""
+
+    def __init__(self, prefix: str, names: list[str], types_of_values: list[type]) -> None:
+        self.names, self.types_of_values = names, types_of_values
+        # Each variable is listed with its full name and its position.
+        self.plain: list[tuple[str, int]] = []
+        self.data: list[tuple[str, int]] = []
+        self.classes: list[tuple[str, int]] = []
+        for at, (name, cls) in enumerate(zip(names, types_of_values)):
+            if name.startswith(_HIDDEN):
+                continue
+            if issubclass(cls, type):
+                self.classes.append((f"{prefix}.{name}", at))
+            elif not issubclass(cls, _CODE):
+                (self.plain if type(cls) is type and cls in _PLAIN else self.data).append((f"{prefix}.{name}", at))
+
+
+_layouts: dict[str, _Layout] = {}  # the latest of each module and class
 
 
 class _Snapshot:
@@ -47,47 +68,63 @@ class _Snapshot:
             self._add(module, getattr(sys.modules.get(module), "__dict__", {}), module)
 
     def changes_since(self, earlier: "_Snapshot") -> list[str]:
+        if self.states == earlier.states:
+            return []
         return [name for name, state in self.states.items() if earlier.states.get(name, self) != state]
 
     def _add(self, prefix: str, variables: Any, module: str | None) -> None:
-        for name, value in list(variables.items()):
-            self.values += 1
-            if name.startswith(("__", "_conclave", "_abc_", "_value2member_map_")):  # a Flag caches its combinations
-                continue
-            if not issubclass(type(value), _CODE):
-                self._seen.clear()
-                with contextlib.suppress(Exception):  # an unusual class is not watched
-                    self.states[f"{prefix}.{name}"] = self._state(value, DEPTH_MAX)
-            elif module and issubclass(type(value), type) and vars(value).get("__module__") == module:
-                self._add(f"{prefix}.{name}", vars(value), None)
+        names, values = list(variables), list(variables.values())
+        types_of_values, layout = list(map(type, values)), _layouts.get(prefix)
+        if layout is None or layout.names != names or layout.types_of_values != types_of_values:
+            layout = _layouts[prefix] = _Layout(prefix, names, types_of_values)
+        self.values += len(names) + len(layout.plain)
+        for name, at in layout.plain:
+            self.states[name] = values[at]
+        for name, at in layout.data:
+            self._seen.clear()
+            try:
+                self.states[name] = self._state(values[at], DEPTH_MAX)
+            except Exception:  # an unusual class is not watched
+                pass
+        for name, at in layout.classes if module else ():
+            if (members := vars(values[at])).get("__module__") == module:
+                self._add(name, members, None)
 
     def _state(self, value: Any, depth: int) -> object:
         self.values += 1
         cls = type(value)
         if cls in _PLAIN:
             return value
-        if cls in (float, itertools.count):
+        if cls is float or cls is itertools.count:
             return repr(value)
-        if depth == 0 or id(value) in self._seen:
-            return id(value)
-        self._seen.add(id(value))
+        address = id(value)  # once, because each call raises an audit event
+        if depth == 0 or address in self._seen:
+            return address
+        self._seen.add(address)
         if issubclass(cls, dict):
             return dict.__len__(value), [self._states(part, depth) for part in (dict.keys(value), dict.values(value))]
-        base: Any = next((each for each in _SEQUENCES if issubclass(cls, each)), None)
-        if base:
-            return base.__len__(value), self._states(value if cls is base else list(base.__iter__(value)), depth)
+        base: Any
+        for base in _SEQUENCES:
+            if issubclass(cls, base):
+                return base.__len__(value), self._states(value if cls is base else list(base.__iter__(value)), depth)
         is_data = cls.__module__ in _user_modules or str(cls.__module__).partition(".")[0] in (self._package, "types", "queue")
         if is_data and cls.__dictoffset__ and not issubclass(cls, _CODE):
             return self._state(object.__getattribute__(value, "__dict__"), depth)
-        return id(value)
+        return address
 
     def _states(self, values: Any, depth: int) -> list[object]:
-        ends = [values, reversed(values)] if len(values) > ELEMENTS_MAX and not isinstance(values, set) else [values]
-        return [self._state(each, depth - 1) for end in ends for each in list(itertools.islice(end, ELEMENTS_MAX))]
+        elements = list(itertools.islice(values, ELEMENTS_MAX))
+        if len(values) > ELEMENTS_MAX and not isinstance(values, set):
+            elements += itertools.islice(reversed(values), ELEMENTS_MAX)
+        if _PLAIN.issuperset(map(type, elements)):
+            self.values += len(elements)
+            return elements
+        return [self._state(each, depth - 1) for each in elements]
 
 
 _user_modules: tuple[str, ...] = ()
 _latest: _Snapshot | None = None
+_latest_entry: int | None = None  # native.entries() at the end of the step that took it; None if a layer's code went on
 _values_compared = 0
 _has_skipped = False
 _authors: dict[str, set[_Life | None]] = {}  # by variable; None is unknown
@@ -101,8 +138,8 @@ _has_seen_change = False  # in this process
 
 
 def begin_execution(user_modules: Iterable[str]) -> None:
-    global _user_modules, _latest, _values_compared, _has_skipped
-    _user_modules, _latest, _values_compared, _has_skipped = tuple(user_modules), None, 0, False
+    global _user_modules, _latest, _latest_entry, _values_compared, _has_skipped
+    _user_modules, _latest, _latest_entry, _values_compared, _has_skipped = tuple(user_modules), None, None, 0, False
     holders: list[Any] = [_authors, _lives, _instances, _applications, _installed]
     for holder in holders:
         holder.clear()
@@ -127,6 +164,14 @@ def _changes() -> list[str]:
 
 
 def before_step() -> None:
+    global _values_compared
+    if _latest and _latest_entry == native.entries():  # no code has run since, so a new snapshot would be the same
+        _values_compared += _latest.values
+    else:
+        _note_changes_between_steps()
+
+
+def _note_changes_between_steps() -> None:
     """Unless a step was skipped, only a checker or an outcome can have made a change."""
     for name in _changes() if native.gives_advice() else ():
         if _has_skipped:
@@ -135,11 +180,12 @@ def before_step() -> None:
 
 def after_step(agent: int) -> int:
     """Returns the number of steps to skip."""
-    global _has_skipped
+    global _has_skipped, _latest_entry
     if _latest is None or not _is_inspecting:
         return _NEVER
     for name in _changes():
         _authors.setdefault(name, set()).add(_lives.get(agent))
+    _latest_entry = None if native.in_run() else native.entries()
     _has_skipped = _values_compared > FIRST_VALUES
     return SKIPPED_STEPS_PER_VALUE * _latest.values if _has_skipped else 0
 
@@ -160,7 +206,7 @@ def watch_imported_packages() -> None:
 def report() -> None:
     global _latest
     if _latest:
-        before_step()
+        _note_changes_between_steps()
     if not _is_inspecting:
         _latest = None  # a further call has nothing to compare
     mistaken = [name for name, authors in _authors.items() if _is_meant_for_instances(name, authors)]
