@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <optional>
 #include <set>
 
 #include "core/hash.hpp"
@@ -13,12 +14,14 @@
 #include "core/user_error.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
+#include "python/cpython/process_settings.hpp"
 #include "python/declarations/records.hpp"
 #include "python/guards/code_checks.hpp"
 #include "python/guards/failures.hpp"
 #include "python/hosting/application_states.hpp"
 #include "scenario/files/shipped.hpp"
 #include "scenario/python/python_files.hpp"
+#include "scenario/python/python_start.hpp"
 
 namespace conclave::python {
 
@@ -76,6 +79,50 @@ std::string start_runtime() {
   return hash_of_package(package);
 }
 
+/// Python's start, which happens at most once in a process and its ancestors.
+class RuntimeStart {
+ public:
+  /// See start_python_early.
+  void start_early() {
+    if (is_attempted_) return;
+    const ProcessSettings before;
+    attempt();
+    deferred_.emplace();
+    before.apply();
+  }
+
+  /// Returns the hash of the package. Throws UserError.
+  const std::string& require() {
+    if (!is_attempted_) attempt();
+    if (!error_.empty()) throw UserError(error_);
+    if (deferred_) deferred_->apply();
+    deferred_.reset();
+    return package_hash_;
+  }
+
+ private:
+  void attempt() try {
+    is_attempted_ = true;
+    package_hash_ = start_runtime();
+  } catch (const UserError& error) {
+    error_ = error.what();
+  }
+
+  bool is_attempted_ = false;
+  std::string package_hash_, error_;
+  std::optional<ProcessSettings> deferred_;  ///< The settings that Python needs, from an early start to its first use.
+};
+
+RuntimeStart& runtime_start() {
+  static RuntimeStart only;
+  return only;
+}
+
+bool offer_early_start() {
+  start_python_early = [] { runtime_start().start_early(); };
+  return true;
+}
+
 /// Runs module-level code of the user, and returns whether it has drawn random numbers.
 template <class Work>
 bool while_importing(std::uint64_t seed, const Work& work) {
@@ -120,9 +167,10 @@ ImportedPython load_files(const std::vector<fs::path>& files, bool outside_acces
   return imported;
 }
 
-const bool registered = set_python_loader(&load_files) && add_native<2>("read_source", [](Arguments given) {
-                          return read_source(as<std::string>(given[0]), as<std::string>(given[1]));
-                        });
+const bool registered =
+    set_python_loader(&load_files) && offer_early_start() && add_native<2>("read_source", [](Arguments given) {
+      return read_source(as<std::string>(given[0]), as<std::string>(given[1]));
+    });
 
 }  // namespace
 
@@ -187,7 +235,7 @@ bool Component::has_flag(std::string_view flag) const {
 }
 
 Library& Library::load(const std::vector<fs::path>& files, bool outside_access) {
-  static const std::string package_hash = start_runtime();
+  const std::string& package_hash = runtime_start().require();
   static auto* const libraries = new std::deque<Library>();  // never destroyed, like the interpreter
   for (Library& known : *libraries)
     if (known.files_ == files && known.outside_access_ == outside_access && known.is_current())

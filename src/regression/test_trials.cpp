@@ -8,9 +8,13 @@
 #include <utility>
 
 #include "core/units.hpp"
+#include "explorer/shrinking/counterexample_file.hpp"
 #include "process/scratch.hpp"
 #include "run/judge/strict_check.hpp"
 #include "run/trials/trial.hpp"
+#include "scenario/files/input_files.hpp"
+#include "scenario/python/python_application.hpp"
+#include "scenario/python/python_start.hpp"
 
 namespace conclave {
 
@@ -39,6 +43,13 @@ std::string run_once(const fs::path& scenario, bool strict, std::uint64_t seed_o
   RunFigures figures =
       measures && verdict.has_result() ? main_figure_values(results, ShownWork::every_kind) : RunFigures();
   return trial_output(std::move(verdict), std::move(figures));
+}
+
+bool needs_python(const fs::path& scenario) try {
+  const Value document = overridden_document(scenario, {});
+  return document.find("python") != nullptr || has_application(document);
+} catch (const InputError&) {  // its run reports that
+  return false;
 }
 
 std::string missing_result_text(const RunVerdict& verdict, std::string_view which, Duration limit) {
@@ -96,6 +107,7 @@ std::string indented(std::string_view text, std::size_t columns) {
 
 bool run_trials(const std::vector<fs::path>& scenarios, const TrialPlan& plan,
                 const std::function<void(const fs::path&, const Trial&)>& report) {
+  if (start_python_early && std::ranges::any_of(scenarios, needs_python)) start_python_early();
   const Scratch scratch;
   const std::size_t runs_each = plan.seeds + 1;
   const auto job = [&](std::size_t number) {

@@ -45,6 +45,7 @@ def start() -> None:
     _imports.after_import("logging", _cleanup.patch_logging)
     _imports.finder.after_imports = _shared_variables.watch_imported_packages
     _guards.start_watchdog()
+    gc.freeze()  # a collection in a forked run would copy every page that holds these objects
 
 
 def begin_execution() -> None:

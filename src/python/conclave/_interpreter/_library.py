@@ -14,7 +14,7 @@ from .._declarations import _registry
 from .._declarations._registry import Component, Kind
 from .._native import PACKAGE, PACKAGE_FOLDER, native
 from .._stdlib import _seeding
-from . import _cleanup, _debugging, _open_files, _outside, _versions
+from . import _cleanup, _debugging, _open_files, _outside, _source_facts, _versions
 from ._imports import finder, is_installed
 
 _active: "Library | None" = None
@@ -45,6 +45,7 @@ class Library:
         self._specs: dict[str, ModuleSpec] = {}
         self._modules: dict[str, types.ModuleType] = {}
         self._folders = list(dict.fromkeys(os.path.dirname(file) for file in files if not _own_module_name(file)))
+        self._names: dict[str, str] = {}  # the module of each file that has been imported
         self._shared: list[Kind | Component] | None = None
         self.kinds: list[Kind] = []
         self.components: list[Component] = []
@@ -78,7 +79,11 @@ class Library:
         _counters.declared.clear()
         with _seeding.ImportScope():
             for file in self._files:
-                importlib.import_module(_own_module_name(file) or self._module_name(file))
+                if file not in self._names:
+                    self._names[file] = _own_module_name(file) or self._module_name(file)
+                importlib.import_module(self._names[file])
+        if self._shared is None:
+            self._import_random_if_named()
         kinds = [each for each in _registry.declared if isinstance(each, Kind)]
         components = [each for each in _registry.declared if isinstance(each, Component)]
         shared = [each for each in _registry.declared if each.python_class.__module__ not in self._specs]
@@ -104,6 +109,12 @@ class Library:
         """The user's modules, and the other files that were read and are not installed."""
         modules = [os.path.abspath(spec.origin or "") for spec in self._specs.values()]
         return [os.fsencode(path) for path in modules + [path for path in _open_files.inputs() if not is_installed(path)]]
+
+    def _import_random_if_named(self) -> None:
+        """The first use of `self.random` imports the module, which each forked run would otherwise repeat."""
+        loaders: list[Any] = [spec.loader for spec in self._specs.values()]
+        if any("random" in _source_facts.words_of_code(loader.code) for loader in loaders):
+            importlib.import_module("random")
 
     def _unload(self) -> dict[str, types.ModuleType]:
         return {name: sys.modules.pop(name) for name in self._specs if name in sys.modules}
