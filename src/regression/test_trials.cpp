@@ -53,6 +53,7 @@ bool needs_python(const fs::path& scenario) try {
 }
 
 std::string missing_result_text(const RunVerdict& verdict, std::string_view which, Duration limit) {
+  if (verdict.status == RunStatus::invalid) return "the scenario is invalid: " + indented(verdict.reason, 2);
   if (verdict.status == RunStatus::timed_out)
     return fmt::format("the run {} was killed at the time limit of {}", which, rounded(limit));
   return fmt::format("the run {} failed: {}", which, indented(verdict.reason, 2));

@@ -336,7 +336,7 @@ class Child(Regression):
     def test_that_refuses_the_scenario(self):
         self.write("scenarios/a.yaml", TINY.replace("seed: 7", "seed: x"))
         result = self.expect(CHECK_FAILED, self.run_tests("scenarios/a.yaml"))
-        self.assertIn("the run with a trace failed: scenarios/a.yaml:2:7: error", result.stdout)
+        self.assertIn("the scenario is invalid: scenarios/a.yaml:2:7: error", result.stdout)
         self.assertIn("no result", result.stdout)
 
     def test_that_crashes(self):
@@ -385,7 +385,7 @@ class Junit(Regression):
         self.assertGreater(float(cases["b.yaml"].get("time")), 0)
         failure, = cases["a.yaml"]
         self.assertEqual("failure", failure.tag)
-        self.assertIn("the run with a trace failed: scenarios/a.yaml:", failure.get("message"))
+        self.assertIn("the scenario is invalid: scenarios/a.yaml:", failure.get("message"))
         self.assertIn("reproduce: conclave run scenarios/a.yaml", failure.text)
 
     def test_is_empty_of_failures_when_all_is_well(self):
