@@ -75,6 +75,7 @@ struct PyTypeSpec {
   F(PyObject_IsTrue, int(Py))                                          \
   F(PyObject_Hash, PySize(Py))                                         \
   F(PyObject_GC_UnTrack, void(void*))                                  \
+  F(PyIter_Send, int(Py, Py, Py*))                                     \
   F(PyType_FromSpec, Py(PyTypeSpec*))                                  \
   F(PyType_GenericAlloc, Py(Py, PySize))                               \
   F(PyType_IsSubtype, int(Py, Py))                                     \

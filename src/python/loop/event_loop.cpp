@@ -9,6 +9,7 @@
 
 #include "python/context.hpp"
 #include "python/cpython/native_class.hpp"
+#include "python/loop/lazy_task.hpp"
 
 namespace conclave::python {
 
@@ -33,8 +34,15 @@ EventLoop::Running::~Running() {
   for (; !ready_.empty(); ready_.pop_front()) loop_.never_run_.push_back(std::move(ready_.front()));
 }
 
+void EventLoop::start_handler(Py coroutine) {
+  const bool runs_next = ready_.empty() && !error_ && !closed_;
+  // A blocking loop runs its tasks on a simulated thread, and in debug mode a task records where it was made.
+  if (!runs_next || may_block_ || debug || !LazyTask::try_start(*this, coroutine))
+    create_task(coroutine, TaskRole::handler);
+}
+
 void EventLoop::finish_step(const Object& result) {
-  if (result && is_coroutine(result.get())) create_task(result.get(), TaskRole::handler);
+  if (result && is_coroutine(result.get())) start_handler(result.get());
   for (std::uint32_t callbacks = 0; !ready_.empty() && !error_; callbacks++) {
     if (callbacks == kCallbacksPerStepMax)
       raise_runtime_error(fmt::format(
@@ -80,8 +88,8 @@ std::uint64_t EventLoop::new_number() {
   return last_number_ = std::max(static_cast<std::uint64_t>(nanoseconds(now)), last_number_ + 1);
 }
 
-Object EventLoop::new_hash() {
-  return to_python(api.PyObject_Hash(to_python(std::pair(agent_, ++objects_)).get()));
+Object EventLoop::hash_of(std::uint64_t number) const {
+  return to_python(api.PyObject_Hash(to_python(std::pair(agent_, number)).get()));
 }
 
 Object EventLoop::create_private_future() {
@@ -90,16 +98,31 @@ Object EventLoop::create_private_future() {
 }
 
 Object EventLoop::create_task(Py coroutine, TaskRole role, Object options) {
-  Object hash = new_hash();
+  Object hash = hash_of(++objects_);
   Object task = asyncio_.new_task(self_, coroutine, std::move(hash), objects_, std::move(options));
   adopt_task(task, role);
   return task;
 }
 
-void EventLoop::adopt_task(const Object& task, TaskRole role) {
+void EventLoop::adopt_task(const Object& task, TaskRole role, std::uint64_t adoption) {
   if (released_) return;
-  tasks_.try_emplace(task.get(), ++adopted_, task);
+  tasks_.try_emplace(task.get(), adoption, task);
   task.call<"add_done_callback">(done_callback(role));
+}
+
+Object EventLoop::withdraw_step(const Object& task) {
+  for (std::size_t at = ready_.size(); at-- > 0;) {
+    Object handle = ready_[at];
+    if (asyncio_.helpers.call<"continued_task">(handle).get() != task.get()) continue;
+    ready_.erase(ready_.begin() + static_cast<std::ptrdiff_t>(at));
+    return handle;
+  }
+  return {};
+}
+
+Object EventLoop::current_task() const {
+  const Object task = asyncio_.current_task(self_);
+  return task.is_none() ? LazyTask::enter_running(self_) : task;
 }
 
 const Object& EventLoop::done_callback(TaskRole role) {

@@ -25,6 +25,11 @@ enum class TaskRole : std::uint8_t {
   handler,     ///< so does a CancelledError, unless this task itself was cancelled
 };
 
+/// The place of a task among the futures and tasks that its loop has made, and among the tasks that it has adopted.
+struct TaskNumbers {
+  std::uint64_t object, adoption;
+};
+
 class EventLoop {
  public:
   static constexpr std::uint32_t kCallbacksPerStepMax = 1u << 22;
@@ -69,16 +74,25 @@ class EventLoop {
 
   /// Follows the clock, so that an agent that restarts without its state does not use a number again.
   std::uint64_t new_number();
-  Object create_future() { return asyncio_.new_hashed_future(self_, new_hash()); }
+  Object create_future() { return asyncio_.new_hashed_future(self_, hash_of(++objects_)); }
   /// One that never gets into a set. Tasks wait faster for the exact class.
   Object create_private_future();
   /// `options` is null or a dict of keywords for asyncio.Task.
   Object create_task(Py coroutine, TaskRole role, Object options = {});
   /// Keeps the task alive, because the garbage collector must not decide when it ends, and watches its end.
-  void adopt_task(const Object& task, TaskRole role);
+  void adopt_task(const Object& task, TaskRole role) { adopt_task(task, role, ++adopted_); }
   void task_done(const Object& task, TaskRole role);
   /// Those that have not ended, oldest first.
   std::vector<Object> tasks() const;
+  /// A task or None.
+  Object current_task() const;
+
+  // For a task that is made after its coroutine has begun (lazy_task.hpp).
+  TaskNumbers reserve_task() { return {++objects_, ++adopted_}; }
+  Object hash_of(std::uint64_t number) const;
+  void adopt_task(const Object& task, TaskRole role, std::uint64_t adoption);
+  /// Takes the handle that continues the task out of the ready queue. Returns null if there is none.
+  Object withdraw_step(const Object& task);
 
   bool is_closed() const { return closed_; }
   void close() { closed_ = true; }
@@ -104,9 +118,9 @@ class EventLoop {
 
   /// False in finalisers that must have no effects. Raises an error in the step of another agent.
   bool can_act() const { return object().call<"can_act">().as<bool>(); }
-  Object new_hash();
   const Object& done_callback(TaskRole role);
 
+  void start_handler(Py coroutine);
   void finish_step(const Object& result);
   void run_next();
   /// Runs the handles that are ready now, like one iteration of asyncio's loop.

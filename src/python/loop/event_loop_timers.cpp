@@ -40,10 +40,7 @@ Object EventLoop::call_at(const Object& when, Py callback, std::span<const Py> a
   const std::uint64_t number = new_number();
   Object handle = asyncio_.new_timer_handle(self_, callback, arguments, context, when, number);
   if (in_step_ || can_act())
-    arm({.number = number,
-         .deadline_seconds = when.as<double>(),
-         .handle = handle,
-         .owner = asyncio_.current_task(self_)});
+    arm({.number = number, .deadline_seconds = when.as<double>(), .handle = handle, .owner = current_task()});
   return handle;
 }
 

@@ -14,6 +14,7 @@ GATHERS_EAGERLY = sys.version_info >= (3, 12)  # it takes the result of a finish
 _HAS_CALL_GRAPH = sys.version_info >= (3, 14)
 _GatheringFuture = getattr(asyncio.tasks, "_GatheringFuture")
 _standard_gather = asyncio.tasks.gather
+_standard_current_task, _standard_all_tasks = asyncio.current_task, asyncio.all_tasks
 # It takes the loop. The public function is compiled only since Python 3.12.
 current_task = asyncio.current_task if sys.version_info >= (3, 12) else getattr(asyncio.tasks, "_current_tasks").get
 
@@ -33,6 +34,48 @@ class _Task(asyncio.Task[Any]):
             self._conclave_note = "cancel() has discarded the {} of a failed task"
             return False
         return super().cancel(*arguments, **options)
+
+
+class _Replay:
+    """The coroutine that a _LateTask runs. Its first step repeats the outcome of a step that has already happened."""
+    send = throw = native.replay_first_step
+    close = __await__ = NotImplemented  # asyncio requires both names of a coroutine, and calls neither
+
+
+class _LateTask(_Task):
+    """The task of a handler whose coroutine has already begun (loop/lazy_task.hpp)."""
+    __slots__ = ("_coro", "_conclave_replay")
+
+    def __init__(self, coroutine: Any, loop: Any, number: int, hash_value: int, context: Any) -> None:
+        replay: Any = _Replay()
+        self.number, self._coro, self._conclave_replay = hash_value, coroutine, replay
+        options: dict[str, Any] = {"name": f"Task-{number}", "context": context}
+        super().__init__(replay, loop=loop, **options)
+
+    def get_coro(self) -> Any:
+        return self._coro
+
+    def _conclave_renew_cancellation(self: Any) -> None:
+        asyncio.Task.cancel(self, self._cancel_message)
+        self.uncancel()  # the request has been counted before
+
+    def _conclave_end_replay(self) -> None:
+        self._conclave_replay.send, self._conclave_replay.throw = self._coro.send, self._coro.throw
+
+
+_LateTask.__name__ = _Task.__name__  # the texts of tasks show it, and must not depend on when a task was made
+
+
+@functools.wraps(_standard_current_task)
+def _current_task(loop: Any = None) -> Any:
+    task = _standard_current_task(loop)
+    return native.enter_lazy_task(loop) if task is None else task
+
+
+@functools.wraps(_standard_all_tasks)
+def _all_tasks(loop: Any = None) -> Any:
+    native.make_lazy_task()
+    return _standard_all_tasks(loop)
 
 
 class _Future(asyncio.Future[Any]):
@@ -238,5 +281,5 @@ def _note_unless_taken(future: Any, text: str) -> None:
 
 def install() -> None:
     _GatheringFuture.set_exception = fail_watched
-    setattr(asyncio, "gather", gather)
-    setattr(asyncio.tasks, "gather", gather)
+    for module in (asyncio, asyncio.tasks):
+        vars(module).update(gather=gather, current_task=_current_task, all_tasks=_all_tasks)
