@@ -19,6 +19,7 @@
 #include "engine/network/usage.hpp"
 #include "engine/platform/ignored_declarations.hpp"
 #include "engine/platform/placement.hpp"
+#include "engine/platform/plain_platform.hpp"
 #include "engine/platform/probe.hpp"
 #include "engine/platform/simgrid_engine.hpp"
 #include "engine/platform/unshared_world.hpp"
@@ -185,14 +186,27 @@ void apply_end_rule(const Simulation& simulation, const RunOptions& options, Run
 
 Run::Run(const Scenario& scenario) {
   prepare_memory();
+  const auto* file = std::get_if<PlatformFile>(&scenario.platform);
+  if (file && process_is_used()) {
+    // This takes the place of the probe. After any error or warning, a fresh process probes the file and reports it.
+    const auto build = [&] {
+      if (!is_plain_platform(*file)) require_own_process();
+      parts_ = std::make_unique<Parts>(scenario, false, kWarningsToo);
+    };
+    set_simgrid_log(kWarningsToo);  // SimGrid reads the command line of only the first engine
+    if (!succeeds_silently(build)) require_own_process();
+    set_simgrid_log(kOnlyCritical);
+    return;
+  }
   std::vector<std::string> warnings;
   std::string plugin_error;
   bool energy = false;
-  if (const auto* file = std::get_if<PlatformFile>(&scenario.platform)) {
+  if (file) {
     warnings = probe_in_child([&scenario] { Parts trial(scenario, false, kWarningsToo); });
     energy = profiles_of(*file).wattages;
+    // SimGrid gives some warnings only once in a process.
+    if (!warnings.empty() || !is_plain_platform(*file)) require_own_process();
   }
-  if (energy) require_own_process();  // here, because the probe would take that for an error of the file
   try {
     if (energy) probe_in_child([&scenario] { Parts trial(scenario, true); });
   } catch (const PlatformError& error) {

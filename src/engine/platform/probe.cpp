@@ -1,6 +1,8 @@
 #include "engine/platform/probe.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -84,7 +86,43 @@ std::vector<std::string> take_warnings(std::string& text) {
   return warnings;
 }
 
+/// While it exists, standard error goes to a file in memory, and a crash leaves no core dump.
+class CapturedErrors {
+ public:
+  CapturedErrors() {
+    getrlimit(RLIMIT_CORE, &core_limit_);
+    const rlimit no_core{0, core_limit_.rlim_max};
+    setrlimit(RLIMIT_CORE, &no_core);
+    is_captured_ = memory_ >= 0 && original_ >= 0 && dup2(memory_, STDERR_FILENO) >= 0;
+  }
+  ~CapturedErrors() {
+    if (is_captured_) dup2(original_, STDERR_FILENO);
+    for (const int file : {memory_, original_})
+      if (file >= 0) close(file);
+    setrlimit(RLIMIT_CORE, &core_limit_);
+  }
+  CapturedErrors(const CapturedErrors&) = delete;
+  CapturedErrors& operator=(const CapturedErrors&) = delete;
+
+  /// False also if nothing could be captured.
+  bool is_empty() const { return is_captured_ && lseek(memory_, 0, SEEK_END) == 0; }
+
+ private:
+  const int memory_ = memfd_create("errors", MFD_CLOEXEC);
+  const int original_ = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
+  bool is_captured_ = false;
+  rlimit core_limit_{};
+};
+
 }  // namespace
+
+bool succeeds_silently(const std::function<void()>& attempt) try {
+  const CapturedErrors errors;
+  attempt();
+  return errors.is_empty();
+} catch (const std::exception&) {
+  return false;
+}
 
 std::vector<std::string> probe_in_child(const std::function<void()>& attempt) {
   int ends[2];

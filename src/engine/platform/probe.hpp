@@ -12,4 +12,8 @@ namespace conclave {
 /// throws, aborts or crashes.
 std::vector<std::string> probe_in_child(const std::function<void()>& attempt);
 
+/// Runs `attempt` in this process, and returns true if it has neither thrown a std::exception nor written to standard
+/// error. If SimGrid aborts, the process ends without a core dump.
+bool succeeds_silently(const std::function<void()>& attempt);
+
 }  // namespace conclave

@@ -22,7 +22,7 @@ std::optional<std::vector<std::string>> first_engine_settings;
 
 std::unique_ptr<sg::Engine> engine_with(const char* log, const std::vector<std::string>& settings) {
   if (engine_ahead) {
-    xbt_log_control_set(log);
+    set_simgrid_log(log);
     for (const std::string& setting : settings) sg::Engine::set_config(setting);
     return std::move(engine_ahead);
   }
@@ -42,6 +42,10 @@ std::unique_ptr<sg::Engine> make_engine(const char* log, const std::vector<std::
   if (settings != *first_engine_settings) require_own_process();
   reset_simgrid_clock();
   return engine_with(log, settings);
+}
+
+void set_simgrid_log(const char* log) {
+  xbt_log_control_set(log);
 }
 
 void prepare_engine() {

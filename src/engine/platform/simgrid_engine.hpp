@@ -18,7 +18,10 @@ inline constexpr const char* kWarningsToo = "root.thresh:warning";
 /// `settings` are those of its command line, as `network/model:CM02`.
 std::unique_ptr<simgrid::s4u::Engine> make_engine(const char* log, const std::vector<std::string>& settings = {});
 
-/// Does most of that ahead, for processes that will be forked from this one.
+/// Changes what SimGrid says from now on.
+void set_simgrid_log(const char* log);
+
+/// Does most of make_engine() ahead, for processes that will be forked from this one.
 void prepare_engine();
 
 }  // namespace conclave

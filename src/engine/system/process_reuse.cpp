@@ -20,7 +20,11 @@ void begin_run_in_process() {
 
 void require_own_process() {
   process_use.reusable = false;
-  if (process_use.runs > 1) throw ProcessIsUsed();
+  if (process_is_used()) throw ProcessIsUsed();
+}
+
+bool process_is_used() {
+  return process_use.runs > 1;
 }
 
 bool process_is_reusable() {

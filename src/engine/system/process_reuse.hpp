@@ -14,6 +14,9 @@ void begin_run_in_process();
 /// The current run must be the only one of its process. Throws ProcessIsUsed if it is not the first.
 void require_own_process();
 
+/// Whether the current run follows another one. If it then crashes, it is repeated in a fresh process.
+bool process_is_used();
+
 /// Whether another run may follow.
 bool process_is_reusable();
 

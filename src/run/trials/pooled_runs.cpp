@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "core/component.hpp"
 #include "engine/platform/simgrid_engine.hpp"
@@ -12,14 +11,13 @@ namespace conclave {
 
 namespace {
 
-/// Python modules, external programs and the settings of a platform file outlive their run.
+/// Python modules and external programs outlive their run. Run decides about platform files.
 bool leaves_state_behind(const Scenario& scenario) {
   const auto external = [](const GroupSection& group) {
     const ComponentInfo* info = find_component(ProtocolKind::kName, group.protocol.name);
     return info && info->traits.external;
   };
-  return !scenario.python.empty() || std::holds_alternative<PlatformFile>(scenario.platform) ||
-         std::ranges::any_of(scenario.groups, external);
+  return !scenario.python.empty() || std::ranges::any_of(scenario.groups, external);
 }
 
 }  // namespace

@@ -7,11 +7,13 @@ import sqlite3
 import unittest
 
 from sizes import in_both_sizes, sample
-from support import OK, PROJECT, SMALL, CliTest
+from support import CHECK_FAILED, OK, PROJECT, SMALL, CliTest
 
 SEPARATE = {"CONCLAVE_PROCESS_PER_RUN": "1"}
 BASE = SMALL + "faults: [{ link: jitter, mean: 1ms }]\n"
 STAR = "star: { hosts: 5, latency: 500us }"
+GRAPH = "graph: { file: edges.csv }"
+EDGES = "from,to,latency_ms\na,b,1\nb,c,2\nc,d,1\nd,e,3\n"
 SWARM = "swarm: { of: replica, draw: [{ link: duplicate, probability: 1%..50% }] }\n"
 
 # Each follows a run that leaves its worker usable.
@@ -24,6 +26,7 @@ VARIANTS = {
     "other_flows": SMALL + "network: { model: flow, fluid: LV08 }\n",
     "outage": BASE + "outages: [{ host: host-3, at: 150ms, until: 180ms }]\n",
     "platform_file": BASE.replace(STAR, "file: platform.xml"),
+    "graph": BASE.replace(STAR, GRAPH),
 }
 PLATFORM = """\
 <?xml version='1.0'?>
@@ -32,6 +35,14 @@ PLATFORM = """\
   <cluster id="c" prefix="node-" suffix="" radical="0-4" speed="1Gf" bw="125MBps" lat="50us"/>
 </platform>
 """
+# A process that has loaded PLATFORM must not hide what SimGrid says about these, or change their names of links.
+OTHER_PLATFORMS = {
+    "warning": PLATFORM.replace('lat="50us"', 'lat="0.00005"'),
+    "broken": PLATFORM.replace('bw="125MBps"', 'bw="fast"'),
+    "no_cores": PLATFORM.replace('speed="1Gf"', 'speed="1Gf" core="0"'),  # SimGrid aborts
+    "settings": PLATFORM.replace("<cluster", '<config><prop id="network/latency-factor" value="3"/></config><cluster'),
+    "fat_tree": PLATFORM.replace('radical="0-4"', 'radical="0-3" topology="FAT_TREE" topo_parameters="2;2,2;1,2;1,1"'),
+}
 SHIPPED = ["auction/first_price", "delivery/exactly_once", "gossip/flood", "membership/crash", "models/vote_of_five",
            "coded/slices", "hierarchy/flat", "python/stored_votes"]
 # It ends while members compute and transfer.
@@ -72,9 +83,9 @@ COMPUTING = {
 
 
 class SharedWorkers(CliTest):
-    def stored(self, database, environment=None):
+    def stored(self, database, environment=None, code=OK):
         """The whole results of each run, and the export."""
-        self.expect(OK, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1, "--db", database, environment=environment))
+        self.expect(code, self.conclave("sweep", "run", "sweep.yaml", "--jobs", 1, "--db", database, environment=environment))
         with sqlite3.connect(self.folder / database) as connection:
             results = dict(connection.execute("SELECT key, packed FROM run_results"))
         return results, self.expect(OK, self.conclave("sweep", "export", database, "--format", "jsonl")).stdout.splitlines()
@@ -83,6 +94,7 @@ class SharedWorkers(CliTest):
     def test_in_a_sweep_over_platforms_networks_and_families(self):
         self.write("rtt.csv", ",a,b\na,1,20\nb,20,1\n")
         self.write("platform.xml", PLATFORM)
+        self.write("edges.csv", EDGES)
         files = [self.write(f"{name}.yaml", text) for name, text in VARIANTS.items()]
         files += [PROJECT / f"scenarios/{name}.yaml" for name in sample(SHIPPED, 4)]
         self.compare_after(BASE, files)
@@ -95,14 +107,32 @@ class SharedWorkers(CliTest):
         files = [self.write(f"{name}.yaml", text) for name, text in COMPUTING.items()]
         self.compare_after(JOBS, sample([*files, PROJECT / "scenarios/python/stored_votes.yaml"], 2))
 
+    def test_after_runs_on_a_platform_file(self):
+        self.write("platform.xml", PLATFORM)
+        platforms = [self.write(f"{name}.xml", text) for name, text in OTHER_PLATFORMS.items()]
+        platforms += [PROJECT / f"platforms/{name}.xml" for name in ("lan_star", "cluster_two_level", "wan_5_regions")]
+        files = [self.write(f"on_{each.stem}.yaml", JOBS.replace(STAR, f"file: {each}")) for each in platforms]
+        first = JOBS.replace(STAR, "file: platform.xml")
+        rows = self.compare_after(first, files, without_results=4)
+        self.assertEqual(2, sum("SimGrid says" in row for row in rows))
+        self.assertEqual(2, sum("SimGrid cannot load it" in row for row in rows))
+
     def test_runs_that_compute_share_a_process(self):
         can_share = self.run_json(self.write("jobs.yaml", JOBS))["simgrid"] == "3.32.0"  # no other version's clock is reset
+        self.assertEqual(can_share, self.shares_processes("jobs.yaml"))
+
+    def test_runs_on_a_platform_file_or_a_graph_share_a_process(self):
+        self.write("edges.csv", EDGES)
+        for platform in ("file: platforms/wan_5_regions.xml", GRAPH):
+            self.assertTrue(self.shares_processes(self.write("a.yaml", BASE.replace(STAR, platform))), platform)
+
+    def shares_processes(self, scenario):
         faults = []
         for environment in (None, SEPARATE):  # page faults show new processes, and do not depend on the machine's load
             before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt
-            self.expect(OK, self.conclave("run", "jobs.yaml", "--seeds", 30, "--jobs", 1, environment=environment))
+            self.expect(OK, self.conclave("run", scenario, "--seeds", 30, "--jobs", 1, environment=environment))
             faults.append(resource.getrusage(resource.RUSAGE_CHILDREN).ru_minflt - before)
-        self.assertEqual(can_share, faults[0] < faults[1] / 2, faults)
+        return faults[0] < faults[1] / 2
 
     @in_both_sizes
     def test_unread_lists_change_no_number(self):
@@ -116,14 +146,16 @@ class SharedWorkers(CliTest):
                 alone = sorted(functools.reduce(dict.get, path.split("."), run) for run in runs)
                 self.assertEqual([float(each) for each in alone], [numbers[path]["least"], numbers[path]["most"]], path)
 
-    def compare_after(self, first, files):
-        """Runs the scenario `first` before each file."""
+    def compare_after(self, first, files, without_results=0):
+        """Runs the scenario `first` before each file, and returns the export."""
         order = [str(file) for number, other in enumerate(files) for file in (self.write(f"{number}.yaml", first), other)]
         self.write("sweep.yaml", json.dumps({"scenario": order, "repetitions": 2, "set": {"crypto.signatures": "modelled"}}))
-        shared, separate = self.stored("shared.sqlite"), self.stored("separate.sqlite", SEPARATE)
-        self.assertEqual(2 * len(order), len(shared[0]))
+        code = CHECK_FAILED if without_results else OK
+        shared, separate = self.stored("shared.sqlite", code=code), self.stored("separate.sqlite", SEPARATE, code)
+        self.assertEqual(2 * len(order) - without_results, len(shared[0]))
         self.assertEqual(separate[1], shared[1])
         self.assertTrue(separate[0] == shared[0])
+        return shared[1]
 
     def test_with_seeds_and_in_a_swarm(self):
         # Every run fails, so the swarm prints its latencies and its faults.
