@@ -246,6 +246,12 @@ const std::vector<Advisory>& Run::option_notes() const {
   return parts_->simulation->options->advisories().notes;
 }
 
+std::uint64_t Run::events() const {
+  std::uint64_t count = 0;
+  for (const Agent& agent : parts_->simulation->agents) count += agent.log.events;
+  return count;
+}
+
 RunResult Run::start(const RunOptions& options) {
   Simulation& simulation = *parts_->simulation;
   share_link_cuts(simulation, parts_->placement.hosts, options.observers);
@@ -286,10 +292,9 @@ RunResult Run::start(const RunOptions& options) {
   result.last_event = executor.last_event();
   apply_end_rule(simulation, options, result);
   std::vector<const EventLog*> logs;
-  for (const Agent& agent : simulation.agents) {
-    logs.push_back(&agent.log);
-    result.events += agent.log.events;
-  }
+  logs.reserve(simulation.agents.size());
+  for (const Agent& agent : simulation.agents) logs.push_back(&agent.log);
+  result.events = events();
   if (!simulation.scenario.outages.empty()) {
     for (std::string& note : unused_outages(simulation.scenario, parts_->placement))
       result.notes.push_back({kNoEffect, std::move(note), {{"option", "outages"}}});

@@ -80,6 +80,8 @@ class Run {
   const std::vector<Advisory>& option_notes() const;
   /// Requires that it has not been called before.
   RunResult start(const RunOptions& options);
+  /// The number of events of start() so far. A poll may call it. It visits every agent.
+  std::uint64_t events() const;
 
   /// Runs a variant of the scenario, any number of times and without moving SimGrid's clock. Only faults, the seed, who
   /// is faulty and `heal_at` may differ. Messages take what they take in start(); a computation has a core for itself

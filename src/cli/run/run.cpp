@@ -14,6 +14,7 @@
 
 #include "cli/allocator.hpp"
 #include "cli/commands.hpp"
+#include "cli/run/failure_preview.hpp"
 #include "cli/run/node_logs.hpp"
 #include "cli/run/run_progress.hpp"
 #include "cli/run/run_seeds.hpp"
@@ -157,14 +158,17 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
   options.aside = recording.trace != Recording::Trace::none && usable_cores() > command.threads;
   RunProgressLine progress(scenario, run, options);
   if (!logs.empty()) options.observers.push_back(&logs);
+  FailurePreview preview;
   recording.amend = [&](Report& report) {
     if (second) check_determinism(report, *second);
     progress.clear();
+    if (causes.will_repeat(report)) preview.show(report);
   };
   recording.causes = &causes;
   if (command.tables) recording.keep_tables();
   std::ifstream outcome;
   Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
+  preview.clear();
   logs.publish(report.folder);
   report.command = repeat_command(command, scenario);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();

@@ -3,31 +3,48 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
+#include "core/assert.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "process/jobs.hpp"
 #include "run/causes/fault_list.hpp"
-#include "run/trials/trial.hpp"
 #include "scenario/document/yaml.hpp"
 
 namespace conclave {
 
-CauseRuns::CauseRuns(Value resolved, std::filesystem::path file, Duration length, std::uint64_t runs_most,
-                     Duration time)
-    : resolved_(std::move(resolved)), file_(std::move(file)), length_(length), runs_most_(runs_most), time_(time) {}
+CauseRuns::CauseRuns(Value resolved, std::filesystem::path file, Duration length, const CauseBudget& budget)
+    : resolved_(std::move(resolved)), file_(std::move(file)), length_(length), budget_(budget) {}
+
+std::uint64_t CauseRuns::events_left() const {
+  const std::uint64_t most = budget_.events.value_or(std::numeric_limits<std::uint64_t>::max());
+  CONCLAVE_ASSERT(events_ <= most);
+  return most - events_;
+}
+
+std::uint64_t CauseRuns::expected_runs_left() const {
+  const std::uint64_t mean_events = runs_.empty() ? 0 : events_ / runs_.size();
+  return std::min(budget_.runs - count(), events_left() / std::max<std::uint64_t>(mean_events, 1));
+}
 
 const RunVerdict* CauseRuns::with(const FaultSet& faults) {
   if (const auto known = runs_.find(faults); known != runs_.end()) return known->second ? &*known->second : nullptr;
-  if (runs_.size() >= runs_most_) return give_up("the budget of runs is spent");
-  const std::string too_slow = fmt::format("the repeated runs took longer than {}", rounded(time_));
-  if (spent_ >= time_) return give_up(too_slow);
+  if (runs_.size() >= budget_.runs) return give_up("the budget of runs is spent");
+  const std::string too_large = fmt::format("the budget of {} is spent", counted(budget_.events.value_or(0), "event"));
+  if (events_left() == 0) return give_up(too_large);
+  const std::string too_slow = fmt::format("the repeated runs took longer than {}", rounded(budget_.time));
+  if (spent_ >= budget_.time) return give_up(too_slow);
   std::optional<RunVerdict>& run = runs_[faults];
   const std::optional<JobResult> ended =
-      run_job([&] { return trial_output(perform(faults)); }, {.time_limit = time_ - spent_});
+      run_job([&] { return to_transferred(perform(faults)); }, {.time_limit = budget_.time - spent_});
   if (!ended) return give_up("the test was interrupted");
   spent_ += std::chrono::duration_cast<Duration>(std::chrono::duration<double>(ended->wall_time_s));
-  RunVerdict verdict = read_trial(*ended).verdict;
+  auto [verdict, events] = read_trial<std::uint64_t>(*ended);
+  const bool fits = events <= events_left();
+  events_ += std::min(events, events_left());
+  if (!fits) return give_up(too_large);
   if (verdict.status == RunStatus::timed_out) return give_up(too_slow);
   if (!verdict.has_result())
     return give_up("a repeated run gave no result: " + verdict.reason.substr(0, verdict.reason.find('\n')));
@@ -39,7 +56,7 @@ std::nullptr_t CauseRuns::give_up(std::string problem) {
   return nullptr;
 }
 
-RunVerdict CauseRuns::perform(const FaultSet& faults) const {
+TrialResult<std::uint64_t> CauseRuns::perform(const FaultSet& faults) const {
   const std::vector<ListedFault> listed = list_faults(resolved_);
   const auto is_link = [&](std::size_t fault) { return listed[fault].type == ListedFault::Type::link; };
   Value document = resolved_;
@@ -63,11 +80,11 @@ RunVerdict CauseRuns::perform(const FaultSet& faults) const {
     loaded = load_scenario_text(write_yaml(document), file_);
   }
   if (!loaded.scenario)
-    return {RunStatus::invalid, loaded.found.empty() ? loaded.errors : loaded.found.front().message};
+    return {{RunStatus::invalid, loaded.found.empty() ? loaded.errors : loaded.found.front().message}};
   Scenario& scenario = *loaded.scenario;
   for (std::size_t i = 0; i < idle_links.size(); i++)
     if (idle_links[i]) scenario.link_faults.at(i).from = scenario.link_faults.at(i).until = kStartOfRun;
-  return run_trial(scenario);
+  return run_limited_trial(scenario, events_left());
 }
 
 }  // namespace conclave

@@ -34,10 +34,10 @@ CauseJson untested_value(const std::string& reason) {
 }
 
 /// `failed` names a check, and has its position and its state in the failed run.
-CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, std::uint64_t runs_most, CauseRuns& runs) {
+CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, CauseRuns& runs) {
   const auto position = failed.at("position").get<std::size_t>();
   const auto state = failed.at("state").get<CheckState>();
-  const FaultRoles roles = find_fault_roles(faults, runs_most - runs.count(), [&](const FaultSet& kept) {
+  const FaultRoles roles = find_fault_roles(faults, runs.expected_runs_left(), [&](const FaultSet& kept) {
     const RunVerdict* run = runs.with(kept);
     return run ? std::optional(run->checks.at(position).state >= state) : std::nullopt;
   });
@@ -58,24 +58,22 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, std::ui
 }
 
 /// In the standby process.
-CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::path& file, Duration time) {
+CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::path& file, const CauseBudget& budget) {
   Diagnostics none;
   const std::optional<Value> resolved = parse_yaml(request.at("scenario").get_ref<const std::string&>(), none);
   if (!resolved) return untested_value("the resolved scenario is too large to load again");
-  const auto runs_most = request.at("runs").get<std::uint64_t>();
   const FaultSet all = all_positions(list_faults(*resolved).size());
-  CauseRuns runs(*resolved, file, Duration(request.at("length_ns").get<std::int64_t>()), runs_most, time);
+  CauseRuns runs(*resolved, file, Duration(request.at("length_ns").get<std::int64_t>()), budget);
   const RunVerdict* control = runs.with(all);
   if (!control) return untested_value(runs.problem());
   if (request.at("fingerprint") != control->fingerprint)
     return untested_value("a repeated run with all faults had another fingerprint, so the run is not reproducible");
   CauseJson checks = CauseJson::array();
-  for (const CauseJson& failed : request.at("checks"))
-    checks.push_back(test_failed_check(failed, all.size(), runs_most, runs));
+  for (const CauseJson& failed : request.at("checks")) checks.push_back(test_failed_check(failed, all.size(), runs));
   CauseJson result{{"status", runs.problem().empty() ? "tested" : "incomplete"}};
   if (!runs.problem().empty()) result["reason"] = runs.problem();
   result["runs"] = runs.count();
-  result["runs_most"] = runs_most;
+  result["runs_most"] = budget.runs;
   result["checks"] = std::move(checks);
   return result;
 }
@@ -130,13 +128,23 @@ bool has_faults(const Scenario& scenario) {
   return !scenario.faults.empty() || !scenario.link_faults.empty() || !scenario.outages.empty();
 }
 
+/// The control run has the events of the failed one, and must leave room for another run of that size.
+bool is_too_large_to_repeat(const Report& report, const CauseBudget& budget) {
+  return budget.events && report.result.events > *budget.events / kCauseRunsLeast;
+}
+
 }  // namespace
 
 CauseTester::CauseTester(const Scenario& scenario, const CauseBudget& budget) : budget_(budget) {
   if (!has_faults(scenario) || budget.runs < kCauseRunsLeast) return;
-  standby_.emplace([file = scenario.file, time = budget.time](const std::string& request) {
-    return as_cbor(answer_cause_request(CauseJson::from_cbor(request), file, time));
+  standby_.emplace([file = scenario.file, budget](const std::string& request) {
+    return as_cbor(answer_cause_request(CauseJson::from_cbor(request), file, budget));
   });
+}
+
+bool CauseTester::will_repeat(const Report& report) const {
+  return standby_ && report.verdict() == "fail" && !failed_checks_of(report).empty() &&
+         !is_too_large_to_repeat(report, budget_);
 }
 
 void CauseTester::test(Report& report, const Value& resolved) {
@@ -148,16 +156,13 @@ void CauseTester::test(Report& report, const Value& resolved) {
     if (!standby_)
       return leave_causes_untested(
           report, fmt::format("`--cause-runs` is {}, and a test takes at least {}", budget_.runs, kCauseRunsLeast));
-    const std::uint64_t events = std::max<std::uint64_t>(report.result.events, 1);
-    const std::uint64_t runs = std::min(budget_.runs, budget_.events ? *budget_.events / events : budget_.runs);
-    if (runs < kCauseRunsLeast)
+    if (is_too_large_to_repeat(report, budget_))
       return leave_causes_untested(report, fmt::format("the run is too large to repeat by default; `--cause-runs {}` "
                                                        "repeats it without each fault",
                                                        budget_.runs));
     const JobResult answer = standby_->ask(as_cbor({{"scenario", write_yaml(resolved)},
                                                     {"fingerprint", report.result.fingerprint.text()},
                                                     {"length_ns", nanoseconds(report.result.end.at)},
-                                                    {"runs", runs},
                                                     {"checks", failed}}));
     wall_time_s_ = answer.wall_time_s;
     if (!answer.crash.empty()) return leave_causes_untested(report, "the test ended early: " + answer.crash);

@@ -12,7 +12,7 @@ namespace conclave {
 
 struct CauseBudget {
   std::uint64_t runs = 20;
-  std::optional<std::uint64_t> events = 5'000'000;  ///< fewer runs are made if so many of the failed one had more
+  std::optional<std::uint64_t> events = 5'000'000;  ///< of all runs; the one that exceeds it gives no result
   Duration time = std::chrono::seconds(30);         ///< wall time of all runs
 
   /// The budget of `--cause-runs`.
@@ -24,6 +24,8 @@ class CauseTester {
   /// Requires that this process has not made a Run yet.
   CauseTester(const Scenario& scenario, const CauseBudget& budget);
 
+  /// Whether test() will repeat this run.
+  bool will_repeat(const Report& report) const;
   /// Sets `cause_test` of a failed run. `resolved` is Run::resolved(). Call it at most once.
   void test(Report& report, const Value& resolved);
   /// How long test() has waited for the repeated runs.

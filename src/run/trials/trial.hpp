@@ -4,6 +4,7 @@
 //   in the parent:  const RunVerdict verdict = read_trial(ended).verdict;
 #pragma once
 
+#include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <tuple>
@@ -34,6 +35,9 @@ struct TrialResult {
   Figures figures{};
   auto members() { return std::tie(verdict, figures); }
 };
+
+/// A trial whose figure is its number of events. It is interrupted soon after that number exceeds `events_most`.
+TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint64_t events_most);
 
 /// What the child's job returns.
 template <class Figures = char>

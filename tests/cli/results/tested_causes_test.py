@@ -1,10 +1,13 @@
 """A failed run is repeated without its faults, and its summary fits a terminal."""
 
 import json
+import os
+import pty
 import re
+import subprocess
 import unittest
 
-from support import CHECK_FAILED, OK, SMALL, CliTest
+from support import CHECK_FAILED, OK, PROGRAM, SMALL, TIME_LIMIT_S, CliTest, clean_environment
 
 BASE = SMALL.replace("stop_at: 10s", "stop_at: 2s")
 
@@ -14,6 +17,18 @@ def crash(replica, at="50ms"):
 
 
 JITTER = {"link": "jitter", "mean": "100us"}
+
+# It stalls at once. Without the crashes it has about 80 million events.
+STALLED = """\
+edition: 4
+platform: { star: { latency: 1ms } }
+agents:
+  - { group: replica, count: 100, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { requests: 4000, every: 10ms } }
+faults: [{ behaviour: crash, agents: replica, at: 1ms }]
+stop_at: 45s
+checks: [{ progress: { within: 1s } }]
+"""
 
 # Its answers depend on how often it has been started.
 COUNTING_NODE = """#!/usr/bin/python3 -S
@@ -83,6 +98,36 @@ class Causes(CliTest):
         for result in results:
             del result["wall_time_s"]
             self.assertEqual(results[0], result)
+
+    if "CONCLAVE_SANITIZED" not in os.environ:  # with a sanitizer, the limit on wall time can come first
+        def test_a_repeated_run_is_charged_its_own_events(self):
+            test = self.cause_test(self.write("a.yaml", STALLED))
+            self.assertEqual(("incomplete", 2, "the budget of 5000000 events is spent"),
+                             (test["status"], test["runs"], test["reason"]))
+            self.assertEqual(["not tested: which faults the failure needs, because the budget of 5000000 events is spent "
+                              "(`--cause-runs`)"], test["summary"])
+
+    def at_terminal(self, *arguments, kind="xterm"):
+        """What the command writes to standard error."""
+        terminal, other_end = pty.openpty()
+        self.addCleanup(os.close, terminal)
+        self.addCleanup(os.close, other_end)
+        subprocess.run([PROGRAM, "run", *arguments], cwd=self.folder, env=clean_environment({"TERM": kind, "NO_COLOR": "1"}),
+                       stderr=other_end, stdout=subprocess.DEVNULL, timeout=TIME_LIMIT_S)
+        os.write(other_end, b"END")
+        shown = b""
+        while not shown.endswith(b"END"):
+            shown += os.read(terminal, 4096)
+        return shown.decode()
+
+    def test_a_terminal_shows_the_failed_checks_while_their_causes_are_tested(self):
+        scenario = self.scenario([crash(2), crash(3)])
+        lines = r"  ✘ progress  .+\r\n  testing which faults the failure needs; Ctrl-C skips this\r\n"
+        self.assertRegex(self.at_terminal(scenario), lines + r"\x1b\[\?7h\r\x1b\[2A\x1b\[JEND")
+        self.assertRegex(self.at_terminal(scenario, kind="dumb"), lines + "END")
+        self.assertNotIn("testing", self.at_terminal(scenario, "--cause-runs=0"))
+        self.assertEqual("", self.conclave("run", scenario).stderr)
+        self.assertNotIn("testing", self.at_terminal(self.scenario([crash(3)])))
 
     def test_removing_a_link_fault_keeps_the_random_numbers_of_the_others(self):
         never, loss = {**JITTER, "from": "1900ms"}, {"link": "loss", "probability": "10%"}
