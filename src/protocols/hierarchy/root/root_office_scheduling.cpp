@@ -7,6 +7,7 @@
 #include "core/clock.hpp"
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/root/forecast_parts.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "protocols/hierarchy/root/stream_forecast.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
@@ -45,13 +46,6 @@ std::uint32_t lowest_priority(const HierarchyJob& job) {
   std::uint32_t lowest = UINT32_MAX;
   for (const JobTask& task : job.tasks) lowest = std::min(lowest, details_of(task).priority);
   return lowest;
-}
-
-/// The same work in another time.
-void set_makespan(PerformancePredicted& predicted, Duration makespan) {
-  for (auto* load : {&predicted.load_mean, &predicted.load_max})
-    *load = static_cast<std::uint64_t>(static_cast<double>(*load) * seconds(predicted.makespan) / seconds(makespan));
-  predicted.makespan = makespan;
 }
 
 /// For how long tasks keep each worker busy.
