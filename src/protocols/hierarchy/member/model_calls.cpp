@@ -2,6 +2,7 @@
 // manager adds to the context, and the worker's caller makes the calls (labour.hpp).
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "protocols/hierarchy/job_script.hpp"
@@ -10,20 +11,37 @@
 
 namespace conclave {
 
+namespace {
+
+/// The caller's estimate is for the token counts of one task. Where these vary, this averages it over many tasks.
+Duration mean_conversation_time(const ModelCaller& caller, const CallPlan& plan) {
+  constexpr std::int64_t kSampledTasks = 256;
+  const bool is_fixed = plan.output_tokens && plan.output_tokens->distribution == DurationLaw::fixed;
+  const std::int64_t samples = is_fixed ? 1 : kSampledTasks;
+  Conversation conversation{.plan = plan};
+  Duration total{};
+  for (std::int64_t sample = 0; sample < samples; sample++, conversation.task++)
+    total += std::min(caller.estimate(conversation).duration, kTaskTimeMax);
+  return total / samples;
+}
+
+}  // namespace
+
 /// Roles and ranks are designed from work, so a task also gets the work that takes this member as long as its calls.
 HierarchyJobPtr TaskFlow::with_call_times(const HierarchyJobPtr& job) const {
   if (!caller_ || !has_calls(*job)) return job;
   const auto speed = static_cast<double>(profile_.machine.speed > 0 ? profile_.machine.speed : options_.speed.flops);
   HierarchyJob timed = *job;
-  std::shared_ptr<const CallPlan> plan;  // neighbours often share it
-  Duration expected{};
+  std::map<const CallPlan*, Duration> times;  // only looked up; many tasks share a plan
   for (auto* tasks : {&timed.tasks, &timed.later})
     for (JobTask& task : *tasks) {
       if (!details_of(task).calls || !task.details->calls->plan) continue;
       TaskCalls& calls = *task.details->calls;
-      if (std::exchange(plan, calls.plan) != calls.plan) {
-        const Duration trips = repeated(2 * options_.latency, plan->turns);
-        expected = std::min(std::min(caller_->estimate({.plan = *plan}).duration, kTaskTimeMax) + trips, kTaskTimeMax);
+      const auto [known, is_new] = times.try_emplace(calls.plan.get());
+      Duration& expected = known->second;
+      if (is_new) {
+        const Duration trips = repeated(2 * options_.latency, calls.plan->turns);
+        expected = std::min(mean_conversation_time(*caller_, *calls.plan) + trips, kTaskTimeMax);
       }
       calls.expected = expected;
       task.flops = task.actual_flops =
