@@ -172,7 +172,7 @@ class Changes(JobsTest):
         outcome = report["outcome"]["hierarchy"]
         self.assertAlmostEqual(5, outcome["jobs"][0]["measured"]["makespan_ns"] / 1e9, delta=0.05)
         self.assertAlmostEqual(5, outcome["waste"]["makespan_lower_bound_ns"] / 1e9, delta=0.001)
-        self.assertAlmostEqual(2, outcome["jobs"][0]["predicted"]["makespan"] / 1e9, delta=0.05)  # of the written tasks
+        self.assertAlmostEqual(5, outcome["jobs"][0]["predicted"]["makespan"] / 1e9, delta=0.05)
 
     def test_a_failed_descendant_fails_the_successor_and_creates_nothing(self):
         job = {"types": [{"name": "a", "review": {"accept": "0%"}, "creates": [{"count": 1}]}],

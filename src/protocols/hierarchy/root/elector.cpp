@@ -12,6 +12,7 @@
 #include "protocols/hierarchy/member/timer_names.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/timers.hpp"
+#include "words/hierarchy/default_scheduler.hpp"
 
 namespace conclave {
 
@@ -48,6 +49,12 @@ Elector::Elector(const Context& context, Scheduler& scheduler, const Deployment&
       audit_({leadership_, place_, tasks_.team(), context.clocks},
              {options_.heartbeat, options_.calm, options_.probation}) {
   CONCLAVE_ASSERT(leadership_.is_elector(deployment.self));
+  office_.set_network({deployment.estimate, deployment.group.agents, deployment.self});
+  const std::string_view scheduler_name =
+      options_.scheduler ? options_.scheduler->chosen.name : default_scheduler(name(options_.structure));
+  if (scheduler_name == "adaptive") office_.allow_plan_previews();
+  // Such a limit expects tasks that crash their workers, and a hierarchy ends with the majority of its electors.
+  if (options_.worker_loss_limit) office_.hold_in_reserve(leadership_.electors());
   office_.limit_jobs(options_.job_limit);
   office_.set_policy({.keeps_spares = options_.staffing == StaffingPolicy::fewest,
                       .stops_failed_jobs = options_.on_failure == FailurePolicy::stop_job,

@@ -9,10 +9,12 @@
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
+#include "protocols/hierarchy/root/expected_tasks.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
 #include "protocols/hierarchy/root/stream_forecast.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
+#include "protocols/hierarchy/root/tree_simulation.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/task_events.hpp"
@@ -183,29 +185,30 @@ std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, 
 std::vector<JobTask> RootOffice::remaining_tasks(const TaskProgress& progress) const {
   if (!latest_job_) return {JobTask{.kind = kNoSkill}};
   std::vector<JobTask> all;
-  const auto add = [&](const HierarchyJob& job, const TaskLedger* ledger) {
-    std::vector<std::uint32_t> indices(job.tasks.size() + job.later.size(), kNoTask);  // in `all`
-    for (std::uint32_t number = 0; number < indices.size(); number++) {
-      if (!needs_role(ledger, number)) continue;
-      indices[number] = static_cast<std::uint32_t>(all.size());
-      JobTask& task =
-          all.emplace_back(number < job.tasks.size() ? job.tasks[number] : job.later[number - job.tasks.size()]);
-      if (ledger && ledger->settled(number)) task.flops = 0;
-      if (const auto given = progress.find({job.job, number}); given != progress.end())
-        task.flops = static_cast<std::uint64_t>(static_cast<double>(task.flops) * given->second.share_left);
-      for (std::uint32_t& before : task.after) before = before < number ? indices[before] : kNoTask;
-      if (std::erase(task.after, kNoTask) > 0) task.takes.clear();
-    }
-  };
-  for (const auto& [id, offer] : jobs_) add(*offer.job, ledgers_.contains(id) ? &ledgers_.at(id) : nullptr);
-  if (all.empty()) add(*latest_job_, nullptr);
-  return all;
+  for (const auto& [id, offer] : jobs_) append_remaining(*offer.job, progress, all);
+  return all.empty() ? ExpectedJob(*latest_job_).job.tasks : all;
 }
 
-/// Of a first job. A root that leads badly takes longer for each message.
+/// Appends one open job's part of remaining_tasks(), and returns the numbers of these tasks.
+std::vector<std::uint32_t> RootOffice::append_remaining(const HierarchyJob& job, const TaskProgress& progress,
+                                                        std::vector<JobTask>& tasks) const {
+  const TaskLedger* ledger = ledgers_.contains(job.job) ? &ledgers_.at(job.job) : nullptr;
+  const auto is_remaining = [&](std::uint32_t number) { return needs_role(ledger, number); };
+  std::size_t position = tasks.size();
+  std::vector<std::uint32_t> numbers = append_expected_tasks(job, ledger, is_remaining, tasks);
+  for (const std::uint32_t number : numbers) {
+    JobTask& task = tasks[position++];
+    if (ledger && ledger->settled(number)) task.flops = 0;
+    if (const auto given = progress.find({job.job, number}); given != progress.end())
+      task.flops = static_cast<std::uint64_t>(static_cast<double>(task.flops) * given->second.share_left);
+  }
+  return numbers;
+}
+
+/// Of `job.tasks`, as a first job. A root that leads badly takes longer for each message.
 PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                         const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                                        const PredictionQueue& queue) const {
+                                        const PredictionQueue& queue, Forecasting forecasting) const {
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
   std::uint32_t needed = 0;
@@ -219,10 +222,26 @@ PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, co
     with_working_root[0].skills |= own;
     rate(with_working_root);
   }
-  PerformancePredicted predicted =
-      predict(epoch, job.job, job.tasks, own == 0 ? nodes : with_working_root, facts, plan, urgencies, queue);
+  const std::vector<OrgNode>& working = own == 0 ? nodes : with_working_root;
+  PerformancePredicted predicted = predict(epoch, job.job, job.tasks, working, facts, plan, urgencies, queue);
+  if (forecasting == Forecasting::refined)
+    refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
   predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
   return predicted;
+}
+
+/// Like expect(), but with the tasks that the job will add. The lists in the arguments follow the script's numbers.
+PerformancePredicted RootOffice::expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                              PredictionQueue queue) const {
+  if (job.later.empty()) return expect(epoch, job, nodes, plan, urgencies, queue);
+  const ExpectedJob whole(job);
+  queue.follows = whole.renumbered(queue.follows);
+  return expect(epoch, whole.job, nodes, whole.reordered(plan, kNobody), whole.reordered(urgencies, Duration()), queue);
+}
+
+Duration RootOffice::makespan_alone(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const {
+  return expect_whole({}, job, nodes, preview_plan(job, nodes, in_teams), {}, {.at_team_leaders = in_teams}).makespan;
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
@@ -238,8 +257,7 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   const auto makespan_of = [&](JobPlan plan) {
     rate(plan.nodes);
     const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
-    const Duration makespan =
-        expect({}, job, plan.nodes, {}, {}, {.at_team_leaders = has_teams(plan.structure)}).makespan;
+    const Duration makespan = makespan_alone(job, plan.nodes, has_teams(plan.structure));
     return makespan.count() > 0 ? makespan : kLongestDuration;  // nobody works
   };
   const bool open = rules_.structure == StructureKind::best;
@@ -422,8 +440,8 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
   std::vector<OrgNode> now = nodes;
   rate(now), rate(plan.nodes);
   const HierarchyJob& job = *jobs_.begin()->second.job;
-  const Duration as_is = expect({}, job, now, {}, {}, {.at_team_leaders = in_teams()}).makespan;
-  const Duration anew = expect({}, job, plan.nodes, {}, {}, {.at_team_leaders = has_teams(plan.structure)}).makespan;
+  const Duration as_is = makespan_alone(job, now, in_teams());
+  const Duration anew = makespan_alone(job, plan.nodes, has_teams(plan.structure));
   const Change change{as_is - anew, price_of(plan.nodes.size())};
   const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.count()) * margin.value()));
   return change.gain > change.price + least ? std::optional(change) : std::nullopt;

@@ -3,6 +3,7 @@
 //
 // Its parts in detail/ own their state:
 //
+//   MemberNetwork       the links and latencies with which jobs are predicted
 //   ObservedAbilities   the abilities that results have shown to be less than claimed
 //   ResultDirectory     which worker holds which result, under `data: direct`
 //   WorkerLosses        the workers that each task has lost, for `worker_loss_limit`
@@ -21,6 +22,7 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/root/detail/member_network.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
 #include "protocols/hierarchy/root/detail/result_directory.hpp"
 #include "protocols/hierarchy/root/detail/staff.hpp"
@@ -62,6 +64,12 @@ class RootOffice {
   void note_closed(const ReportPtr& report);
   /// Jobs that would begin beyond this number of open ones are refused.
   void limit_jobs(std::optional<std::uint32_t> most) { job_limit_ = most; }
+  /// Without this call, predictions assume an even network.
+  void set_network(const MemberNetwork& network) { network_ = network; }
+  /// The scheduler is `adaptive`. It has no state, so forecasts may ask it for the plans of other organisations.
+  void allow_plan_previews() { previews_plans_ = true; }
+  /// Among equal spares, `staffing: fewest` takes these members last.
+  void hold_in_reserve(AgentRange members) { staff_.set_reserve(members); }
   struct Policy {
     bool keeps_spares = false;       ///< Designs use only the members that choose_staff() has chosen.
     bool stops_failed_jobs = false;  ///< The first failed task makes all open tasks of its job fail.
@@ -179,11 +187,19 @@ class RootOffice {
                  Outbox& out);
   using TaskProgress = std::map<TaskName, Team::Progress>;
   std::vector<JobTask> remaining_tasks(const TaskProgress& progress = {}) const;
+  std::vector<std::uint32_t> append_remaining(const HierarchyJob& job, const TaskProgress& progress,
+                                              std::vector<JobTask>& tasks) const;
   bool needs_role(const TaskLedger* ledger, std::uint32_t task) const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
+  /// A `plain` forecast knows one latency and one bandwidth, as a scheduler does.
+  enum class Forecasting { plain, refined };
   PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                               const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {},
-                              const PredictionQueue& queue = {}) const;
+                              const PredictionQueue& queue = {}, Forecasting forecasting = Forecasting::refined) const;
+  PerformancePredicted expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                    const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                    PredictionQueue queue) const;
+  Duration makespan_alone(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const;
   std::uint32_t needed_kinds() const;
   std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed) const;
   std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
@@ -199,6 +215,7 @@ class RootOffice {
                           const TaskProgress& progress);
   PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                                 const TaskProgress& progress, JobSchedule plan);
+  std::vector<AgentId> preview_plan(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const;
   Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
   void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                     const TaskProgress& progress, const TaskFilter& is_ahead) const;
@@ -232,6 +249,7 @@ class RootOffice {
 
   PlanningRules rules_;
   const PredictionFacts facts_;
+  MemberNetwork network_;
   const std::uint32_t retries_;
   Scheduler* const scheduler_;
   std::unique_ptr<Timetable> timetable_;  ///< of the jobs in `ledgers_`
@@ -240,6 +258,7 @@ class RootOffice {
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;
   bool stops_failed_jobs_ = false;
+  bool previews_plans_ = false;
   Staff staff_;
   std::uint64_t offers_ = 0;
   HierarchyJobPtr latest_job_;

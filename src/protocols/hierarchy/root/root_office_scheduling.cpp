@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "core/user_error.hpp"
 #include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/root/expected_tasks.hpp"
 #include "protocols/hierarchy/root/forecast_parts.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "protocols/hierarchy/root/stream_forecast.hpp"
@@ -172,6 +174,9 @@ JobSchedule RootOffice::open_ledger(const View& view, const Offer& offer, const 
 
 /// Adopts the static schedule unless it is optional and slower, and returns the prediction. A job ends with its least
 /// urgent task, so it waits for all open tasks of other jobs that go before that one.
+///
+/// A scheduler plans the written tasks with one latency and one bandwidth, so its schedule is judged in the same terms.
+/// The lower bound is also that of the written tasks.
 PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                                           const TaskProgress& progress, JobSchedule plan) {
   const HierarchyJob& job = *ledger.offered();
@@ -183,18 +188,26 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
                         .stated_order = timetable_->stated_order(job.job),
                         .at_team_leaders = in_teams()};
   if (ledgers_.size() > 1) queue.backlog = backlog(nodes, progress, ahead);
-  PerformancePredicted predicted = expect(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
+  const auto plain = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
+    return expect(epoch, job, nodes, workers, ledger.urgencies(), waits, Forecasting::plain);
+  };
+  PerformancePredicted predicted = plain(plan.workers, queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
-    const PerformancePredicted online =
-        expect(epoch, job, nodes, {}, ledger.urgencies(), {.backlog = queue.backlog, .at_team_leaders = in_teams()});
+    const PerformancePredicted online = plain({}, {.backlog = queue.backlog, .at_team_leaders = in_teams()});
     if (online.makespan <= predicted.makespan) predicted = online, plan.workers.clear();
   }
+  const auto refined = [&, lower = predicted.lower] {
+    PerformancePredicted whole = expect_whole(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
+    if (!job.later.empty()) whole.lower = std::min(lower, whole.makespan);
+    return whole;
+  };
+  if (!job.later.empty() || !network_.is_even(nodes)) predicted = refined();
   if (!plan.workers.empty()) timetable_->fix(job.job, plan, queue.follows);
   add_queueing(predicted, ledger, nodes, progress, ahead);
   if (const std::optional<Duration> delay = stream_->delay({ledgers_, *timetable_, progress, nodes, facts_})) {
     constexpr double kResolution = 0.05;  // of the simulation, which leaves out the managers and their links
     queue.backlog.clear();
-    PerformancePredicted simulated = expect(epoch, job, nodes, plan.workers, ledger.urgencies(), queue);
+    PerformancePredicted simulated = refined();
     if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
     add_queueing(simulated, ledger, nodes, progress, ahead);
     if (seconds(std::chrono::abs(simulated.makespan - predicted.makespan)) > kResolution * seconds(predicted.makespan))
@@ -202,6 +215,21 @@ PerformancePredicted RootOffice::schedule(Epoch epoch, const TaskLedger& ledger,
   }
   if (ledgers_.size() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
   return predicted;
+}
+
+/// The workers that schedule() would fix for a job that begins alone. On an uneven network they decide the makespan,
+/// because a plan does not know which of them are near. Empty on an even network, or if there would be no such plan.
+std::vector<AgentId> RootOffice::preview_plan(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                              bool in_teams) const {
+  if (!previews_plans_ || rules_.switch_roles || !ledgers_.empty() || network_.is_even(nodes)) return {};
+  CONCLAVE_ASSERT(scheduler_ != nullptr);
+  const SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
+  if (problem.workers.empty()) return {};
+  const std::vector<AgentId> planned = scheduler_->plan(problem).workers;
+  const auto makespan = [&](const std::vector<AgentId>& workers) {
+    return expect({}, job, nodes, workers, {}, {.at_team_leaders = in_teams}, Forecasting::plain).makespan;
+  };
+  return !planned.empty() && makespan(planned) < makespan({}) ? planned : std::vector<AgentId>();
 }
 
 RootOffice::Precedence RootOffice::least_precedence(const TaskLedger& ledger) const {
@@ -243,17 +271,22 @@ void RootOffice::add_queueing(PerformancePredicted& predicted, const TaskLedger&
                               const std::vector<OrgNode>& nodes, const TaskProgress& progress,
                               const TaskFilter& is_ahead) const {
   TaskTotals ahead, own;
-  for (const auto& [id, other] : ledgers_)
+  for (const auto& [id, other] : ledgers_) {
+    const std::vector<bool> is_contingent = contingent_tasks(*other.offered(), &other);
     for (std::uint32_t task = 0; task < other.job().tasks.size(); task++) {
-      if (!other.exists(task) || other.settled(task) || (&other != &ledger && !is_ahead(other, task))) continue;
+      if (is_contingent[task] || other.settled(task) || (&other != &ledger && !is_ahead(other, task))) continue;
       const JobTask& open = other.job().tasks[task];
       const auto given = progress.find({id, task});
       const double flops = static_cast<double>(open.flops) * (given == progress.end() ? 1 : given->second.share_left);
       (&other == &ledger ? own : ahead).add(open.kind, static_cast<std::uint64_t>(flops), result_bytes(other, task));
     }
+  }
+  PredictionFacts facts = facts_;
+  if (!network_.is_even(nodes))
+    facts.bandwidth = network_.link_of(profiles_.at(nodes[0].holder).machine, facts.bandwidth).download;
   const Duration alone = predicted.makespan;
   const Duration queued =
-      std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts_)) + blocking_time(ledger, nodes);
+      std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts)) + blocking_time(ledger, nodes);
   if (queued > alone) set_makespan(predicted, queued);
 }
 

@@ -3,6 +3,8 @@
 //
 // One forecast covers all open jobs. It assigns each task once it is ready, so the ready tasks of later jobs delay the
 // further stages of earlier ones. In a run, they do that only as far as they fill the workers' windows.
+//
+// No member is ever released, so a deadline that even all members would miss is *hopeless*, and hires nobody.
 
 #include <algorithm>
 #include <cstddef>
@@ -10,6 +12,8 @@
 #include <map>
 #include <numeric>
 #include <optional>
+#include <set>
+#include <span>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -17,6 +21,7 @@
 #include "core/assert.hpp"
 #include "core/clock.hpp"
 #include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/root/expected_tasks.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/policy_events.hpp"
@@ -28,9 +33,10 @@ namespace {
 /// Orders the spares. The next one is the fastest for the class of tasks with the most work per power so far.
 class SpareOrder {
  public:
-  /// Borrows all its arguments. The order begins with `staff`, whose first member is the root.
-  SpareOrder(const std::vector<AgentId>& staff, const Profiles& profiles, const std::vector<JobTask>& tasks,
-             const PlanningRules& rules, ComputeSpeed default_speed)
+  /// Borrows all its arguments. The order begins with `staff`, whose first member is the root. Among equal spares,
+  /// those of the `reserve` come last.
+  SpareOrder(const std::vector<AgentId>& staff, AgentRange reserve, const Profiles& profiles,
+             const std::vector<JobTask>& tasks, const PlanningRules& rules, ComputeSpeed default_speed)
       : profiles_(profiles), rules_(rules), default_speed_(default_speed) {
     std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, TaskClass> by_needs;
     for (const JobTask& task : tasks) {
@@ -40,6 +46,7 @@ class SpareOrder {
     }
     for (const auto& [needs, each] : by_needs) classes_.push_back(each);
     for (const auto& [member, profile] : profiles) spares_.push_back(member);
+    std::ranges::stable_partition(spares_, [&](AgentId spare) { return !reserve.contains(spare); });
     for (const AgentId member : staff) append(member, member == staff.front() ? nullptr : neediest_class(member));
   }
 
@@ -125,7 +132,7 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
       : office_(office),
         root_(view.self),
         tasks_(office.remaining_tasks()),
-        order_(staff, office.profiles_, tasks_, office.rules_, office.facts_.speed) {
+        order_(staff, office.staff_.reserve(), office.profiles_, tasks_, office.rules_, office.facts_.speed) {
     const auto deadline_of = [](const auto& job) { return job.second.job->deadline.value_or(kNever); };
     const auto last = std::ranges::max_element(office.jobs_, {}, deadline_of);
     last_job_ = last->first;
@@ -133,17 +140,16 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
     const Duration margin = 2 * office.facts_.limits.handling + office.facts_.latency;
     const auto time_until = [&](Time due) { return due == kNever ? Duration() : due - true_time(view) - margin; };
     time_left_ = time_until(deadline_of(*last));
-    work_.tasks = office.remaining_tasks(team.progress(view.now));
+    const TaskProgress progress = team.progress(view.now);
     for (const auto& job : office.jobs_) {
       const auto& [id, offer] = job;
-      const TaskLedger* ledger = office.ledgers_.contains(id) ? &office.ledgers_.at(id) : nullptr;
-      for (std::uint32_t task = 0; task < offer.job->tasks.size() + offer.job->later.size(); task++) {
-        if (!office.needs_role(ledger, task)) continue;
-        arrivals_.push_back(static_cast<std::int64_t>(offer.arrival));
-        tails_.push_back(time_left_ - time_until(deadline_of(job)));
-      }
+      office.append_remaining(*offer.job, progress, work_.tasks);
+      arrivals_.resize(work_.tasks.size(), static_cast<std::int64_t>(offer.arrival));
+      tails_.resize(work_.tasks.size(), time_left_ - time_until(deadline_of(job)));
+      (office.ledgers_.contains(id) ? begun_jobs_ : new_jobs_).push_back(static_cast<std::int64_t>(offer.arrival));
     }
-    arrivals_.resize(tasks_.size()), tails_.resize(tasks_.size());  // without open tasks, the latest job stands in
+    if (work_.tasks.empty()) work_.tasks = tasks_;  // without open tasks, the latest job stands in
+    arrivals_.resize(tasks_.size()), tails_.resize(tasks_.size());
   }
 
   std::uint64_t last_job() const { return last_job_; }
@@ -158,18 +164,41 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
     const bool keeps_order = !(in_teams && delay) && office_.timetable_->order(false) == JobOrder::arrival;
     const std::vector<Duration> urgencies = urgencies_in(nodes, keeps_order);
     PredictionQueue queue{.at_team_leaders = in_teams, .has_deadline = true};
-    const auto forecast = [&] { return office_.expect({}, work_, nodes, {}, urgencies, queue).makespan; };
+    const std::vector<AgentId> plan = plan_in(nodes, in_teams);
+    const auto forecast = [&] { return office_.expect({}, work_, nodes, plan, urgencies, queue).makespan; };
     const Duration makespan = forecast();
     queue.tails = tails_;
-    const auto is_in_time = [&](Duration end) { return delay.value_or(Duration()) + end <= time_left_; };
-    return {makespan, leaves_no_avoidable_vacancy(nodes) && is_in_time(makespan) &&
-                          (is_in_time(makespan + std::ranges::max(tails_)) || is_in_time(forecast()))};
+    for (std::size_t task = 0; task < tasks_.size(); task++)
+      if (!has_deadline(task)) queue.tails[task] = -kLongestDuration;
+    const auto is_in_time = [&](Duration end) {
+      return end + (counts_delay_ && delay ? *delay : Duration()) <= time_left_;
+    };
+    const auto [least, most] = std::ranges::minmax(queue.tails);
+    return {makespan, leaves_no_avoidable_vacancy(nodes) &&
+                          (is_in_time(makespan + most) || (is_in_time(makespan + least) && is_in_time(forecast())))};
+  }
+
+  /// Ignores the hopeless deadlines from now on. If that leaves no measure for the staff, or if they show an overload,
+  /// the aim becomes to end all work about as early as all members would. `makespan_of_all` is that time.
+  void drop_hopeless_deadlines(bool has_staff, Duration makespan_of_all) {
+    constexpr std::int64_t kMakespanResolution = 50;
+    std::set<std::int64_t> hopeless;
+    find_hopeless(new_jobs_, hopeless);
+    const bool has_hopeless_arrival = !hopeless.empty();
+    find_hopeless(begun_jobs_, hopeless);
+    const bool is_overload = hopeless.size() > (has_hopeless_arrival ? 1 : kHopelessJobsMax);
+    ignored_jobs_ = std::move(hopeless);
+    if (!is_overload && (has_staff || ignored_jobs_.size() < office_.jobs_.size())) return;
+    ignored_jobs_.clear();
+    std::ranges::fill(tails_, Duration());
+    time_left_ = makespan_of_all + makespan_of_all / kMakespanResolution;
+    counts_delay_ = false;
   }
 
   std::size_t least_size_by_power() override {
     std::map<Duration, double> due;  // flops, by the time that is left for them
     for (std::size_t task = 0; task < tasks_.size(); task++)
-      if (details_of(tasks_[task]).follows_speed())
+      if (has_deadline(task) && details_of(tasks_[task]).follows_speed())
         due[time_left_ - tails_[task]] += static_cast<double>(work_.tasks[task].flops);
     double needed = 0, flops = 0;
     for (const auto& [time, own] : due) {
@@ -201,6 +230,30 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
  private:
   /// The roles without a holder, the holders that are missing to reach `fewest`, and the needs that no worker meets.
   using Shortfall = std::pair<std::pair<std::uint32_t, std::uint32_t>, std::size_t>;
+
+  /// More jobs than these are an overload.
+  static constexpr std::size_t kHopelessJobsMax = 8;
+
+  bool has_deadline(std::size_t task) const { return !ignored_jobs_.contains(arrivals_[task]); }
+
+  /// Adds those of the jobs that all members would end too late. It bisects, and stops once they are an overload.
+  void find_hopeless(std::span<const std::int64_t> jobs, std::set<std::int64_t>& hopeless) {
+    if (jobs.empty() || hopeless.size() > kHopelessJobsMax) return;
+    ignored_jobs_ = {arrivals_.begin(), arrivals_.end()};
+    for (const std::int64_t job : jobs) ignored_jobs_.erase(job);
+    if (try_size(available()).meets_deadlines) return;
+    if (jobs.size() == 1) return void(hopeless.insert(jobs.front()));
+    find_hopeless(jobs.first(jobs.size() / 2), hopeless);
+    find_hopeless(jobs.subspan(jobs.size() / 2), hopeless);
+  }
+
+  /// The planned worker of each task, or nothing. A second job would end an optional plan.
+  std::vector<AgentId> plan_in(const std::vector<OrgNode>& nodes, bool in_teams) const {
+    if (office_.jobs_.size() > 1) return {};
+    const HierarchyJob& job = *office_.jobs_.begin()->second.job;
+    const std::vector<AgentId> plan = office_.preview_plan(job, nodes, in_teams);
+    return plan.empty() ? plan : ExpectedJob(job).reordered(plan, kNobody);
+  }
 
   /// Running tasks keep their workers, so they go first. Unless the jobs keep the order of their arrival, the one with
   /// the earliest deadline goes last.
@@ -254,6 +307,12 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   std::vector<std::int64_t> arrivals_;  ///< Each task has the number of offers before its job.
   std::vector<Duration> tails_;         ///< Each task has the time from its deadline to the latest one.
   Duration time_left_{};                ///< This is the time until the latest deadline.
+  /// False once `time_left_` is a makespan instead of a deadline.
+  bool counts_delay_ = true;
+  /// These three name jobs as `arrivals_` does. The deadlines of the ignored jobs do not count.
+  std::vector<std::int64_t> begun_jobs_;
+  std::vector<std::int64_t> new_jobs_;
+  std::set<std::int64_t> ignored_jobs_;
   std::uint64_t last_job_ = 0;
   std::optional<Shortfall> unavoidable_;
 };
@@ -267,7 +326,14 @@ bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& node
   if (jobs_.empty() || nodes.size() >= profiles_.size()) return false;
   StaffForecast forecast(*this, view, present, team);
   if (!nodes.empty() && forecast.try_nodes(nodes, in_teams(), {}).meets_deadlines) return false;
-  const Staff::Trial trial = staff_.grow(forecast, nodes.size() + 1);
+  Staff::Trial trial = staff_.grow(forecast, nodes.size() + 1);
+  if (!trial.meets_deadlines) {
+    staff_.reset(present);
+    forecast.drop_hopeless_deadlines(!nodes.empty(), trial.makespan);
+    const bool is_enough = !nodes.empty() && forecast.try_nodes(nodes, in_teams(), {}).meets_deadlines;
+    if (is_enough) return false;
+    trial.makespan = staff_.grow(forecast, nodes.size() + 1).makespan;
+  }
   const std::size_t placed = choose_plan(view.self, {}).nodes.size();
   if (placed <= nodes.size()) {  // no role is open to the spares
     staff_.reset(present);

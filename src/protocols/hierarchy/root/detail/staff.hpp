@@ -43,6 +43,9 @@ class Staff {
   void set_keeps_spares(bool keeps_spares) { keeps_spares_ = keeps_spares; }
   bool keeps_spares() const { return keeps_spares_; }
   bool is_spare(AgentId member) const { return keeps_spares_ && !members_.contains(member); }
+  /// Among equal spares, these members are taken last.
+  void set_reserve(AgentRange members) { reserve_ = members; }
+  AgentRange reserve() const { return reserve_; }
   /// The profiles of the members that are no spares.
   Profiles without_spares(const Profiles& profiles) const;
 
@@ -57,6 +60,7 @@ class Staff {
   static std::pair<std::size_t, Trial> find_size(Forecast& forecast, std::size_t least);
 
   bool keeps_spares_ = false;
+  AgentRange reserve_;
   std::set<AgentId> members_;
 };
 

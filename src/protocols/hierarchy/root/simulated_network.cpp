@@ -1,0 +1,89 @@
+#include "protocols/hierarchy/root/simulated_network.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "core/assert.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+
+namespace conclave {
+
+void SimulatedNetwork::add_member(AgentId agent, const Machine& machine, Duration input_time) {
+  CONCLAVE_ASSERT(actions_.empty());  // actions refer to the hosts
+  auto host = static_cast<std::uint32_t>(hosts_.size());
+  if (machine.number != 0) host = shared_hosts_.try_emplace(machine.number, host).first->second;
+  if (host == hosts_.size()) hosts_.push_back({network_.link_of(machine, assumed_)});
+  members_.push_back({agent, machine, host, input_time});
+}
+
+void SimulatedNetwork::at(Time time, Action action) {
+  CONCLAVE_ASSERT(time >= now_);
+  actions_.emplace(time, std::move(action));
+}
+
+void SimulatedNetwork::run() {
+  while (!actions_.empty()) {
+    const auto next = actions_.extract(actions_.begin());
+    now_ = next.key();
+    if (now_ >= kFarFuture) return;
+    next.mapped()();
+  }
+}
+
+void SimulatedNetwork::send(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Action handle) {
+  constexpr std::uint64_t kEnvelopeBytes = 200;  // an order or a result without data, with the network's header
+  const Member &sender = members_[from], &receiver = members_[to];
+  if (sender.host == receiver.host) return process(to, now_, std::move(handle));
+  const Duration latency = network_.latency(sender.agent, receiver.agent);
+  if (bytes > kBulkBytes) {
+    const Bandwidth limit = network_.core_limit(sender.machine, receiver.machine, latency);
+    return at(now_ + latency, [this, from, to, bytes, limit, handle = std::move(handle)]() mutable {
+      begin_transfer(from, to, bytes, limit, std::move(handle));
+    });
+  }
+  Host& source = hosts_[sender.host];
+  source.upload_free = std::max(source.upload_free, now_) + transfer_time(bytes + kEnvelopeBytes, source.link.upload);
+  at(source.upload_free + latency, [this, to, bytes, handle = std::move(handle)]() mutable {
+    Host& target = hosts_[members_[to].host];
+    const Duration reception = transfer_time(bytes + kEnvelopeBytes, target.link.download);
+    target.download_free = std::max(target.download_free + reception, now_);
+    process(to, target.download_free, std::move(handle));
+  });
+}
+
+void SimulatedNetwork::begin_transfer(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Bandwidth limit,
+                                      Action handle) {
+  const std::uint32_t transfer = ++last_transfer_;
+  transfers_.emplace(transfer, Transfer{to, std::move(handle)});
+  Host &source = hosts_[members_[from].host], &target = hosts_[members_[to].host];
+  source.uploads.add(transfer, now_ - Time(), transfer_time(bytes, source.link.upload));
+  target.downloads.add(transfer, now_ - Time(), transfer_time(bytes, target.link.download));
+  watch(source.uploads);
+  watch(target.downloads);
+  const Duration least = limit.bits_per_second > 0 ? transfer_time(bytes, limit) : Duration();
+  at(now_ + least, [this, transfer] { end_part(transfer); });
+}
+
+/// A further transfer postpones the link's next end, and the action for the earlier time then does nothing.
+void SimulatedNetwork::watch(SharedLink& link) {
+  if (link.next() == Duration::max()) return;
+  at(std::max(now_, Time() + link.next()), [this, &link] {
+    if (link.next() > now_ - Time()) return;
+    end_part(link.pop());
+    watch(link);
+  });
+}
+
+void SimulatedNetwork::end_part(std::uint32_t transfer) {
+  if (--transfers_.at(transfer).open_parts > 0) return;
+  Transfer ended = std::move(transfers_.extract(transfer).mapped());
+  process(ended.to, now_, std::move(ended.handle));
+}
+
+void SimulatedNetwork::process(std::uint32_t member, Time arrival, Action handle) {
+  Member& receiver = members_[member];
+  receiver.processor_free = std::max(receiver.processor_free, arrival) + receiver.input_time;
+  at(receiver.processor_free, std::move(handle));
+}
+
+}  // namespace conclave

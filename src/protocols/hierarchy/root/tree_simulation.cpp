@@ -1,0 +1,423 @@
+#include "protocols/hierarchy/root/tree_simulation.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/root/forecast_parts.hpp"
+#include "protocols/hierarchy/root/organisation.hpp"
+#include "protocols/hierarchy/root/simulated_manager.hpp"
+#include "protocols/hierarchy/root/simulated_network.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Members are named by their index in the organisation, in which the root is 0.
+class TreeSimulation {
+ public:
+  explicit TreeSimulation(const TreeProblem& problem)
+      : problem_(problem),
+        tasks_(problem.tasks),
+        nodes_(problem.nodes),
+        handling_(nodes_, problem.facts.limits, tasks_.size(), 0, problem.queue.has_deadline),
+        network_(problem.network, problem.facts.bandwidth),
+        states_(tasks_.size()) {
+    add_members();
+    add_tasks();
+  }
+
+  /// Returns the makespan, or nothing if a task fits no worker.
+  std::optional<Duration> run() {
+    for (std::uint32_t task = 0; task < tasks_.size(); task++)
+      if (states_[task].missing == 0 && !states_[task].is_released) release(task);
+    dispatch(0);
+    network_.run();
+    return settled_ == tasks_.size() ? std::optional(makespan_) : std::nullopt;
+  }
+
+ private:
+  /// A task has gone from a manager to a subordinate or, without a worker in `choice`, to a peer.
+  struct Hop {
+    std::uint32_t from;
+    Workforce::Choice choice;
+  };
+  struct TaskState {
+    SimulatedOrder order;
+    /// For a review, the task's details with the author.
+    std::optional<TaskDetails> review;
+    std::vector<std::uint32_t> successors;
+    /// The planned successors to which its result travels directly, with their bytes.
+    std::vector<std::pair<std::uint32_t, std::uint64_t>> planned_readers;
+    /// True if a successor takes some of its result.
+    bool has_reader = false;
+    /// The next task of its planned worker.
+    std::uint32_t follower = kNoTask;
+    /// The results that it waits for and the task that it follows; at its worker, the inputs that it waits for.
+    std::size_t missing = 0;
+    bool is_released = false;
+    /// Its result takes these hops back.
+    std::vector<Hop> hops;
+    std::uint32_t worker = 0;
+  };
+  /// A result that a member has, or that is on its way there.
+  struct Copy {
+    bool has_arrived = false;
+    std::vector<std::uint32_t> waiting_tasks;
+  };
+  struct Manager {
+    SimulatedManager team;
+    /// By the task that has made the result, and by subordinate.
+    std::map<std::uint32_t, std::map<std::uint32_t, Copy>> copies;
+    /// The orders that wait for the manager's link, with the bytes of their inputs.
+    std::deque<std::pair<std::uint32_t, std::uint64_t>> unsent;
+    std::uint64_t unsent_bytes = 0;
+    std::uint64_t busy_bits_per_second = 0;
+    bool seeks_loans = false;
+  };
+
+  void add_members() {
+    const PredictionFacts& facts = problem_.facts;
+    const std::vector<std::uint32_t> reports = reports_of(nodes_);
+    std::vector<bool> has_managers(nodes_.size());
+    for (std::uint32_t member = 0; member < nodes_.size(); member++) {
+      const OrgNode& node = nodes_[member];
+      Duration input_time = std::max(facts.message, handling_.input(reports[member]));
+      if (reports[member] > 0) input_time += lead_delay(node.ability, facts.limits.lead_needs, facts.message);
+      network_.add_member(node.holder, problem_.profiles.at(node.holder).machine, input_time);
+      if (member > 0 && reports[member] > 0) has_managers[node.parent] = true;
+      if (node.skills != 0) add_worker(member);
+    }
+    for (auto& [member, manager] : managers_) {
+      const bool has_teams = problem_.queue.at_team_leaders;
+      manager.team.set_window(has_teams && has_managers[member] ? 0 : facts.limits.window);
+      if (has_teams && !has_managers[member]) leaders_.push_back(member);
+    }
+  }
+
+  void add_worker(std::uint32_t member) {
+    const OrgNode& node = nodes_[member];
+    const auto backlog = problem_.queue.backlog.find(node.holder);
+    const Time free = Time() + (backlog == problem_.queue.backlog.end() ? Duration() : backlog->second);
+    workers_.add(node.holder, {member, node.skills, node.speed, node.paces}, free, node.cores, node.memory);
+    for (std::uint32_t branch = member; branch != 0; branch = nodes_[branch].parent)
+      managers_[nodes_[branch].parent].team.add_worker(branch, node, free);
+  }
+
+  void add_tasks() {
+    const std::vector<Duration> urgencies =
+        problem_.urgencies.empty() ? upward_ranks(tasks_, nodes_, problem_.facts) : problem_.urgencies;
+    for (std::uint32_t task = 0; task < tasks_.size(); task++) {
+      const JobTask& own = tasks_[task];
+      states_[task].order = {
+          task, urgencies[task], {own.flops, own.kind, true, &details_of(own)}, planned_worker(task)};
+      states_[task].missing += own.after.size();
+      for (std::size_t i = 0; i < own.after.size(); i++) {
+        TaskState& before = states_[own.after[i]];
+        const std::uint64_t bytes = bytes_taken(tasks_, task, i);
+        before.successors.push_back(task);
+        before.has_reader = before.has_reader || bytes > 0;
+        if (is_direct(bytes) && planned_worker(task) != kNobody) before.planned_readers.emplace_back(task, bytes);
+      }
+      const std::vector<std::uint32_t>& follows = problem_.queue.follows;
+      if (follows.empty() || follows[task] == kNoTask) continue;
+      states_[follows[task]].follower = task;
+      states_[task].missing++;
+    }
+  }
+
+  AgentId planned_worker(std::uint32_t task) const { return problem_.plan.empty() ? kNobody : problem_.plan[task]; }
+  bool is_direct(std::uint64_t bytes) const { return travels_directly(bytes, problem_.facts.direct_data); }
+
+  // The root.
+
+  /// Gives a ready task to the team, and with it the ready tasks that follow it in the plan.
+  void release(std::uint32_t task) {
+    do {
+      enqueue_at_root(task);
+      task = states_[task].follower;
+    } while (task != kNoTask && --states_[task].missing == 0);
+  }
+
+  void enqueue_at_root(std::uint32_t task) {
+    TaskState& state = states_[task];
+    state.is_released = true;
+    const TaskDetails& details = details_of(tasks_[task]);
+    if (details.origin == TaskOrigin::review && details.creator != kNoTask) {
+      state.review.emplace(details).author = nodes_[states_[details.creator].worker].holder;
+      state.order.work.details = &*state.review;
+    } else if (details.origin != TaskOrigin::review && details.previous != kNoTask) {
+      state.order.only = nodes_[states_[details.previous].worker].holder;
+    }
+    if (workers_.can(nodes_[0].holder, state.order.work)) return take_at_worker(0, task);
+    SimulatedManager& team = managers_.at(0).team;
+    state.order.work.by_role = team.can_assign(state.order.work);
+    team.enqueue(state.order);
+  }
+
+  void settle(std::uint32_t task) {
+    const std::vector<Duration>& tails = problem_.queue.tails;
+    makespan_ = std::max(makespan_, network_.now() - Time() + (tails.empty() ? Duration() : tails[task]));
+    settled_++;
+    for (const auto& [reader, bytes] : states_[task].planned_readers)
+      if (const AgentId worker = planned_worker(reader); workers_.has(worker))
+        fetch(task, workers_.kind(worker).branch, bytes);
+    for (const std::uint32_t later : states_[task].successors)
+      if (--states_[later].missing == 0) release(later);
+  }
+
+  // Managers.
+
+  void dispatch(std::uint32_t member) {
+    const auto arrivals = [&](std::uint32_t task) { return expected_arrivals(member, task); };
+    const auto give = [&](std::uint32_t task, const Workforce::Choice& choice) {
+      states_[task].hops.push_back({member, choice});
+      try_to_send(task);
+    };
+    managers_.at(member).team.dispatch(network_.now(), {arrivals, give});
+    if (std::ranges::binary_search(leaders_, member)) exchange_work(member);
+  }
+
+  /// The bytes of the task's inputs that are neither in this branch nor on their way there.
+  std::uint64_t lacking(const Manager& manager, std::uint32_t task, std::uint32_t branch, bool with_direct) const {
+    std::uint64_t bytes = 0;
+    for (std::size_t i = 0; i < tasks_[task].after.size(); i++) {
+      const std::uint64_t input = bytes_taken(tasks_, task, i);
+      if (input == 0 || (is_direct(input) && !with_direct)) continue;
+      const auto copies = manager.copies.find(tasks_[task].after[i]);
+      if (copies == manager.copies.end() || !copies->second.contains(branch)) bytes += input;
+    }
+    return bytes;
+  }
+
+  /// Estimates as OrderSender::arrival_time() does.
+  SimulatedManager::Arrivals expected_arrivals(std::uint32_t member, std::uint32_t task) const {
+    const Manager& manager = managers_.at(member);
+    const auto arrival = [&](std::uint64_t bytes) {
+      const std::uint64_t ahead = bytes > kBulkBytes ? manager.unsent_bytes : 0;
+      return network_.now() + problem_.facts.latency + transfer_time(ahead + bytes, network_.upload(member));
+    };
+    const std::uint64_t all = lacking(manager, task, member, true);
+    std::map<std::uint32_t, std::uint64_t> held;  // bytes, by branch
+    for (std::size_t i = 0; all > kBulkBytes && i < tasks_[task].after.size(); i++)
+      if (const auto copies = manager.copies.find(tasks_[task].after[i]); copies != manager.copies.end())
+        for (const auto& [branch, copy] : copies->second)
+          if (copy.has_arrived) held[branch] += bytes_taken(tasks_, task, i);
+    SimulatedManager::Arrivals arrivals{arrival(all)};
+    for (const auto& [branch, bytes] : held) arrivals.near.emplace(branch, arrival(all - bytes));
+    return arrivals;
+  }
+
+  bool has_free_link(std::uint32_t member) const {
+    return managers_.at(member).busy_bits_per_second < network_.upload(member).bits_per_second;
+  }
+
+  /// An order waits for an input that travels with another order, and large data wait for the link.
+  void try_to_send(std::uint32_t task) {
+    const Hop& hop = states_[task].hops.back();
+    Manager& manager = managers_.at(hop.from);
+    for (std::size_t i = 0; i < tasks_[task].after.size(); i++) {
+      if (bytes_taken(tasks_, task, i) == 0) continue;
+      std::map<std::uint32_t, Copy>& copies = manager.copies[tasks_[task].after[i]];
+      if (const auto copy = copies.find(hop.choice.branch); copy != copies.end() && !copy->second.has_arrived)
+        return copy->second.waiting_tasks.push_back(task);
+    }
+    const std::uint64_t bytes = lacking(manager, task, hop.choice.branch, false);
+    if (bytes <= kBulkBytes || has_free_link(hop.from)) return send_order(hop.from, hop.choice.branch, task, bytes);
+    manager.unsent.emplace_back(task, bytes);
+    manager.unsent_bytes += bytes;
+  }
+
+  /// The part of its link that a manager reserves for a transfer, as in OrderSender.
+  std::uint64_t link_share(std::uint32_t from, std::uint32_t to, std::uint64_t bytes) const {
+    constexpr Duration kSameSiteLatencyMax = std::chrono::milliseconds(5);
+    const Bandwidth rate = std::min(network_.upload(from), network_.upload(to));
+    if (problem_.facts.latency <= kSameSiteLatencyMax) return rate.bits_per_second;
+    const double time = seconds(transfer_time(bytes, rate) + problem_.facts.latency);
+    return static_cast<std::uint64_t>(8 * static_cast<double>(bytes) / time) + 1;
+  }
+
+  void send_order(std::uint32_t from, std::uint32_t to, std::uint32_t task, std::uint64_t bytes) {
+    Manager& manager = managers_.at(from);
+    std::vector<Copy*> carried;
+    for (std::size_t i = 0; i < tasks_[task].after.size(); i++) {
+      if (bytes_taken(tasks_, task, i) == 0) continue;
+      const auto [copy, is_new] = manager.copies[tasks_[task].after[i]].try_emplace(to, Copy{bytes <= kBulkBytes, {}});
+      if (is_new) carried.push_back(&copy->second);
+    }
+    if (bytes <= kBulkBytes) return network_.send(from, to, bytes, [this, to, task] { take_order(to, task); });
+    const std::uint64_t share = link_share(from, to, bytes);
+    manager.busy_bits_per_second += share;
+    network_.send(from, to, bytes, [this, from, to, task, share, carried] {
+      end_order_transfer(from, share, carried);
+      take_order(to, task);
+    });
+  }
+
+  void end_order_transfer(std::uint32_t member, std::uint64_t share, const std::vector<Copy*>& carried) {
+    Manager& manager = managers_.at(member);
+    manager.busy_bits_per_second -= share;
+    for (Copy* copy : carried) copy->has_arrived = true;
+    for (Copy* copy : carried)
+      for (const std::uint32_t task : std::exchange(copy->waiting_tasks, {})) try_to_send(task);
+    while (!manager.unsent.empty() && has_free_link(member)) {
+      const auto [task, bytes] = manager.unsent.front();
+      manager.unsent.pop_front();
+      manager.unsent_bytes -= bytes;
+      try_to_send(task);
+    }
+  }
+
+  void take_order(std::uint32_t member, std::uint32_t task) {
+    if (!managers_.contains(member)) return take_at_worker(member, task);
+    managers_.at(member).team.enqueue(states_[task].order);
+    dispatch(member);
+  }
+
+  /// Passes a result to the member from which the task has come.
+  void report(std::uint32_t member, std::uint32_t task) {
+    TaskState& state = states_[task];
+    if (state.hops.empty()) return settle(task);
+    const Hop hop = state.hops.back();
+    state.hops.pop_back();
+    const std::uint64_t bytes = is_direct(tasks_[task].bytes) && state.has_reader ? 0 : tasks_[task].bytes;
+    network_.send(member, hop.from, bytes, [this, member, task, hop] {
+      Manager& manager = managers_.at(hop.from);
+      if (hop.choice.worker != kNobody) {
+        manager.team.note_result(network_.now(), states_[task].order, hop.choice);
+        if (states_[task].has_reader) manager.copies[task][member].has_arrived = true;
+      }
+      report(hop.from, task);
+      dispatch(hop.from);
+    });
+  }
+
+  // Team leaders.
+
+  /// This leader's queue or its idle cores have changed.
+  void exchange_work(std::uint32_t leader) {
+    const SimulatedManager& team = managers_.at(leader).team;
+    if (team.waiting() == 0 && team.idle_cores() <= 0) return;
+    for (const std::uint32_t peer : leaders_) {
+      if (peer == leader) continue;
+      ask_for_loans(leader, peer);
+      ask_for_loans(peer, leader);
+    }
+  }
+
+  void ask_for_loans(std::uint32_t borrower, std::uint32_t lender) {
+    Manager& manager = managers_.at(borrower);
+    if (manager.seeks_loans || manager.team.idle_cores() <= 0 || !managers_.at(lender).team.can_lend_to(manager.team))
+      return;
+    manager.seeks_loans = true;
+    network_.send(borrower, lender, 0, [this, borrower, lender] { lend(lender, borrower); });
+  }
+
+  /// The borrower asks again once the first loan or the refusal has arrived.
+  void lend(std::uint32_t lender, std::uint32_t borrower) {
+    const std::vector<std::uint32_t> loans = managers_.at(lender).team.lend_to(managers_.at(borrower).team);
+    if (loans.empty())
+      return network_.send(lender, borrower, 0, [this, borrower] {
+        managers_.at(borrower).seeks_loans = false;
+        exchange_work(borrower);
+      });
+    for (const std::uint32_t task : loans) {
+      states_[task].hops.push_back({lender, {}});
+      states_[task].order.loans++;
+      network_.send(lender, borrower, lacking(managers_.at(lender), task, borrower, false), [this, borrower, task] {
+        managers_.at(borrower).seeks_loans = false;
+        take_order(borrower, task);
+      });
+    }
+  }
+
+  // Workers.
+
+  /// With direct data, the worker first asks the root for the large inputs that it lacks.
+  void take_at_worker(std::uint32_t worker, std::uint32_t task) {
+    TaskState& state = states_[task];
+    state.worker = worker;
+    for (std::size_t i = 0; i < tasks_[task].after.size(); i++) {
+      const std::uint32_t input = tasks_[task].after[i];
+      const std::uint64_t bytes = bytes_taken(tasks_, task, i);
+      if (!is_direct(bytes) || states_[input].worker == worker) continue;
+      Copy& copy = direct_copies_[{input, worker}];
+      if (copy.has_arrived) continue;
+      copy.waiting_tasks.push_back(task);
+      state.missing++;
+      network_.send(worker, 0, 0, [this, input, worker, bytes] { fetch(input, worker, bytes); });
+    }
+    if (state.missing == 0) execute(task);
+  }
+
+  /// The root has a result sent from its maker to a worker, unless it has done so before.
+  void fetch(std::uint32_t input, std::uint32_t worker, std::uint64_t bytes) {
+    const std::uint32_t maker = states_[input].worker;
+    if (maker == worker || !fetched_.emplace(input, worker).second) return;
+    const auto receive = [this, input, worker] {
+      Copy& copy = direct_copies_[{input, worker}];
+      copy.has_arrived = true;
+      for (const std::uint32_t task : std::exchange(copy.waiting_tasks, {}))
+        if (--states_[task].missing == 0) execute(task);
+    };
+    network_.send(0, maker, 0, [this, maker, worker, bytes, receive] { network_.send(maker, worker, bytes, receive); });
+  }
+
+  void execute(std::uint32_t task) {
+    const std::uint32_t worker = states_[task].worker;
+    const AgentId agent = nodes_[worker].holder;
+    const Workforce::Choice choice = workers_.of(agent, states_[task].order.work, network_.now());
+    const Time done = choice.done + handling_.pause(choice.takes, nodes_[worker].cores, worker != 0);
+    workers_.book(agent, done, choice.slots);
+    network_.at(done, [this, worker, task] {
+      report(worker, task);
+      if (worker == 0) dispatch(0);
+    });
+  }
+
+  const TreeProblem& problem_;
+  const std::vector<JobTask>& tasks_;
+  const std::vector<OrgNode>& nodes_;
+  const HandlingCosts handling_;
+  SimulatedNetwork network_;
+  std::vector<TaskState> states_;
+  std::map<std::uint32_t, Manager> managers_;
+  /// The managers that exchange work, in ascending order.
+  std::vector<std::uint32_t> leaders_;
+  /// When the workers are really free. A worker's `branch` is its own index.
+  Workforce workers_;
+  /// The results that travel directly, by the task that has made them and the worker that needs them.
+  std::map<std::pair<std::uint32_t, std::uint32_t>, Copy> direct_copies_;
+  /// Those of them that the root has requested from their makers.
+  std::set<std::pair<std::uint32_t, std::uint32_t>> fetched_;
+  std::size_t settled_ = 0;
+  Duration makespan_{};
+};
+
+}  // namespace
+
+void refine_by_simulation(PerformancePredicted& predicted, const TreeProblem& problem) {
+  // A difference below this share, 5%, is within the error of either forecast.
+  constexpr std::int64_t kSimulationResolution = 20;
+  const std::vector<OrgNode>& nodes = problem.nodes;
+  const auto is_written = [](const JobTask& task) { return details_of(task).origin == TaskOrigin::written; };
+  if (problem.network.is_even(nodes) && std::ranges::all_of(problem.tasks, is_written)) return;
+  if (std::none_of(nodes.begin() + 1, nodes.end(), [](const OrgNode& node) { return node.skills != 0; })) return;
+  const std::optional<Duration> simulated = TreeSimulation(problem).run();
+  if (!simulated || *simulated == Duration()) return;
+  const Duration difference = *simulated - predicted.makespan;
+  const bool risks_deadline = problem.queue.has_deadline && difference > Duration();
+  if (!risks_deadline && std::chrono::abs(difference) <= predicted.makespan / kSimulationResolution) return;
+  set_makespan(predicted, *simulated);
+  predicted.lower = std::min(predicted.lower, predicted.makespan);
+  if (predicted.upper > Duration()) predicted.upper = std::max(predicted.upper, predicted.makespan);
+}
+
+}  // namespace conclave

@@ -1,0 +1,32 @@
+// The forecast for the jobs that predict() describes badly. That function gives every hop one latency and one
+// bandwidth, and any task to any qualified worker. Here each order and result crosses its own route, every manager has
+// its own windows, a review avoids the author, and a further attempt returns to the author.
+//
+// The simulation leaves out speculative copies, the tasks that managers reclaim, and traffic on links between sites.
+#pragma once
+
+#include <vector>
+
+#include "core/time.hpp"
+#include "protocols/hierarchy/root/detail/member_network.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
+
+namespace conclave {
+
+/// The arguments of predict(), and the network. `creator` and `previous` of a task are positions in `tasks`.
+struct TreeProblem {
+  const std::vector<JobTask>& tasks;
+  /// The organisation, with the speeds of its workers.
+  const std::vector<OrgNode>& nodes;
+  const Profiles& profiles;
+  const PredictionFacts& facts;
+  const MemberNetwork& network;
+  const std::vector<AgentId>& plan;
+  const std::vector<Duration>& urgencies;
+  const PredictionQueue& queue;
+};
+
+/// Corrects the result of predict() by a simulation, unless the network is even and all tasks are written ones.
+void refine_by_simulation(PerformancePredicted& predicted, const TreeProblem& problem);
+
+}  // namespace conclave
