@@ -28,6 +28,7 @@
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
 #include "outcomes/hierarchy/job_changes.hpp"
 #include "outcomes/hierarchy/job_progress.hpp"
+#include "outcomes/hierarchy/prediction_marks.hpp"
 #include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 #include "words/hierarchy/bound_events.hpp"
@@ -171,7 +172,7 @@ class HierarchyOutcome final : public Outcome,
   }
   bool reads_record(const RecordType& kind) const override {
     return HierarchyWaste::reads_record(kind) || progress_.reads_record(kind) || executions_.reads_record(kind) ||
-           JobChanges::reads_record(kind) || is_care_record(kind) ||
+           JobChanges::reads_record(kind) || PredictionMarks::reads_record(kind) || is_care_record(kind) ||
            is_kind_among<ProfileDeclared, TaskAnalysed, StructureDesigned, RoleAssigned, RoleUnassigned>(kind) ||
            is_kind_among<AssignmentCertified, PerformancePredicted, JobStarted, JobFinished, JobAccepted>(kind) ||
            is_kind_among<TaskStarted, TaskFinished, TaskSettled, FallbackExecuted, MemberJoined>(kind) ||
@@ -189,6 +190,7 @@ class HierarchyOutcome final : public Outcome,
     }
     progress_.observe(event);
     executions_.observe(event);
+    if (event.kind == EventKind::emitted) marks_.observe(*event.record);
     if (event.kind == EventKind::requested) return;
     if (event.kind == EventKind::stopped) return on_stopped(event);
     if (event.kind == EventKind::restarted) return on_restarted(event);
@@ -292,7 +294,7 @@ class HierarchyOutcome final : public Outcome,
     const Job& first = jobs_.begin()->second;
     if (first.predicted && first.makespan && !progress_.policies().is_abandoned(jobs_.begin()->first))
       figures.add_key(fmt::format("the {}job took {} after the tree was built ({})", jobs_.size() > 1 ? "first " : "",
-                                  rounded(*first.makespan), prediction_text(first)));
+                                  rounded(*first.makespan), prediction_text(jobs_.begin()->first, first)));
     figures.add_key(moves_text());
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
@@ -325,6 +327,7 @@ class HierarchyOutcome final : public Outcome,
     RecordPtr analysed;
     RecordPtr predicted;
     bool sold = false;  ///< contractors do its tasks, which the prediction ignores
+    const Value* root_options = nullptr;
     RecordPtr accepted;
     std::optional<Time> submitted;
     std::optional<Time> began;           ///< for the first root that began it
@@ -345,14 +348,20 @@ class HierarchyOutcome final : public Outcome,
     return estimate_.options(group.name, group.protocol);
   }
 
-  static std::string prediction_text(const Job& job) {
-    const auto& predicted = *job.predicted->as<PerformancePredicted>();
-    return fmt::format("{} predicted{}{}{}{}{}", rounded(predicted.makespan),
-                       predicted.other_choices ? " for the earliest finish times" : "",
-                       predicted.ignores_fallback ? " with `fallback: generalist`" : "",
-                       job.sold ? " without the auctions" : "",
-                       predicted.caps_heartbeats ? " with only a part of the heartbeats" : "",
-                       predicted.ignores_signatures ? " without the cost of signatures" : "");
+  /// Requires a prediction.
+  std::vector<PredictionMark> marks_of(std::uint64_t id, const Job& job) const {
+    const auto moved = whole_->moved_.lower_bound({id, 0});
+    return marks_.of({.predicted = *job.predicted->as<PerformancePredicted>(),
+                      .member_options = job.root_options,
+                      .is_sold = job.sold,
+                      .has_moved_tasks = moved != whole_->moved_.end() && moved->first == id,
+                      .undisturbed_makespan = waste_.was_undisturbed(id) ? job.makespan : std::nullopt});
+  }
+
+  std::string prediction_text(std::uint64_t id, const Job& job) const {
+    std::string text = fmt::format("{} predicted", rounded(job.predicted->as<PerformancePredicted>()->makespan));
+    for (const PredictionMark& mark : marks_of(id, job)) text.append(" ").append(mark.summary);
+    return text;
   }
 
   std::uint64_t tasks_moved() const {
@@ -484,7 +493,9 @@ class HierarchyOutcome final : public Outcome,
   void on_predicted(const Event& event, Job& job) const {
     if (job.predicted) return;
     job.predicted = event.record;
-    job.sold = sells_work(estimate_, roster_.group_of(event.agent));
+    const Group& group = roster_.group_of(event.agent);
+    job.sold = sells_work(estimate_, group);
+    job.root_options = estimate_.options(group.name, group.protocol);
   }
 
   void on_started(const Event& event, const JobStarted& started) {
@@ -641,15 +652,8 @@ class HierarchyOutcome final : public Outcome,
       out["predicted"]["no_upper"] = reason;
     }
     std::vector<std::string_view> assumed;
-    if (job.predicted && job.predicted->as<PerformancePredicted>()->other_choices)
-      assumed.emplace_back("each task goes to the worker that finishes it first, which this scheduler need not choose");
-    if (job.predicted && job.predicted->as<PerformancePredicted>()->ignores_fallback)
-      assumed.emplace_back("any worker does the tasks of a vacant role, as with `fallback: generalist`");
-    if (job.predicted && job.predicted->as<PerformancePredicted>()->caps_heartbeats)
-      assumed.emplace_back("heartbeats take at most 40% of a member's time, although they need more");
-    if (job.predicted && job.predicted->as<PerformancePredicted>()->ignores_signatures)
-      assumed.emplace_back("signatures keep no member busy beyond `message_cost`");
-    if (job.sold) assumed.emplace_back("a sale takes no time, and finds a free contractor as fast as its seller");
+    if (job.predicted)
+      for (const PredictionMark& mark : marks_of(id, job)) assumed.push_back(mark.assumption);
     if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
     if (job.turnaround) out["turnaround_ns"] = job.turnaround->count();
     if (const auto latency = progress_.latency(id)) out["latency_ns"] = latency->count();
@@ -791,6 +795,7 @@ class HierarchyOutcome final : public Outcome,
   std::set<const Group*> designing_groups_;  ///< only looked up
   const Group* designer_ = nullptr;
   JobChanges job_changes_;
+  PredictionMarks marks_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
   RecordPtr designed_;

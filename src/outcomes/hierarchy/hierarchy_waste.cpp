@@ -46,6 +46,7 @@ void HierarchyWaste::observe(const Event& event) {
     bounded_.erase(finished.job);
     Job& job = jobs_.at(finished.job);
     job.makespan = event.time - job.began;
+    job.was_undisturbed = !faults_ && job.jobs_begun == jobs_.size();
   };
   if (const auto* stopped = event.record->as<JobStopped>()) {
     open_.erase(stopped->job);
@@ -91,6 +92,7 @@ void HierarchyWaste::on_predicted(const Event& event, std::uint64_t id, bool bou
   const auto [job, first] = jobs_.try_emplace(id, Job{event.time});
   if (!first) return;
   const bool alone = open_.empty();
+  if (alone) job->second.jobs_begun = jobs_.size();
   void_bounds(kSharedWorkers);
   open_.insert(id), bounded_.insert(id);
   if (has_layer(event.agent, kAuctionedWork)) void_bounds("contractors do the work");
@@ -116,6 +118,11 @@ std::string_view HierarchyWaste::why_unbounded(std::uint64_t job) const {
 std::optional<Duration> HierarchyWaste::lower_bound(std::uint64_t job) const {
   const auto known = jobs_.find(job);
   return known == jobs_.end() ? std::nullopt : known->second.lower;
+}
+
+bool HierarchyWaste::was_undisturbed(std::uint64_t job) const {
+  const auto known = jobs_.find(job);
+  return known != jobs_.end() && known->second.was_undisturbed;
 }
 
 std::optional<HierarchyWaste::Comparison> HierarchyWaste::least_efficient() const {

@@ -1,0 +1,89 @@
+#include "outcomes/hierarchy/prediction_marks.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "core/derivation.hpp"
+#include "core/groups/group_stack.hpp"
+#include "words/hierarchy/task_events.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// True if the longer time exceeds the shorter one by more than 20%.
+bool misses_prediction(Duration makespan, Duration predicted) {
+  constexpr std::int64_t kMissResolution = 5;
+  const auto [shorter, longer] = std::minmax(makespan, predicted);
+  return longer - shorter > shorter / kMissResolution;
+}
+
+std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob& job) {
+  std::vector<PredictionMark> marks;
+  if (job.predicted.other_choices)
+    marks.push_back({"for the earliest finish times",
+                     "each task goes to the worker that finishes it first, which this scheduler need not choose"});
+  if (job.predicted.ignores_fallback)
+    marks.push_back(
+        {"with `fallback: generalist`", "any worker does the tasks of a vacant role, as with `fallback: generalist`"});
+  if (job.predicted.caps_heartbeats)
+    marks.push_back({"with only a part of the heartbeats",
+                     "heartbeats take at most 40% of a member's time, although they need more"});
+  if (job.predicted.ignores_signatures)
+    marks.push_back({"without the cost of signatures", "signatures keep no member busy beyond `message_cost`"});
+  if (job.is_sold)
+    marks.push_back(
+        {"without the auctions", "a sale takes no time, and finds a free contractor as fast as its seller"});
+  return marks;
+}
+
+}  // namespace
+
+bool PredictionMarks::reads_record(const RecordType& kind) {
+  return is_kind_among<TaskAnalysed, EstimateExceeded, TaskStarted, AttemptFailed, JobFinished>(kind);
+}
+
+void PredictionMarks::observe(const Record& record) {
+  if (const auto* task = record.as<TaskStarted>()) {
+    if (!started_[task->job].insert(task->task).second) deviations_[task->job].has_copies = true;
+  } else if (const auto* analysed = record.as<TaskAnalysed>()) {
+    deviations_[analysed->job].has_inexact_estimates |= analysed->uncertainty > 0;
+    deviations_[analysed->job].has_inputs = analysed->cut_bytes > 0;
+  } else if (const auto* exceeded = record.as<EstimateExceeded>()) {
+    deviations_[exceeded->job].has_inexact_estimates = true;
+  } else if (const auto* attempt = record.as<AttemptFailed>()) {
+    deviations_[attempt->job].has_further_attempts = true;
+  } else if (const auto* finished = record.as<JobFinished>()) {
+    deviations_[finished->job].has_failed_tasks = finished->failed > 0;
+    started_.erase(finished->job);
+  }
+}
+
+std::vector<PredictionMark> PredictionMarks::of(const PredictedJob& job) const {
+  std::vector<PredictionMark> marks = known_omissions(job);
+  const bool has_missed =
+      job.undisturbed_makespan && misses_prediction(*job.undisturbed_makespan, job.predicted.makespan);
+  return marks.empty() && has_missed ? broken_assumptions(job) : marks;
+}
+
+std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJob& job) const {
+  const auto known = deviations_.find(job.predicted.job);
+  const Deviations seen = known == deviations_.end() ? Deviations() : known->second;
+  std::vector<PredictionMark> marks;
+  if (seen.has_inexact_estimates) marks.push_back({"for exact estimates", "each task takes its estimated work"});
+  if (job.member_options && is_given(*job.member_options, "caller"))
+    marks.push_back({"for average calls",
+                     "each call takes its mean time on the group's model without waiting, and no answer is rejected"});
+  if (seen.has_inputs && option_in<std::string>(job.member_options, "data") == "direct")
+    marks.push_back({"for direct data on free links", "direct transfers hardly delay each other"});
+  if (seen.has_failed_tasks)
+    marks.push_back({"without failed tasks", "no task fails for good, which would cancel its successors"});
+  if (seen.has_copies || job.has_moved_tasks)
+    marks.push_back({"without copied or moved tasks", "managers neither copy late tasks nor move waiting ones"});
+  if (marks.empty() && seen.has_further_attempts)
+    marks.push_back({"for one placement of the attempts",
+                     "the tasks that need further attempts go to the same workers as in the forecast"});
+  return marks;
+}
+
+}  // namespace conclave
