@@ -46,7 +46,7 @@ class SpareOrder {
     }
     for (const auto& [needs, each] : by_needs) classes_.push_back(each);
     for (const auto& [member, profile] : profiles) spares_.push_back(member);
-    std::ranges::stable_partition(spares_, [&](AgentId spare) { return !reserve.contains(spare); });
+    std::stable_partition(spares_.begin(), spares_.end(), [&](AgentId spare) { return !reserve.contains(spare); });
     for (const AgentId member : staff) append(member, member == staff.front() ? nullptr : neediest_class(member));
   }
 

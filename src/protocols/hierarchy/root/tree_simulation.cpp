@@ -374,7 +374,8 @@ class TreeSimulation {
     const std::uint32_t worker = states_[task].worker;
     const AgentId agent = nodes_[worker].holder;
     const Workforce::Choice choice = workers_.of(agent, states_[task].order.work, network_.now());
-    const Time done = choice.done + handling_.pause(choice.takes, nodes_[worker].cores, worker != 0);
+    const Time done =
+        std::min(kFarFuture, choice.done + handling_.pause(choice.takes, nodes_[worker].cores, worker != 0));
     workers_.book(agent, done, choice.slots);
     network_.at(done, [this, worker, task] {
       report(worker, task);

@@ -26,7 +26,8 @@ MemberNetwork::MemberNetwork(const NetworkEstimate& estimate, AgentRange members
 }
 
 bool MemberNetwork::is_even(const std::vector<OrgNode>& nodes) const {
-  const auto has_same_link = [&](const OrgNode& node) { return node.link == nodes.front().link; };
+  // A new root may lack a member's profile, and then does not know its link.
+  const auto has_same_link = [&](const OrgNode& node) { return node.link == 0 || node.link == nodes.front().link; };
   return !estimate_ && download_.bits_per_second == 0 && core_.bits_per_second == 0 &&
          std::ranges::all_of(nodes, has_same_link);
 }
