@@ -54,7 +54,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-suites test-mutants test-slow test-all test-times test-packages base-packages python-packages browser-packages external-packages ci-packages races bench peer scaling swarm explore bugs chaos published lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-suites test-mutants test-slow test-all test-times test-packages base-packages python-packages browser-packages external-packages ci-packages races bench peer scaling swarm explore bugs chaos published elections lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 # apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
@@ -81,7 +81,7 @@ help: ## this list
 	$(call describe,\nChecking a change,check lint format test-suites test-mutants test-slow test-all golden test-times)
 	$(call describe,\nLooking for bugs,explore swarm chaos envelope fuzz sanitize sanitize-engine races)
 	$(call describe,\nTesting other systems and installations,matrix container outside pip fetched variants interpreters frameworks)
-	$(call describe,\nMeasuring speed and accuracy,bench peer scaling big bugs closed-forms published)
+	$(call describe,\nMeasuring speed and accuracy,bench peer scaling big bugs closed-forms published elections)
 	$(call describe,\nUpdating the manual,docs tables pictures figures site)
 
 packages: ## install what is missing from Debian's packages
@@ -294,6 +294,10 @@ chaos: build ## random adversaries against each consensus protocol and the deliv
 published: TARGET := --target conclave
 published: build ## the published figures of HotStuff and PBFT beside ours (docs/validation/consensus-measurements.md)
 	@/usr/bin/python3 analysis/published.py --program $(BUILD)/conclave
+
+elections: TARGET := --target conclave
+elections: build ## Raft's split votes and election times beside those of Ongaro's thesis (docs/validation/consensus.md)
+	@/usr/bin/python3 analysis/raft_elections.py --program $(BUILD)/conclave
 
 check: CMAKE_FLAGS += $(STRICT)
 check: large-units lint test-all ## lint and run all tests

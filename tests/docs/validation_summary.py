@@ -93,6 +93,10 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     yield "Default options", "generated-scenarios.md", "bounds on generated scenarios", "pass or fail", DESIGN
     yield "Queues", "network.md#queueing-theory", "M/D/1 waits", "within 10%", KNOWN
     yield "Consensus", "consensus.md", "the papers' message counts and complexity", "counts exact, exponents within 0.2", KNOWN
+    splits = between("consensus", "split votes by the formula", "simulated split votes")
+    times = between("consensus", "published mean, ms", "simulated mean, ms")
+    yield ("Raft elections", "consensus.md#raft-elections", "the formula and the simulator of Ongaro's thesis",
+           f"{splits} in split votes, {times} in mean time", KNOWN)
     yield "Delivery", "delivery.md", "closed forms", between("delivery", "predicted"), KNOWN
     yield "Gossip", "gossip.md", "epidemic theory", between("gossip", "expected"), KNOWN
     yield "Coded dissemination", "coded.md", "binomial sums", coded_misses(), KNOWN
