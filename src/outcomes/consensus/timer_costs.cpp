@@ -33,6 +33,13 @@ std::string option_of_phase(const NetworkEstimate& estimate, const Group& group,
   return configured_option<Duration>(estimate, group, own) ? own : std::string(leader_timeout_option(group.protocol));
 }
 
+/// A stall can hold several expiries, which are not counted.
+std::string expiries_in_words(std::uint64_t stalls, Duration waited, bool has_repeats) {
+  const std::string times = stalls == 1 ? "once" : counted(stalls, "time");
+  if (has_repeats) return fmt::format("held up requests {} for a total of {}", times, rounded(waited));
+  return "expired " + times;
+}
+
 /// The value `bottleneck` also goes into the note on saturation.
 void suggest_skipping(const NetworkEstimate& estimate, const Group& group, Advisory& note) {
   if (configured_option<bool>(estimate, group, "skip_absent_leaders").value_or(true)) return;
@@ -211,13 +218,12 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
       const std::string path = timer_path(*costs.group, most.option);
       const Duration length = costs.by_option.find(most.option)->second.length;
       const bool has_repeats = seconds(most.waited) > 1.01 * static_cast<double>(most.stalls) * seconds(length);
-      const std::string value =
-          length > Duration::zero() ? fmt::format(" ({}{})", rounded(length), has_repeats ? ", with repeats" : "") : "";
-      Advisory note("costly_timer",
-                    fmt::format("requests waited {} for `{}`{}, {} in all or {:.0f}% of the time "
-                                "with pending requests",
-                                counted(most.stalls, "time"), path, value, rounded(most.waited), percent(most.waited)),
-                    {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
+      const std::string value = length > Duration::zero() ? fmt::format(" ({})", rounded(length)) : "";
+      Advisory note(
+          "costly_timer",
+          fmt::format("the timer `{}`{} {}, which accounts for {:.0f}% of the time in which requests waited", path,
+                      value, expiries_in_words(most.stalls, most.waited, has_repeats), percent(most.waited)),
+          {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
       if (most.stalls < kStallsForNote && percent(most.stalled) >= kStalledPercentOfFew)
         note.values.emplace_back("bottleneck", fmt::format("the wait for `{}`", path));
       else if (most.stalls >= kStallsForNote && !of_retries && disturbed_)

@@ -83,7 +83,7 @@ class Costs(ConsensusTest):
         # Three views in four order one request each, and the three live replicas time out in the fourth.
         self.assertEqual((10**9, 4, 12), (timeout["value_ns"], timeout["stalls"], timeout["expiries"]))
         self.assertAlmostEqual(4, timeout["waited_ns"] / 1e9, delta=0.05)
-        self.assertIn("waited 4 times for `agents.replica.simplex.timeout`", " ".join(result["notes"]))
+        self.assertIn("`agents.replica.simplex.timeout` (1 s) expired 4 times", " ".join(result["notes"]))
 
     def blamed(self, content):
         return re.findall(r"times for `agents\.\w+\.\w+\.(\w+)`", " ".join(self.complete(content)["notes"]))

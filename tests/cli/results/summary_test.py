@@ -107,7 +107,7 @@ class Summary(CliTest):
         slow = SERVICE.replace("1ms", "250ms").replace("10/s, duration: 4s", "1/s, duration: 100s")
         self.assertNotIn("view_timeout", self.printed(slow))
         self.assertRegex(self.printed(slow + CRASH.replace("1s", "10s")),
-                         r"waited 1 time for `agents.replica.pbft.view_timeout` \([\d.]+ s\)")
+                         r"`agents.replica.pbft.view_timeout` \([\d.]+ s\) expired once")
 
     def test_a_timer_is_not_charged_with_the_time_before_it_was_set(self):
         chain = SERVICE.replace("[pbft]", "[tendermint], tendermint: { timeout_propose: 3s, timeout_commit: 500ms }")
