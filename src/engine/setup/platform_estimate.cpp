@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/assert.hpp"
+#include "core/component.hpp"
 #include "core/groups/geography.hpp"
 #include "engine/agents/agent_clocks.hpp"
 #include "engine/agents/processors.hpp"
@@ -48,7 +49,9 @@ using ScopedLoss = std::pair<const LinkScope*, double>;
 /// The number of pairs of different agents with each rate of loss, the highest rate first.
 using PairsByLoss = std::map<double, double, std::greater<>>;
 
-PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers) {
+/// Leaves out the pairs with an agent that is `absent`.
+PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers,
+                          const std::set<AgentId>& absent = {}) {
   using Masks = std::vector<std::uint32_t>;  // an agent's directions in each scope
   const auto masks = [&](AgentId id, bool sends) {
     Masks all;
@@ -64,8 +67,10 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
   };
   PairsByLoss pairs;
   std::map<Masks, double> senders_by_masks, receivers_by_masks;
-  for (const AgentId id : receivers) receivers_by_masks[masks(id, false)]++;
+  for (const AgentId id : receivers)
+    if (!absent.contains(id)) receivers_by_masks[masks(id, false)]++;
   for (const AgentId id : senders) {
+    if (absent.contains(id)) continue;
     senders_by_masks[masks(id, true)]++;
     if (receivers.contains(id)) pairs[rate_between(masks(id, true), masks(id, false))]--;
   }
@@ -75,19 +80,40 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
   return pairs;
 }
 
-/// The mean rate, but at most the highest that a quorum cannot avoid by leaving out a third of the agents, whose links
-/// are 5/9 of all.
-double unavoidable_loss(const PairsByLoss& pairs) {
-  double all = 0, lost = 0, covered = 0;
+/// The members of a group that faults keep from voting.
+struct AbsentVoters {
+  std::set<AgentId> known;
+  /// The number of further ones, which only the run will show.
+  std::uint32_t leaders = 0;
+};
+
+/// The highest rate that a quorum of two thirds of the `agents` cannot avoid, if it is chosen from the `present` ones.
+/// If all are present, it can leave out 5/9 of the pairs.
+double highest_unavoidable_rate(const PairsByLoss& pairs, double agents, double present) {
+  double all = 0, covered = 0;
+  for (const auto& [rate, count] : pairs) all += count;
+  for (const auto& [rate, count] : pairs) {
+    covered += count;
+    if (9 * (all - covered) * present * present < 4 * all * agents * agents) return rate;
+  }
+  return 0;
+}
+
+/// The mean rate, but at most the highest that a quorum cannot avoid, before or after some agents become absent.
+double unavoidable_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers,
+                        const AbsentVoters& absent) {
+  const PairsByLoss pairs = pairs_by_loss(losses, senders, receivers);
+  double highest = highest_unavoidable_rate(pairs, 1, 1);
+  if (pairs.size() <= 1) return highest;
+  if (const std::size_t missing = absent.known.size() + absent.leaders; missing > 0 && missing < senders.count)
+    highest = std::max(highest, highest_unavoidable_rate(pairs_by_loss(losses, senders, receivers, absent.known),
+                                                         senders.count, static_cast<double>(senders.count - missing)));
+  double all = 0, lost = 0;
   for (const auto& [rate, count] : pairs) {
     all += count;
     lost += rate * count;
   }
-  for (const auto& [rate, count] : pairs) {
-    covered += count;
-    if (9 * covered > 5 * all) return count == all ? rate : std::min(rate, lost / all);
-  }
-  return 0;
+  return std::min(highest, lost / all);
 }
 
 }  // namespace
@@ -123,6 +149,22 @@ PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<con
   for (const LinkFault& fault : scenario.link_faults)
     if (const double rate = random_loss_rate(fault, scenario.roster); rate > 0)
       losses_.push_back({&fault, rate, LinkScope(fault, false, scenario.roster.size(), host_names, shared)});
+  if (!losses_.empty()) plan_absences(host_names);
+}
+
+void PlatformEstimate::plan_absences(const std::vector<std::string>& host_names) {
+  for (const BehaviourFault& fault : scenario_.faults) {
+    // A restart at a protocol step has no window that would tell how long the agent stays down.
+    const bool restarts = traits_of(BehaviourKind::kName, fault.behaviour.name).fault.kind == BenignFault::restart;
+    if (!fault.behaviour.silences || (restarts && fault.behaviour.window.until == kNever)) continue;
+    for (const AgentId id : fault.agents)
+      if (!fault.leader_only || id == fault.agents.front())
+        absences_.push_back({id, fault.behaviour.window, fault.leader_only});
+  }
+  for (const OutageSection& outage : scenario_.outages)
+    for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
+      if (outage.host == host_names[placed_[index(id)]])
+        absences_.push_back({id, {Time(outage.at), outage.until ? Time(*outage.until) : kNever}});
 }
 
 std::vector<const Group*> PlatformEstimate::groups_naming(const Roster& roster, const Group& group) const {
@@ -218,25 +260,41 @@ bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
 }
 
 /// Each fault counts by the share of the pairs that it covers, and a graph's edges as seen from the first sender.
-/// Loss that a quorum can avoid does not count, so that it does not limit the throughput of the other links.
+/// Loss that a quorum can avoid does not count, so that it does not limit the throughput of the other links. Within
+/// a group, the members that are planned to stay down count against those that a quorum can leave out.
 PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) const {
   double peak = mean_edge_loss(scenario_, placed_[index(senders.first)],
                                std::span(placed_).subspan(index(receivers.first), receivers.count));
   double arrives = 1;
   if (scenario_.heal_at == Duration::zero() || lasts_through_offers(kStartOfRun, Time(scenario_.heal_at)))
     arrives -= peak;
+  const auto absent_if = [&](const auto& counts) {
+    AbsentVoters absent;
+    for (const auto& [id, window, leader_only] : absences_)
+      if (senders.first == receivers.first && senders.contains(id) && counts(window))
+        leader_only ? void(absent.leaders++) : void(absent.known.insert(id));
+    return absent;
+  };
   std::vector<ScopedLoss> partial;  // the lasting faults that cover only some pairs
   for (const auto& [fault, rate, scope] : losses_) {
     const PairsByLoss pairs =
         fault->directions.empty() ? PairsByLoss{{rate, 1}} : pairs_by_loss({{&scope, rate}}, senders, receivers);
-    if (fault->until - fault->from >= kPeakLossLengthLeast) peak = std::max(peak, unavoidable_loss(pairs));
+    const TimeWindow lossy{fault->from, fault->until};
+    const auto overlaps = [&lossy](TimeWindow away) {
+      return std::min(away.until, lossy.until) - std::max(away.from, lossy.from) >= kPeakLossLengthLeast;
+    };
+    if (overlaps(lossy))
+      peak = std::max(peak, fault->directions.empty()
+                                ? rate
+                                : unavoidable_loss({{&scope, rate}}, senders, receivers, absent_if(overlaps)));
     if (!lasts_through_offers(fault->from, fault->until) || !pairs.contains(rate)) continue;
     if (pairs.size() == 1)
       arrives *= 1 - rate;
     else
       partial.emplace_back(&scope, rate);
   }
-  if (!partial.empty()) arrives *= 1 - unavoidable_loss(pairs_by_loss(partial, senders, receivers));
+  const auto lasts = [this](TimeWindow away) { return lasts_through_offers(away.from, away.until); };
+  if (!partial.empty()) arrives *= 1 - unavoidable_loss(partial, senders, receivers, absent_if(lasts));
   return {.lasting = 1 - arrives, .peak = std::max(peak, 1 - arrives)};
 }
 

@@ -83,6 +83,15 @@ class PlatformEstimate final : public NetworkEstimate {
     LinkScope scope;
   };
 
+  /// A period in which a fault keeps an agent from voting.
+  struct Absence {
+    AgentId agent;
+    TimeWindow window;
+    /// If true, `agent` is only the first of a group, whose leader at that time is absent.
+    bool leader_only = false;
+  };
+
+  void plan_absences(const std::vector<std::string>& host_names);
   GroupSpan span_of(AgentRange agents) const;
   AgentRange agents_of(GroupSpan span) const;
   bool lasts_through_offers(Time from, Time until) const;
@@ -104,6 +113,7 @@ class PlatformEstimate final : public NetworkEstimate {
   const OptionsFinder find_options_;
   std::vector<std::uint32_t> agents_on_;  ///< the number of agents on each host
   std::vector<RandomLoss> losses_;
+  std::vector<Absence> absences_;  ///< It is empty unless there are such losses.
   /// The positions of the groups that groups_naming() returns, by the name of its argument.
   std::map<std::string_view, std::set<std::size_t>> naming_;
 

@@ -206,6 +206,23 @@ class LossyTcp(ConsensusTest):
                 self.assertEqual(plain, self.batch_bytes(faults=faults))
         self.assertLess(self.batch_bytes(faults=[most]), plain / 10)
 
+    def test_replicas_that_stay_down_leave_a_quorum_fewer_lossy_ones_to_avoid(self):
+        one, two = (LOSS | {"agents": agents} for agents in ("replica[0]", "replica[0..1]"))
+        crash = {"behaviour": "crash", "agents": "replica[6]", "at": "50ms"}
+        plain = self.batch_bytes()
+        for stop in crash, crash | {"agents": "replica[leader]"}, {"behaviour": "silent", "agents": "replica[6]"}:
+            with self.subTest(stop):
+                self.assertLess(self.batch_bytes(faults=[two, stop]), plain / 10)
+        for faults in [one, crash], [two, crash | {"agents": "replica[0]"}], [two, crash | {"lasts": "100ms"}]:
+            with self.subTest(faults):
+                self.assertEqual(plain, self.batch_bytes(faults=faults))
+
+    def test_a_group_keeps_deciding_with_one_lossy_and_one_crashed_replica(self):
+        content = group("tendermint", 4, {"rate": "50/s", "duration": "40s", "payload": "1kB"}, clients=3,
+                        platform={"file": "platforms/wan_5_regions.xml"}, network={"transport": "tcp"},
+                        faults=[LOSS | {"agents": "replica[1]"}, {"behaviour": "crash", "agents": "replica[3]", "at": "3s"}])
+        self.assertEqual(0, self.simulate(content)["work"]["requests"]["open"])
+
     def test_loss_in_a_part_of_the_run_leaves_the_batch_that_the_rest_needs(self):
         lasting, late, plain = (self.batch_bytes("100kB", faults=each) for each in ([LOSS], [LOSS | {"from": "200ms"}], []))
         self.assertLess(lasting, late)
