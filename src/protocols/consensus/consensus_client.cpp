@@ -47,6 +47,7 @@
 #include "protocols/consensus/replica_queues.hpp"
 #include "protocols/consensus/resilience.hpp"
 #include "protocols/consensus/retry_backoff.hpp"
+#include "protocols/consensus/retry_storm.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
 #include "words/consensus/request_queued.hpp"
@@ -270,6 +271,7 @@ class ConsensusClient final : public Protocol {
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
         retry_(options.retry),
+        header_bytes_(deployment.estimate.between(replicas_, deployment.group.agents).header_bytes),
         extends_retry_(options.extend_retry.value_or(false)),
         probes_(extends_retry_ && options.retransmit == RetransmitMode::paced &&
                 client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
@@ -277,6 +279,7 @@ class ConsensusClient final : public Protocol {
         backoff_(retry_, pacing_.paced() ? retry_round_cost(deployment, *deployment.roster.find(options.replicas),
                                                             options.follow_failover == true)
                                          : Duration::zero()),
+        storm_(retry_, replicas_.count),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         reports_queue_(deployment.group.protocol != kConsensusClientName && !options.closed_loop.value_or(false)),
         unpaced_(deployment.group.protocol == kConsensusClientName &&
@@ -390,7 +393,7 @@ class ConsensusClient final : public Protocol {
           if (reports_queue_ && !waiting_.empty()) out.emit(RequestQueued{.request = wanted.number});
         },
         [&](const Message& message) {
-          if (const auto reply = reply_in(message.body)) on_reply(view, message.from, *reply, out);
+          if (const auto reply = reply_in(message.body)) on_reply(view, message, *reply, out);
         },
         [&](const Restarted&) {  // timers went with the host, and answers that came meanwhile
           probe_.reset();
@@ -580,10 +583,12 @@ class ConsensusClient final : public Protocol {
     return !at_former_leader(session) && !overtaken(session);
   }
 
-  /// A client with few requests cannot see the queue move, so it judges by the latency of its last result.
+  /// A client with few requests cannot see the queue move, so it judges by the latency of its last result. So does
+  /// any client whose retries have congested the replicas.
   Time end_of_patience(const Session& session) const {
-    const bool may_be_queued = extends_retry() && !at_former_leader(session) && !overtaken(session);
-    return may_be_queued && backoff_.patience() > retry_ ? session.sent_at + backoff_.patience() : kStartOfRun;
+    const Duration patience = std::max(extends_retry() ? backoff_.patience() : Duration::zero(), storm_.patience());
+    const bool may_be_queued = patience > retry_ && !at_former_leader(session) && !overtaken(session);
+    return may_be_queued ? session.sent_at + patience : kStartOfRun;
   }
 
   bool at_former_leader(const Session& session) const {
@@ -661,18 +666,21 @@ class ConsensusClient final : public Protocol {
     pacing_.set_timer(retry_of(rank), wait, out);
   }
 
-  void on_reply(const View& view, AgentId from, const ClientReply& reply, Outbox& out) {
+  void on_reply(const View& view, const Message& message, const ClientReply& reply, Outbox& out) {
+    const AgentId from = message.from;
     if (choice_ && replicas_.contains(from)) choice_->heard(replicas_.rank(from), view.now);
     const std::uint32_t rank = ClientSession::of(reply.client, reply.number).rank;
     if (reply.client != view.self || rank >= sessions_.size()) return;
     Session& session = sessions_[rank];
+    if (reply.number != session.awaited() && replicas_.contains(from))
+      storm_.on_stale_reply(view.now, rank, reply.number, replicas_.rank(from));
     if (session.awaited() == 0 || reply.number != session.awaited() || reply.subject != session.wanted.subject) return;
     if (!replicas_.contains(from) || !view.crypto.verify(reply, from)) return;
     const std::uint32_t replica = replicas_.rank(from);
     if (!session.replied.add(replica, stake_)) return;
     WeightedVotes& voters = session.replies[reply.result];
     voters.add(replica, stake_);
-    if (suffice(voters)) return believe(view, rank, reply, out);
+    if (suffice(voters)) return believe(view, rank, reply, *message.body, out);
     const bool undecided = plan_ || session.agreed() + stake_.total() - session.replied.weight() >= witnesses_;
     if (session.query && !undecided) order(view, rank, out);
   }
@@ -685,7 +693,18 @@ class ConsensusClient final : public Protocol {
     return false;
   }
 
-  void believe(const View& view, std::uint32_t rank, const ClientReply& reply, Outbox& out) {
+  /// Tells the guard against retry storms that the session's request has completed.
+  void watch_for_storm(const View& view, std::uint32_t rank, const Record& reply) {
+    const Session& done = sessions_[rank];
+    if (done.retries == 0) return storm_.on_first_try(view.now, rank, view.now - done.issued_at);
+    const std::uint64_t requests = std::max<std::uint64_t>(pacing_.sessions(), open_requests());
+    const std::uint64_t round_bytes = requests * (done.wanted.payload_bytes + kRequestOverheadBytes);
+    storm_.on_retried(view.now, rank, {done.awaited(), done.issued_at, done.sent_at, done.replied.voters()},
+                      open_requests(), round_bytes / (reply.encode().wire_bytes() + header_bytes_));
+  }
+
+  void believe(const View& view, std::uint32_t rank, const ClientReply& reply, const Record& carrier, Outbox& out) {
+    if (pacing_.paced()) watch_for_storm(view, rank, carrier);
     if (is_stalled(view)) resumed_at_ = view.now;
     update_first_tries(view.now, sessions_[rank]);
     backoff_.on_result(view.now - sessions_[rank].issued_at);
@@ -717,10 +736,12 @@ class ConsensusClient final : public Protocol {
   const Asked ask_;
   const std::uint32_t first_leader_;
   const Duration retry_;
+  const std::uint64_t header_bytes_;
   const bool extends_retry_;
   const bool probes_;
   RetransmitPacing pacing_;
   RetryBackoff backoff_;
+  RetryStormGuard storm_;
   std::optional<ReplicaChoice> choice_;
   std::optional<ReplicaQueues> queues_;  ///< under load, if every replica proposes
   const bool reports_queue_;             ///< it is embedded, so no workload says when its requests are offered
