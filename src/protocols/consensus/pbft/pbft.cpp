@@ -16,6 +16,7 @@
 //   accusations.hpp   who lies, and what proves it
 //   detail/view.hpp   the view and its primary, and whether the replica is active in it
 //   detail/catch_up.hpp   whom a replica that is behind asks, and when it stops
+//   detail/restart_query.hpp   when a restarted replica asks an idle group again
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
 //
@@ -95,6 +96,7 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
           case kPbftTransferTimer: return transfer_->on_timer(view, executed_, out);
           case kPbftResendTimer: return resend(view, out);
           case kPbftAssemblyTimer: return fetch_view_changes(view, out);
+          case kPbftRestartTimer: return restart_query_.on_timer(), tell_status(view, out);
           case kPbftLinkTimer: return proposer_.on_link_timer();
           case kPbftBatchTimer: return proposer_.on_batch_timer();
         }
@@ -169,6 +171,7 @@ void Pbft::keep_time(const View& view, Outbox& out) {
   const bool idle = view_.active() && !recovering_ && !checkpoints_.target() && !service_.waiting() &&
                     std::max(heard_most_, accepted_) <= executed_;
   if (idle == resend_timer_.running()) watch(!idle, view, out);
+  if (restart_query_.open()) follow_restart_query(view, idle, out);
 }
 
 /// Whether there is something to be sent again if nothing moves.
@@ -186,6 +189,7 @@ void Pbft::on_restart(const View& view, Outbox& out) {
   catch_up_.stop();
   if (transfer_) transfer_->restart();
   view_timer_.on_restart(view.now, out);
+  restart_query_.on_restart();
   tell_status(view, out);
 }
 

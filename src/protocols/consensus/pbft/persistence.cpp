@@ -126,6 +126,7 @@ void Pbft::recover(const View& view, Outbox& out) {
   out.emit(ViewEntered{.view = view_.number(), .leader = view_.active() ? primary() : kNobody});
   if (new_view_.full) adopt_checkpoint(view, *new_view_.full, obligation(new_view_.full->view_changes), out);
   count_view_changes(view, out);
+  restart_query_.on_restart();
   tell_status(view, out);
 }
 

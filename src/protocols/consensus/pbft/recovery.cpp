@@ -21,6 +21,7 @@
 //
 // A replica that has lost its state asks at once, and again until the answers bring no progress. As the primary it
 // proposes nothing meanwhile, and takes back its own earlier proposals from the backups instead of contradicting them.
+// One that has kept its state asks at once too, and again while the answers may have been cut off.
 //
 // A replica that has nothing left to do is silent. It wakes up when it hears of a slot that it has not executed; a
 // single liar cannot keep it awake, as it takes f + 1 replicas that speak of later slots to call it stuck.
@@ -135,6 +136,16 @@ void Pbft::tell_status(const View& view, Outbox& out) {
                     .attempt = resend_timer_.attempt()};
   if (!catch_up_.awaits_batches()) status.missing = missing_batches(kSlotsAgainMax);
   pacing_.broadcast_again(view, view.peers, share(std::move(status)), std::exchange(stated_at_, view.now), out);
+  restart_query_.on_status(view.now, {view_.number(), executed_});
+}
+
+void Pbft::follow_restart_query(const View& view, bool idle, Outbox& out) {
+  switch (restart_query_.after_step(view.now, {view_.number(), executed_}, idle)) {
+    case PbftRestartQuery::Action::none: return;
+    case PbftRestartQuery::Action::set_timer: return out.set_timer({kPbftRestartTimer}, resend_timer_.period());
+    case PbftRestartQuery::Action::cancel_timer: return out.cancel_timer({kPbftRestartTimer});
+    case PbftRestartQuery::Action::ask: return tell_status(view, out);
+  }
 }
 
 /// What everyone has need not come from everyone. The replicas take turns, so an honest one is soon among them.

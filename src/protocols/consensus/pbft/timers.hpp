@@ -22,7 +22,8 @@ enum PbftTimer : std::uint32_t {
   kPbftLinkTimer,
   kPbftAssemblyTimer,
   kPbftCatchUpTimer,
-  kPbftTransferTimer
+  kPbftTransferTimer,
+  kPbftRestartTimer
 };
 
 /// Runs while the oldest waiting request does, or while a quorum waits for a NEW-VIEW.

@@ -1,0 +1,97 @@
+// Decides whether a PBFT replica that has restarted with its state must send another STATUS. The answers to one STATUS
+// cover only some slots of one view, and do not say whether there are more. Under load, new slots show that. An idle
+// group shows nothing, so the replica asks again if it comes to rest just where the answers can have been cut off.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+
+#include "core/assert.hpp"
+#include "core/time.hpp"
+
+namespace conclave {
+
+/// Guarantees that a replica asks again only after answers that have brought progress, and at most once for each.
+class PbftRestartQuery {
+ public:
+  /// How far a replica has come.
+  struct Position {
+    std::uint64_t view = 0;
+    std::uint64_t executed = 0;
+  };
+  /// What the replica must do after a step.
+  enum class Action : std::uint8_t { none, set_timer, cancel_timer, ask };
+
+  /// The answers to a STATUS repeat at most `slots_per_answer` slots, and begin to arrive within `period`.
+  PbftRestartQuery(std::uint64_t slots_per_answer, Duration period)
+      : slots_per_answer_(slots_per_answer), period_(period) {}
+
+  /// True from a restart until the replica has caught up.
+  bool open() const { return query_.has_value(); }
+  /// The replica has restarted, and has lost its timers.
+  void on_restart() { query_ = Query{}; }
+  /// The replica sends a STATUS, for any reason.
+  void on_status(Time now, Position position) {
+    if (!query_) return;
+    query_->asked = position;
+    query_->idle_since = now;
+  }
+  /// The replica has received the state after this slot.
+  void on_state(std::uint64_t sequence) {
+    if (query_) query_->transferred = sequence;
+  }
+  /// The timer has expired, so no new slot has come, and the replica asks. From now on it asks without a wait.
+  void on_timer() {
+    if (!query_) return;
+    query_->timer_runs = false;
+    query_->group_is_idle = true;
+  }
+
+  /// Requires open(). A replica is `idle` if it knows of nothing left to do.
+  Action after_step(Time now, Position position, bool idle) {
+    CONCLAVE_ASSERT(open());
+    Query& query = *query_;
+    const bool was_silent = query.idle_since && now - *query.idle_since >= period_;
+    query.idle_since = idle ? std::optional(query.idle_since.value_or(now)) : std::nullopt;
+    const bool cut_off = idle && may_be_cut_off(query, position);
+    if (query.timer_runs) {
+      query.timer_runs = cut_off;
+      return cut_off ? Action::none : Action::cancel_timer;
+    }
+    // After a silence, or beyond the reach of the answers, its progress comes from new slots.
+    if (was_silent || (idle && position.executed > query.reach_from() + slots_per_answer_)) {
+      query_.reset();
+      return Action::none;
+    }
+    if (!cut_off) return Action::none;
+    query.timer_runs = !query.group_is_idle;
+    return query.timer_runs ? Action::set_timer : Action::ask;
+  }
+
+ private:
+  struct Query {
+    /// The position in the latest STATUS.
+    Position asked;
+    std::optional<Time> idle_since;
+    bool timer_runs = false;
+    bool group_is_idle = false;
+    /// The checkpoint whose state the replica has received last, or 0.
+    std::uint64_t transferred = 0;
+
+    /// The slot after which the answers repeat slots.
+    std::uint64_t reach_from() const { return std::max(asked.executed, transferred); }
+  };
+
+  /// The answers end with the NEW-VIEW, with the state of a checkpoint, or with the last slot that they can hold.
+  bool may_be_cut_off(const Query& query, Position position) const {
+    if (position.executed == query.asked.executed) return position.view > query.asked.view;
+    return position.executed == query.transferred || position.executed == query.reach_from() + slots_per_answer_;
+  }
+
+  std::uint64_t slots_per_answer_;
+  Duration period_;
+  std::optional<Query> query_;
+};
+
+}  // namespace conclave
