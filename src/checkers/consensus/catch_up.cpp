@@ -3,11 +3,15 @@
 //
 // A replica that is behind has one target at a time: the group's highest slot when it fell behind, or when it reached
 // its previous target. So the state does not grow with the log, and a group that decides without end can be checked.
+//
+// Once a group has executed a request, only slots with requests are targets. A pipelined protocol ends with empty
+// blocks, which not every replica learns of before the group falls silent.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 #include <vector>
 
 #include "checkers/violation.hpp"
@@ -46,13 +50,14 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<Decided, Checkpointed>(kind) || FaultTimeline::reads_record(kind);
+    return is_kind_among<Decided, Checkpointed, Executed>(kind) || FaultTimeline::reads_record(kind);
   }
 
   void observe(const Event& event) override {
     if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
-    if (const auto* decided = event.record->as<Decided>()) advance({decided->sequence, event});
-    if (const auto* snapshot = event.record->as<Checkpointed>()) advance({snapshot->sequence, event});
+    if (const auto* decided = event.record->as<Decided>()) advance({decided->sequence, event}, false);
+    if (const auto* snapshot = event.record->as<Checkpointed>()) advance({snapshot->sequence, event}, false);
+    if (const auto* executed = event.record->as<Executed>()) advance({executed->sequence, event}, true);
   }
 
   bool needs_time(Time stop_at) const override {
@@ -77,16 +82,23 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
     EventPlace event;
   };
   struct Replica {
-    std::uint64_t reached = 0;  ///< The highest slot that it has decided, or restored from a snapshot.
-    Milestone target;           ///< Its slot is 0 until another replica has been ahead.
-    Milestone highest;          ///< The group's highest slot. Only the entry of its first member holds it.
+    std::uint64_t reached = 0;    ///< The highest slot that it has decided, or restored from a snapshot.
+    Milestone target;             ///< Its slot is 0 until another replica has been ahead.
+    Milestone highest;            ///< The group's highest slot. Only the entry of its first member holds it.
+    bool group_executes = false;  ///< The group has executed a request. Only the entry of its first member says so.
     bool has_met_target = false;
     bool is_behind() const { return reached < target.slot; }
   };
 
-  void advance(const Milestone& step) {
+  void advance(const Milestone& step, bool has_requests) {
     const AgentRange group = roster_.group_of(step.event.agent).agents;
     Milestone& highest = replicas_[index(group.first)].highest;
+    bool& group_executes = replicas_[index(group.first)].group_executes;
+    if (has_requests && !std::exchange(group_executes, true) && step.slot < highest.slot) {
+      highest = step;
+      for (const AgentId id : group)
+        if (replicas_[index(id)].target.slot > step.slot) replicas_[index(id)].target = step;
+    }
     Replica& replica = replicas_[index(step.event.agent)];
     const bool was_behind = replica.is_behind();
     replica.reached = std::max(replica.reached, step.slot);
@@ -94,7 +106,7 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
     const auto aim = [&highest](Replica& each) {
       if (!each.is_behind() && each.reached < highest.slot) each.target = highest;
     };
-    if (step.slot > highest.slot) {
+    if (step.slot > highest.slot && (has_requests || !group_executes)) {
       highest = step;
       for (const AgentId id : group) aim(replicas_[index(id)]);
     }
@@ -138,7 +150,9 @@ const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
      .family = "consensus",
      .summary = "every live replica reaches the last slot that an honest replica has decided",
      .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
-              "`decided` or `checkpointed`. It is excused if it is down at the end, has lost its state, or belongs to "
+              "`decided`, `executed` or `checkpointed`. Once the group has executed a request, a replica may lack "
+              "slots without requests at the end of the log. It is excused if it is down at the end, has lost its "
+              "state, or belongs to "
               "a group whose members change.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
