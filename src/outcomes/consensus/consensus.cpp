@@ -43,6 +43,7 @@
 #include "outcomes/consensus/change_results.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/issued_requests.hpp"
+#include "outcomes/consensus/lagging_replicas.hpp"
 #include "outcomes/consensus/leader_slots.hpp"
 #include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/consensus/retried_requests.hpp"
@@ -69,11 +70,13 @@ class ConsensusOutcome final : public StreamedOutcome {
  public:
   ConsensusOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
+        stop_at_(facts.stop_at),
         workload_(facts),
         changes_(facts),
         diagnosis_(facts, workload_.timeline(), *changes_),
         timers_(facts),
         retries_(facts, workload_.timeline()),
+        lagging_(facts.roster, workload_.timeline(), *changes_),
         twins_(facts.roster) {}
 
   EventKinds interests() const override {
@@ -207,6 +210,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     std::optional<Advisory> timer = timers_.note(end.at);
     if (!timer && timers_.has_losses()) timer = retries_.note();
     if (timer) notes.push_back(std::move(*timer));
+    for (const auto& [first, rounds] : groups_.entries())
+      if (std::optional<Advisory> lag = lag_note(*rounds.group, rounds.value, end)) notes.push_back(std::move(*lag));
     if (std::optional<Advisory> twins = twins_.note(); twins && rounds_split_ == 0) notes.push_back(std::move(*twins));
     if (rounds_split_ > 0)
       notes.push_back({"unchecked_violation",
@@ -291,7 +296,7 @@ class ConsensusOutcome final : public StreamedOutcome {
 
   void observe_replica(const Event& event) {
     dispatch<Voted, Certified, Decided, Executed, ProposalRefused, PhaseTimedOut, ViewEntered, Accused,
-             DagLeaderDecided>(
+             DagLeaderDecided, Checkpointed>(
         *event.record,
         Overload{
             [&](const Voted& voted) { at(event, voted.sequence, [&](Round& r) { r.voted = voted.phase; }); },
@@ -317,6 +322,7 @@ class ConsensusOutcome final : public StreamedOutcome {
               leaders_.add(slot_of(event.agent, decided.sequence).first, decided);
               round_of(event, decided.sequence).first.skipped = !decided.committed;
             },
+            [&](const Checkpointed& checkpoint) { lagging_.on_checkpointed(event, checkpoint.sequence); },
         });
   }
 
@@ -384,6 +390,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   void on_executed(const Event& event, const Executed& executed) {
+    lagging_.on_executed(event, executed.sequence);
     Figures& figures = round_of(event, executed.sequence).first;
     if (!std::exchange(figures.executed, true)) {
       figures.executor = index(event.agent);
@@ -409,6 +416,31 @@ class ConsensusOutcome final : public StreamedOutcome {
       evidence.push_back({{"kind", record->type->name}, {"digest", Digest::of(record->encode().bytes).text()}});
     accusations_.push_back({accused.accused, event.agent, accused.offence, accused.view, accused.sequence,
                             accused.transferable, std::move(evidence)});
+  }
+
+  std::optional<Advisory> lag_note(const Group& group, const PackedTable<Figures>& rounds, const RunEnd& end) const {
+    if (end.interrupted) return std::nullopt;
+    const std::uint64_t common = lagging_.reached_by_all(group, end.at);
+    std::vector<LaggingReplicas::ExecutedSlot> slots;
+    std::uint64_t executed = 0;
+    rounds.each([&](std::uint64_t sequence, const Figures& round) {
+      executed += round.requests;
+      if (round.executed && sequence > common) slots.push_back({sequence, round.requests, round.executed_at});
+    });
+    std::ranges::sort(slots, {}, &LaggingReplicas::ExecutedSlot::sequence);
+    const std::optional<LaggingReplicas::Lag> lag =
+        lagging_.lag(group, slots, end.at, end.at < stop_at_ && requests_.open().empty());
+    if (!lag) return std::nullopt;
+    const std::vector<std::string> names = ranges(lag->replicas);
+    const bool alone = lag->replicas.size() == 1;
+    return Advisory("replica_behind",
+                    fmt::format("{} {} running but behind at the end: {} lacks {} of {}, from slot {} on",
+                                join_text(names, ", "), alone ? "is" : "are", alone ? "it" : roster_.name(lag->last),
+                                lag->missing_requests, counted(executed, "executed request"), lag->first_missing_slot),
+                    {{"group", group.name},
+                     {"agents", names},
+                     {"missing_requests", lag->missing_requests},
+                     {"first_missing_slot", lag->first_missing_slot}});
   }
 
   /// Null where nobody is faulty.
@@ -591,11 +623,13 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   const Roster& roster_;
+  const Time stop_at_;
   RequestSummary workload_;
   WorkView<MemberChanges> changes_;
   ConsensusDiagnosis diagnosis_;
   TimerCosts timers_;
   RetriedRequests retries_;
+  LaggingReplicas lagging_;
   TwinProposals twins_;
   LeaderSlots leaders_;
   IssuedRequests requests_;

@@ -6,6 +6,7 @@
 #include "run/advice/cost_notes.hpp"
 #include "run/advice/long_timers.hpp"
 #include "run/advice/measurement_notes.hpp"
+#include "run/advice/retry_load.hpp"
 #include "run/advice/session_limit.hpp"
 
 namespace conclave {
@@ -22,6 +23,8 @@ void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::ve
   for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
   advise_on_long_timers(run.resolved(), ledger, faults, report);
   for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
+  if (auto note = retry_load_note(report.result.metrics, report.scenario.roster, run.estimate()))
+    notes.push_back(*note);
   if (auto note = heartbeats_.note(report.result.metrics.messages_sent)) notes.push_back(*note);
   if (auto note = stall_.note(ledger, report.result)) notes.push_back(*note);
 }

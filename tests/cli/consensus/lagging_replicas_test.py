@@ -1,0 +1,98 @@
+"""A replica that stays behind an idle group is named, and a restarted one catches up."""
+
+import unittest
+
+from consensus_protocols import BYZANTINE, PROTOCOLS
+from consensus_support import ConsensusTest
+from support import CHECK_FAILED
+
+CUT_OFF = {"link": "partition", "agents": "replica[3]", "from": "7950ms", "until": "12s"}
+
+
+def hundred_requests(protocol, *faults, replica=None, **sections):
+    return {"edition": 4,
+            "agents": [{"group": "replica", "count": 4, "stack": [protocol], **(replica or {})},
+                       {"group": "client", "stack": ["consensus_client"], "workload": {"rate": "10/s", "duration": "10s"}}],
+            "faults": list(faults), **sections}
+
+
+def restart(rank=3, at="1s", until="12s", **more):
+    return {"behaviour": "crash_recover", "agents": f"replica[{rank}]", "at": at, "until": until, **more}
+
+
+def lag_notes(result):
+    return [note for note in result["notes"] if "behind at the end" in note]
+
+
+class Note(ConsensusTest):
+    def test_it_names_the_replica_unless_that_catches_up(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                notes = lag_notes(self.simulate(hundred_requests(protocol, CUT_OFF, strict=True)))
+                self.assertEqual(protocol in BYZANTINE, len(notes))
+                for note in notes:
+                    self.assertRegex(note, r"^replica\[3\] is running .* lacks 20 of 100 executed requests")
+
+    def test_a_single_missing_request_suffices_if_the_run_has_ended_by_itself(self):
+        (note,) = lag_notes(self.simulate(hundred_requests("pbft", CUT_OFF | {"from": "9850ms"})))
+        self.assertIn("lacks 1 of 100", note)
+
+    def test_it_names_a_follower_that_stays_cut_off(self):
+        cut = {"link": "partition", "agents": "replica[3]", "from": "5s"}
+        self.assertEqual(1, len(lag_notes(self.simulate(hundred_requests("raft", cut, replica={"raft": {"first_leader": 0}})))))
+
+    def test_it_names_no_replica_that_is_down_or_byzantine_or_only_a_moment_late(self):
+        for faults, sections in (([{"behaviour": "crash", "agents": "replica[3]", "at": "5s"}], {}),
+                                 ([CUT_OFF, {"behaviour": "silent", "agents": "replica[3]"}], {}),
+                                 ([CUT_OFF], {"stop_at": "8500ms"})):
+            with self.subTest(faults):
+                self.assertEqual([], lag_notes(self.simulate(hundred_requests("pbft", *faults, **sections))))
+
+    def test_it_names_no_replica_that_was_removed(self):
+        replica = {"changes": [{"at": "2s", "remove": "replica[3]"}]}
+        self.assertEqual([], lag_notes(self.simulate(hundred_requests("raft", replica=replica))))
+
+    def test_a_snapshot_counts_as_its_requests(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                options = {"checkpoint": 10, "window": 20} if protocol == "pbft" else {"history": 10}
+                content = hundred_requests(protocol, restart(until="7s", state="lost"), replica={protocol: options})
+                self.assertEqual([], lag_notes(self.simulate(content)))
+
+
+class Check(ConsensusTest):
+    def test_empty_blocks_at_the_end_do_not_fail_it(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                self.simulate(hundred_requests(protocol, checks=["catch_up"], stop_at="20s"))
+
+    def test_missing_requests_fail_it(self):
+        self.simulate(hundred_requests("hotstuff", CUT_OFF, checks=["catch_up"]), code=CHECK_FAILED)
+
+
+class PbftRestart(ConsensusTest):
+    def test_a_replica_fetches_all_that_it_has_missed(self):
+        cases = {"with its state": (restart(), {}),
+                 "from its disk": (restart(state="disk"), {"disk": {"sync": "1ms"}}),
+                 "after a view change": (restart(rank=0), {}),
+                 "beyond a checkpoint": (restart(), {"pbft": {"checkpoint": 60, "window": 120}}),
+                 "with a large state": (restart(), {"pbft": {"checkpoint": 60, "window": 120, "state": "20MB"}})}
+        for name, (fault, replica) in cases.items():
+            with self.subTest(name):
+                result = self.simulate(hundred_requests("pbft", fault, replica=replica, checks=["catch_up"]))
+                self.assertEqual([], lag_notes(result))
+
+    def test_it_asks_once_if_one_answer_suffices(self):
+        for at, until in ("9s", "12s"), ("1s", "1500ms"):
+            with self.subTest(at):
+                result = self.simulate(hundred_requests("pbft", restart(at=at, until=until), checks=["catch_up"]))
+                self.assertEqual(3, result["sent"]["status"])
+
+    def test_it_does_not_ask_again_when_the_load_ends_on_a_checkpoint(self):
+        replica = {"pbft": {"checkpoint": 10, "window": 20}}
+        result = self.simulate(hundred_requests("pbft", restart(until="1500ms"), replica=replica, stop_at="20s"))
+        self.assertEqual(3, result["sent"]["status"])
+
+
+if __name__ == "__main__":
+    unittest.main()
