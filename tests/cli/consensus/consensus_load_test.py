@@ -86,7 +86,7 @@ class Costs(ConsensusTest):
         self.assertIn("`agents.replica.simplex.timeout` (1 s) expired 4 times", " ".join(result["notes"]))
 
     def blamed(self, content):
-        return re.findall(r"times for `agents\.\w+\.\w+\.(\w+)`", " ".join(self.complete(content)["notes"]))
+        return re.findall(r"the timer `agents\.\w+\.\w+\.(\w+)`[^,]* times", " ".join(self.complete(content)["notes"]))
 
     def test_a_retry_timer_is_named_only_if_something_was_missing(self):
         content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},

@@ -85,9 +85,14 @@ class Stalls(OutageTest):
     def test_the_longest_of_successive_timeouts_is_named_with_its_own_time(self):
         options = {"timeout": "2s", "timeout_precommit": "1s"}
         content = scenario("tendermint", 4, {"requests": 12, "every": "1us"}, options=options, faults=[crash(1, 0)])
-        self.assertRegex(" ".join(self.drain(content)["notes"]), r"3 times for `[\w.]+\.timeout` \(.*\), 6[.\d]* s")
+
+        def blamed():
+            note, = (each["values"] for each in self.drain(content)["advisories"] if each["kind"] == "costly_timer")
+            return note["option"].split(".")[-1], note["stalls"], note["waited_ns"] // 10**9
+
+        self.assertEqual(("timeout", 3, 6), blamed())
         content["agents"][0]["tendermint"]["timeout_precommit"] = "3s"
-        self.assertRegex(" ".join(self.drain(content)["notes"]), r"3 times for `[\w.]+\.timeout_precommit` \(3 s\), 9[.\d]* s")
+        self.assertEqual(("timeout_precommit", 3, 9), blamed())
 
     def test_slow_views_long_after_a_fault_are_not_blamed_on_retransmission(self):
         content = scenario("pbft", 4, {"requests": 10, "every": "1s"}, star={"latency": "50ms"}, options={"resend": "80ms"},
