@@ -28,6 +28,7 @@ class Fifo {
  public:
   bool empty() const { return front_ == items_.size(); }
   std::size_t size() const { return items_.size() - front_; }
+  std::size_t capacity() const { return items_.capacity(); }
   const Item& front() const { return items_[front_]; }
   Item& front() { return items_[front_]; }
   const Item& back() const { return items_.back(); }
@@ -77,7 +78,7 @@ class LongFifo {
   Item& front() { return items_->first.front(); }
   Item& back() { return items_->rest ? items_->rest->back() : items_->first.back(); }
   void push(Item item) {
-    if (!items_) items_ = std::make_unique<Items>();
+    if (!items_) take_memory();
     auto& [first, rest] = *items_;
     if (!rest && first.size() == kFirstMax) rest = std::make_unique<std::deque<Item>>();
     rest ? rest->push_back(std::move(item)) : first.push(std::move(item));
@@ -85,7 +86,7 @@ class LongFifo {
   /// Who has nothing left keeps no memory: others can use it.
   Item pop() {
     Item item = items_->first.pop();
-    if (items_->first.empty()) items_->rest ? fetch() : clear();
+    if (items_->first.empty()) items_->rest ? fetch() : pass_memory_on();
     return item;
   }
   void clear() { items_.reset(); }
@@ -108,6 +109,24 @@ class LongFifo {
     Fifo<Item> first;
     std::unique_ptr<std::deque<Item>> rest;  ///< null if nothing else waits
   };
+  /// Most queues hold an item or two for a moment, so an emptied queue leaves its memory to the next of this thread.
+  static std::vector<std::unique_ptr<Items>>& spare() {
+    thread_local std::vector<std::unique_ptr<Items>> all;
+    return all;
+  }
+  void take_memory() {
+    auto& all = spare();
+    if (all.empty()) return void(items_ = std::make_unique<Items>());
+    items_ = std::move(all.back());
+    all.pop_back();
+  }
+  /// Requires that no item is left.
+  void pass_memory_on() {
+    constexpr std::size_t kSpareMax = 16, kCapacityMax = 8;
+    auto& all = spare();
+    all.size() < kSpareMax && items_->first.capacity() <= kCapacityMax ? all.push_back(std::move(items_)) : clear();
+  }
+
   std::unique_ptr<Items> items_;  ///< null if nothing waits: agents are small, and more of them stay in the cache
 };
 
