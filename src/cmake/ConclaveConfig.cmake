@@ -34,6 +34,7 @@ function(conclave_import_target target)
     PkgConfig::CONCLAVE_NEEDS fmt::fmt ${yaml} SQLiteCpp nlohmann_json::nlohmann_json Eigen3::Eigen Threads::Threads
     ${CMAKE_DL_LIBS})
   set_target_properties(${target} PROPERTIES INTERFACE_LINK_DEPENDS "${archives}" CONCLAVE_SHARE ${CONCLAVE_PREFIX}/share/conclave)
+  set_target_properties(${target} PROPERTIES CONCLAVE_LOADS "${CONCLAVE_NEEDS_LINK_LIBRARIES}")  # see load_order.cmake
 endfunction()
 conclave_import_target(Conclave::Conclave libconclave.a libconclave_main.a)
 conclave_import_target(Conclave::Library libconclave.a)

@@ -59,7 +59,8 @@ endforeach()
 install(FILES ${HEADERS_FIT}.hpp DESTINATION include/conclave/core)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES src/cmake/ConclaveConfig.cmake src/cmake/ConclaveProgram.cmake src/cmake/apply_mutation.cmake src/cmake/mutant_test.py
-        src/cmake/ConclaveCopies.cmake src/cmake/copied_headers.txt ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
+        src/cmake/ConclaveCopies.cmake src/cmake/copied_headers.txt src/cmake/load_order.cmake
+        ${PROJECT_BINARY_DIR}/ConclaveConfigVersion.cmake
         DESTINATION lib/cmake/Conclave)
 
 # `import conclave` and `import conclave_results`: where Python looks for modules below the prefix, which is known when

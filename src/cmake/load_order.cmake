@@ -1,7 +1,12 @@
 # Half of a short run is the loader's: it looks for each symbol in one library after the other, and most are of the ns-3 that
 # some builds of SimGrid bring. Named first, those libraries are searched first. Nothing is loaded that would not be anyway.
+# The further arguments are the paths of libraries, among them SimGrid's.
 function(conclave_order_libraries program)
-  list(GET SIMGRID_LINK_LIBRARIES 0 simgrid)
+  list(FILTER ARGN INCLUDE REGEX "/libsimgrid[^/]*$")
+  if(NOT ARGN)
+    return()
+  endif()
+  list(GET ARGN 0 simgrid)
   get_filename_component(folder ${simgrid} DIRECTORY)
   execute_process(COMMAND ${CMAKE_OBJDUMP} -p ${simgrid} OUTPUT_VARIABLE needed ERROR_QUIET)
   foreach(part core wifi internet)

@@ -52,6 +52,28 @@ SWEEP = """scenario: parts.yaml
 parameters: [{ grid: { "faults[0].probability": [10%, 90%] } }]
 metrics: { read: outcome.letters.read }
 """
+# The calls in a project of release 0.10.0.
+EARLIER_PROJECT = """cmake_minimum_required(VERSION 3.24)
+project(mine LANGUAGES CXX)
+find_package(Conclave REQUIRED)
+conclave_program(mine_conclave mine.cpp)
+enable_testing()
+conclave_mutant(mine_conclave tests/lowest_price_wins.cmake)
+"""
+QUORUM = "byzantine_quorum(n_, options.f.value_or(most_faulty(n_)))"
+# Mistakes that show only in another shape of deployment: the scenario, the check that fails, the right code and the wrong code.
+MISTAKES = {
+    "consensus": {
+        "agent_zero_leads": ("other_deployment", "progress", "return view.peers.first;", "return AgentId{0};"),
+        "quorum_of_stated_f": ("outsiders", "certificates", QUORUM, f"options.f ? 2 * *options.f + 1 : {QUORUM}"),
+        "outsiders_vote": ("outsiders", "certificates", "if (!view.peers.contains(message.from)) return;", "")},
+    "delivery": {
+        "first_receiver_only": ("other_deployment", "delivery_recovery", "Send{send->to,",
+                                "Send{Recipients::one(send->to.as_range().first),")},
+    "auction": {
+        "whole_payment": ("other_deployment", "auction_payments", "tasks[0].reserve", "tasks[0].reserve / 1000000 * 1000000")},
+    "hierarchy": {
+        "agent_zero_is_foreman": ("other_deployment", "completion", "view.self == view.peers.first", "view.self == AgentId{0}")}}
 
 
 def call(*command, cwd, code=0, **environment):
@@ -227,14 +249,59 @@ class Outside(Prefix):
 
 
 class Begun(Prefix):
-    def test_what_begins_in_each_family_passes(self):
-        for family in ("auction", "delivery", "hierarchy"):
-            with self.subTest(family):
-                call(self.program, "new", "protocol", "mine", "--family", family, cwd=self.home)
-                build(self.home / "mine", self.prefix)
-                said = call("ctest", "--test-dir", "build", "--output-on-failure", cwd=self.home / "mine")
-                self.assertRegex(said, "100% tests passed.* out of 2")
-                shutil.rmtree(self.home / "mine")
+    def begin(self, family):
+        call(self.program, "new", "protocol", "mine", "--family", family, cwd=self.home)
+        self.addCleanup(shutil.rmtree, self.home / "mine")
+        return self.home / "mine"
+
+    def check_family(self, family):
+        """The project passes its tests, also with a further mutant for each mistake."""
+        project = self.begin(family)
+        for name, (scenario, checker, right, wrong) in MISTAKES[family].items():
+            (project / f"tests/{name}.cmake").write_text(
+                f"set(source mine.cpp)\nreplace([=[{right}]=] [=[{wrong}]=])\n"
+                f"set(scenario scenarios/{scenario}.yaml)\nset(checker {checker})\n")
+        build(project, self.prefix)
+        self.assertEqual([], list(project.glob("build/mine_conclave_*")))
+        said = call("ctest", "--test-dir", "build", "--output-on-failure", cwd=project)
+        self.assertRegex(said, f"100% tests passed.* out of {3 + 2 * len(MISTAKES[family])}")
+
+    def test_consensus(self):
+        self.check_family("consensus")
+
+    def test_delivery(self):
+        self.check_family("delivery")
+
+    def test_auction(self):
+        self.check_family("auction")
+
+    def test_hierarchy(self):
+        self.check_family("hierarchy")
+
+    def test_the_default_build_of_an_earlier_project_makes_its_mutants(self):
+        project = self.begin("auction")
+        (project / "CMakeLists.txt").write_text(EARLIER_PROJECT)
+        build(project, self.prefix)
+        call("build/mine_conclave_lowest_price_wins", "run", "scenarios/mine.yaml", "--cause-runs=0", cwd=project, code=1)
+        self.assertIn("Total Tests: 1", call("ctest", "--test-dir", "build", "--show-only", cwd=project))
+
+    def test_a_program_names_the_libraries_that_conclave_names_first(self):
+        def first_library(program):
+            return re.search(r"NEEDED +(\S+)", call("objdump", "-p", program, cwd=self.home))[1]
+        if not first_library(self.program).startswith("libns3"):
+            return  # this SimGrid has no ns-3, so the order does not matter
+        project = self.begin("auction")
+        build(project, self.prefix)
+        self.assertEqual(first_library(self.program), first_library(project / "build/mine_conclave"))
+
+    def test_a_project_keeps_the_linker_that_it_chooses(self):
+        project = self.begin("auction")
+        call(CMAKE, "-B", "build", "-G", "Unix Makefiles", f"-DCMAKE_PREFIX_PATH={self.prefix}", cwd=project)
+        link = project / "build/CMakeFiles/mine_conclave.dir/link.txt"
+        faster = [name for name in ("mold", "gold") if shutil.which(f"ld.{name}")]
+        self.assertEqual(faster[:1], re.findall(r"-fuse-ld=(\w+)", link.read_text()))
+        call(CMAKE, "-B", "build", "-DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=bfd", cwd=project)
+        self.assertEqual(["bfd"], re.findall(r"-fuse-ld=(\w+)", link.read_text()))
 
     def test_variants_of_shipped_components_are_checked_like_their_originals(self):
         call(self.program, "new", "protocol", "study", cwd=self.home)

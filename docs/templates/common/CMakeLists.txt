@@ -7,12 +7,13 @@ endif()
 find_package(Conclave REQUIRED)
 
 conclave_program(unison_conclave unison.cpp)  # add your behaviours, checkers and further protocols here
+target_precompile_headers(unison_conclave PRIVATE <core/catalog.hpp> <core/promises.hpp>)
 
 enable_testing()
 add_test(NAME scenarios COMMAND unison_conclave test scenarios WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
 file(GLOB mutants CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} tests/*.cmake)
 foreach(mutant IN LISTS mutants)
-  conclave_mutant(unison_conclave ${mutant})
+  conclave_mutant(unison_conclave ${mutant} BUILD_IN_TEST)
 endforeach()
 
 # `conclave new variant` copies shipped protocols to variants/. They come last, so that no mutant compiles them again.
