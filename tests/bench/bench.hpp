@@ -21,6 +21,7 @@ struct Measurement {
   double work = 0;
   double peak_mib = 0;  ///< of the whole process; filled in by the driver if it is 0
   double events = 0;    ///< of its last simulation, as events_in() counts them; filled in by the driver
+  double completed = 0;  ///< units of work that were finished; 0 unless the row compares them
 
   double rate() const { return work / seconds; }
 };
@@ -65,7 +66,7 @@ struct Row {
   std::vector<Target> targets{};
   std::optional<InstructionGuard> instructions{};
   int repeats = 5;
-  double alike = 0;  ///< by what part the cases may differ in work, where chance has a say
+  double alike = 0;  ///< by what part the cases may differ in `work` and `completed`, where chance has a say
   double enough_seconds = std::numeric_limits<double>::infinity();  ///< no further turn begins after that
 
   bool has_turn(int turn, double spent_seconds) const {
@@ -122,5 +123,6 @@ std::vector<Row> model_rows();
 std::vector<Row> tcp_rows();
 std::vector<Row> peer_rows();
 std::vector<Row> command_rows();
+std::vector<Row> wait_rows();
 
 }  // namespace conclave::bench

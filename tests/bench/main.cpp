@@ -90,8 +90,8 @@ Target as_guard(Target target) {
 Measurement measure_apart(const std::string& title, const std::string& name, const std::string& program) {
   const std::string text = output_of({"/proc/self/exe", "--measure", title, name, program});
   Measurement measured;
-  if (std::sscanf(text.c_str(), "%lf %lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib,
-                  &measured.events) != 4)
+  if (std::sscanf(text.c_str(), "%lf %lf %lf %lf %lf", &measured.seconds, &measured.work, &measured.peak_mib,
+                  &measured.events, &measured.completed) != 5)
     throw std::runtime_error("no measurement: " + text);
   return measured;
 }
@@ -104,7 +104,7 @@ std::vector<Row> all_rows() {
   std::vector<Row> rows;
   for (const auto& part : {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows,
                            delivery_rows, auction_rows, sweep_rows, thousands_rows, realistic_rows, steady_rows,
-                           gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows, command_rows})
+                           gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows, command_rows, wait_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }
@@ -126,8 +126,8 @@ int measure_here(const std::string& title, const std::string& name) {
       if (wanted.name != name) continue;
       Measurement measured = wanted.run();
       if (!case_state().program.empty()) measured = case_state().last_command;
-      fmt::print("{} {} {} {}\n", measured.seconds, measured.work,
-                 measured.peak_mib > 0 ? measured.peak_mib : peak_mib(), case_state().events);
+      fmt::print("{} {} {} {} {}\n", measured.seconds, measured.work,
+                 measured.peak_mib > 0 ? measured.peak_mib : peak_mib(), case_state().events, measured.completed);
       return 0;
     }
   }
@@ -141,6 +141,17 @@ int run_counted(const std::string& title) {
   return 1;
 }
 
+/// Throws unless all cases have about as much of the quantity as the first.
+void require_alike(const Row& row, const std::vector<Samples>& samples, double Measurement::*quantity,
+                   std::string_view unit) {
+  const double first = samples[0].front().*quantity;
+  for (std::size_t i = 1; i < samples.size(); i++) {
+    if (const double other = samples[i].front().*quantity; std::abs(other - first) > row.alike * first)
+      throw std::runtime_error(fmt::format("{}: {} {} by {}, {} by {}", row.title, first, unit, row.cases[0].name,
+                                           other, row.cases[i].name));
+  }
+}
+
 /// By case. They take turns.
 std::vector<Samples> measure(const Row& row) {
   std::vector<Samples> samples(row.cases.size());
@@ -148,11 +159,8 @@ std::vector<Samples> measure(const Row& row) {
   for (int repeat = 0; row.has_turn(repeat, spent.seconds()); repeat++)
     for (std::size_t i = 0; i < row.cases.size(); i++)
       samples[i].push_back(measure_apart(row.title, row.cases[i].name));
-  for (std::size_t i = 1; i < samples.size(); i++) {
-    if (std::abs(samples[i].front().work - samples[0].front().work) > row.alike * samples[0].front().work)
-      throw std::runtime_error(fmt::format("{}: {} {} by {}, {} by {}", row.title, samples[0].front().work, row.counts,
-                                           row.cases[0].name, samples[i].front().work, row.cases[i].name));
-  }
+  require_alike(row, samples, &Measurement::work, row.counts);
+  require_alike(row, samples, &Measurement::completed, "completed units of work");
   return samples;
 }
 

@@ -3,9 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <cmath>
 #include <cstdlib>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "bench/process.hpp"
 #include "bench/three_phases.hpp"
@@ -41,12 +43,14 @@ Measurement three_phases_in_simpy() {
 }
 
 /// The first argument is a file in python/.
-Measurement peer_model_in_simpy(std::vector<std::string> arguments) {
+Measurement peer_model_in_simpy(std::vector<std::string> arguments, bool counts_completed = false) {
   arguments.front().insert(0, CONCLAVE_SOURCE_DIR "/tests/bench/python/");
   arguments.insert(arguments.begin(), kPeersPython);
   std::string printed;
   Measurement measured = cpu_time_of(arguments, &printed);
-  measured.work = nlohmann::json::parse(printed).at("messages").get<double>();
+  const nlohmann::json result = nlohmann::json::parse(printed);
+  measured.work = result.at("messages").get<double>();
+  if (counts_completed) measured.completed = result.at("completed").get<double>();
   return measured;
 }
 
@@ -69,6 +73,36 @@ Row family_row(const std::string& model, double aim) {
       .alike = 0.02};  // losses are random, and only Conclave repeats a failed contract
 }
 
+constexpr double kSameWorkTolerance = 0.02;
+
+/// A scenario in same_work/. Throws unless its messages have the mean size that they have in SimPy.
+Measurement same_work_in_conclave(const std::string& model, double mean_bytes) {
+  const conclave::Scratch scratch;
+  const std::filesystem::path folder = scratch.path() / "run";
+  Measurement measured =
+      cpu_time_of({CONCLAVE_SAME_WORK_PROGRAM, "run",
+                   fmt::format("{}/tests/bench/same_work/{}.yaml", CONCLAVE_SOURCE_DIR, model), "--out", folder});
+  const auto metrics = nlohmann::ordered_json::parse(std::ifstream(folder / "metrics.json"));
+  const auto outcome = nlohmann::json::parse(std::ifstream(folder / "outcome.json"));
+  case_state().events = events_in(metrics);
+  measured.work = metrics.at("messages_sent").get<double>();
+  measured.completed = outcome.at("plain_work").at("completed").get<double>();
+  const double bytes = metrics.at("bytes_sent").get<double>() / measured.work;
+  if (std::abs(bytes - mean_bytes) > kSameWorkTolerance * mean_bytes)
+    throw std::runtime_error(fmt::format("{}: a message has {} bytes; expected {}", model, bytes, mean_bytes));
+  return measured;
+}
+
+/// Both sides run SimPy's own model. `simpy` is its command, and `aim` the speed relative to it.
+Row same_work_row(const std::string& model, double mean_bytes, const std::vector<std::string>& simpy, double aim) {
+  return {.title = "same_work/" + model,
+          .counts = "messages",
+          .cases = {{"conclave", [=] { return same_work_in_conclave(model, mean_bytes); }},
+                    {"SimPy", [=] { return peer_model_in_simpy(simpy, /*counts_completed=*/true); }}},
+          .targets = {times_faster(1, aim)},
+          .alike = kSameWorkTolerance};
+}
+
 }  // namespace
 
 std::vector<Row> peer_rows() {
@@ -86,7 +120,11 @@ std::vector<Row> peer_rows() {
   for (const auto& [ours, aim] : {std::pair{built_in, 5.0}, std::pair{in_python, 3.0}})
     for (std::size_t peer = first_peer; peer < row.cases.size(); peer++)
       row.targets.push_back(case_times_faster(ours, peer, aim));
-  return {row, quorum_writes_row(), family_row("contract_net", 2), family_row("reliable_fifo", 2.5)};
+  return {row, quorum_writes_row(), family_row("contract_net", 2), family_row("reliable_fifo", 2.5),
+          same_work_row("three_phases", ThreePhases::kMessageBytes, {"simpy_three_phases.py"}, 11),
+          // Each bidder has a call, a bid and mostly a rejection, and each message of FIFO has an acknowledgement.
+          same_work_row("contract_net", (150 + 150 + 50) / 3.0, {"simpy_families.py", "contract_net"}, 6.2),
+          same_work_row("reliable_fifo", (300 + 50) / 2.0, {"simpy_families.py", "reliable_fifo"}, 6.3)};
 }
 
 }  // namespace conclave::bench

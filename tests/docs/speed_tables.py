@@ -67,19 +67,16 @@ LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
 
 
 def readme(rows: Rows) -> str:
-    table = Table(rows, "case | result | conditions", "---|---|---")
-
-    def against_simpy(row: str, case: str = "conclave") -> str:
-        return f"{table.ratio(row, 'SimPy', case).replace('×', 'times')} as fast as a SimPy model"
-
-    table.add("10,000 requests to 5 PBFT replicas", table.time(PHASES, "PBFT"),
-              f"nine checks; {against_simpy(PHASES, 'PBFT')} that counts votes and checks nothing")
-    for label, row in (("100 auctions among 1,000 bidders", "peers/contract_net"),
-                       ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo")):
-        table.add(label, table.time(row), f"five checks; {against_simpy(row)} that checks nothing")
-    table.add("[1,000 HotStuff replicas](docs/examples/thousands/hotstuff.yaml)",
-              f"{table.time('thousands/hotstuff.')}, {table.memory('thousands/hotstuff.')}",
-              "20 requests; 21 regions, 1% loss, 10% Byzantine replicas, a crashed leader")
+    table = Table(rows, "case | CPU time, with all checks | speed relative to a SimPy model that checks nothing | "
+                        "the same, if Conclave also runs that model", "---|--:|--:|--:")
+    for label, row, case, model in (
+            ("10,000 requests to 5 PBFT replicas", PHASES, "PBFT", "three_phases"),
+            ("100 auctions among 1,000 bidders", "peers/contract_net", "conclave", "contract_net"),
+            ("100,000 reliable FIFO messages among 1,000 peers", "peers/reliable_fifo", "conclave", "reliable_fifo")):
+        table.add(label, table.time(row, case), table.ratio(row, "SimPy", case), table.ratio(f"same_work/{model}", "SimPy"))
+    table.add("20 requests to [1,000 HotStuff replicas](docs/examples/thousands/hotstuff.yaml) in 21 regions, with 1% loss, "
+              "10% Byzantine replicas and a crashed leader",
+              f"{table.time('thousands/hotstuff.')}, {table.memory('thousands/hotstuff.')}", "", "")
     return table.text()
 
 

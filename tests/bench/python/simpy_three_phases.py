@@ -71,4 +71,4 @@ def offer_load():
 random.seed(1)
 environment.process(offer_load())
 environment.run()
-print(json.dumps({"messages": messages, "latency": sum(latencies) / REQUESTS}))
+print(json.dumps({"messages": messages, "completed": len(latencies), "latency": sum(latencies) / REQUESTS}))
