@@ -17,7 +17,7 @@ void CallTime::observe(const Event& event) {
   total_ = total(event.time);
   last_ = event.time;
   const bool loses_state = loses_state_in(event, roster_, StateOwner::protocol);
-  if (loses_state || event.kind == EventKind::stopped) {
+  if (loses_state || event.kind == EventKind::stopped || fault_effect(event) == FaultEffect::paused) {
     if (const auto known = open_.find(event.agent); known != open_.end()) {
       mark(known->second.by_submission.begin()->first);
       if (loses_state) open_.erase(known);
@@ -27,11 +27,12 @@ void CallTime::observe(const Event& event) {
 }
 
 Duration CallTime::total(Time now) const {
-  return now > last_ && any_open(kNever) ? total_ + (now - last_) : total_;
+  const Time from = now > last_ ? first_live(kNever) : kNever;
+  return from < now ? total_ + (now - from) : total_;
 }
 
 Duration CallTime::total_until_jobs_end(Time latest, Time now) const {
-  if (any_open(latest)) return total(now);
+  if (first_live(latest) <= std::max(now, last_)) return total(now);
   const auto later = std::ranges::upper_bound(marks_, latest, {}, &Mark::submitted);
   return later == marks_.begin() ? Duration() : std::prev(later)->total;
 }
@@ -106,11 +107,19 @@ void CallTime::mark(Time submitted) {
   marks_.push_back({submitted, total_});
 }
 
-/// Whether a live member has a conversation for a job that was submitted by `latest`.
-bool CallTime::any_open(Time latest) const {
-  return std::ranges::any_of(open_, [&](const auto& each) {
-    return each.second.by_submission.begin()->first <= latest && !faults_.down(each.first, last_);
-  });
+/// The time from which a live member has a conversation for a job that was submitted by `latest`, or kNever. Each
+/// downtime begins with an event, so the member stays live until the next one. But no event marks the end of a pause.
+Time CallTime::first_live(Time latest) const {
+  Time first = kNever;
+  for (const auto& [member, conversations] : open_) {
+    if (conversations.by_submission.begin()->first > latest) continue;
+    Time up = last_;
+    for (const Downtime& downtime : faults_.downtimes(member))
+      if (downtime.window.contains(up)) up = downtime.window.until;
+    first = std::min(first, up);
+    if (first == last_) break;
+  }
+  return first;
 }
 
 }  // namespace conclave

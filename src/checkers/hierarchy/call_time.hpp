@@ -53,7 +53,7 @@ class CallTime {
   void open(AgentId member, ConversationKey conversation, std::uint64_t job);
   void close(AgentId member, ConversationKey conversation);
   void mark(Time submitted);
-  bool any_open(Time latest) const;
+  Time first_live(Time latest) const;
 
   const Roster& roster_;
   const FaultTimeline& faults_;

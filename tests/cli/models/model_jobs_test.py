@@ -315,5 +315,20 @@ class BadInput(ModelJobsTest):
             self.assertIn(message, " ".join(self.report({**scenario(job), "checks": ["completion"]})["notes"]))
 
 
+class PausedWorkers(ModelJobsTest):
+    def test_the_wait_for_a_rate_limit_counts_again_after_a_pause(self):
+        """The second call waits for a minute, of which only the pause is no excuse."""
+        for until, failing in ("5050ms", []), ("50s", ["prediction"]):
+            with self.subTest(until):
+                self.report({"edition": 4, "checks": ["prediction"], "agents": [
+                    {"group": "provider", "stack": ["model_provider"],
+                     "model_provider": {"models": [MODEL], "limits": {"requests": 1}, "retry_after": True}},
+                    {"group": "member", "count": 2, "stack": ["hierarchy_member"],
+                     "hierarchy_member": {"caller": {}, "heartbeat": "100ms", "timeout": "2min"}},
+                    {"group": "owner", "stack": ["job_owner"], "job_owner": {"job": {"tasks": 2, "calls": CALLS}},
+                     "workload": {"requests": 1}}],
+                    "faults": [fault("pause", "member[1]", until=until, **{"from": "5s"})]}, failing)
+
+
 if __name__ == "__main__":
     unittest.main()
