@@ -138,7 +138,7 @@ class JobOwner final : public Protocol {
                                fmt::format("expected at most {}", kTasksMax));
     if (!well_formed(make_job(options.job, Stream(0, "job"))))
       diagnostics.error(job ? job->at : written.at, "a task comes before one that it needs",
-                        "`after` holds numbers of tasks that are above it in `graph`, from 0");
+                        "`after` holds the names of tasks that are above it in `graph`, or their positions from 0");
   }
 
   static void derive(Options& options, const Deployment& deployment, Derivation& derivation) {

@@ -6,6 +6,7 @@
 
 #include "protocols/hierarchy/bulk.hpp"
 #include "protocols/hierarchy/profile.hpp"
+#include "protocols/hierarchy/task_names.hpp"
 
 namespace conclave {
 
@@ -15,6 +16,17 @@ constexpr ByteCount kResultMost{kResultBytesMax};
 
 /// The speed at which a table of times is converted to the work that roles and bounds are planned with.
 constexpr double kNominalFlopsPerSecond = 1e9;
+
+template <class Options>
+struct JobParams : Params<Options> {
+  /// Like add(), for an option that is read or described in another way than its type.
+  template <class T>
+  Params<Options>& add_as(std::string_view name, T Options::*member, const ParamKind& kind, std::string_view meaning) {
+    static const Options plain{};
+    this->put(name, meaning, kind, &plain, &(plain.*member));
+    return *this;
+  }
+};
 
 template <class Options>
 Params<Options>& add_task_rules(Params<Options>& table) {
@@ -35,7 +47,7 @@ Params<Options>& add_task_rules(Params<Options>& table) {
 }
 
 template <class Options>
-void add_task_options(Params<Options>& table) {
+void add_task_options(JobParams<Options>& table) {
   table
       .add("work", &TaskSection::work, "estimated floating-point operations",
            {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
@@ -47,11 +59,11 @@ void add_task_options(Params<Options>& table) {
   table.add("uncertainty", &TaskSection::uncertainty, "the actual work differs from the estimate by up to this share");
   if constexpr (std::is_same_v<Options, TaskSection>) {
     table
-        .add("after", &TaskSection::after,
-             "indices of the tasks whose results it needs, from 0; all must be listed before it")
+        .add_as("after", &TaskSection::after, predecessor_list_kind(),
+                "the tasks whose results it needs, by `name` or by position from 0; all must be listed before it")
         .add("takes", &TaskSection::takes,
              "size of the data that it needs from each task in `after`; by default the whole results")
-        .add("name", &TaskSection::name, "name in the trace and in the outcome");
+        .add("name", &TaskSection::name, "name in `after`, in the trace and in the outcome");
   } else {
     table.require("name", &TaskSection::name, "name in `creates`, in the trace and in the outcome");
   }
@@ -67,9 +79,53 @@ void add_task_options(Params<Options>& table) {
 }
 
 template <class Options>
-struct TaskParams : Params<Options> {
+struct TaskParams : JobParams<Options> {
   TaskParams() { add_task_options<Options>(*this); }
 };
+
+void add_job_options(JobParams<JobSection>& table) {
+  table
+      .add("file", &JobSection::file,
+           "workflow file with the tasks: WfCommons (JSON), DAX (XML) or DOT, relative to the scenario. `speed`, "
+           "`uncertainty` and `failure_cost` still apply, and `work` for tasks without a run time")
+      .add("speed", &JobSection::speed,
+           "speed of the machine that measured the run times in `file`; by default 4.2Gf for DAX, as in SimGrid, "
+           "and for WfCommons the recorded speed, or else 1Gf")
+      .only_if("file is given")
+      .add("tasks", &JobSection::tasks, "number of tasks in a job", {.least = 1, .most = kTasksMax})
+      .only_if("graph is not given")
+      .add("layers", &JobSection::layers, "number of layers; the tasks of a layer need results of the previous layer",
+           {.least = 1})
+      .only_if("graph is not given")
+      .add("fan_in", &JobSection::fan_in, "number of results that a task needs, if the previous layer has that many")
+      .only_if("layers exceeds 1 and graph is not given")
+      .add("kinds", &JobSection::kinds, "number of different skills, which tasks require in turn",
+           {.least = 1, .most = 31})
+      .only_if("graph is not given")
+      .add("work", &JobSection::work, "floating-point operations of a task",
+           {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
+      .only_if("graph is not given and calls is not given")
+      .add("spread", &JobSection::spread, "tasks differ by up to this share of their work")
+      .only_if("graph is not given")
+      .add("uncertainty", &JobSection::uncertainty, "the actual work differs from the estimate by up to this share")
+      .only_if("graph is not given")
+      .add("bytes", &JobSection::bytes, "size of a result", {.most = kResultMost})
+      .only_if("graph is not given")
+      .add("failure_cost", &JobSection::failure_cost, "cost of leaving a task undone")
+      .only_if("graph is not given");
+  table
+      .add_as("graph", &JobSection::graph, task_list_kind(),
+              "explicit list of tasks; the options from `tasks` to `failure_cost` are then ignored")
+      .add("types", &JobSection::types, "named tasks that `creates` can refer to")
+      .add("workers", &JobSection::workers, "names of the members that the columns of `times` stand for")
+      .add("budget", &JobSection::budget,
+           "limit on the cost of all model calls of one job; a task fails if its next call would exceed it")
+      .add("created_most", &JobSection::created_most,
+           "limit on the created tasks, reviews and further attempts of a job; a task that would exceed it fails. "
+           "By default 10,000, and 10 more for each written task",
+           {.most = kCreatedMax});
+  add_task_rules(table);
+}
 
 }  // namespace
 
@@ -84,47 +140,11 @@ const ParamTable& TaskTypeSection::params() {
 }
 
 const ParamTable& JobSection::params() {
-  static const auto table = add_task_rules(
-      Params<JobSection>()
-          .add("file", &JobSection::file,
-               "workflow file with the tasks: WfCommons (JSON), DAX (XML) or DOT, relative to the scenario. `speed`, "
-               "`uncertainty` and `failure_cost` still apply, and `work` for tasks without a run time")
-          .add("speed", &JobSection::speed,
-               "speed of the machine that measured the run times in `file`; by default 4.2Gf for DAX, as in SimGrid, "
-               "and for WfCommons the recorded speed, or else 1Gf")
-          .only_if("file is given")
-          .add("tasks", &JobSection::tasks, "number of tasks in a job", {.least = 1, .most = kTasksMax})
-          .only_if("graph is not given")
-          .add("layers", &JobSection::layers,
-               "number of layers; the tasks of a layer need results of the previous layer", {.least = 1})
-          .only_if("graph is not given")
-          .add("fan_in", &JobSection::fan_in,
-               "number of results that a task needs, if the previous layer has that many")
-          .only_if("layers exceeds 1 and graph is not given")
-          .add("kinds", &JobSection::kinds, "number of different skills, which tasks require in turn",
-               {.least = 1, .most = 31})
-          .only_if("graph is not given")
-          .add("work", &JobSection::work, "floating-point operations of a task",
-               {.least = ComputeSpeed{1}, .most = ComputeSpeed{kTaskFlopsMax}})
-          .only_if("graph is not given and calls is not given")
-          .add("spread", &JobSection::spread, "tasks differ by up to this share of their work")
-          .only_if("graph is not given")
-          .add("uncertainty", &JobSection::uncertainty, "the actual work differs from the estimate by up to this share")
-          .only_if("graph is not given")
-          .add("bytes", &JobSection::bytes, "size of a result", {.most = kResultMost})
-          .only_if("graph is not given")
-          .add("failure_cost", &JobSection::failure_cost, "cost of leaving a task undone")
-          .only_if("graph is not given")
-          .add("graph", &JobSection::graph,
-               "explicit list of tasks; the options from `tasks` to `failure_cost` are then ignored")
-          .add("types", &JobSection::types, "named tasks that `creates` can refer to")
-          .add("workers", &JobSection::workers, "names of the members that the columns of `times` stand for")
-          .add("budget", &JobSection::budget,
-               "limit on the cost of all model calls of one job; a task fails if its next call would exceed it")
-          .add("created_most", &JobSection::created_most,
-               "limit on the created tasks, reviews and further attempts of a job; a task that would exceed it fails. "
-               "By default 10,000, and 10 more for each written task",
-               {.most = kCreatedMax}));
+  static const auto table = [] {
+    JobParams<JobSection> options;
+    add_job_options(options);
+    return options;
+  }();
   return table;
 }
 

@@ -168,7 +168,7 @@ class NewTask(NamedTuple):
     flops: float | None = None  # the estimate
     result_bytes: int | None = None
     skill: str | None = None
-    after: Sequence[int] = ()  # positions of earlier tasks in the same list
+    after: Sequence[int | str] = ()  # positions or names of earlier tasks in the same list
     type: str = ""
 
 
@@ -199,6 +199,26 @@ def _whole_flops(flops: float | None) -> int | None:
     return None if flops is None else round(flops)
 
 
+def _predecessors(task: NewTask, position: int, positions: dict[str, list[int]]) -> list[int]:
+    """The positions that the task's `after` refers to. `positions` has those of each name in its list."""
+    problem = f"the NewTask at position {position} has after={task.after!r}"
+    if isinstance(task.after, str):
+        raise TypeError(f"{problem}; expected a list, such as [{task.after!r}]")
+    for name in (each for each in task.after if isinstance(each, str)):
+        if name not in positions:
+            import difflib
+
+            valid = [other for other, places in positions.items() if len(places) == 1 and places[0] < position]
+            near = difflib.get_close_matches(name, valid, 1)
+            raise ValueError(f"{problem}, but no task is named {name!r}" + (f"; did you mean {near[0]!r}?" if near else ""))
+        if len(positions[name]) > 1:
+            raise ValueError(f"{problem}, but several tasks are named {name!r}; expected a position of {positions[name]}")
+    found = [positions[each][0] if isinstance(each, str) else each for each in task.after]
+    if not all(0 <= earlier < position for earlier in found):
+        raise ValueError(f"{problem}; expected earlier positions, or the names of earlier tasks")
+    return found
+
+
 class _JobModelEntry(Entry):
     attempt = Attempt
 
@@ -210,17 +230,20 @@ class _JobModelEntry(Entry):
         result = instance.execute(task)
         if not isinstance(result, AttemptResult):
             raise TypeError(f"execute() must return an AttemptResult, not {type(result).__name__}")
-        creates = None if result.creates is None else [self._checked(*each) for each in enumerate(result.creates)]
+        creates = None if result.creates is None else self._checked(list(result.creates))
         failed, rejected = (None if flag is None else bool(flag) for flag in (result.failed, result.rejected))
         return AttemptResult(_whole_flops(result.flops), failed, rejected, creates)
 
     @staticmethod
-    def _checked(position: int, task: NewTask) -> NewTask:
-        if not isinstance(task, NewTask):
-            raise TypeError(f"AttemptResult.creates must hold NewTask objects, not {type(task).__name__}")
-        if not all(0 <= earlier < position for earlier in task.after):
-            raise ValueError(f"the NewTask at position {position} has after={task.after!r}; expected earlier positions")
-        return task._replace(flops=_whole_flops(task.flops))
+    def _checked(tasks: list[NewTask]) -> list[NewTask]:
+        positions: dict[str, list[int]] = {}
+        for position, task in enumerate(tasks):
+            if not isinstance(task, NewTask):
+                raise TypeError(f"AttemptResult.creates must hold NewTask objects, not {type(task).__name__}")
+            if task.name:
+                positions.setdefault(task.name, []).append(position)
+        return [task._replace(flops=_whole_flops(task.flops), after=_predecessors(task, position, positions))
+                for position, task in enumerate(tasks)]
 
 
 # For protocols of your own.
