@@ -28,6 +28,7 @@ PHRASES = {
         "[^·]* are faulty, and [^·]*", "refused: [^·]*"),  # restate the scenario
     "auction": (
         "paid <paid>, welfare <welfare>", "<shortfall> below the optimum, <optimum>", "<_of_bound> of (?:its|the) ",
+        "(?:upper bound|optimum) is <optimum>",
         "<missed> feasible tasks? not done", "<bids_late> late bids?", "<cut_off> auctions? cut off",
         "<phantoms> results? rejected or", "makespan <waste.makespan_ns>, lower bound <waste.makespan_lower_bound_ns>",
         "<waste.accusations> accusations?", "<waste.fallback_awards> awards? to the", "<waste.repeated_executions> repeated",
@@ -38,6 +39,7 @@ PHRASES = {
         r"job took <_first.measured.makespan_ns> after the tree was built \(<_first.predicted.makespan> predicted",
         "job took <_ratio> times its minimum of <_bound>",
         "managers moved <> scheduled tasks?",  # recounted by stated_schedules_test.py
+        r"<jobs_stopped_by_failure> of <_offered> jobs? \(<_abandoned_share>\) stopped at a failure",
         "<role_changes> role changes?",
         "<reorganisations> reorganisations?", r"<waste.accusations> accusations?(?: \(<waste.false_accusations> false\))?",
         r"<waste.repeated_executions> repeated executions?(?: \(<_repeated_ns>\))?",

@@ -125,7 +125,7 @@ def load(run, units, started):
 def wasted(run, started):
     results = first(sorted((each for each in started if each.finished), key=lambda each: each.until), "job", "task")
     lost = [each for each in started if each.until < run.end and results.get((each.job, each.task)) is not each]
-    stops = first(run.events("job_stopped"), "job")
+    stops = first(run.events("job_stopped", "hierarchy_job_abandoned"), "job")
     stopped = [each for each in lost if each.job in stops and stops[each.job].t <= each.until]
     return {"_stopped": len(stopped), "_stopped_ns": computed(run, busy(stopped)),
             "_repeated_ns": computed(run, busy(lost) - busy(stopped))}
@@ -155,14 +155,15 @@ def organisation(run):
     vacant = [each for each in run.events("role_unassigned") if each.line > design.line]
     suitability = [each.suitability / 1000 for each in held] + [0] * (len(vacant) + len(places) - len(held))
     options = run.group(design.by)["hierarchy_member"]
+    scheduler = options.get("scheduler", "adaptive")  # a name, or a map from the name to its options
     return {"structure": {key: design[key] for key in ("structure", "members", "levels", "span", "reason")},
             "assignments": [{"agent": run.names[each.holder], "role": each.role, "suitability": each.suitability} for each in held],
             "unassigned_roles": [{"role": each.role} for each in vacant],
             "unassigned_agents": [run.names[agent] for agent in run.running("hierarchy_member")
                                   if not run.ends_down(agent) and all(each.holder != agent for each in held)],
             "assignment_efficiency": Between(min(suitability), max(suitability)),
-            "coordination": {"scheduler": options.get("scheduler", "adaptive"), "election": options["election"],
-                             "span": str(options["span"] or design.span)}}
+            "coordination": {"scheduler": scheduler if isinstance(scheduler, str) else next(iter(scheduler)),
+                             "election": options["election"], "span": str(options["span"] or design.span)}}
 
 
 def figures(run):
@@ -184,6 +185,8 @@ def figures(run):
     found.update(zip(("_ratio", "_bound"), max(ratios, default=())),
                  _first=min(found["jobs"], key=lambda job: job["job"], default=None),
                  _preemptions=len(run.honest("task_preempted")), **wasted(run, started))
+    if abandoned := len(first(run.events("hierarchy_job_abandoned"), "job")):
+        found.update(jobs_stopped_by_failure=abandoned, _offered=len(units), _abandoned_share=abandoned / len(units))
     if started:
         found.update(load(run, units, started))
     if run.events("job_due"):

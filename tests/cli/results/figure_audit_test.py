@@ -81,6 +81,10 @@ class Welfare(AuditTest):
         with mock.patch("figure_audit.auction.best_assignment", return_value=45_000_000):  # half of the welfare
             self.assertIn("outcome.auction.optimum", [each[0] for each in Audit(*run).disagreements])
 
+    def test_an_optimum_of_0_has_no_share(self):
+        self.audit(PROJECT / "scenarios/auction/cancelled_sales.yaml")
+        self.assertIn("welfare 0, and its upper bound is 0", self.summary)
+
     def test_rejected_work_costs_welfare_even_without_operations(self):
         cheat = {"behaviour": "below_specification", "agents": "bidder[0]"}
         outcome = self.outcome("auction", market({}, 1, "1s", mechanism="first_price"), [cheat])
