@@ -71,6 +71,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"family_absent", AdvisoryLevels::warning, "No agent runs a protocol of a checker's family.", "`family`"},
     {"faster_edition", AdvisoryLevels::note, "A later [edition](editions.md) would make the run faster.", "`gain`"},
     {"fault_after_work", AdvisoryLevels::note, "A fault began after all work had ended.", "`option`, `time_ns`"},
+    {"fewer_rivals", AdvisoryLevels::note, "Auctions had fewer bids than the strategy `equilibrium` assumes.",
+     "`group`, `auctions`, `bids_mean`, `assumed_mean`"},
     {"fewer_victims", AdvisoryLevels::note, "A swarm's share of stake allows fewer victims than it wanted.",
      "`victims`, `wanted`"},
     {"idle_behaviour", AdvisoryLevels::warning, "A behaviour never triggered.", "`behaviour`, `selection`"},
