@@ -42,7 +42,7 @@ constexpr FieldLegend kFieldUnits[] = {
      "money, in millionths"},
     {kMarketRecords, "performance performance_delivered performance_promised", "operations per second"},
     {kMarketRecords,
-     "bids failure ideal least measured most parts performance_calibration quality quality_calibration "
+     "bids failure ideal least measured most parts performance_calibration qualities quality quality_calibration "
      "quality_delivered quality_due quality_least quality_promised reliability risk risk_aversion score scores weight "
      "worth x y",
      "in millionths"},

@@ -248,7 +248,8 @@ Criterion CriterionOptions::criterion() const {
 const ParamTable& TaskOptions::params() {
   static const auto table =
       Params<TaskOptions>()
-          .add("name", &TaskOptions::name, "name in reports, and of the task's column in `costs`")
+          .add("name", &TaskOptions::name,
+               "name in reports, in `records`, and of its column in `costs` and `qualities`")
           .add("operations", &TaskOptions::operations, "work computed on the winner's host, for example `2Gf`")
           .add("spread", &TaskOptions::spread, "`operations` is sampled for each task within this share to both sides")
           .only_if("operations is not 0f")
@@ -361,6 +362,9 @@ const ParamTable& AuctioneerOptions::params() {
           .add("compare", &Self::compare,
                "show winning bids to the other auctioneers of the group, to detect bidders that claim different speeds")
           .only_if("count exceeds 1")
+          .add("records", &Self::records,
+               "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
+               "`per_bidder` by default")
           .add("newcomer_trust", &Self::newcomer_trust, "share of a new bidder's promises that is believed",
                {.most = Factor::of(1)})
           .add("prior_strength", &Self::prior_strength, "weight of `newcomer_trust`, as a number of contracts")

@@ -39,6 +39,14 @@ struct Choices<Curve> {
   static constexpr std::pair<Curve, std::string_view> kNames[] = {{Curve::linear, "linear"}, {Curve::root, "root"}};
 };
 
+/// Whether an auctioneer keeps one record of each bidder, or one for each bidder and name of a task.
+enum class RecordScope : std::uint8_t { per_bidder, per_task };
+template <>
+struct Choices<RecordScope> {
+  static constexpr std::pair<RecordScope, std::string_view> kNames[] = {{RecordScope::per_bidder, "per_bidder"},
+                                                                        {RecordScope::per_task, "per_task"}};
+};
+
 /// A built-in measure, or one of the CriterionCatalog. It converts from and to Measure.
 struct MeasureChoice {
   MeasureChoice(Measure built_in = Measure::cost) : measure(built_in) {}
@@ -144,6 +152,7 @@ struct AuctioneerOptions {
   std::optional<bool> close_early{};
   std::optional<bool> adaptive_window{};
   std::optional<Duration> shortest_window{};  ///< derived for `adaptive_window`, unless the window is given
+  std::optional<RecordScope> records{};
 
   static const ParamTable& params();
   /// What one option alone cannot tell.

@@ -41,7 +41,7 @@ const ParamTable& BidderMember::params() {
           .add("cost_most", &BidderMember::cost_most, "maximum of its cost, if that is sampled for each task")
           .only_if("costs is not given and caller is not given")
           .add("quality", &BidderMember::quality, "the quality that it delivers")
-          .only_if("caller is not given")
+          .only_if("qualities is not given and caller is not given")
           .add("speed", &BidderMember::speed, "the speed that it assumes for its host", {.least = ComputeSpeed{1}})
           .add("x", &BidderMember::x, "its x coordinate; the distance to a task costs `way_cost` per unit")
           .add("y", &BidderMember::y, "its y coordinate");
@@ -57,11 +57,14 @@ const ParamTable& BidderOptions::params() {
           .add("cost_most", &BidderOptions::cost_most, "maximum of its cost")
           .only_if("costs is not given and caller is not given")
           .add("quality_least", &BidderOptions::quality_least, "minimum of its quality, which is sampled once")
-          .only_if("caller is not given")
+          .only_if("qualities is not given and caller is not given")
           .add("quality_most", &BidderOptions::quality_most, "maximum of its quality")
-          .only_if("caller is not given")
+          .only_if("qualities is not given and caller is not given")
           .add("members", &BidderOptions::members, "individual properties: one row for each agent of the group")
           .add("costs", &BidderOptions::costs, std::string(kCostsMeaning))
+          .only_if("caller is not given")
+          .add("qualities", &BidderOptions::qualities,
+               "its quality at each task, in a table like `costs`, instead of one quality for all tasks")
           .only_if("caller is not given")
           .add("caller", &BidderOptions::caller,
                "its language model; it then bids only for tasks with `calls`, and the model gives its cost, quality "
@@ -111,6 +114,7 @@ void BidderOptions::check(const BidderOptions& options, const Deployment& deploy
   }
   if (options.caller) check_bidder_model(*options.caller, deployment, written, diagnostics);
   check_costs(options.costs, deployment, written, diagnostics);
+  if (options.qualities) check_qualities(*options.qualities, deployment, written, diagnostics);
   const Value* strategy = written.is_map() ? written.find("strategy") : nullptr;
   if (const auto choice = strategy && diagnostics.empty() ? read_choice(*strategy, {}, diagnostics) : std::nullopt)
     StrategyCatalog::configure(choice->name, choice->options, diagnostics).check(deployment, diagnostics);

@@ -70,6 +70,7 @@ struct BidderOptions : BidderTraits {
   TableOf<BidderMember> members;
   CostTable costs;
   std::optional<CallerOptions> caller{};
+  std::optional<QualityTable> qualities{};
 
   static const ParamTable& params();
   /// What one option alone cannot tell.

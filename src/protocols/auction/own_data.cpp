@@ -47,6 +47,53 @@ bool read_cost(const std::string& text, CostRow& row) {
   return true;
 }
 
+/// Errors call a cell `noun`, and the table `key`.
+std::optional<CostRow> read_table_row(const Value& value, std::string_view noun, std::string_view key,
+                                      Diagnostics& diagnostics) {
+  CostRow row;
+  if (value.is_scalar()) {
+    std::string_view rest = value.text;
+    while (!rest.empty()) {
+      const std::string cell(rest.substr(0, rest.find(' ')));
+      rest.remove_prefix(std::min(rest.size(), cell.size() + 1));
+      if (!cell.empty() && !read_cost(cell, row)) {
+        diagnostics.error(value.at, fmt::format("`{}` is no {}", cell, noun),
+                          "expected numbers, or `-`, with blanks between");
+        return std::nullopt;
+      }
+    }
+    return row;
+  }
+  if (!value.is_list())
+    return params_detail::wrong_type(value, fmt::format("a row of {}", key), diagnostics), std::nullopt;
+  const Value* name = nullptr;
+  for (const Value& cell : value.items) {
+    if (cell.is_scalar() && !(cell.quoted && !says_none(cell.text)) && read_cost(cell.text, row)) continue;
+    row.names.push_back(cell.text);
+    name = &cell;
+  }
+  if (name && !row.costs.empty()) {
+    diagnostics.error(name->at, fmt::format("found {} among {}", name->describe(), key),
+                      "expected a number, or `-` for what it cannot do");
+    return std::nullopt;
+  }
+  return row;
+}
+
+void check_table_rows(const CostTable& table, std::string_view key, const Deployment& deployment, const Value& written,
+                      Diagnostics& diagnostics) {
+  if (table.empty()) return;
+  const Value* list = written.is_map() ? written.find(key) : nullptr;
+  const std::size_t first = names_above(table), columns = first ? table[0].names.size() : table[0].costs.size();
+  for (std::size_t i = first; i < table.size(); i++) {
+    const std::size_t costs = table[i].costs.size();
+    if (costs == columns && costs > 0) continue;
+    return diagnostics.error(list && i < list->items.size() ? list->items[i].at : written.at,
+                             fmt::format("{} {} in a row, expected {}", costs, key, std::max<std::size_t>(1, columns)));
+  }
+  check_one_each(table.size() - first, key, deployment, written, diagnostics);
+}
+
 }  // namespace
 
 std::optional<Coordinate> ParamType<Coordinate>::read(const Value& value, Diagnostics& diagnostics) {
@@ -73,33 +120,12 @@ std::optional<Place> place_at(const std::optional<Coordinate>& x, const std::opt
 }
 
 std::optional<CostRow> ParamType<CostRow>::read(const Value& value, Diagnostics& diagnostics) {
-  CostRow row;
-  if (value.is_scalar()) {
-    std::string_view rest = value.text;
-    while (!rest.empty()) {
-      const std::string cell(rest.substr(0, rest.find(' ')));
-      rest.remove_prefix(std::min(rest.size(), cell.size() + 1));
-      if (!cell.empty() && !read_cost(cell, row)) {
-        diagnostics.error(value.at, fmt::format("`{}` is no cost", cell),
-                          "expected numbers, or `-`, with blanks between");
-        return std::nullopt;
-      }
-    }
-    return row;
-  }
-  if (!value.is_list()) return params_detail::wrong_type(value, "a row of costs", diagnostics), std::nullopt;
-  const Value* name = nullptr;
-  for (const Value& cell : value.items) {
-    if (cell.is_scalar() && !(cell.quoted && !says_none(cell.text)) && read_cost(cell.text, row)) continue;
-    row.names.push_back(cell.text);
-    name = &cell;
-  }
-  if (name && !row.costs.empty()) {
-    diagnostics.error(name->at, fmt::format("found {} among costs", name->describe()),
-                      "expected a number, or `-` for what it cannot do");
-    return std::nullopt;
-  }
-  return row;
+  return read_table_row(value, "cost", "costs", diagnostics);
+}
+
+std::optional<QualityRow> ParamType<QualityRow>::read(const Value& value, Diagnostics& diagnostics) {
+  std::optional<CostRow> cells = read_table_row(value, "quality", "qualities", diagnostics);
+  return cells ? std::optional(QualityRow{std::move(*cells)}) : std::nullopt;
 }
 
 Value ParamType<CostRow>::write(const CostRow& row) {
@@ -113,16 +139,14 @@ Value ParamType<CostRow>::write(const CostRow& row) {
 }
 
 void check_costs(const CostTable& table, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
-  if (table.empty()) return;
-  const Value* list = written.is_map() ? written.find("costs") : nullptr;
-  const std::size_t first = names_above(table), columns = first ? table[0].names.size() : table[0].costs.size();
-  for (std::size_t i = first; i < table.size(); i++) {
-    const std::size_t costs = table[i].costs.size();
-    if (costs == columns && costs > 0) continue;
-    return diagnostics.error(list && i < list->items.size() ? list->items[i].at : written.at,
-                             fmt::format("{} costs in a row, expected {}", costs, std::max<std::size_t>(1, columns)));
-  }
-  check_one_each(table.size() - first, "costs", deployment, written, diagnostics);
+  check_table_rows(table, "costs", deployment, written, diagnostics);
+}
+
+void check_qualities(const QualityTable& table, const Deployment& deployment, const Value& written,
+                     Diagnostics& diagnostics) {
+  CostTable cells;
+  for (const QualityRow& row : table) cells.push_back(row.cells);
+  check_table_rows(cells, "qualities", deployment, written, diagnostics);
 }
 
 void check_column(const CostTable& table, const std::string& task, const Value& written, Diagnostics& diagnostics) {
@@ -136,6 +160,12 @@ void check_column(const CostTable& table, const std::string& task, const Value& 
 KnownCosts costs_of(const CostTable& table, std::size_t rank) {
   if (table.empty()) return {};
   return {.tasks = table[0].names, .costs = table[rank + names_above(table)].costs};
+}
+
+std::optional<KnownQualities> qualities_of(const QualityTable& table, std::size_t rank) {
+  if (table.empty()) return std::nullopt;
+  const std::vector<std::string>& names = table[0].cells.names;
+  return KnownQualities{.tasks = names, .qualities = table[rank + (names.empty() ? 0 : 1)].cells.costs};
 }
 
 void check_one_each(std::size_t entries, std::string_view key, const Deployment& deployment, const Value& written,

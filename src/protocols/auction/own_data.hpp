@@ -58,6 +58,26 @@ void check_column(const CostTable& table, const std::string& task, const Value& 
 /// The row of the agent number `rank` of its group, from 0.
 KnownCosts costs_of(const CostTable& table, std::size_t rank);
 
+/// A row of a table of qualities, which has the form of a table of costs.
+struct QualityRow {
+  CostRow cells;
+};
+template <>
+struct ParamType<QualityRow> {
+  static std::string name() { return "qualities"; }
+  static std::string schema() { return ParamType<CostRow>::schema(); }
+  static std::optional<QualityRow> read(const Value& value, Diagnostics& diagnostics);
+  static Value write(const QualityRow& row) { return ParamType<CostRow>::write(row.cells); }
+};
+using QualityTable = TableOf<QualityRow>;
+
+/// Like check_costs(). `written` has the table under `qualities`.
+void check_qualities(const QualityTable& table, const Deployment& deployment, const Value& written,
+                     Diagnostics& diagnostics);
+
+/// The row of the agent number `rank` of its group, from 0. Nothing if the table is empty.
+std::optional<KnownQualities> qualities_of(const QualityTable& table, std::size_t rank);
+
 /// Reports a list that is there and has not one entry for each agent of the group.
 void check_one_each(std::size_t entries, std::string_view key, const Deployment& deployment, const Value& written,
                     Diagnostics& diagnostics);

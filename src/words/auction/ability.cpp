@@ -19,15 +19,30 @@ std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, 
   return found == columns.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - columns.begin()));
 }
 
+namespace {
+
+std::optional<Millionths> listed_value(const std::vector<std::string>& columns,
+                                       const std::vector<std::optional<Millionths>>& row, const std::string& name,
+                                       std::uint64_t number) {
+  if (columns.empty() || name == kUnnamedTask) return row[(number - 1) % row.size()];
+  const std::optional<std::size_t> column = cost_column(columns, name);
+  return column ? row[*column] : std::nullopt;
+}
+
+}  // namespace
+
 std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t number) const {
-  if (tasks.empty() || name == kUnnamedTask) return costs[(number - 1) % costs.size()];
-  const std::optional<std::size_t> column = cost_column(tasks, name);
-  return column ? costs[*column] : std::nullopt;
+  return listed_value(tasks, costs, name, number);
+}
+
+std::optional<Millionths> BidderAbility::quality_at(const AuctionTask& task) const {
+  return by_task ? listed_value(by_task->tasks, by_task->qualities, task.name, task.number) : quality;
 }
 
 std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t auctioneer_key,
                                               const AuctionTask& task) const {
   if (task.calls || (resources && !resources->suffice_for(task.needed()))) return std::nullopt;
+  if (by_task && !quality_at(task)) return std::nullopt;
   const auto range = static_cast<std::uint64_t>(cost_most - cost_least);
   std::optional<Millionths> own = known.any()
                                       ? known.of(task.name, task.number)

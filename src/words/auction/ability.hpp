@@ -32,6 +32,17 @@ struct KnownCosts {
   std::optional<Millionths> of(const std::string& name, std::uint64_t number) const;
 };
 
+/// One agent's qualities at tasks, if the scenario lists them.
+struct KnownQualities {
+  std::vector<std::string> tasks;  ///< The tasks' names, or none if tasks are matched by number.
+  /// The quality at each task, in the order of `tasks`, or nothing for a task that the agent cannot do.
+  std::vector<std::optional<Millionths>> qualities;
+  static void fields(auto& self, auto& field) {
+    field("tasks", self.tasks);
+    field("qualities", self.qualities);
+  }
+};
+
 struct BidderResources {
   std::uint32_t cores = 1;
   /// The bidder's memory, which is unlimited if absent.
@@ -59,16 +70,21 @@ struct BidderAbility : RecordOf<BidderAbility> {
   Millionths performance = 0;
   /// A bidder emits its ability again, with these, when it first hears of a task that needs cores or memory.
   std::optional<BidderResources> resources{};
+  /// Listed qualities, which replace `quality`. They are looked up like listed costs.
+  std::optional<KnownQualities> by_task{};
   static void fields(auto& self, auto& field) {
     field("cost_least", self.cost_least);
     field("cost_most", self.cost_most);
     field("known", self.known);
     field("place", self.place);
     field("way_cost", self.way_cost);
+    optional_part(field, "by_task", self.by_task);
     field("quality", self.quality);
     field("performance", self.performance);
     optional_part(field, "resources", self.resources);
   }
+  /// The quality that the bidder delivers at a task; nothing if its listed qualities exclude the task.
+  std::optional<Millionths> quality_at(const AuctionTask& task) const;
   /// The bidder's cost for a task; nothing if it cannot do the task, or if the task has model calls. `auctioneer_key`
   /// is the auctioneer's Roster::random_key().
   std::optional<Millionths> cost(const Stream& draws, std::uint64_t auctioneer_key, const AuctionTask& task) const;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -104,9 +105,12 @@ struct CapabilityAssessed : RecordOf<CapabilityAssessed> {
   Millionths reliability = 0;
   Millionths failure = 0;  ///< the mean probability of failure
   Millionths risk = 0;     ///< the expected loss in the worst cases
+  /// With `records: per_task`, the name of the tasks that it is about. `contracts` then counts only those.
+  std::optional<std::string> task_name{};
   static void fields(auto& self, auto& field) {
     field("auction", self.auction);
     field("bidder", self.bidder);
+    optional_part(field, "task_name", self.task_name);
     field("contracts", self.contracts);
     field("quality_calibration", self.quality_calibration);
     field("performance_calibration", self.performance_calibration);

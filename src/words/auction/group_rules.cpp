@@ -66,18 +66,19 @@ std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
   return chosen ? "" : "`first_score` without a quality whose worth grows with its root (`curve: root`)";
 }
 
-/// Tasks with names of their own need a column each among costs with names.
-void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, Diagnostics& diagnostics) {
-  const Value* costs = bidders.options.find("costs");
+/// Tasks with names of their own need a column each in a table with names. `key` is the table's option.
+void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, std::string_view key,
+                   Diagnostics& diagnostics) {
+  const Value* table = bidders.options.find(key);
   const Value* tasks = auctioneer.options.find("tasks");
-  if (!costs || !tasks || costs->items.empty() || !costs->items[0].is_list()) return;
+  if (!table || !tasks || table->items.empty() || !table->items[0].is_list()) return;
   std::vector<std::string> columns;
-  for (const Value& name : costs->items[0].items) columns.push_back(name.text);
+  for (const Value& name : table->items[0].items) columns.push_back(name.text);
   for (const Value& task : tasks->items) {
     const std::string name(option(task, "name"));
     if (name == "task" || cost_column(columns, name)) continue;
-    diagnostics.error(bidders.place_of("costs"),
-                      fmt::format("`costs` has no column for the task `{}` of `{}`", name, auctioneer.name),
+    diagnostics.error(bidders.place_of(key),
+                      fmt::format("`{}` has no column for the task `{}` of `{}`", key, name, auctioneer.name),
                       suggestion(name, columns));
   }
 }
@@ -92,23 +93,23 @@ void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
         visit(auctioneer, bidders);
 }
 
-/// A first column of row labels under an unknown title is read as costs, which leaves a column over. Empty if the
+/// A first column of row labels under an unknown title is read as values, which leaves a column over. Empty if the
 /// columns are used by name, or all of them are used.
-std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
-  const Value* costs = bidders.options.find("costs");
+std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, std::string_view key) {
+  const Value* table = bidders.options.find(key);
   const Value* tasks = auctioneer.options.find("tasks");
-  if (!costs || !tasks || costs->items.empty() || !auctioneer.requests) return {};
+  if (!table || !tasks || table->items.empty() || !auctioneer.requests) return {};
   const auto named = [](const Value& task) { return option(task, "name") != "task"; };
-  if (costs->items[0].is_list() && std::any_of(tasks->items.begin(), tasks->items.end(), named)) return {};
-  const std::string& row = costs->items.back().text;
+  if (table->items[0].is_list() && std::any_of(tasks->items.begin(), tasks->items.end(), named)) return {};
+  const std::string& row = table->items.back().text;
   const auto columns = static_cast<std::uint64_t>(std::count(row.begin(), row.end(), ' ')) + 1;
   const std::uint64_t used =
       std::min(columns, *auctioneer.requests) * std::stoull(std::string(option(auctioneer.options, "lot")));
   if (used == 0 || used >= columns) return {};
   return fmt::format(
-      "`costs` of `{}` has {} columns for {} tasks, so the last ones are unused; if the first column "
+      "`{}` of `{}` has {} columns for {} tasks, so the last ones are unused; if the first column "
       "holds row labels, give it the title `id`",
-      bidders.name, columns, used);
+      key, bidders.name, columns, used);
 }
 
 bool in_equilibrium(const ConfiguredGroup& bidders) {
@@ -158,10 +159,12 @@ void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bi
 void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
                           std::vector<std::string>&) {
   each_asked(groups, [&](const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
-    check_columns(auctioneer, bidders, diagnostics);
-    if (diagnostics.empty())
-      if (std::string unused = unused_columns(auctioneer, bidders); !unused.empty())
-        diagnostics.warn("unused_columns", std::move(unused), {{"group", bidders.name}});
+    for (const std::string_view table : {"costs", "qualities"}) {
+      check_columns(auctioneer, bidders, table, diagnostics);
+      if (diagnostics.empty())
+        if (std::string unused = unused_columns(auctioneer, bidders, table); !unused.empty())
+          diagnostics.warn("unused_columns", std::move(unused), {{"group", bidders.name}});
+    }
     if (diagnostics.empty()) check_strategy(auctioneer, bidders, diagnostics);
     if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics);
   });

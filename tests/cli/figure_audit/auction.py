@@ -44,15 +44,25 @@ def offered_lots(run, tasks):
     yield from ([(*key, tasks[key], {})] for key in tasks.keys() - withdrawn if key[0] not in run.running("auctioneer"))
 
 
+def at_task(ability, number, task):
+    """The ability with the quality for this task, which is None if the bidder cannot do it."""
+    if not (listed := ability.get("by_task")):
+        return ability
+    by_name = listed["tasks"] and task["name"] != "task"
+    column = listed["tasks"].index(task["name"]) if by_name else (number - 1) % len(listed["qualities"])
+    return Event(ability, quality=listed["qualities"][column])
+
+
 def gains(run, bids, abilities, seller, number, task, row):
     """By eligible bidder. The trace has a sampled cost only if its bidder has bid, so the others give a range."""
     within, due = (nanoseconds(row[key]) if key in row else math.inf for key in ("within", "due"))
     for asked in task["call"].bidders:
         for bidder in abilities.keys() & range(asked["first"], asked["first"] + asked["count"]):
-            own, options = bids.get((seller, number, bidder), abilities[bidder]), run.group(bidder)["bidder"]
+            own = bids.get((seller, number, bidder)) or at_task(abilities[bidder], number, task)
+            options = run.group(bidder)["bidder"]
             computing = task["operations"] * 1e9 / own.performance
             promise = computing * options["slack"] + nanoseconds(options["margin"])
-            if own.quality < task["quality_least"] or promise > within or computing > due:
+            if own.quality is None or own.quality < task["quality_least"] or promise > within or computing > due:
                 continue
             if "cost" in own:
                 costs = own.cost, own.cost
@@ -98,9 +108,13 @@ def benchmark(run, tasks, welfare):
 def auctions(run):
     awards = last(run.events("task_awarded"), "by", "auction", "task")
     bids = grouped(run.events("bid_scored"), "by", "auction")
-    assessed = last(run.events("capability_assessed"), "by", "auction", "bidder")
+    assessed = {(each.by, each.auction, each.bidder, each.get("task_name")): each for each in run.events("capability_assessed")}
     ends = last(run.events("task_put_off", "task_closed"), "by", "auction", "task")
     refused = grouped(run.events("bid_refused"), "by", "auction")  # `why` also counts late bids
+
+    def assessment(call, bidder, number):
+        name = next(task["name"] for task in call.tasks if task["number"] == number)
+        return assessed.get((call.by, call.auction, bidder, name)) or assessed.get((call.by, call.auction, bidder, None))
 
     def task_entry(call, number):
         if not (award := awards.get((call.by, call.auction, number))):
@@ -108,7 +122,7 @@ def auctions(run):
             return {"task": number, "why": end.reason} if end and not refused[call.by, call.auction] else {"task": number}
         entry = {"task": number, "winner": run.names[award.bidder], "reason": award.reason, "score": award.score / MILLION,
                  "payment": award.payment / MILLION}
-        if known := assessed.get((call.by, call.auction, award.bidder)):
+        if known := assessment(call, award.bidder, number):
             entry.update(risk=known.risk / MILLION, risk_factors={"failure": known.failure / MILLION})
         return entry
 
@@ -116,7 +130,7 @@ def auctions(run):
         entry = {"task": bid.task, "bidder": run.names[bid.bidder], "price": bid.price / MILLION}
         if not bid.infeasible:
             entry.update(score=bid.score / MILLION, scores=tuple(part / MILLION for part in bid.parts))
-        if known := assessed.get((call.by, call.auction, bid.bidder)):
+        if known := assessment(call, bid.bidder, bid.task):
             entry["assessment"] = {"contracts": known.contracts, **{key: known[key] / MILLION for key in (
                 "quality_calibration", "performance_calibration", "reliability", "failure", "risk")}}
         return entry

@@ -13,7 +13,7 @@ from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report")
 ALSO_IN_FULL = ("auction/|hierarchy/(f|p|r|s|w)|delivery/(amnesia|at_|dead|fifo|false|per_key)|byzantine/.*(two_faced|twins)|"
-                "consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|"
+                "consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|gallery/specialists|"
                 "coded/slices|membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
 
 

@@ -28,6 +28,19 @@ std::string reason_of(const Roster& roster, const AuctionTerms& terms, const Ses
                      roster.name(next->bidder), others);
 }
 
+CapabilityAssessed assessed_event(std::uint64_t auction, AgentId bidder, const Assessment& assessment) {
+  CapabilityAssessed event;
+  event.auction = auction;
+  event.bidder = bidder;
+  event.contracts = assessment.contracts;
+  event.quality_calibration = assessment.quality_calibration;
+  event.performance_calibration = assessment.performance_calibration;
+  event.reliability = assessment.reliability;
+  event.failure = assessment.failure;
+  event.risk = assessment.risk;
+  return event;
+}
+
 }  // namespace
 
 void announce_taken(std::uint64_t auction, AgentId bidder, Outbox& out) {
@@ -46,15 +59,13 @@ void announce_refused(std::uint64_t auction, AgentId bidder, std::string reason,
 }
 
 void announce(std::uint64_t auction, AgentId bidder, const Assessment& assessment, Outbox& out) {
-  CapabilityAssessed event;
-  event.auction = auction;
-  event.bidder = bidder;
-  event.contracts = assessment.contracts;
-  event.quality_calibration = assessment.quality_calibration;
-  event.performance_calibration = assessment.performance_calibration;
-  event.reliability = assessment.reliability;
-  event.failure = assessment.failure;
-  event.risk = assessment.risk;
+  out.emit(assessed_event(auction, bidder, assessment));
+}
+
+void announce(std::uint64_t auction, AgentId bidder, const std::string& task_name, const Assessment& assessment,
+              Outbox& out) {
+  CapabilityAssessed event = assessed_event(auction, bidder, assessment);
+  event.task_name = task_name;
   out.emit(std::move(event));
 }
 

@@ -14,6 +14,9 @@ void announce_taken(std::uint64_t auction, AgentId bidder, Outbox& out);
 void announce_refused(std::uint64_t auction, AgentId bidder, std::string reason, Outbox& out);
 /// What is expected of a bidder.
 void announce(std::uint64_t auction, AgentId bidder, const Assessment& assessment, Outbox& out);
+/// The same for the tasks of one name.
+void announce(std::uint64_t auction, AgentId bidder, const std::string& task_name, const Assessment& assessment,
+              Outbox& out);
 /// How a bid was judged.
 void announce(std::uint64_t auction, const Evaluated& bid, Outbox& out);
 /// The same, but the event takes `measured` and `parts` from the bid.
