@@ -167,9 +167,21 @@ class StoppedJobs(PolicyTest):
                 self.assertAlmostEqual(computing, computing_s(report), delta=0.1)
         self.assertEqual(("holds", 1), (check(report, "job_stop")["kind"], outcome(report)["job_ends"]["failed"]))
 
+    def test_a_single_job_that_stops_for_its_own_task_passes_with_a_warning(self):
+        rejected = {"graph": [{"work": "1Gf", "review": {"accept": "0%"}}, {"work": "100Gf"}]}
+        for options, job, faults in (({}, DOOMED, []), ({}, rejected, []),
+                                     ({"worker_loss_limit": 3}, SIXTEEN, [poison("member")])):
+            with self.subTest(job=job):
+                printed = self.console(short_hierarchy(9, {**STOP, **options}, job, ONE_JOB, faults=faults))
+                self.assertIn("warning: none of 1 job completed", printed)
+                self.assertIn("1 of 1 job (100%) stopped at a failure", printed)
+                self.assertNotIn("saturated", printed)
+
     def test_the_verdict_says_why_completed_tasks_are_no_service(self):
-        job = {"graph": [{"work": "1Mf"}, {"work": "1Gf", "fails": "100%", "attempts": 1}]}
-        detail = check(self.run_document(short_hierarchy(3, STOP, job, ONE_JOB), code=CHECK_FAILED), "completion")["detail"]
+        options = {**STOP, "fallback": "report", "roles": [{"skill": "a"}, {"skill": "b"}],
+                   "profiles": [{"first": 0, "count": 3, "abilities": [80, 80, 0]}]}
+        job = {"graph": [{"skill": "a"}, {"skill": "b", "after": [0]}]}
+        detail = check(self.run_document(short_hierarchy(3, options, job, ONE_JOB), code=CHECK_FAILED), "completion")["detail"]
         self.assertIn("the tasks of 1 job that stopped at a failure do not count as completed work; no waiting work", detail)
 
     def test_the_recall_reaches_every_structure_despite_losses(self):
