@@ -75,7 +75,7 @@ constexpr FieldLegend kFieldEnumerations[] = {
     {kCriteriaRecords, "better", "lower higher"},
     {kCriteriaRecords, "curve", "linear root"},
     {kCriteriaRecords, "missing", "refused worst"},
-    {"hierarchy_loss", "reason", "silent slow lied"},
+    {"hierarchy_loss", "reason", "silent slow lied restarted"},
     {"hierarchy_delegate", "kind", "by_role by_anyone by_manager"},
     {kJobRecords, "end", "succeeded failed rejected limit budget"},
     {kJobRecords, "origin", "written created review failed rejected"},

@@ -91,7 +91,10 @@ struct HierarchyProfile : RecordOf<HierarchyProfile> {
   std::uint32_t roles_max = 1;
   Machine machine;
   Time heard;  ///< when it last heard from a manager, so that the root can tell whether it was rightly missed
+  /// With `worker_loss_limit`: when it restarted without its state, if it has had no place since.
+  std::optional<Time> restarted{};
   static void fields(auto& self, auto& field) {
+    optional_part(field, "restarted", self.restarted);
     field("abilities", self.abilities);
     field("capacity", self.capacity);
     field("roles_max", self.roles_max);
@@ -203,6 +206,8 @@ struct HierarchyBeat : RecordOf<HierarchyBeat> {
   AgentId under = kNobody;     ///< its manager, as it believes
   Duration lag{};              ///< how much too late it or somebody below it comes to its beats
   std::vector<TaskName> held;  ///< said to the manager only: tasks that are somewhere in its charge
+  /// With `worker_loss_limit`: the tasks that a worker runs, unless these are the first that have reached it.
+  std::optional<std::vector<TaskName>> running{};
   /// An elector without a place has no manager either, but the root's charters of that term have a higher slot.
   Meaning meaning() const {
     if (under != kNobody || epoch.term == 0) return {};
@@ -213,12 +218,14 @@ struct HierarchyBeat : RecordOf<HierarchyBeat> {
     field("sent", self.sent);
     field("echo", self.echo);
     field("under", self.under);
+    optional_part(field, "running", self.running);
     field("lag", self.lag);
     field("held", self.held);
   }
 };
 
-enum class LossReason : std::uint8_t { silent, slow, lied };
+/// A worker that has `restarted` keeps its place, so such a loss only counts against its tasks.
+enum class LossReason : std::uint8_t { silent, slow, lied, restarted };
 
 /// The tasks that a worker was running when its manager lost it.
 struct LostTasks {
@@ -244,6 +251,17 @@ struct HierarchyLoss : RecordOf<HierarchyLoss> {
     field("manager", self.manager);
     field("gone", self.gone);
     field("reason", self.reason);
+  }
+};
+
+/// Root to manager, with `worker_loss_limit`: your subordinate has registered again after it lost its state.
+struct HierarchyRestart : RecordOf<HierarchyRestart> {
+  static constexpr std::string_view kName = "hierarchy_restart";
+  AgentId worker = kNobody;
+  Time restarted;
+  static void fields(auto& self, auto& field) {
+    field("worker", self.worker);
+    field("restarted", self.restarted);
   }
 };
 
@@ -398,6 +416,8 @@ struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
   /// Follows from the group's options, which every member knows, so it is not among the fields.
   StatedOrder stated_order{};
   bool binding_plan = false;  ///< `only` comes from a schedule that is not optional; likewise not among the fields
+  /// Set once the task has lost a worker. It then goes to an elector only if no other worker can run it.
+  std::optional<bool> avoids_electors{};
   std::uint64_t turn() const { return position ? position->turn : 0; }
   TaskName follows() const { return {name.job, position ? position->follows : kNoTask}; }
   static void fields(auto& self, auto& field) {
@@ -407,6 +427,7 @@ struct HierarchyDelegate : RecordOf<HierarchyDelegate> {
     optional_part(field, "position", self.position);
     field("urgency", self.urgency);
     field("oldest", self.oldest);
+    optional_part(field, "avoids_electors", self.avoids_electors);
     field("kind", self.kind);
     field("only", self.only);
     field("input", self.input);

@@ -35,7 +35,7 @@ struct JobAbandoned : RecordOf<JobAbandoned> {
   static void fields(auto& self, auto& field) { field("job", self.job); }
 };
 
-/// With `worker_loss_limit`, a root counts a suspected worker against the task that it was running.
+/// With `worker_loss_limit`, a root counts a suspected or restarted worker against the task that it was running.
 struct TaskLostWorker : RecordOf<TaskLostWorker> {
   static constexpr std::string_view kName = "hierarchy_task_lost_worker";
   std::uint64_t job = 0;

@@ -4,6 +4,7 @@ import json
 import unittest
 
 from allocation_support import AllocationTest, computing_s, latency_s, notes, short_hierarchy
+from figure_audit.recorded_run import RecordedRun
 from support import CHECK_FAILED, OK, PROJECT, USAGE
 
 ONE_JOB = {"requests": 1}
@@ -316,6 +317,105 @@ class LostWorkers(PolicyTest):
             document = short_hierarchy(5, {"worker_loss_limit": 1}, {"tasks": 4, "work": "5Gf"}, ONE_JOB, faults=[fault],
                                        checks=[{"completion": {"failed_most": 0}}])
             self.assertIn(f"too many workers; {up} of 1 were up", self.console(document, CHECK_FAILED))
+
+
+class DefaultElectors(PolicyTest):
+    def test_a_task_that_has_lost_a_worker_spares_the_electors(self):
+        for members, options in (9, {}), (9, {"scheduler": "least_loaded"}), (13, {"span": 3}), (13, {"structure": "teams"}):
+            for task in 0, 1, 8:
+                with self.subTest(options=options, task=task):
+                    document = short_hierarchy(members, {"worker_loss_limit": 3, **options}, SIXTEEN, ONE_JOB,
+                                               faults=[poison("member", task)])
+                    result = outcome(self.run_document(document))
+                    crashed = [each["member"] for each in result["executions"] if each["end"] == "crashed"]
+                    self.assertEqual((3, 1, 15), (len(crashed), result["jobs"][0]["failed"], result["jobs"][0]["completed"]))
+                    self.assertLessEqual(len({"member[0]", "member[1]", "member[2]"} & set(crashed)), 1)
+
+    def test_an_elector_gets_the_task_if_no_other_worker_is_left(self):
+        document = short_hierarchy(4, {"worker_loss_limit": 2}, {"tasks": 3, "work": "5Gf"}, ONE_JOB,
+                                   faults=[crash("member[3]", "1s")])
+        self.assertEqual(3, outcome(self.run_document(document))["jobs"][0]["completed"])
+
+
+class BlamedTasks(PolicyTest):
+    def blamed_and_running(self, document):
+        """The tasks against which the root has counted a worker, and those that were under way when a worker crashed."""
+        report = self.run_json(self.write("a.yaml", json.dumps(document)), "--trace", "--tables", "--cause-runs=0", "--out", "out")
+        events = RecordedRun(self.folder / "out", None)
+        blamed = [(events.names[each.worker], each.job, each.task) for each in events.events("hierarchy_task_lost_worker")]
+        running = [(each["member"], each["job"], each["task"]) for each in outcome(report)["executions"]
+                   if each["end"] == "crashed"]
+        return sorted(blamed), sorted(running)
+
+    def test_an_urgent_task_that_has_overtaken_others_is_blamed(self):
+        for wait in "0s", "500ms":
+            with self.subTest(wait):
+                fault = {"behaviour": "crash", "agents": "member",
+                         "after": {"kinds": ["task_started"], "when": {"fields": {"task_name": "poison"}}, "wait": wait}}
+                document = short_hierarchy(9, {"worker_loss_limit": 3}, {"tasks": 80, "work": "2Gf", "spread": "50%"}, ONE_JOB,
+                                           faults=[fault])
+                document["agents"].append({"group": "urgent", "stack": ["job_owner"], "workload": {"requests": 1, "start": "3s"},
+                                           "job_owner": {"job": {"graph": [{"name": "poison", "work": "2Gf", "priority": 5}]}}})
+                ends = [(job["completed"], job["failed"]) for job in outcome(self.run_document(document))["jobs"]]
+                self.assertEqual([(80, 0), (0, 1)], ends)
+
+    def test_the_blamed_tasks_are_those_that_ran(self):
+        plain = {"tasks": 40, "work": "2Gf", "spread": "80%"}
+        wide = {"graph": [{"work": f"{1 + at % 5}Gf", "cores": 1 + at % 3, "memory": f"{1 + at % 4}GB"} for at in range(40)]}
+        with_data = {**plain, "layers": 4, "bytes": "20MB"}
+        for options, job in (({"all_cores": True}, plain), ({"all_cores": True, "memory": "5GB"}, wide), ({}, with_data),
+                             ({"data": "direct"}, with_data)):
+            for at in "1.3s", "3.7s", "5.2s":
+                with self.subTest(options=options, at=at):
+                    document = short_hierarchy(5, {"worker_loss_limit": 2, **options}, job, ONE_JOB,
+                                               faults=[crash("member[4]", at)], platform={"star": {"cores": 3}})
+                    self.assertEqual(*self.blamed_and_running(document))
+
+    def test_a_restart_counts_once_however_long_it_takes(self):
+        for members, options in (5, {}), (13, {"span": 3}):
+            for state in "lost", "kept":
+                for until in "26s", "60s":
+                    with self.subTest(members=members, state=state, until=until):
+                        fault = {"behaviour": "crash_recover", "agents": f"member[{members - 1}]", "at": "21s", "until": until,
+                                 "state": state}
+                        document = short_hierarchy(members, {"heartbeat": "5s", "worker_loss_limit": 2, **options},
+                                                   {"tasks": 18, "work": "100Gf"}, ONE_JOB, faults=[fault])
+                        blamed, running = self.blamed_and_running(document)
+                        self.assertEqual((running, 1), (blamed, len(blamed)))
+
+    def test_a_quick_restart_fails_its_task_at_the_limit(self):
+        for state in "lost", "kept":
+            for at, failed in ("21s", 1), ("120s", 0):  # the worker is idle at the later time
+                with self.subTest(state=state, at=at):
+                    fault = {"behaviour": "crash_recover", "agents": "member[4]", "at": at, "lasts": "5s", "state": state}
+                    job = {"graph": [{"work": "200Gf"}, *[{"work": "100Gf"}] * 3]}
+                    document = short_hierarchy(5, {"heartbeat": "5s", "worker_loss_limit": 1}, job, ONE_JOB, faults=[fault])
+                    self.assertEqual(failed, outcome(self.run_document(document))["jobs"][0]["failed"])
+
+
+class ExpiredJobs(PolicyTest):
+    def advice(self, checks, deadline="3.2s", *arguments, code=OK, **owner):
+        document = short_hierarchy(5, {}, {"tasks": 12, "work": "1Gf", "uncertainty": "30%"}, {"requests": 10, "every": "5s"},
+                                   checks=checks)
+        document["agents"][1]["job_owner"].update(deadline=deadline, **owner)
+        report = self.run_document(document, *arguments, code=code)
+        named = [each["values"]["jobs"] for each in notes(report, "expired_within_bound")]
+        return named, outcome(report)["job_ends"].get("expired")
+
+    def test_a_bound_that_expired_jobs_would_have_missed_gets_a_warning(self):
+        checks = [{"completion": {"within": "3.2s"}}]
+        named, expired = self.advice(checks)
+        self.assertEqual([expired], named)
+        self.advice(checks, "3.2s", "--strict", code=CHECK_FAILED)
+        self.assertEqual([], self.advice(checks, expire=False, code=CHECK_FAILED)[0])
+
+    def test_a_later_bound_gets_a_note(self):
+        named, expired = self.advice([{"completion": {"within": "4s"}}], "3.2s", "--strict")
+        self.assertEqual([expired], named)
+
+    def test_there_is_no_remark_without_a_stated_bound_or_without_an_expiry(self):
+        self.assertEqual([], self.advice(["completion"])[0])
+        self.assertEqual([], self.advice([{"completion": {"within": "5s"}}], "5s")[0])
 
 
 if __name__ == "__main__":

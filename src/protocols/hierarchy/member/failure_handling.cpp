@@ -62,6 +62,7 @@ HierarchyBeat HierarchyMember::heartbeat(const View& view, bool to_manager) cons
   beat.echo = leadership_.confirmable_heartbeat();
   beat.under = place_.manager();
   if (to_manager) beat.held = tasks_.held();
+  if (to_manager) beat.running = tasks_.listed_running();
   return beat;
 }
 
@@ -96,6 +97,7 @@ void HierarchyMember::on_report_beat(const View& view, AgentId from, const Hiera
   if (beat.under == view.self) {
     pulse_.note(from, beat.lag);
     tasks_.note_held(view, from, beat.held);
+    if (counts_lost_workers()) tasks_.note_running(view.now, from, beat);
   }
   if (beat.under == view.self && rooted()) elector_->recall_obsolete_tasks(from, out);
   retransmit_to(view, from, beat, out);
@@ -141,22 +143,13 @@ void HierarchyMember::lose_report(const View& view, AgentId report, LossReason r
     out.send(each, share(std::move(recall)));
   }
   supervision_.ended(report);
-  if (!running.empty()) blame_tasks(view, report, {response.incident, std::move(running)}, out);
+  if (!running.empty()) blame_tasks(view, report, reason, {response.incident, std::move(running)}, out);
   if (response.escalate) {
     tasks_.escalate(view, response.incident, out);
   } else {
     out.set_timer({.name = MemberTimer::kBackoff, .id = response.incident}, response.backoff);
   }
   tell_loss(view, report, reason, out);
-}
-
-/// Has the root count a lost worker against its tasks. Another manager returns these tasks after its notice, so that
-/// they reach no further worker before the root has decided.
-void HierarchyMember::blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out) {
-  if (rooted()) return elector_->count_lost_worker(view, view.self, worker, running, out);
-  lost_tasks_[worker] = running;
-  tell_loss(view, worker, LossReason::silent, out);
-  tasks_.return_waiting(view, running.names, out);
 }
 
 void HierarchyMember::resume(const View& view, std::uint64_t incident, Outbox& out) {
@@ -179,6 +172,7 @@ void HierarchyMember::tell_loss(const View& view, AgentId gone, LossReason reaso
 
 void HierarchyMember::on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out) {
   if (!team().has(from)) return;
+  if (loss.reason == LossReason::restarted) return on_loss_by_restart(view, from, loss, out);
   if (loss.reason != LossReason::silent) tasks_.excuse_silence(from);  // it has found the cause of its silence
   if (rooted()) return elector_->on_loss(view, loss, out);
   if (place_.manager() != kNobody) out.send(place_.manager(), share(HierarchyLoss(loss)));

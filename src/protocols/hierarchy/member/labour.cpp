@@ -26,7 +26,7 @@ bool Labour::take(const View& view, AgentId manager, const OrderPtr& order, Outb
   if (done_.contains(order->name) || std::any_of(queue_.begin(), queue_.end(), same)) return false;
   self_ = view.self;
   const auto goes_first = [&](const Item& item) { return item.details().priority >= details_of(order->task).priority; };
-  queue_.insert(std::ranges::partition_point(queue_, goes_first), {manager, order});
+  queue_.insert(std::ranges::partition_point(queue_, goes_first), {manager, order, ++arrivals_});
   fill_cores(view, out);
   return true;
 }
@@ -336,11 +336,30 @@ std::vector<TaskName> Labour::held() const {
   return names;
 }
 
+std::vector<TaskName> Labour::running() const {
+  std::vector<TaskName> names;
+  for (const Item& item : queue_)
+    if (item.computation != 0) names.push_back(item.order->name);
+  std::ranges::sort(names);
+  return names;
+}
+
+bool Labour::runs_in_order_of_arrival() const {
+  std::uint64_t last_running = 0;
+  const Item* first_waiting = nullptr;
+  for (const Item& item : queue_) {
+    if (item.computation != 0) last_running = std::max(last_running, item.arrival);
+    if (item.computation == 0 && (!first_waiting || item.arrival < first_waiting->arrival)) first_waiting = &item;
+  }
+  return !first_waiting ||
+         (last_running < first_waiting->arrival && running_ + first_waiting->details().cores > cores_);
+}
+
 void Labour::restart(const View& view, Outbox& out) {
   for (Item& item : queue_) {
     if (item.details().calls) continue;
     if (item.computation != 0) vacate(item.details());
-    item = {item.manager, item.order};
+    item = {item.manager, item.order, item.arrival};
   }
   fill_cores(view, out);
 }

@@ -75,6 +75,10 @@ class Labour {
   const std::map<TaskName, ResultPtr>& all_done() const { return done_; }
   /// In the queue or under way, ascending.
   std::vector<TaskName> held() const;
+  /// The tasks that are under way, ascending.
+  std::vector<TaskName> running() const;
+  /// True if exactly those tasks run that would if each started in the order of arrival as soon as it had its cores.
+  bool runs_in_order_of_arrival() const;
   /// After an outage: computations that were under way begin again, and conversations continue.
   void restart(const View& view, Outbox& out);
   std::uint32_t cores() const { return cores_; }
@@ -92,6 +96,7 @@ class Labour {
   struct Item {
     AgentId manager;
     OrderPtr order;
+    std::uint64_t arrival = 0;  ///< Numbers the tasks as they arrive.
     /// The first of its current piece, which has one on each core, or the key of its conversation; 0 if it waits.
     std::uint64_t computation = 0;
     std::uint64_t left = 0;         ///< work that has not been begun; above 0 for a waiting task if it is preempted
@@ -137,6 +142,7 @@ class Labour {
   std::uint64_t memory_used_ = 0;
   std::uint64_t oldest_ = 0;  ///< job of which results are kept
   std::uint64_t computations_ = 0;
+  std::uint64_t arrivals_ = 0;
   std::set<TaskName> received_;
   std::map<TaskName, ResultPtr> done_;
 };

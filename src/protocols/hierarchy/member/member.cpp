@@ -25,6 +25,7 @@
 //
 //   places.cpp              charters distribute the organisation down the tree
 //   failure_handling.cpp    heartbeats, failure detection, and the response to a lost subordinate
+//   lost_workers.cpp        the tasks that a lost or restarted worker was running, for `worker_loss_limit`
 //   probes.cpp              probes of a silent member before it is suspected
 //   retransmission.cpp      retransmission of lost messages
 //   trust.cpp               accusations, and testimony about a manager
@@ -94,6 +95,7 @@ void HierarchyMember::step(const View& view, const Input& input, Outbox& out) {
   if (leadership_.leads()) elector_->check_lease(view, input, out);
   if (!tasks_.has_caller() || !tasks_.on_caller_input(view, input, out)) handle(view, input, out);
   if (tasks_.has_caller()) tasks_.report_conversations(view, out);
+  if (counts_lost_workers()) announce_running_tasks(view, out);
 }
 
 void HierarchyMember::handle(const View& view, const Input& input, Outbox& out) {
@@ -111,8 +113,9 @@ void HierarchyMember::start(const View& view, Outbox& out) {
     out.emit(WorkControl{.action = WorkControl::Action::annotate,
                          .note = share(CoresNote{.member = view.self, .cores = tasks_.cores()})});
   if (elector_) elector_->open_registration(view, out);
-  declare(out);
   const bool late = true_time(view) > kStartOfRun;
+  if (late && counts_lost_workers()) restarted_ = view.now;
+  declare(out);
   if (late) place_.leave();  // it may have lost its state, and the root may believe that it has had a place
   if (elector_) elector_->start(view, late, out);
   neighbours_changed(view, out);
@@ -129,6 +132,7 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (!placed()) declare(out);
   if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
   if (elector_) elector_->restart_root_search(out);
+  if (counts_lost_workers()) report_own_restart(view, out);
   tasks_.restart(view, out);
   if (elector_) elector_->restart_election(view, out);
 }
@@ -140,6 +144,7 @@ void HierarchyMember::declare(Outbox& out) const {
   mine.roles_max = profile_.roles_max;
   mine.machine = profile_.machine;
   mine.heard = contact_.heard();
+  mine.restarted = restarted_;
   out.multicast(leadership_.elector_list(), share(std::move(mine)));
 }
 
@@ -189,6 +194,9 @@ void HierarchyMember::hear(const View& view, const Message& message, Outbox& out
   if (const auto* amendment = known ? nullptr : message.body->as<HierarchyAmendment>())
     return on_amendment(view, from, *amendment, out);
   if (known || tasks_.on_other_message(view, message, out)) return;
+  if (const auto* notice = message.body->as<HierarchyRestart>()) return on_restart(view, from, *notice, out);
+  if (const auto* profile = message.body->as<HierarchyProfile>(); profile && profile->restarted && rooted())
+    on_restarted_member(view, from, *profile->restarted, out);
   if (elector_) elector_->on_message(view, message, out);
 }
 

@@ -93,10 +93,18 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   void on_stray(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   void suspect(const View& view, AgentId agent, Outbox& out) override;
   void lose_report(const View& view, AgentId report, LossReason reason, Outbox& out);
-  void blame_tasks(const View& view, AgentId worker, const LostTasks& running, Outbox& out);
   void resume(const View& view, std::uint64_t incident, Outbox& out);
   void tell_loss(const View& view, AgentId report, LossReason reason, Outbox& out);
   void on_loss(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
+
+  // lost_workers.cpp
+  bool counts_lost_workers() const { return options_.worker_loss_limit && oversight_.on(); }
+  void announce_running_tasks(const View& view, Outbox& out);
+  void blame_tasks(const View& view, AgentId worker, LossReason reason, const LostTasks& running, Outbox& out);
+  void report_own_restart(const View& view, Outbox& out);
+  void on_restarted_member(const View& view, AgentId member, Time restarted, Outbox& out);
+  void on_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out);
+  void on_loss_by_restart(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);
 
   // probes.cpp
   void on_silence(const View& view, AgentId agent, Outbox& out);
@@ -144,6 +152,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   SendQueue send_queue_;
   /// The tasks that each lost subordinate was running. Repeated notices of its loss list them again.
   AgentMap<LostTasks> lost_tasks_;
+  /// See HierarchyProfile::restarted.
+  std::optional<Time> restarted_;
 
   /// Null unless this member is an elector. A member that leads always has one.
   std::unique_ptr<Elector> elector_;

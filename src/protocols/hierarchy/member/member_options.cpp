@@ -129,9 +129,10 @@ void add_care(Params<MemberOptions>& table) {
       .add("on_failure", &O::on_failure,
            "once a task has failed for good, the job's other tasks go on, which is the default, or the job fails at "
            "once")
-      .add("worker_loss_limit", &O::worker_loss_limit,
-           "a task fails once this many workers have fallen silent while they ran it. Unlimited by default",
-           {.least = 1})
+      .add(
+          "worker_loss_limit", &O::worker_loss_limit,
+          "a task fails once this many workers have fallen silent or restarted while they ran it. Unlimited by default",
+          {.least = 1})
       .only_if("heartbeat is not 0s")
       .add("supervision", &O::supervision, "which subordinates' work is restarted when one subordinate is lost")
       .add("restarts", &O::restarts,

@@ -138,6 +138,7 @@ void HierarchyMember::take_place(const View& view, AgentId manager, Epoch epoch,
                                  std::vector<AgentId> peers, Outbox& out) {
   const bool new_manager = manager != place_.manager();
   if (new_manager) contact_.on_new_manager(view.now);
+  restarted_.reset();
   out.cancel_timer({.name = MemberTimer::kOrphan});
   const bool new_root = epoch.term != place_.epoch().term;
   const bool is_waiting = placed() && !place_.ready() && !new_manager && !new_root;

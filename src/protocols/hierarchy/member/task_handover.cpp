@@ -31,6 +31,7 @@ void TaskFlow::on_new_place(const View& view, PlaceChange change) {
   if (!team_.empty())  // a root that began a job alone has taken all of it
     for (const OrderPtr& order : labour_.shed(own_window())) team_.enqueue(order);
   if (change.new_manager && manager != kNobody) drop_waiting_tasks();
+  listed_running_.reset();  // the manager has forgotten the list
   labour_.renew(manager, place_.epoch());
   labour_.take_roles(place_.nodes()[0]);
 }
@@ -85,6 +86,12 @@ void TaskFlow::escalate(const View& view, std::uint64_t incident, Outbox& out) {
   const std::vector<OrderPtr> all = team_.give_away_all();
   out.emit(Escalated{.incident = incident, .tasks = all.size()});
   return_untried(view, all, out);
+}
+
+bool TaskFlow::update_listed_running() {
+  const bool is_evident = place_.manager() == kNobody || !team_.empty() || labour_.runs_in_order_of_arrival();
+  const auto listed = is_evident ? std::nullopt : std::optional(labour_.running());
+  return std::exchange(listed_running_, listed) != listed;
 }
 
 void TaskFlow::return_waiting(const View& view, const std::vector<TaskName>& names, Outbox& out) {

@@ -561,7 +561,10 @@ void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<Agen
     const WorkerLosses::Count count = worker_losses_.count(name, loss);
     if (count == WorkerLosses::Count::known_loss) continue;
     out.emit(TaskLostWorker{.job = name.job, .task = name.task, .worker = loss.worker});
-    if (count == WorkerLosses::Count::below_limit) continue;
+    if (count == WorkerLosses::Count::below_limit) {
+      team.keep_from_electors(name);
+      continue;
+    }
     team.recall(view, name, out, epoch);
     say_settled(epoch, ledger, ledger.settle(name.task, false, 0, kWorkerLossLimitReached), out);
     release(view, epoch, ledger, team, out);

@@ -18,6 +18,11 @@ std::set<AgentId> heads_of_branches(const std::vector<OrgNode>& nodes) {
   return heads;
 }
 
+OrderPtr avoiding_electors(HierarchyDelegate order) {
+  order.avoids_electors = true;
+  return share(std::move(order));
+}
+
 }  // namespace
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
@@ -71,6 +76,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       still->second.joined = old.joined;
       still->second.members_joined = old.members_joined;
       still->second.inherited = std::move(old.inherited);
+      still->second.running = std::move(old.running);
     }
     for (auto& [name, given] : old.given) {
       count_given(still->second, *given.order, true);
@@ -131,6 +137,7 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   // A second answer to one charter may have crossed the orders that followed the first.
   const bool first = !std::exchange(report.joined, true);
   report.members_joined = members;
+  report.running.note_joined(view.now);
   // What it had been given and does not have never reached it, or went down with somebody: it waits again.
   for (auto given = report.given.begin(); first && given != report.given.end();) {
     if (!given->second.is_delivered() || std::binary_search(held.begin(), held.end(), given->first)) {
@@ -215,8 +222,9 @@ std::uint32_t Team::members() const {
   return total;
 }
 
-void Team::enqueue(const OrderPtr& order) {
-  if (!held_.insert(order->name).second) return;
+void Team::enqueue(const OrderPtr& ready) {
+  if (!held_.insert(ready->name).second) return;
+  const OrderPtr order = kept_from_electors_.contains(ready->name) ? avoiding_electors(*ready) : ready;
   queue_.add(order);
   if (const AgentId maker = sender_.maker_of(order->name); maker != kNobody) adoptable_.emplace_back(maker, order);
   const auto holder = brought_.extract(order->name);
@@ -234,14 +242,21 @@ void Team::count_given(Report& report, const HierarchyDelegate& order, bool more
 }
 
 std::vector<TaskName> Team::running_tasks(AgentId worker, Time given_by) const {
-  std::vector<TaskName> names;
   const Report& report = reports_.at(worker);
-  if (report.members > 1) return names;
-  for (const auto& [name, given] : report.given) {
-    const bool is_there = given.is_delivered() && given.since <= given_by;
-    if (is_there && !given.finished && !given.redundant && !waits_at_worker(report, given)) names.push_back(name);
-  }
-  return names;
+  if (report.members > 1) return {};
+  // The tasks that it has from another manager, or has kept too long, came before those that it is given now.
+  const auto is_older = [&](TaskName name) { return !report.given.contains(name) && !report.overdue.contains(name); };
+  const std::int64_t older = std::ssize(report.overdue) + std::ranges::count_if(report.inherited, is_older);
+  return report.running.among(report.given, std::int64_t{workforce_.cores(worker)} - older, given_by);
+}
+
+void Team::keep_from_electors(TaskName name) {
+  if (rules_.electors.count <= 1 || !kept_from_electors_.insert(name).second) return;
+  for (const OrderPtr& order : queue_.take_first([&](const HierarchyDelegate& each) { return each.name == name; }))
+    queue_.add(avoiding_electors(*order));
+  for (auto& [agent, report] : reports_)
+    if (const auto given = report.given.find(name); given != report.given.end())
+      given->second.order = avoiding_electors(*given->second.order);
 }
 
 std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint64_t incident) {
@@ -339,6 +354,7 @@ std::vector<OrderPtr> Team::give_away_half(std::uint32_t skills, const std::func
 void Team::forget(const View& view, std::uint64_t job) {
   held_.erase(held_.lower_bound({job, 0}), held_.lower_bound({job + 1, 0}));
   doubled_.erase(doubled_.lower_bound({job, 0}), doubled_.lower_bound({job + 1, 0}));
+  std::erase_if(kept_from_electors_, [job](TaskName name) { return name.job == job; });
   deadlines_.forget_job(job);
   sender_.forget_job(job);
   queue_.remove_job(job);

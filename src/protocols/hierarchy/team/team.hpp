@@ -18,6 +18,7 @@
 //   TaskQueue            the waiting tasks and their order
 //   DeadlineModel        the estimates from which deadlines follow
 //   OrderSender          when orders leave, and which data go with them
+//   RunningTasks         which of its tasks a worker is running
 //
 // Its methods are in these files:
 //
@@ -46,6 +47,7 @@
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/team/detail/deadline_model.hpp"
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
+#include "protocols/hierarchy/team/detail/running_tasks.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/detail/task_queue.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
@@ -71,6 +73,7 @@ class Team {
     std::optional<std::uint64_t> own_memory{};
     bool rebalance = true;  ///< otherwise every task is pinned
     std::optional<Duration> speculate_after{};
+    AgentRange electors{};
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)
@@ -97,7 +100,7 @@ class Team {
   /// Of this manager and of all below it that have joined.
   std::uint32_t members() const;
 
-  void enqueue(const OrderPtr& order);
+  void enqueue(const OrderPtr& ready);
   /// Whether a worker below has the role, the cores, the memory and the entry in the table of times for the task.
   bool has_worker_for(const HierarchyDelegate& order) const { return workforce_.anybody_can(work_of(order)); }
   /// Whether the manager itself has the last three.
@@ -125,9 +128,16 @@ class Team {
   /// Transfers have ended with the host, and so have pauses.
   void restart(const View& view);
 
-  /// The tasks that a worker is expected to be running, among those that it was given by `given_by`. None for a
-  /// manager.
+  /// Takes a subordinate's heartbeat, for the next two functions. All three require has().
+  void note_running(Time now, AgentId worker, const HierarchyBeat& beat) {
+    reports_.at(worker).running.note_heartbeat(now, beat);
+  }
+  Time last_heartbeat(AgentId worker) const { return reports_.at(worker).running.heard(); }
+  /// The tasks that a worker is running, among those that it was given by `given_by`. None for a manager.
   std::vector<TaskName> running_tasks(AgentId worker, Time given_by) const;
+  /// At the root: the task has lost a worker, and may have crashed it. Until its job ends, it goes to an elector only
+  /// if no other worker can run it, because the root needs a majority of the electors.
+  void keep_from_electors(TaskName name);
   /// Takes back all that a report has been given: it waits again, but for `incident` to be over.
   std::vector<TaskName> take_back(const View& view, AgentId report, std::uint64_t incident);
   void end_pause(std::uint64_t incident);
@@ -268,6 +278,7 @@ class Team {
     Duration over{};                             ///< of that, what it has no more
     std::uint32_t members_joined = 0;
     Time newest_settled{};  ///< the latest `since` of the tasks that it has reported
+    RunningTasks running;
 
     DeadlineModel::Branch branch() const { return {.is_team = members > 1, .speed_ratio = speed_ratio}; }
     bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
@@ -330,7 +341,11 @@ class Team {
   bool give_in_role(const View& view, TaskQueue::Position next, AgentId worker);
   void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
-  static Workforce::Work work_of(const HierarchyDelegate& order);
+  Workforce::Work work_of(const HierarchyDelegate& order) const;
+  /// True if a manager has no free choice of the task's worker.
+  static bool is_restricted(const HierarchyDelegate& order) {
+    return details_of(order.task).restricted() || order.avoids_electors.has_value();
+  }
   /// Who would have it done soonest, except for those below `but`; if asked for, of those who may be given it now.
   Workforce::Choice soonest(const View& view, const HierarchyDelegate& order, AgentId but, bool now);
   Workforce::Choice ask_scheduler(const View& view, const HierarchyDelegate& order);
@@ -390,6 +405,7 @@ class Team {
   PlanningBudget budget_;
   std::set<TaskName> held_;                    ///< waiting or given out, and not done
   std::set<TaskName> doubled_;                 ///< of them, those that two reports have
+  std::set<TaskName> kept_from_electors_;      ///< See keep_from_electors().
   std::map<AgentId, Time> finished_;           ///< by worker: when it was last heard to have done a task
   std::map<AgentId, std::uint32_t> queued_;
   std::map<TaskName, AgentId> brought_;                  ///< by a report when it joined, and not enqueued yet

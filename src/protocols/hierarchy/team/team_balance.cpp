@@ -133,7 +133,7 @@ bool Team::is_pinned(const HierarchyDelegate& order) const {
 /// suitable worker, and an author keeps its task.
 bool Team::can_lend(const HierarchyDelegate& order, std::uint32_t skills) {
   const std::uint32_t kind = order.task.kind;
-  return (!needs_role(order) || (kind < kKinds && (skills >> kind & 1) != 0)) && !details_of(order.task).restricted();
+  return (!needs_role(order) || (kind < kKinds && (skills >> kind & 1) != 0)) && !is_restricted(order);
 }
 
 std::vector<OrderPtr> Team::take_waiting(const OrderFilter& wanted, std::size_t most) {

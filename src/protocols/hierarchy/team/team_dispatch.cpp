@@ -56,9 +56,13 @@ bool Team::anybody_accepts(const HierarchyDelegate& order) const {
       reports_, [&](const auto& each) { return each.second.accepts_tasks() && has_room(each.second, order); });
 }
 
-Workforce::Work Team::work_of(const HierarchyDelegate& order) {
+Workforce::Work Team::work_of(const HierarchyDelegate& order) const {
   const bool by_role = order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
-  return {order.task.flops, order.task.kind, by_role, order.task.details ? &*order.task.details : nullptr};
+  return {.flops = order.task.flops,
+          .kind = order.task.kind,
+          .by_role = by_role,
+          .details = order.task.details ? &*order.task.details : nullptr,
+          .avoided = order.avoids_electors ? rules_.electors : AgentRange()};
 }
 
 /// True if the order names a worker that can execute it. With `rebalance`, a plan is ignored once that worker's

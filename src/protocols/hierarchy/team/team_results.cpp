@@ -53,7 +53,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   // Workers that wait for a provider look idle, so with model calls a queue is no evidence of favouritism.
   if (!deadlines_.has_seen_calls() && last != finished_.end() && given->second.since < last->second &&
       workforce_.cores(result.worker) == 1 && sender_.missing_bytes(*given->second.order, kNobody) <= kBulkBytes &&
-      !details_of(given->second.order->task).restricted())
+      !is_restricted(*given->second.order))
     queued_[result.worker]++;
   finished_[result.worker] = view.now;
   report.newest_settled = std::max(report.newest_settled, given->second.since);

@@ -66,14 +66,14 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
 bool Team::give_in_role(const View& view, TaskQueue::Position next, AgentId worker) {
   const HierarchyDelegate& passed = *next->second;
   const std::uint32_t role = expected_roles_ ? role_bit(passed) : 0;
-  if (role == 0 || rules_.scheduler || follows_plan(passed) || details_of(passed.task).restricted()) return false;
+  if (role == 0 || rules_.scheduler || follows_plan(passed) || is_restricted(passed)) return false;
   if (expected_roles_->holds(worker, role) || !expected_roles_->has_holder(role)) return false;
   const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
   for (std::size_t ahead = 1; ++next != queue_.end() && ahead < kRoleLookahead; ahead++) {
     const OrderPtr order = next->second;
     if (priority_of(*order) < priority_of(passed) || is_stated_before(passed, *order)) break;
     if (!expected_roles_->holds(worker, role_bit(*order)) || follows_plan(*order)) continue;
-    if (details_of(order->task).restricted() || queue_.is_paused(order->name)) continue;
+    if (is_restricted(*order) || queue_.is_paused(order->name)) continue;
     if (!report.accepts(order->name) || !has_room(report, *order)) continue;
     const Workforce::Choice choice =
         workforce_.of(worker, work_of(*order), sender_.arrival_time(view.now, *order, report.agent));

@@ -146,8 +146,12 @@ bool Workforce::suits(const Worker& worker, const Work& work) const {
   const auto fits = [&](const Worker& each) {
     return able(each.kind, work) && (!work.details || work.details->fits(each.id, each.cores, each.memory));
   };
-  const auto another = [&](const Worker& each) { return each.id != worker.id && fits(each); };
-  return fits(worker) &&
+  const auto is_preferred = [&](const Worker& each) { return !work.avoided.contains(each.id) && fits(each); };
+  const auto qualifies = [&](const Worker& each) {
+    return fits(each) && (!work.avoided.contains(each.id) || std::ranges::none_of(workers_, is_preferred));
+  };
+  const auto another = [&](const Worker& each) { return each.id != worker.id && qualifies(each); };
+  return qualifies(worker) &&
          (!work.details || work.details->author != worker.id || std::ranges::none_of(workers_, another));
 }
 

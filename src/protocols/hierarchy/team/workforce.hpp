@@ -51,6 +51,8 @@ class Workforce {
     const TaskDetails* details = nullptr;
     /// Unless 0, the search may skip branches that mark_full() has marked with this value.
     std::uint32_t room = 0;
+    /// These workers qualify only if no other does.
+    AgentRange avoided{};
   };
   struct Choice {
     AgentId worker = kNobody;
@@ -100,7 +102,9 @@ class Workforce {
   Choice soonest(const Work& work, const std::vector<std::uint32_t>& near, Time there, Arrival&& arrival) const {
     if (!work.details || !work.details->constrained()) {
       const Choice best = soonest_of_alike(work, near, there, arrival);
-      if (!work.details || best.worker == kNobody || best.worker != work.details->author) return best;
+      const bool is_last_resort =
+          work.avoided.contains(best.worker) || (work.details && best.worker == work.details->author);
+      if (best.worker == kNobody || !is_last_resort) return best;
     }
     Choice best{.done = kFarFuture};
     for (const Worker& worker : workers_) {
@@ -223,7 +227,8 @@ class Workforce {
     const std::uint32_t others = worker.cores - slots;
     return worker.ends.size() <= others ? idle : *std::prev(worker.ends.end(), others + 1);
   }
-  /// The author of a result reviews it only if no other worker can.
+  /// A worker that the work avoids gets it only if no other can. Among the rest, the same holds for the author of the
+  /// result under review.
   bool suits(const Worker& worker, const Work& work) const;
   static bool able(const Kind& kind, const Work& work) {
     return !work.by_role || (work.kind < 32 && (kind.skills >> work.kind & 1));

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -95,6 +96,18 @@ class TaskFlow {
   void escalate(const View& view, std::uint64_t incident, Outbox& out);
   /// Returns those of these tasks that wait here, untried.
   void return_waiting(const View& view, const std::vector<TaskName>& names, Outbox& out);
+
+  // The running tasks, which `worker_loss_limit` blames (team/detail/running_tasks.hpp).
+
+  /// The tasks that this member is executing itself.
+  std::vector<TaskName> running() const { return labour_.running(); }
+  /// Call after each step. Returns true if listed_running() has changed.
+  bool update_listed_running();
+  /// The list for a heartbeat. There is none while the manager can tell which tasks run.
+  const std::optional<std::vector<TaskName>>& listed_running() const { return listed_running_; }
+  void note_running(Time now, AgentId subordinate, const HierarchyBeat& beat) {
+    team_.note_running(now, subordinate, beat);
+  }
 
   // Late and lost tasks (task_deadlines.cpp). `loan_retry` is the time after which a loan is sent again.
 
@@ -193,6 +206,7 @@ class TaskFlow {
   StrikeCount strikes_;
   /// The tasks that this member still has from an earlier manager, in ascending order.
   std::vector<TaskName> earlier_managers_tasks_;
+  std::optional<std::vector<TaskName>> listed_running_;
   /// True while the manager believes that this branch has hidden load (team/load.hpp).
   bool hidden_load_reported_ = false;
   /// When this member last had work, or may have missed an order.

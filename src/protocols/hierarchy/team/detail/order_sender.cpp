@@ -85,6 +85,7 @@ void OrderSender::send(Time now, Epoch epoch, const Subordinate& to, TaskAssignm
   }
   const OrderPtr& order = assignment.order;
   assignment.since = now;
+  assignment.delivery = ++last_delivery_;
   assignment.unsent = assignment.finished = false;
   pending_.invalidate(to.agent, order->name);
   const WorkKey key{.name = rules_.transfer_name, .id = last_transfer_number_ + 1};
@@ -121,6 +122,7 @@ void OrderSender::end_transfer(Time now, const WorkFinished& end, const Subordin
   if (assignment == to.assignments->end() || assignment->second.transfer != end.key.id) return;
   assignment->second.transfer = 0;
   assignment->second.since = now;
+  assignment->second.delivery = ++last_delivery_;
 }
 
 void OrderSender::note_result(AgentId from, const HierarchyResult& result) {

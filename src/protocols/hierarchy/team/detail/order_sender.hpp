@@ -125,6 +125,7 @@ class OrderSender {
   Rules rules_;
   PendingOrders pending_;
   std::uint64_t last_transfer_number_ = 0;
+  std::uint64_t last_delivery_ = 0;  ///< See TaskAssignment::delivery.
   /// The transfers that are under way, by their numbers.
   std::map<std::uint64_t, OrderTransfer> transfers_;
   /// The part of the manager's link that these transfers take.

@@ -44,6 +44,8 @@ struct TaskAssignment {
   AgentId claimant = kNobody;
   /// True if the organisation has changed since the task was assigned.
   bool plan_outdated = false;
+  /// Numbers the manager's orders as they reach their subordinates. It is 0 for a task that was there without an order.
+  std::uint64_t delivery = 0;
 
   /// True if the order has left and is in no transfer. The subordinate then has it, unless a message was lost.
   bool is_delivered() const { return !unsent && transfer == 0; }

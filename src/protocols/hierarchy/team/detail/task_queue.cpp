@@ -15,7 +15,8 @@ TaskQueue::Rank TaskQueue::rank_of(const HierarchyDelegate& order) {
 TaskQueue::PlacementClass TaskQueue::placement_class(const HierarchyDelegate& order) {
   const TaskDetails& details = details_of(order.task);
   const std::optional<std::uint64_t> table = details.times.empty() ? std::nullopt : std::optional(order.name.job);
-  return {order.kind, order.task.kind, details.cores, details.memory, table, details.author};
+  const bool avoids_electors = order.avoids_electors.has_value();
+  return {order.kind, order.task.kind, details.cores, details.memory, table, details.author, avoids_electors};
 }
 
 OrderPtr TaskQueue::without_plan(const OrderPtr& order) {

@@ -24,9 +24,10 @@ class TaskQueue {
   /// The priority, turn, urgency and name of a task. The lowest rank goes first.
   using Rank = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, TaskName>;
   /// Tasks of one class can go to the same workers. The parts are the kind of order, the kind of task, its cores, its
-  /// memory, its job if it has a table of times, and the author of the result that it reviews.
+  /// memory, its job if it has a table of times, the author of the result that it reviews, and whether it avoids
+  /// electors.
   using PlacementClass =
-      std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId>;
+      std::tuple<OrderKind, std::uint32_t, std::uint32_t, std::uint64_t, std::optional<std::uint64_t>, AgentId, bool>;
   /// Points to a rank and its order, and stays valid until that task leaves.
   using Position = std::map<Rank, OrderPtr>::const_iterator;
   class Pass;
