@@ -42,7 +42,7 @@ constexpr FieldLegend kFieldUnits[] = {
      "money, in millionths"},
     {kMarketRecords, "performance performance_delivered performance_promised", "operations per second"},
     {kMarketRecords,
-     "bids failure ideal least measured most parts performance_calibration quality quality_calibration "
+     "bids failure ideal least measured most parts performance_calibration qualities quality quality_calibration "
      "quality_delivered quality_due quality_least quality_promised reliability risk risk_aversion score scores weight "
      "worth x y",
      "in millionths"},
@@ -75,7 +75,7 @@ constexpr FieldLegend kFieldEnumerations[] = {
     {kCriteriaRecords, "better", "lower higher"},
     {kCriteriaRecords, "curve", "linear root"},
     {kCriteriaRecords, "missing", "refused worst"},
-    {"hierarchy_loss", "reason", "silent slow lied"},
+    {"hierarchy_loss", "reason", "silent slow lied restarted"},
     {"hierarchy_delegate", "kind", "by_role by_anyone by_manager"},
     {kJobRecords, "end", "succeeded failed rejected limit budget"},
     {kJobRecords, "origin", "written created review failed rejected"},

@@ -13,7 +13,7 @@ from support import CHECK_FAILED, OK, PROJECT, CliTest
 
 SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report")
 ALSO_IN_FULL = ("auction/|hierarchy/(f|p|r|s|w)|delivery/(amnesia|at_|dead|fifo|false|per_key)|byzantine/.*(two_faced|twins)|"
-                "consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|"
+                "consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|gallery/specialists|"
                 "coded/slices|membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
 
 
@@ -80,6 +80,10 @@ class Welfare(AuditTest):
         self.assertEqual([], Audit(*run).disagreements)
         with mock.patch("figure_audit.auction.best_assignment", return_value=45_000_000):  # half of the welfare
             self.assertIn("outcome.auction.optimum", [each[0] for each in Audit(*run).disagreements])
+
+    def test_an_optimum_of_0_has_no_share(self):
+        self.audit(PROJECT / "scenarios/auction/cancelled_sales.yaml")
+        self.assertIn("welfare 0, and its upper bound is 0", self.summary)
 
     def test_rejected_work_costs_welfare_even_without_operations(self):
         cheat = {"behaviour": "below_specification", "agents": "bidder[0]"}
