@@ -4,6 +4,7 @@
 #include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
 #include "core/faults/delay_effects.hpp"
+#include "core/faults/fault_options.hpp"
 
 namespace conclave {
 namespace {
@@ -24,12 +25,6 @@ class Delay final : public Behaviour {
   };
   Delay(const Options& options, const Deployment& deployment)
       : Behaviour("delay", deployment, options), by_(options.by), spread_(options.spread) {}
-
-  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    if (options.by + options.spread > Duration::zero()) return;
-    const Value* by = written.find("by");
-    diagnostics.error(by ? by->at : written.at, "`delay` holds nothing back", "give `by` or `spread` more than 0ns");
-  }
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
@@ -68,6 +63,8 @@ const bool registered = BehaviourCatalog::add<Delay>(
               " too late to matter. At most 65,536 messages are held; further ones leave at once.",
      .example = "- { behaviour: delay, agents: \"replica[0]\", by: 50ms, spread: 20ms, kinds: [pre_prepare] }",
      .traits = {.fault = {.only_omits = true, .link_rule = "slow"}, .idle_when_silent = true}});
+const bool kDelayDeclared =
+    declare_fault_options(BehaviourKind::kName, "delay", {.off_if = "by is 0s and spread is 0s"});
 
 }  // namespace
 }  // namespace conclave

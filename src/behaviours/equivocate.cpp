@@ -15,6 +15,7 @@
 
 #include "behaviours/consensus/rival_values.hpp"
 #include "behaviours/field_names.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/faults/message_parts.hpp"
 
 namespace conclave {
@@ -159,6 +160,7 @@ const bool registered = BehaviourCatalog::add<Equivocate>(
      .example = "- { behaviour: equivocate, agents: \"replica[3]\", kinds: [prepare, commit], share: 50% }",
      .traits = {
          .fault = {.alters_fields = true}, .idle_when_silent = true, .edition_options = kEquivocateEditionOptions}});
+const bool kEquivocateDeclared = declare_fault_options(BehaviourKind::kName, "equivocate", {.off_if = "share is 0%"});
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // copy by chance and for itself, and is honest otherwise.
 
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 
 namespace conclave {
 namespace {
@@ -28,8 +29,8 @@ class Omit final : public Behaviour {
         sends_(options.sends),
         receives_(options.receives) {}
 
-  static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
-    if (options.sends == Probability() && options.receives == Probability())
+  static void check(const Options&, const Deployment&, const Value& written, Diagnostics& diagnostics) {
+    if (!written.find("sends") && !written.find("receives"))
       diagnostics.error(written.at, "`omit` leaves nothing out", "give `sends` or `receives` a probability above 0%");
   }
 
@@ -69,6 +70,8 @@ const bool registered = BehaviourCatalog::add<Omit>(
               "is a fault of the agent.",
      .example = "- { behaviour: omit, agents: \"replica[3]\", sends: 10%, receives: 5%, kinds: [prepare] }",
      .traits = {.fault = {.only_omits = true, .link_rule = "loss"}, .idle_when_silent = true}});
+const bool kOmitDeclared =
+    declare_fault_options(BehaviourKind::kName, "omit", {.off_if = "sends is 0% and receives is 0%"});
 
 }  // namespace
 }  // namespace conclave

@@ -2,6 +2,7 @@
 // What comes meanwhile waits, so a little too slow becomes very late under load.
 
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 
 namespace conclave {
 namespace {
@@ -11,9 +12,8 @@ class Slow final : public Behaviour {
   struct Options : MessageOptions {
     Duration by{};
     static const ParamTable& params() {
-      static const auto table =
-          message_params<Options>().require("by", &Options::by, "extra processing time per input",
-                                            {.least = std::chrono::nanoseconds(1), .most = std::chrono::hours(1)});
+      static const auto table = message_params<Options>().require("by", &Options::by, "extra processing time per input",
+                                                                  {.most = std::chrono::hours(1)});
       return table;
     }
   };
@@ -47,6 +47,7 @@ const bool registered = BehaviourCatalog::add<Slow>(
               "25] }] }`, and any agent on a slower host of a platform file.",
      .example = "- { behaviour: slow, agents: \"replica[3]\", by: 5ms, from: 1s, until: 4s }",
      .traits = {.fault = {.kind = BenignFault::slowness}, .idle_when_silent = true}});
+const bool kSlowDeclared = declare_fault_options(BehaviourKind::kName, "slow", {.off_if = "by is 0s"});
 
 }  // namespace
 }  // namespace conclave

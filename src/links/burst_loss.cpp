@@ -10,6 +10,7 @@
 
 #include "core/component.hpp"
 #include "core/distribution.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/link_rule.hpp"
 
 namespace conclave {
@@ -33,7 +34,7 @@ class BurstLoss final : public EachCopy<BurstLoss> {
       static const auto table =
           Params<Options>()
               .add("good", &Options::good, "mean duration of a link's good state", kSomeTime)
-              .add("bad", &Options::bad, "mean duration of a link's bad state", kSomeTime)
+              .add("bad", &Options::bad, "mean duration of a link's bad state", {.most = kSomeTime.most})
               .add("loss_when_good", &Options::loss_when_good, "loss probability in the good state")
               .add("loss_when_bad", &Options::loss_when_bad, "loss probability in the bad state");
       return table;
@@ -103,6 +104,10 @@ const bool registered =
                                  .family = "any",
                                  .summary = "links lose messages in bursts (the Gilbert-Elliott channel)",
                                  .example = "- { link: burst_loss, good: 1s, bad: 50ms }"});
+const bool kBurstLossDeclared = declare_fault_options(
+    LinkKind::kName, "burst_loss",
+    {.intervals = "good",
+     .off_if = "loss_when_good is 0% and loss_when_bad is 0% or loss_when_good is 0% and bad is 0s"});
 
 }  // namespace
 }  // namespace conclave

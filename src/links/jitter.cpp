@@ -4,6 +4,7 @@
 // unless the scenario moves it.
 
 #include "core/component.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/link_rule.hpp"
 #include "core/options/delay_distribution.hpp"
 #include "core/plain_rule.hpp"
@@ -36,6 +37,7 @@ const bool registered = LinkCatalog::add<Jitter>({.name = "jitter",
                                                   .family = "any",
                                                   .summary = "adds a random delay to each message",
                                                   .example = "- { link: jitter, mean: 2ms }"});
+const bool kJitterDeclared = declare_fault_options(LinkKind::kName, "jitter", {.off_if = "mean is 0s"});
 
 }  // namespace
 }  // namespace conclave

@@ -3,6 +3,7 @@
 
 #include "core/component.hpp"
 #include "core/distribution.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/link_rule.hpp"
 #include "core/plain_rule.hpp"
 
@@ -14,8 +15,8 @@ class Reorder final : public EachCopy<Reorder>, public PlainRule {
   struct Options {
     Duration spread{};
     static const ParamTable& params() {
-      static const auto table = Params<Options>().require(
-          "spread", &Options::spread, "maximum delay of an affected message", {.least = Duration(1)});
+      static const auto table =
+          Params<Options>().require("spread", &Options::spread, "maximum delay of an affected message");
       return table;
     }
   };
@@ -35,6 +36,7 @@ const bool registered = LinkCatalog::add<Reorder>({.name = "reorder",
                                                    .family = "any",
                                                    .summary = "delays some messages, so that others overtake them",
                                                    .example = "- { link: reorder, probability: 10%, spread: 20ms }"});
+const bool kReorderDeclared = declare_fault_options(LinkKind::kName, "reorder", {.off_if = "spread is 0s"});
 
 }  // namespace
 }  // namespace conclave

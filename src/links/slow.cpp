@@ -1,6 +1,7 @@
 // Slow: every copy takes so much longer.
 
 #include "core/component.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/link_rule.hpp"
 
 namespace conclave {
@@ -11,8 +12,7 @@ class Slow final : public EachCopy<Slow> {
   struct Options {
     Duration by{};
     static const ParamTable& params() {
-      static const auto table =
-          Params<Options>().require("by", &Options::by, "delay added to the latency", {.least = Duration(1)});
+      static const auto table = Params<Options>().require("by", &Options::by, "delay added to the latency");
       return table;
     }
   };
@@ -28,6 +28,7 @@ const bool registered = LinkCatalog::add<Slow>({.name = "slow",
                                                 .family = "any",
                                                 .summary = "adds the same delay to every message",
                                                 .example = "- { link: slow, by: 50ms }"});
+const bool kSlowDeclared = declare_fault_options(LinkKind::kName, "slow", {.off_if = "by is 0s"});
 
 }  // namespace
 }  // namespace conclave

@@ -266,6 +266,9 @@ void Library::declare() {
     if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
       declare_promises(component.name, component.traits.promises());
   for (const Component& component : components_)
+    if (component.kind == BehaviourKind::kName)
+      declare_fault_options(component.kind, component.name, component.traits.fault_options());
+  for (const Component& component : components_)
     if (component.kind == OutcomeKind::kName) declare_outcome_figures(component);
   declare_code_checks();
   if (std::ranges::any_of(components_, [](const Component& each) { return each.has_flag("application"); }))

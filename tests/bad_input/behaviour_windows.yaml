@@ -11,8 +11,8 @@ faults:
   - { behaviour: crash_recover, agents: "replica[0]", at: 3s, until: 2s }   #! 70: over at 2s, before it begins at 3s
   - { behaviour: crash, agents: "replica[0]" }               #! 5: `crash` needs exactly one of `at`, `when` and `after`
   - { behaviour: omit, agents: "replica[0]" }                #! 5: `omit` leaves nothing out => give `sends`
-  - { behaviour: delay, agents: "replica[0]", by: 0ms }      #! 51: `delay` holds nothing back => give `by`
-  - { behaviour: slow, agents: "replica[0]", by: 0ms }       #! 50: `0ms` is out of range => expected 1ns to 1h
+  - { behaviour: delay, agents: "replica[0]", by: 2h }       #! 51: `2h` is out of range => expected at most 1h
+  - { behaviour: slow, agents: "replica[0]", by: 2h }        #! 50: `2h` is out of range => expected at most 1h
   - { behaviour: replay, agents: "replica[0]", memory: 0 }   #! 56: `0` is out of range => expected 1 to 65536
   - { behaviour: corrupt_bytes, agents: "replica[0]", bits: 2000 }   #! 61: `2000` is out of range => expected 1 to 1024
   - { behaviour: delay, agents: "replica[0]", by: 1ms, kinds: [prepair] }   #! 64: unknown kind of message `prepair` => did you mean `prepare`?

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/faults/own_statement.hpp"
 #include "words/coded/messages.hpp"
 
@@ -123,6 +124,7 @@ const bool registered =
                   "encode the payload again, and reject the root.",
          .example = "- { behaviour: invalid_codeword, agents: \"replica[0]\", probability: 50% }",
          .traits = {.idle_when_silent = true}});
+const bool kTwoRootsDeclared = declare_fault_options(BehaviourKind::kName, "two_roots", {.off_if = "share is 0%"});
 
 }  // namespace
 }  // namespace conclave

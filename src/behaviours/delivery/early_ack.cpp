@@ -3,6 +3,7 @@
 
 #include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 #include "words/delivery/messages.hpp"
 
 namespace conclave {
@@ -13,8 +14,8 @@ class EarlyAck final : public Behaviour {
   struct Options : MessageOptions {
     Duration by = std::chrono::milliseconds(100);
     static const ParamTable& params() {
-      static const auto table = message_params<Options>().add(
-          "by", &Options::by, "delay between acknowledgement and delivery", {.least = Duration(1)});
+      static const auto table =
+          message_params<Options>().add("by", &Options::by, "delay between acknowledgement and delivery");
       return table;
     }
   };
@@ -57,6 +58,7 @@ const bool registered = BehaviourCatalog::add<EarlyAck>(
               "its host goes down in between, the message is lost although its sender believes that it was delivered.",
      .example = "- { behaviour: early_ack, agents: \"peer[3]\", by: 200ms }",
      .traits = {.idle_when_silent = true}});
+const bool kEarlyAckDeclared = declare_fault_options(BehaviourKind::kName, "early_ack", {.off_if = "by is 0s"});
 
 }  // namespace
 }  // namespace conclave

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/field_editor.hpp"
 #include "words/delivery/messages.hpp"
 
@@ -17,8 +18,7 @@ class EpochRollback final : public Behaviour {
     Options() { probability = Probability::of(0.125); }
     static const ParamTable& params() {
       static const auto table = message_params<Options>().add(
-          "by", &Options::by, "amount by which its epoch is lowered, down to the first epoch at most",
-          {.least = Duration(1)});
+          "by", &Options::by, "amount by which its epoch is lowered, down to the first epoch at most");
       return table;
     }
   };
@@ -62,6 +62,8 @@ const bool registered = BehaviourCatalog::add<EpochRollback>(
          "agent that has never restarted has no older epoch, so combine it with `crash_recover, state: lost`.",
      .example = "- { behaviour: epoch_rollback, agents: \"peer[3]\", by: 2s }",
      .traits = {.idle_when_silent = true}});
+const bool kEpochRollbackDeclared =
+    declare_fault_options(BehaviourKind::kName, "epoch_rollback", {.off_if = "by is 0s"});
 
 }  // namespace
 }  // namespace conclave

@@ -1,6 +1,7 @@
 // The syncs of one agent's disk take longer, as on a failing or shared device.
 
 #include "behaviours/disk/disk_fault.hpp"
+#include "core/faults/fault_options.hpp"
 
 namespace conclave {
 namespace {
@@ -35,7 +36,7 @@ class DiskSlow final : public DiskFault {
 
   static void check(const Options& options, const Deployment&, const Value& written, Diagnostics& diagnostics) {
     options.timing().check("disk_slow", false, written, diagnostics);
-    if (options.factor == Factor::of(1) && options.by == Duration::zero())
+    if (!written.find("factor") && !written.find("by"))
       diagnostics.error(written.at, "`disk_slow` has no amount", "expected `factor: 10`, `by: 20ms`, or both");
   }
 };
@@ -50,6 +51,8 @@ const bool registered = BehaviourCatalog::add<DiskSlow>(
               "not wait for one slow follower. The group needs a `disk`.",
      .example = "- { behaviour: disk_slow, agents: \"replica[1]\", factor: 20 }",
      .traits = {.fault = {.kind = BenignFault::storage, .controls_disk = true}, .idle_when_silent = true}});
+const bool kDiskSlowDeclared =
+    declare_fault_options(BehaviourKind::kName, "disk_slow", {.off_if = "factor is 1 and by is 0s"});
 
 }  // namespace
 }  // namespace conclave

@@ -3,6 +3,7 @@
 
 #include "behaviours/hierarchy/messages.hpp"
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 
 namespace conclave {
 namespace {
@@ -40,6 +41,7 @@ const bool registered = BehaviourCatalog::add<Hoard>(
               "deadline for tasks (`enforce_deadlines` or `task_timeout`).",
      .example = "- { behaviour: hoard, agents: \"member[7]\", from: 500ms }",
      .traits = {.idle_when_silent = true}});
+const bool kHoardDeclared = declare_fault_options(BehaviourKind::kName, "hoard", {.off_if = "share is 0%"});
 
 }  // namespace
 }  // namespace conclave

@@ -3,6 +3,7 @@
 
 #include "behaviours/hierarchy/messages.hpp"
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/field_editor.hpp"
 
 namespace conclave {
@@ -55,6 +56,7 @@ const bool registered = BehaviourCatalog::add<Misreport>(
               "wrong result. This tests aggregation that trusts intermediate members.",
      .example = "- { behaviour: misreport, agents: \"member[7]\", share: 10% }",
      .traits = {.idle_when_silent = true}});
+const bool kMisreportDeclared = declare_fault_options(BehaviourKind::kName, "misreport", {.off_if = "share is 0%"});
 
 }  // namespace
 }  // namespace conclave

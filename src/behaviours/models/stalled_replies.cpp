@@ -7,6 +7,7 @@
 
 #include "behaviours/put_off.hpp"
 #include "core/behaviour.hpp"
+#include "core/faults/fault_options.hpp"
 #include "words/models/messages.hpp"
 #include "words/models/seen_calls.hpp"
 
@@ -25,8 +26,7 @@ class StalledReplies final : public Behaviour {
               .add("probability", &Options::probability, "probability that a reply stalls")
               .add("after_tokens", &Options::after_tokens,
                    "output tokens before the stall; a reply without more is not affected")
-              .add("by", &Options::by, "delay of the rest of the reply; by default it never comes",
-                   {.least = Duration(1)});
+              .add("by", &Options::by, "delay of the rest of the reply; by default it never comes");
       return table;
     }
   };
@@ -92,6 +92,8 @@ const bool registered = BehaviourCatalog::add<StalledReplies>(
               "usual time.",
      .example = "- { behaviour: stalled_replies, agents: provider, after_tokens: 5, by: 40s }",
      .traits = {.idle_when_silent = true}});
+const bool kStalledRepliesDeclared =
+    declare_fault_options(BehaviourKind::kName, "stalled_replies", {.off_if = "by is 0s"});
 
 }  // namespace
 }  // namespace conclave

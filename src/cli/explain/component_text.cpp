@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/explain/option_defaults.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "core/text/assumption_text.hpp"
@@ -56,6 +57,10 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   };
   add("property", kPropertyTexts[static_cast<std::size_t>(traits.checker.property)]);
   add("applies only if", condition_text(traits.applies_if));
+  const FaultOptions& fault = fault_options_of(component.kind, component.name);
+  add("switched off if", condition_text(fault.off_if));
+  if (!fault.intervals.empty())
+    add("time between failures", fmt::format("`{}`", join_text(fault.interval_names(), "`, `")));
   add("role", kRoleTexts[static_cast<std::size_t>(traits.stack.role)]);
   add("reads", reads_text(traits.reads));
   add("serves", traits.serves);

@@ -25,8 +25,7 @@ const ParamTable& DelayOptions::params() {
   static const auto table =
       with_shape_params(Params<DelayOptions>()
                             .add("distribution", &DelayOptions::distribution, "distribution of the extra delay")
-                            .require("mean", &DelayOptions::mean, "mean of the extra delay, before `cap` is applied",
-                                     {.least = Duration(1)}))
+                            .require("mean", &DelayOptions::mean, "mean of the extra delay, before `cap` is applied"))
           .add("cap", &DelayOptions::cap, "maximum extra delay; 20 times the mean if not given",
                {.least = Duration(1)});
   return table;

@@ -70,6 +70,8 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                .timers = kept("_timers_text")};
   promises_text(promises_);  // likewise
   for (const std::string_view timer : promised_timers(promises_)) known_option("timers", timer);
+  fault_options_ = {.intervals = std::string(kept("_intervals_text")), .off_if = std::string(condition("off_if"))};
+  for (const std::string& interval : fault_options_.interval_names()) known_option("intervals", interval);
 }
 
 }  // namespace conclave::python

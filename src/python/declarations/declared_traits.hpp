@@ -4,6 +4,7 @@
 #include <deque>
 #include <string>
 
+#include "core/faults/fault_options.hpp"
 #include "core/params.hpp"
 #include "core/promises.hpp"
 #include "core/traits.hpp"
@@ -22,11 +23,13 @@ class DeclaredTraits {
 
   const Traits& traits() const { return traits_; }
   const Promises& promises() const { return promises_; }
+  const FaultOptions& fault_options() const { return fault_options_; }
 
  private:
   std::deque<std::string> texts_;
   Traits traits_;
   Promises promises_;
+  FaultOptions fault_options_;
 };
 
 }  // namespace conclave::python

@@ -58,7 +58,7 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
                          rounded(Duration(static_cast<std::int64_t>(later_ns / later))),
                          rounded(Duration(static_cast<std::int64_t>(total_ns / units))));
   else if (later < kRateShareMost * units && completed_per_s < kRateShareMost * offered_per_s)
-    effect = "keeps the throughput below the offered load";
+    effect = "lowers the throughput";
   else
     return {};
   const Duration step =
@@ -72,18 +72,21 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
 }
 
 /// A fault that never triggered has a warning instead.
-std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const std::vector<ListedFault>& faults) {
-  if (std::ranges::all_of(faults, [](const ListedFault& fault) { return fault.window.from == kStartOfRun; })) return {};
+std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const std::vector<TriggeredFault>& faults) {
+  if (faults.empty()) return {};
   Time last = kStartOfRun;
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.account->kind().role != WorkRole::auxiliary)
       last = std::max(last, entry.account->active_until(ledger.end()));
-  for (const ListedFault& fault : faults)
-    if (last > kStartOfRun && fault.window.from > last)
-      return Advisory("fault_after_work",
-                      fmt::format("{}{} began after all work had ended, at {}, so no latency or throughput shows it",
-                                  fault.what, fault.when, rounded(last - kStartOfRun)),
-                      {{"option", fault.entry}, {"time_ns", last}});
+  for (const auto& [fault, first_effect] : faults) {
+    if (last == kStartOfRun || first_effect <= last) continue;
+    const std::string start =
+        fault.window.from > last ? "began" : fmt::format("first acted at {},", rounded(first_effect - kStartOfRun));
+    return Advisory("fault_after_work",
+                    fmt::format("{}{} {} after all work had ended, at {}, so no latency or throughput shows it",
+                                fault.what, fault.when, start, rounded(last - kStartOfRun)),
+                    {{"option", fault.entry}, {"time_ns", last}});
+  }
   return {};
 }
 
@@ -100,7 +103,7 @@ std::optional<Advisory> dropped_work_note(const WorkCount& work) {
 }  // namespace
 
 std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
-                                        const std::vector<ListedFault>& triggered) {
+                                        const std::vector<TriggeredFault>& triggered) {
   std::vector<Advisory> notes;
   if (report.result.end.interrupted) return notes;
   if (auto note = fault_after_work_note(ledger, triggered)) notes.push_back(std::move(*note));

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "core/advisory.hpp"
-#include "run/causes/fault_list.hpp"
+#include "run/judge/fault_coverage.hpp"
 #include "run/results/work/work_ledger.hpp"
 
 namespace conclave {
@@ -12,6 +12,6 @@ namespace conclave {
 /// `warm_up` if the start of the run distorts `performance`, and `fault_after_work` for faults that met no work.
 /// Requires the report's `performance`.
 std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
-                                        const std::vector<ListedFault>& triggered);
+                                        const std::vector<TriggeredFault>& triggered);
 
 }  // namespace conclave

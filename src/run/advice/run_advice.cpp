@@ -15,12 +15,15 @@ RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vecto
   observers.push_back(&stall_);
 }
 
-void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::vector<ListedFault>& faults,
+void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::vector<TriggeredFault>& faults,
                          Report& report) {
   std::vector<Advisory>& notes = report.notes;
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
   for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
-  advise_on_long_timers(run.resolved(), ledger, faults, report);
+  std::vector<ListedFault> listed;
+  listed.reserve(faults.size());
+  for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);
+  advise_on_long_timers(run.resolved(), ledger, listed, report);
   for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = heartbeats_.note(report.result.metrics.messages_sent)) notes.push_back(*note);
   if (auto note = stall_.note(ledger, report.result)) notes.push_back(*note);

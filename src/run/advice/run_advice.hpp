@@ -6,7 +6,7 @@
 
 #include "run/advice/heartbeat_share.hpp"
 #include "run/advice/stall_traffic.hpp"
-#include "run/causes/fault_list.hpp"
+#include "run/judge/fault_coverage.hpp"
 
 namespace conclave {
 
@@ -16,7 +16,7 @@ class RunAdvice {
   RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vector<Observer*>& observers);
 
   /// Requires the report's checks, work and performance. `faults` are those that triggered.
-  void conclude(const Run& run, const WorkLedger& ledger, const std::vector<ListedFault>& faults, Report& report);
+  void conclude(const Run& run, const WorkLedger& ledger, const std::vector<TriggeredFault>& faults, Report& report);
 
  private:
   StallTraffic stall_;

@@ -9,10 +9,12 @@
 
 #include "core/diagnostics.hpp"
 #include "core/faults/fault_events.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/moment.hpp"
 #include "core/meaning.hpp"
 #include "core/record.hpp"
+#include "core/text/join_text.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -77,6 +79,15 @@ Duration report_delay(const BehaviourCatalog::Chosen& behaviour) {
 /// Nothing shows a slowed step that is longer than the rest of the run.
 bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
   return behaviour.window.from <= end && behaviour.window.from + report_delay(behaviour) > end;
+}
+
+/// Why a fault that recurs at intervals has never acted; `otherwise` for any other fault.
+std::string no_failure_text(std::string_view kind, const std::string& fault, std::string_view otherwise) {
+  const std::vector<std::string> intervals = fault_options_of(kind, fault).interval_names();
+  if (intervals.empty()) return std::string(otherwise);
+  const bool restarts = traits_of(kind, fault).fault.kind == BenignFault::restart;
+  return fmt::format("{} while it was active; lower `{}`, or lengthen the workload",
+                     restarts ? "no agent left" : "it affected no message", join_text(intervals, "` or `"));
 }
 
 std::string due_after_end(Time due, Time end) {
@@ -187,14 +198,31 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
   return wholes;
 }
 
+Time FaultCoverage::first_effect(const WholeFault& whole, const RunResult& result) const {
+  if (whole.first.type == ListedFault::Type::outage) return whole.first.window.from;
+  if (whole.first.type == ListedFault::Type::link)
+    return std::ranges::min(result.first_link_effects.at(whole.position));
+  const BehaviourFault& fault = scenario_.faults[whole.position];
+  Time reported = kNever;
+  for (const auto& [agent, time] : first_reports_.at(fault.entry)) reported = std::min(reported, time);
+  return std::max(reported - report_delay(fault.behaviour), fault.behaviour.window.from);
+}
+
+/// The loader gives this probability to a link fault that is switched off, and leaves such a behaviour out.
+bool FaultCoverage::has_zero_probability(const WholeFault& whole) const {
+  return whole.first.type == ListedFault::Type::link &&
+         scenario_.link_faults[whole.position].probability == Probability();
+}
+
 Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult& result) const {
   const BehaviourFault& fault = scenario_.faults[whole.position];
   std::vector<std::string> kinds;
   if (const Value* named = fault.behaviour.options.find("kinds"))
     for (const Value& kind : named->items) kinds.push_back(kind.text);
+  const std::string_view unmet = kinds.empty() ? "nothing that it applies to happened while it was active"
+                                               : "no such message was sent by these agents while it was active";
   std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
-                           kinds.empty() ? "nothing that it applies to happened while it was active"
-                                         : "no such message was sent by these agents while it was active");
+                           no_failure_text(BehaviourKind::kName, fault.behaviour.name, unmet));
   const auto earlier = std::span(scenario_.faults).first(whole.position);
   if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
     why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
@@ -213,19 +241,20 @@ Advisory FaultCoverage::idle_link_fault(const WholeFault& whole, const RunResult
   std::vector<std::string> kinds;
   kinds.reserve(fault.kinds.size());
   for (const RecordType* kind : fault.kinds) kinds.emplace_back(kind->name);
+  const std::string unmet =
+      no_failure_text(LinkKind::kName, fault.rule.name, "it selected no message while it was active");
   return {kIdleLinkFault,
           fmt::format("`link: {}`{} never triggered: {}", fault.rule.name,
                       fault.line > 0 ? fmt::format(" of line {}", fault.line) : "",
                       fault.from > result.end.at ? due_after_end(fault.from, result.end.at)
-                                                 : reason(kinds, result.metrics.sent_by_kind.by_name(),
-                                                          "it selected no message while it was active")),
+                                                 : reason(kinds, result.metrics.sent_by_kind.by_name(), unmet)),
           {{"link", fault.rule.name}, {"line", fault.line}}};
 }
 
 std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
   std::vector<Advisory> behaviours, others;
   for (const WholeFault& whole : whole_faults(result)) {
-    if (whole.triggered || whole.sampled) continue;
+    if (whole.triggered || whole.sampled || has_zero_probability(whole)) continue;
     if (whole.first.type == ListedFault::Type::behaviour) behaviours.push_back(idle_behaviour(whole, result));
     if (whole.first.type == ListedFault::Type::link) others.push_back(idle_link_fault(whole, result));
     if (const ListedFault& fault = whole.first; fault.type == ListedFault::Type::outage && !result.end.interrupted)
@@ -238,7 +267,7 @@ std::vector<Advisory> FaultCoverage::missed(const RunResult& result) const {
 std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const {
   std::vector<Advisory> notes;
   for (const WholeFault& whole : whole_faults(result)) {
-    if (whole.triggered || !whole.sampled) continue;
+    if (whole.triggered || !whole.sampled || has_zero_probability(whole)) continue;
     const bool is_link = whole.first.type == ListedFault::Type::link;
     const Advisory idle = is_link ? idle_link_fault(whole, result) : idle_behaviour(whole, result);
     notes.push_back({"idle_sampled_fault", "the sampled " + idle.text, {{"fault", whole.first.name}}});
@@ -246,10 +275,10 @@ std::vector<Advisory> FaultCoverage::idle_samples(const RunResult& result) const
   return notes;
 }
 
-std::vector<ListedFault> FaultCoverage::triggered_entries(const RunResult& result) const {
-  std::vector<ListedFault> entries;
-  for (WholeFault& whole : whole_faults(result))
-    if (whole.triggered && whole.name.empty()) entries.push_back(std::move(whole.first));
+std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& result) const {
+  std::vector<TriggeredFault> entries;
+  for (const WholeFault& whole : whole_faults(result))
+    if (whole.triggered && whole.name.empty()) entries.push_back({whole.first, first_effect(whole, result)});
   return entries;
 }
 

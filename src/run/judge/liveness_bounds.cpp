@@ -8,6 +8,7 @@
 
 #include "core/checker.hpp"
 #include "core/derivation.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
 #include "core/options/liveness_options.hpp"
@@ -43,12 +44,14 @@ Duration timer_option(const Value* options, std::string_view path) {
   return longest;
 }
 
-/// The longest duration among a fault's options that is no point in time, such as a delay or a random downtime.
-Duration longest_fault_delay(const Value& options) {
+/// The longest duration among a fault's options, such as a delay or a random downtime. Points in time and the
+/// `intervals` between failures delay no work.
+Duration longest_fault_delay(const Value& options, const std::vector<std::string>& intervals = {}) {
   Duration longest{};
   if (options.is_scalar() && parse(options.text, longest)) return {};
   for (const Value::Entry& option : options.entries)
-    if (option.key != "at" && option.key != "from" && option.key != "until")
+    if (option.key != "at" && option.key != "from" && option.key != "until" &&
+        std::ranges::count(intervals, option.key) == 0)
       longest = std::max(longest, longest_fault_delay(option.value));
   return longest;
 }
@@ -56,11 +59,13 @@ Duration longest_fault_delay(const Value& options) {
 /// Of the faults without an end; the others count with their periods.
 Duration lasting_fault_delay(const Scenario& scenario) {
   Duration longest{};
+  const auto add = [&longest](std::string_view kind, const auto& fault) {
+    longest =
+        std::max(longest, longest_fault_delay(fault.options, fault_options_of(kind, fault.name).interval_names()));
+  };
   for (const BehaviourFault& fault : scenario.faults)
-    if (fault.behaviour.window.until == kNever)
-      longest = std::max(longest, longest_fault_delay(fault.behaviour.options));
-  for (const LinkFault& fault : scenario.link_faults)
-    longest = std::max(longest, longest_fault_delay(fault.rule.options));
+    if (fault.behaviour.window.until == kNever) add(BehaviourKind::kName, fault.behaviour);
+  for (const LinkFault& fault : scenario.link_faults) add(LinkKind::kName, fault.rule);
   return longest;
 }
 

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "scenario/draft.hpp"
+#include "scenario/faults/switched_off.hpp"
 
 namespace conclave {
 
@@ -37,8 +38,7 @@ void replace_lasts(Value& entry, Diagnostics& diagnostics) {
   Diagnostics reported_later;
   const Duration begins = start ? ParamType<Duration>::read(*start, reported_later).value_or(Duration{}) : Duration{};
   const std::optional<Duration> length = ParamType<Duration>::read(lasts, diagnostics);
-  if (length == Duration::zero()) diagnostics.error(lasts.at, "`lasts` is 0", "expected a duration such as `1s`");
-  // After an error, any valid end avoids a second one.
+  // An invalid length is reported once, and an entry with a length of zero is left out, so any valid end will do.
   lasts.text = text(std::min(begins + std::max(length.value_or(Duration{}), Duration(1)), kLongestDuration));
   lasts.kind = Value::Kind::scalar;
   rename_key(entry, "lasts", "until");
@@ -115,9 +115,11 @@ Value with_declared_period(const Value& fault, Diagnostics& diagnostics) {
 
 Value with_declared_outage_periods(const Value& document, Diagnostics& diagnostics) {
   Value translated = document;
-  if (Value* outages = translated.is_map() ? translated.find("outages") : nullptr)
+  if (Value* outages = translated.is_map() ? translated.find("outages") : nullptr) {
+    std::erase_if(outages->items, [](const Value& outage) { return has_zero_length(outage) && !outage.find("until"); });
     for (Value& outage : outages->items)
       if (outage.is_map()) outage = translate_period(outage, OutageSection::params().names(), diagnostics);
+  }
   return translated;
 }
 

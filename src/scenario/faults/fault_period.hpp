@@ -14,7 +14,7 @@ namespace conclave {
 
 /// An entry of `faults`, in the keys that its behaviour or link rule declares.
 Value with_declared_period(const Value& fault, Diagnostics& diagnostics);
-/// The document, with each of its `outages` in the declared keys.
+/// The document, with each of its `outages` in the declared keys. Those with a length of zero are left out.
 Value with_declared_outage_periods(const Value& document, Diagnostics& diagnostics);
 
 /// The behaviour that replaces a permanent stop whose entry has an end: a restart with all of its options. May be null.

@@ -17,6 +17,7 @@
 #include "scenario/faults/leaders.hpp"
 #include "scenario/faults/link_faults.hpp"
 #include "scenario/faults/other_faults.hpp"
+#include "scenario/faults/switched_off.hpp"
 #include "scenario/groups/disk_settings.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/groups/stake_selection.hpp"
@@ -212,16 +213,35 @@ void end_at_healing(const std::string& behaviour, Value& options, Draft& draft) 
                                         text(*until), text(heal)));
 }
 
-void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_resolved) {
+/// True if the behaviour is left out. One that a protocol step begins keeps a length of zero, and ends at once.
+bool leave_out_if_off(const BehaviourCatalog::Chosen& behaviour, bool lasts_zero, Diagnostics& diagnostics) {
+  const TimeWindow window = behaviour.window;
+  if (!is_switched_off(behaviour) && !(lasts_zero && window.until - window.from <= Duration(1))) return false;
+  if (benign_fault(behaviour.name) == BenignFault::restart)
+    diagnostics.note(kNoEffect,
+                     fmt::format("a downtime of zero switches `{}` off; for an immediate restart, give it a short one "
+                                 "such as `1ms`",
+                                 behaviour.name),
+                     {{"option", "faults." + behaviour.name}});
+  return true;
+}
+
+void add_link_fault(const Value& entry, bool lasts_zero, Draft& draft, Value& all_resolved) {
+  std::optional<Value> resolved = read_link_fault(entry, draft);
+  if (!resolved) return;
+  if (lasts_zero && !draft.scenario.link_faults.back().rule.options.find("lasts"))
+    draft.scenario.link_faults.pop_back();
+  else
+    all_resolved.items.push_back(std::move(*resolved));
+}
+
+/// `lasts_zero` is has_zero_length() of the entry as it was written.
+void read_fault(const Value& entry, bool lasts_zero, Claims& claims, Draft& draft, Value& all_resolved) {
   if (!entry.is_map())
     return params_detail::wrong_type(
         entry, "a fault, such as `{ behaviour: silent, agents: replica }` or `{ link: loss, probability: 1% }`",
         draft.diagnostics);
-  if (entry.find("link")) {
-    if (std::optional<Value> resolved = read_link_fault(entry, draft))
-      all_resolved.items.push_back(std::move(*resolved));
-    return;
-  }
+  if (entry.find("link")) return add_link_fault(entry, lasts_zero, draft, all_resolved);
   Value keys, options;
   split(entry, keys_without_count(FaultSection::params()), keys, options);
   const std::size_t errors_before = draft.diagnostics.count();
@@ -252,7 +272,9 @@ void read_fault(const Value& entry, Claims& claims, Draft& draft, Value& all_res
   BehaviourFault fault;
   fault.behaviour = configure<BehaviourCatalog>(draft, section.behaviour, &options, entry.at, check);
   if (controls_disk(fault.behaviour) && !only_kills(section.behaviour)) require_disks(*named, chosen, draft);
-  if (draft.diagnostics.count() > errors_before || !check_window(fault.behaviour.window, entry, draft)) return;
+  if (draft.diagnostics.count() > errors_before) return;
+  if (leave_out_if_off(fault.behaviour, lasts_zero, draft.diagnostics)) return;
+  if (!check_window(fault.behaviour.window, entry, draft)) return;
   const Location at = place_of(entry, "agents");
   const std::optional<Moment> moment = moment_of(fault.behaviour);
   const bool silences = fault.behaviour.silences && !moment;  // until that moment it can do other things
@@ -299,7 +321,7 @@ void read_faults(Draft& draft) {
     if (fault) fault = with_isolated_leader(*fault, draft);
     if (!fault) continue;
     for (const Value& entry : spread_over_leaders(*fault, position, draft))
-      read_fault(entry, claims, draft, all_resolved);
+      read_fault(entry, has_zero_length(written), claims, draft, all_resolved);
   }
   draft.scenario.fault_wholes.clear();
   std::size_t behaviours = 0, links = 0;

@@ -9,6 +9,7 @@
 #include "core/hosting/host_sockets.hpp"
 #include "core/link_rule.hpp"
 #include "scenario/faults/fault_count.hpp"
+#include "scenario/faults/switched_off.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/schema/component_hint.hpp"
 
@@ -193,6 +194,8 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   if (dynamic_cast<const StreamResetRule*>(rule.get())) check_reset(section, entry, draft);
   read_window(section, entry, rule->loses(), draft, fault);
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
+  // The entry keeps its position, on which the random numbers of later link faults depend.
+  if (is_switched_off(fault.rule)) fault.probability = Probability();
   if (rule->interrupts()) note_endless_stall(fault, section.link, draft);
 
   Value resolved = LinkFaultSection::params().write(&section);

@@ -109,7 +109,7 @@ class Periods(FaultModelTest):
     def test_errors(self):
         for fault, error in ((f"behaviour: pause, {ONE}, at: 1s, from: 1s, until: 2s", "has both `from` and `at`"),
                              ("link: loss, from: 1s, until: 2s, lasts: 1s", "has both `until` and `lasts`"),
-                             ("link: loss, lasts: soon", "soon"), ("link: loss, lasts: 0s", "`lasts` is 0"),
+                             ("link: loss, lasts: soon", "soon"),
                              ("link: loss, when: { view: 1 }, lasts: 1s", "`lasts` needs a start time"),
                              ("link: loss, last: 1s", "did you mean `lasts`"),
                              (f"behaviour: silent, {ONE}, last: 1s", "did you mean `lasts`")):

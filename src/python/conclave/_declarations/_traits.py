@@ -57,6 +57,8 @@ class Traits(NamedTuple):
     holds_for: str = ""
     promises: Sequence[str] | None = None  # None: a consensus protocol promises agreement
     timers: Sequence[str] = ()
+    intervals: Sequence[str] = ()
+    off_if: str = ""
 
     def _check(self) -> None:
         for name, value in self._asdict().items():
@@ -68,7 +70,7 @@ class Traits(NamedTuple):
             elif name == "reads":
                 if value is not None and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
                     raise TypeError(f'reads={value!r}: expected a list such as ["workload", "overlay"]')
-            elif name in ("promises", "timers"):
+            elif name in ("promises", "timers", "intervals"):
                 if value is not default and not (isinstance(value, (list, tuple)) and all(isinstance(each, str) for each in value)):
                     raise TypeError(f"{name}={value!r}: expected a list of names")
             elif name == "idle_when_silent":
@@ -95,6 +97,10 @@ class Traits(NamedTuple):
     @property
     def _timers_text(self) -> str:
         return ", ".join(self.timers)
+
+    @property
+    def _intervals_text(self) -> str:
+        return ", ".join(self.intervals)
 
     def _position(self, trait: str) -> int:
         return _CHOICES[trait].index(getattr(self, trait))
