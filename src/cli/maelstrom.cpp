@@ -250,7 +250,8 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   progress.clear();
   report.command = repeat_command(command, test);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
-  fmt::print("{}", command.json ? json_line(report_value(report)) + "\n" : report_text(report, colour_allowed(stdout)));
+  fmt::print("{}", command.json ? json_line(report_value(report)) + "\n"
+                                : report_text(report, run.placement(), colour_allowed(stdout)));
   if (report.result.end.interrupted) return kExitInterrupted;
   if (second) print_determinism(report, *second, command.json);
   return report.passed() ? kExitOk : kExitCheckFailed;

@@ -14,12 +14,13 @@ MESSAGE_DELAYS = {"pbft": 5, "hotstuff": 9, "tendermint": 5, "simplex": 5, "myst
 ROTATING = ("hotstuff", "tendermint", "simplex")
 MECHANISMS = ("contract_net", "confirmed_contract_net", "first_price", "second_price", "first_score", "second_score", "vcg",
               "bertsekas")
+SERVERS, USER = r"server\[\d+\]'s", r"user\[0\]'s"  # patterns for the owner of a resource
 
 
 @dataclasses.dataclass
 class System:
     title: str
-    servers: Json  # the group `server`, which takes the first hosts
+    servers: Json  # the group `server`
     users: Json  # the group that gets the workload
     kind: str  # of its work
     costs: dict[str, float]  # seconds per unit of work, by a pattern for the name of the resource
@@ -46,21 +47,17 @@ def transmission(payload: int) -> float:
     return (payload + OVERHEAD) * 8 / BANDWIDTH
 
 
-def hosts(count: int) -> str:
-    return f"host-({'|'.join(map(str, range(count)))})'s"
-
-
 def consensus(protocol: str, random: Random, delay: float, clients: int) -> System:
     """Batches share their votes, so only the messages of each request count."""
     n = random.choice([4, 7])
     payload, handling = random.choice([(8000, 0), (100, 0.004)])
     copy = transmission(payload)
-    costs = {f"{hosts(n)} message handling": handling, f"host-{n}'s uplink": copy * (n if protocol in ROTATING else 1) / clients}
+    costs = {f"{SERVERS} message handling": handling, f"{USER} uplink": copy * (n if protocol in ROTATING else 1) / clients}
     if protocol == "mysticeti":  # each replica takes a share of the requests from clients, and receives the others in blocks
-        costs |= {f"{hosts(n)} message handling": handling / n, f"{hosts(n)} (up|down)link": copy,
-                  f"host-{n}'s downlink": n * transmission(0) / clients}
+        costs |= {f"{SERVERS} message handling": handling / n, f"{SERVERS} (up|down)link": copy,
+                  f"{USER} downlink": n * transmission(0) / clients}
     else:
-        costs["the uplink of each leader" if protocol in ROTATING else f"{hosts(n)} uplink"] = (n - 1) * copy
+        costs["the uplink of each leader" if protocol in ROTATING else f"{SERVERS} uplink"] = (n - 1) * copy
     # A leader that rotates and stays down costs timeouts in each of its turns, so the capacity would be another one.
     crash = {"behaviour": "crash_recover", "lasts": "2s"} if protocol in ROTATING else {"behaviour": "crash"}
     return System(f"{n} replicas, {'slow processors' if handling else 'large requests'}",
@@ -83,7 +80,7 @@ def market(mechanism: str, random: Random, delay: float, _clients: int) -> Syste
                                                             {"of": "quality", "unit": "share", "weight": 0.5, "worth": 20}]}
     held = work + 4 * delay
     return System(f"{n} bidders, tasks of {work} s", {"count": n, "stack": ["bidder"]},
-                  {"count": 1, "stack": ["auctioneer"], "auctioneer": options}, "auctioned_tasks", {f"{hosts(n)} CPU": held / n},
+                  {"count": 1, "stack": ["auctioneer"], "auctioneer": options}, "auctioned_tasks", {f"{SERVERS} CPU": held / n},
                   held, {"behaviour": "crash", "agents": "server[1]"}, 40 * work)
 
 
@@ -93,7 +90,7 @@ def hierarchy(random: Random, delay: float, clients: int) -> System:
     held = 1 + 2 * delay
     return System(f"{n} members, jobs of {tasks} tasks", {"count": n, "stack": ["hierarchy_member"]},
                   {"count": clients, "stack": ["job_owner"], "job_owner": {"job": {"tasks": tasks, "layers": 1, "work": "1Gf"}}},
-                  "jobs", {f"{hosts(n)} CPU": tasks * held / (n - 1)}, held + 2 * delay,
+                  "jobs", {f"{SERVERS} CPU": tasks * held / (n - 1)}, held + 2 * delay,
                   {"behaviour": "crash", "agents": random.choice(["server[leader]", f"server[{n - 1}]"])}, 320)
 
 
@@ -105,7 +102,7 @@ def delivery(random: Random, delay: float, clients: int) -> System:
     return System(f"{' and '.join(stack[:-1])}, {'a slow processor' if handling else 'large messages'}",
                   {"count": 1, "stack": stack, "handling": f"{handling * 1000:g}ms"},
                   {"count": clients, "stack": stack, "traffic": {"to": "server"}}, "messages",
-                  {"host-0's downlink": copy, "host-1's uplink": copy / clients, "host-0's message handling": handling},
+                  {f"{SERVERS} downlink": copy, f"{USER} uplink": copy / clients, f"{SERVERS} message handling": handling},
                   delay + copy + handling, {"behaviour": "crash_recover", "agents": "server", "lasts": "2s"}, 60, payload)
 
 

@@ -178,7 +178,7 @@ int run_and_print(const RunCommand& command, const GivenScenario& given, const S
     print_streamed_report(report, outcome, out);
     out.close();
   } else {
-    print_or_throw(report_text(report, colour_allowed(stdout), command.verbose));
+    print_or_throw(report_text(report, run.placement(), colour_allowed(stdout), command.verbose));
   }
   if (report.result.end.interrupted) return kExitInterrupted;
   if (second) print_determinism(report, *second, command.json);

@@ -19,12 +19,14 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "report/wrapped_line.hpp"
+#include "run/results/usage/resource_names.hpp"
 #include "run/results/usage/tcp_summary.hpp"
 #include "run/results/verdicts/inapplicable_checks.hpp"
 #include "run/results/verdicts/requirement.hpp"
 #include "run/results/verdicts/shown_verdict.hpp"
 #include "run/results/work/work_summary.hpp"
 #include "scenario/assumed_values.hpp"
+#include "scenario/edition.hpp"
 #include "scenario/planned_times.hpp"
 #include "trace/counters/usage_history.hpp"
 
@@ -64,9 +66,9 @@ std::string queueing_text(const Metrics& metrics) {
   return waits.empty() ? "" : "mean queueing delay " + join_text(waits, ", ");
 }
 
-void add_bottleneck(const ResourceUse& use, SummaryFigures& figures) {
-  const std::string text =
-      fmt::format("bottleneck: {} {}, {:.0f}% utilised", use.owner, use.kind_text(), use.utilisation * 100);
+void add_bottleneck(const ResourceUse& use, const Report& report, const Placement& placement, SummaryFigures& figures) {
+  const std::string text = fmt::format("bottleneck: {}, {:.0f}% utilised",
+                                       resource_label(use, placement, report.scenario.roster), use.utilisation * 100);
   figures.add(text, use.utilisation < kVeryBusy ? "" : text);
 }
 
@@ -87,7 +89,7 @@ std::string placement_text(const std::vector<GroupZones>& groups, bool full) {
 }
 
 /// The messages by their fate, then queueing delays and the busiest resource if that reaches kBusy.
-SummaryFigures network_figures(const Report& report) {
+SummaryFigures network_figures(const Report& report, const Placement& placement) {
   const Metrics& metrics = report.result.metrics;
   const std::uint64_t copies = metrics.messages_sent + metrics.messages_duplicated;
   const std::uint64_t ended = metrics.messages_delivered + metrics.dropped();
@@ -110,15 +112,16 @@ SummaryFigures network_figures(const Report& report) {
   if (queueing.empty() || busiest_resource(metrics).utilisation < kBusy) return figures;
   figures.new_line();
   figures.add(queueing);
-  if (const ResourceUse use = report.bottleneck(); use.kind != ResourceUse::Kind::disk) add_bottleneck(use, figures);
+  if (const ResourceUse use = report.bottleneck(); use.kind != ResourceUse::Kind::disk)
+    add_bottleneck(use, report, placement, figures);
   return figures;
 }
 
-SummaryFigures disk_figures(const DiskUse& disk) {
+SummaryFigures disk_figures(const DiskUse& disk, const Report& report, const Placement& placement) {
   SummaryFigures figures;
   figures.add_key(disk.summary());
   figures.new_line();
-  if (disk.bottleneck) add_bottleneck(disk.resource(), figures);
+  if (disk.bottleneck) add_bottleneck(disk.resource(), report, placement, figures);
   return figures;
 }
 
@@ -244,8 +247,13 @@ std::string verdict_text(const Report& report, const Style& style) {
 
 class RunSummary {
  public:
-  RunSummary(const Report& report, bool colour, bool full)
-      : report_(report), scenario_(report.scenario), lines_(scenario_), style_(colour), full_(full) {
+  RunSummary(const Report& report, const Placement& placement, bool colour, bool full)
+      : report_(report),
+        placement_(placement),
+        scenario_(report.scenario),
+        lines_(scenario_),
+        style_(colour),
+        full_(full) {
     for (const CheckResult& check : report.checks)
       if (has_own_line(check)) width_ = std::max(width_, check.name.size());
     for (const WorkCount& work : report.work) width_ = std::max(width_, work.kind.size());
@@ -298,9 +306,17 @@ class RunSummary {
     return text;
   }
 
+  std::string no_checks_line() const {
+    if (scenario_.edition > 1) return "  no checks: the scenario lists none\n";
+    return fmt::format(
+        "  no checks: the scenario lists none; begin it with `edition: {}` to get the checks of its "
+        "protocols\n",
+        kLatestEdition);
+  }
+
   /// Untested checks come last, because they are usually the consequence of another failure.
   std::string own_checks() const {
-    std::string out = report_.checks.empty() ? "  no checks: the scenario lists none\n" : "", untested;
+    std::string out = report_.checks.empty() ? no_checks_line() : "", untested;
     for (std::size_t i = 0; i < report_.checks.size(); i++) {
       const CheckResult& check = report_.checks[i];
       if (has_own_line(check)) (check.state() == CheckState::vacuous ? untested : out) += check_lines(check, i);
@@ -394,10 +410,10 @@ class RunSummary {
     if (report_.passed()) out += row("faults", injected_faults());
     if (full_) out += row("derived", join_text(report_.long_timers, " · "));
     out += row("placement", placement_text(report_.group_zones, full_));
-    out += row("network", network_figures(report_));
+    out += row("network", network_figures(report_, placement_));
     const Metrics& metrics = report_.result.metrics;
     if (metrics.tcp) out += row("tcp", tcp_text(metrics));
-    if (report_.disk) out += row("disk", disk_figures(*report_.disk));
+    if (report_.disk) out += row("disk", disk_figures(*report_.disk, report_, placement_));
     if (!metrics.energy.empty()) out += row("energy", energy_figures(report_));
     SummaryFigures time;
     time.add_key(fmt::format("{} simulated in {:.3f} s", rounded(report_.result.last_event.time_since_epoch()),
@@ -411,6 +427,7 @@ class RunSummary {
   }
 
   const Report& report_;
+  const Placement& placement_;
   const Scenario& scenario_;
   SummaryLines lines_;
   Style style_;
@@ -420,8 +437,8 @@ class RunSummary {
 
 }  // namespace
 
-std::string report_text(const Report& report, bool colour, bool verbose) {
-  return RunSummary(report, colour, verbose || report.scenario.edition < 2).text();
+std::string report_text(const Report& report, const Placement& placement, bool colour, bool verbose) {
+  return RunSummary(report, placement, colour, verbose || report.scenario.edition < 2).text();
 }
 
 }  // namespace conclave

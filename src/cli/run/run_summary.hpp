@@ -9,6 +9,6 @@ namespace conclave {
 
 /// From edition 2 on, the summary is short unless `verbose` is set: passing checks share a line, and outcomes give only
 /// their key figures.
-std::string report_text(const Report& report, bool colour, bool verbose = false);
+std::string report_text(const Report& report, const Placement& placement, bool colour, bool verbose = false);
 
 }  // namespace conclave

@@ -4,6 +4,7 @@
 
 #include "core/hosting/signature_count.hpp"
 #include "run/advice/cost_notes.hpp"
+#include "run/advice/load_generator.hpp"
 #include "run/advice/long_timers.hpp"
 #include "run/advice/measurement_notes.hpp"
 #include "run/advice/session_limit.hpp"
@@ -20,6 +21,7 @@ void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::ve
   std::vector<Advisory>& notes = report.notes;
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
   for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
+  if (auto note = load_generator_note(run, report)) notes.push_back(*note);
   std::vector<ListedFault> listed;
   listed.reserve(faults.size());
   for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);

@@ -86,7 +86,7 @@ class Overload(CapacityTest):
         for end in ({}, {"stop_at": "6s", "promised_checks": False}):
             with self.subTest(end):
                 report = self.simulate(cluster("hotstuff", 500, 5, clients=10, crypto={"verify": "4ms"}, **end))
-                self.assertRegex(report["work_timing"]["requests"]["bottleneck"], "host-[0-3]'s message handling")
+                self.assertRegex(report["work_timing"]["requests"]["bottleneck"], r"replica\[[0-3]\]'s message handling")
                 if not end:
                     self.assertIn("throughput depends on the end", notes(report, "saturated")[0]["text"])
 

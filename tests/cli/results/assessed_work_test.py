@@ -82,7 +82,7 @@ class AssessedWork(CliTest):
         west = team("west", 1.5, "900Mf")
         alone = self.result(west, stop_at="60s")["work_timing"]["jobs"]
         report = self.result(west + team("east", 30), stop_at="60s")
-        self.assertRegex(alone["bottleneck"], r"host-[0-2]'s CPU")
+        self.assertRegex(alone["bottleneck"], r"west\[[0-2]\]'s CPU")
         self.assertEqual([["west"]], [note["instances"] for note in values(report, "saturated")])
         self.assertTrue(report["performance"]["saturated"])
         self.assertEqual({"west": alone["bottleneck"], "east": None},
@@ -93,7 +93,8 @@ class AssessedWork(CliTest):
         host = self.result(agents)["metrics"]["hosts"][0]
         self.assertGreater(host["handling"], 0.5)
         self.assertNotIn("bottleneck", self.conclave("run", "s.yaml").stdout)
-        shown = re.search(r"bottleneck: host-1 message handling, (\d+)%", self.conclave("run", "s.yaml", "--verbose").stdout)
+        shown = re.search(r"bottleneck: the message handling of `west` on host-1, (\d+)%",
+                          self.conclave("run", "s.yaml", "--verbose").stdout)
         self.assertEqual(round(100 * host["handling"] / 4), int(shown[1]))
 
     def test_the_operations_of_a_history_are_work(self):

@@ -99,7 +99,7 @@ class PeriodTest(AllocationTest):
     def test_a_host_that_its_profile_slows_is_the_bottleneck(self):
         document = hierarchy(2, {"tasks": 1, "work": "1Gf"}, workload={"requests": 60, "every": "2s"})
         report = self.run_document(self.on_three_hosts(document, profile=SLOWED))
-        self.assertEqual("b's CPU", report["work_timing"]["jobs"]["bottleneck"])
+        self.assertEqual("member[1]'s CPU", report["work_timing"]["jobs"]["bottleneck"])
 
     def test_energy_follows_the_wattages(self):
         """A host of 4 cores takes 90 W when idle, and 100 W plus 25 W for each busy core."""

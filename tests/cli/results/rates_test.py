@@ -171,9 +171,9 @@ class Saturation(LedgerTest):
     def test_it_is_a_note_that_names_the_bottleneck(self):
         report = self.result({**queue(1.5, 500, stop_at="1h"), "strict": True})
         timing = report["work_timing"]["messages"]
-        self.assertEqual((True, "host-1's message handling"), (timing["saturated"], timing["bottleneck"]))
+        self.assertEqual((True, "sink[0]'s message handling"), (timing["saturated"], timing["bottleneck"]))
         self.assertRegex(self.expect(OK, self.conclave("run", "s.yaml", "--no-trace")).stdout,
-                         "note: the backlog of messages kept growing.* depend on the length of the run.* host-1's message handling")
+                         r"note: the backlog of messages kept growing.* depend on the length of the run.* sink\[0\]'s message")
 
     def test_a_limit_of_the_protocol_is_named_if_no_resource_is_busy(self):
         client = {"group": "client", "count": 1, "stack": ["consensus_client"], "consensus_client": {"outstanding": 1},

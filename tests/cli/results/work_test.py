@@ -42,7 +42,7 @@ class Work(CliTest):
     def test_a_saturated_link_is_named(self):
         report = self.run_json(self.write("s.yaml", OVERLOADED))
         self.assertGreater(report["work"]["requests"]["open"], 50)
-        self.assertTrue(any("host-0's uplink was saturated" in cause for cause in report["causes"]), report["causes"])
+        self.assertTrue(any("replica[0]'s uplink was saturated" in cause for cause in report["causes"]), report["causes"])
 
     def test_strict_fails_on_a_warning_in_every_command(self):
         self.write("s.yaml", STALLS + "swarm: { of: replica, draw: [{ link: jitter, mean: 1ms..2ms }] }\n")

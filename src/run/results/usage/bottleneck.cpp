@@ -1,7 +1,5 @@
 #include "run/results/usage/bottleneck.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <set>
@@ -16,10 +14,6 @@ namespace conclave {
 std::string_view ResourceUse::kind_text() const {
   static constexpr std::array kTexts{"uplink", "downlink", "message handling", "CPU", "core link", "disk"};
   return kTexts.at(static_cast<std::size_t>(kind));
-}
-
-std::string ResourceUse::name() const {
-  return kind == Kind::core_link ? "the link " + owner : fmt::format("{}'s {}", owner, kind_text());
 }
 
 ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,

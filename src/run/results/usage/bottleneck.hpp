@@ -27,8 +27,6 @@ struct ResourceUse {
   Duration waited{};  ///< the total queueing delay at the host, per agent
 
   std::string_view kind_text() const;
-  /// Such as "host-0's uplink".
-  std::string name() const;
 };
 
 /// Of the metrics' eligible resources and this disk, which wins a tie. Its utilisation is 0 if none was used.
@@ -46,6 +44,7 @@ class PartResources {
   ResourceUse busiest(const Roster& roster, TimeWindow period) const;
   /// The hosts of these groups. The period is cut at the run's last event.
   std::vector<HostUse> hosts(std::span<const Group* const> groups, TimeWindow period) const;
+  const Placement& placement() const { return placement_; }
 
  private:
   std::shared_ptr<const UsageHistory> usage_;

@@ -44,9 +44,19 @@ bool has_flows(const Report& report) {
   return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
 }
 
+/// True if that wait is most of a message's latency, and a notable part of the work's, which can take several messages.
+bool waits_for_congestion_window(const Metrics& metrics, Duration work_latency) {
+  constexpr std::int64_t kMessagesInRowMost = 10;
+  if (!metrics.tcp) return false;
+  const Duration wait = metrics.tcp->mean(metrics.tcp->window_wait_us);
+  return wait > metrics.latency.mean() / 2 && wait > work_latency / kMessagesInRowMost;
+}
+
 /// A limit of the protocol that the run has measured, or an empty text. An outcome names it in one of its notes.
-std::string measured_limit(const WorkAccount& account, std::span<const Outcome* const> outcomes, const RunEnd& end) {
+std::string measured_limit(const WorkAccount& account, std::span<const Outcome* const> outcomes, const RunEnd& end,
+                           const Metrics& metrics) {
   std::string limit;
+  if (waits_for_congestion_window(metrics, account.latency(end.at).mean)) limit = "TCP's congestion window";
   // A request starts when a session of its client is free.
   if (account.kind().name == kRequestsWork &&
       account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)
@@ -79,9 +89,9 @@ void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& not
   note.values.emplace_back("second_half_per_s", second / seconds(half));
 }
 
-Advisory saturation_note(const WorkLedger::Entry& entry, const ResourceUse& busiest, const std::string& limit,
+Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busiest, const std::string& limit,
                          const Report& report) {
-  Bottleneck found{busiest.name(), busiest.utilisation};
+  Bottleneck found = busiest;
   if (busiest.utilisation < kBottleneckLeast) found = entry.backlog.bottleneck.value_or(found);
   std::string reason =
       fmt::format("The bottleneck is {}, busy for {:.0f}% of the time{}", found.name, found.utilisation * 100,
@@ -157,7 +167,8 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
     if (kind.role == WorkRole::workload) require_done(entry.count, entry.stop);
     if (entry.backlog.saturated != true) continue;
-    Advisory note = saturation_note(entry, find_busiest(), measured_limit(*entry.account, outcomes, end), report);
+    Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
+                                    measured_limit(*entry.account, outcomes, end, report.result.metrics), report);
     add_unsteady_throughput(*entry.account, end.at, note);
     found.timing[entry.name]["bottleneck"] = text_named(note.values, "bottleneck");
     found.saturated.push_back(std::move(note));

@@ -42,6 +42,7 @@ class WorkLedger {
 
   Time end() const { return end_; }
   const std::vector<Entry>& entries() const { return entries_; }
+  const WorkResources& resources() const { return resources_; }
   /// True if more is open than a sound run has in flight. For work without an entry, if anything is open.
   bool has_overdue(const WorkCount& work) const;
   /// The object `work_timing` of the results.

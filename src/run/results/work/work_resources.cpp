@@ -12,6 +12,7 @@
 #include "core/estimate.hpp"
 #include "core/offers.hpp"
 #include "observe/served_work.hpp"
+#include "run/results/usage/resource_names.hpp"
 
 namespace conclave {
 
@@ -31,6 +32,10 @@ std::vector<const Group*> WorkResources::family_groups(const WorkAccount& accoun
   return groups;
 }
 
+Bottleneck WorkResources::named(const ResourceUse& use) const {
+  return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation};
+}
+
 // Utilisation alone shows no overload, because smaller batches fill the spare time of a processor or disk, and one
 // worker of a pool can be busy while others are idle. So the mean length of the queue, by Little's law, must exceed the
 // standard deviation of the number of arrivals, as the rise of the backlog does.
@@ -46,7 +51,7 @@ std::optional<Bottleneck> WorkResources::congested(const WorkAccount& account, T
     const ResourceUse most = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
       return seconds(use.waited) > queue_least * seconds(offers.until - offers.from);
     });
-    if (most.utilisation >= kUtilisationLeast) return Bottleneck{most.name(), most.utilisation};
+    if (most.utilisation >= kUtilisationLeast) return named(most);
   }
   return std::nullopt;
 }

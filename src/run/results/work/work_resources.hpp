@@ -29,6 +29,8 @@ class WorkResources {
   /// Rotating leaders send their proposals one after the other, so their uplinks act as one, although each is mostly
   /// idle. Nothing unless the proposals took most of the time.
   std::optional<Bottleneck> rotating_uplinks(const WorkAccount& account, Time end) const;
+  /// Names the resource by its agents.
+  Bottleneck named(const ResourceUse& use) const;
 
  private:
   std::vector<const Group*> family_groups(const WorkAccount& account, Time end) const;

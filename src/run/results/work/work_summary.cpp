@@ -43,7 +43,8 @@ void warn_of_empty_period(Report& report) {
 }
 
 /// Names the busiest saturated resource. A busy CPU explains only work that is `late`.
-void add_saturation(const Report& report, const FaultLog& faults, bool late, std::vector<std::string>& causes) {
+void add_saturation(const Report& report, const WorkResources& resources, const FaultLog& faults, bool late,
+                    std::vector<std::string>& causes) {
   const Metrics& metrics = report.result.metrics;
   const double length = seconds(metrics.period.until - metrics.period.from);
   const auto handles = [](const GroupSection& group) { return group.handling > Duration::zero(); };
@@ -65,7 +66,7 @@ void add_saturation(const Report& report, const FaultLog& faults, bool late, std
                                                                : "`bandwidth`";
   // It usually explains the outcomes' causes, so it belongs among the three that the short summary shows.
   causes.insert(late && !causes.empty() ? causes.begin() + 1 : causes.end(),
-                fmt::format("{} was saturated{}, busy for {:.0f}% of the run ({})", most.name(),
+                fmt::format("{} was saturated{}, busy for {:.0f}% of the run ({})", resources.named(most).name,
                             most.utilisation < kSaturated ? " at times" : "", most.utilisation * 100, options));
 }
 
@@ -198,7 +199,7 @@ void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> ou
   report.fault_causes = faults.causes(end.at, report.scenario.faults, report.result.leaders_found);
   report.causes.insert(report.causes.end(), report.fault_causes.begin(), report.fault_causes.end());
   if (report.disk) add_disk_causes(*report.disk, report.checks, open, report.causes);
-  add_saturation(report, faults, open || violation, report.causes);
+  add_saturation(report, ledger.resources(), faults, open || violation, report.causes);
   add_tcp_causes(report.result.metrics, report.causes);
   if (incomplete) add_drops(report.result.metrics, report.causes);
   if (has_derived_end(report.scenario)) return remove_stop_at(report.causes);

@@ -1,0 +1,17 @@
+// Finds a run whose throughput and latency are those of its clients, and not of the system that they call.
+#pragma once
+
+#include <optional>
+
+#include "core/advisory.hpp"
+#include "engine/run.hpp"
+
+namespace conclave {
+
+struct Report;
+
+/// A note if the busiest resource of the run limits the work, and belongs to agents that only offer it. Requires the
+/// report's `work` and `work_timing`.
+std::optional<Advisory> load_generator_note(const Run& run, const Report& report);
+
+}  // namespace conclave
