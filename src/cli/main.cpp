@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <initializer_list>
 #include <iostream>
 #include <new>
 #include <system_error>
@@ -23,6 +24,7 @@ namespace conclave {
 namespace {
 
 constexpr const char* kExamples = R"(Examples:
+  conclave new scenario consensus                     write a first scenario, consensus.yaml
   conclave run scenarios/gallery/pbft.yaml            run a scenario
   conclave run FILE --seed 8 --set stop_at=10s        run it with another seed and an override
   conclave validate scenarios/gallery/*.yaml          check for errors without running
@@ -85,6 +87,14 @@ void report_bad_usage(const CLI::App& app, const CLI::ParseError& error) {
   }
 }
 
+/// Adds commands that the help lists under one title. Hidden commands have an empty group, and keep it.
+void add_group(CLI::App& app, const Command& program, const std::string& title,
+               std::initializer_list<void (*)(const Command&)> commands) {
+  for (const auto add : commands) add(program);
+  const auto lacks_title = [&app](const CLI::App* command) { return command->get_group() == app.get_group(); };
+  for (CLI::App* command : app.get_subcommands(lacks_title)) command->group(title);
+}
+
 int run_command_line(int argc, char** argv) {
   CLI::App app("Conclave: a deterministic simulator for distributed protocols under Byzantine and network faults",
                program_name());
@@ -93,10 +103,10 @@ int run_command_line(int argc, char** argv) {
   app.footer(kExamples);
   int exit_code = kExitOk;
   const Command program(app, exit_code);
-  for (const auto add :
-       {add_run, add_validate, add_test, add_swarm, add_explore, add_shrink, add_sweep, add_diff, add_report, add_trace,
-        add_table, add_maelstrom, add_list, add_explain, add_schema, add_new, add_completion, add_manual})
-    add(program);
+  add_group(app, program, "Write and run scenarios", {add_new, add_run, add_validate, add_list, add_explain});
+  add_group(app, program, "Find bugs", {add_test, add_swarm, add_explore, add_shrink, add_maelstrom});
+  add_group(app, program, "Measure and examine runs", {add_sweep, add_report, add_diff, add_trace, add_table});
+  add_group(app, program, "Set up an editor or shell", {add_schema, add_completion, add_manual});
   // `conclave help run` means `conclave run --help`.
   std::vector<const char*> arguments(argv, argv + argc);
   if (argc > 1 && std::string_view(argv[1]) == "help") {

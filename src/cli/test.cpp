@@ -43,10 +43,23 @@ struct TestCommand : SuiteOptions {
   bool by_lines() const { return !tap && !json; }  ///< for people, as results come
 };
 
+/// The verdict of the scenario's run, unless a plain "pass" would contradict the failure of its test.
+std::string case_verdict(const SuiteCase& each, const Expectation& found) {
+  if (each.search && !each.search->failure.empty()) return "fail";
+  if (each.test.failure.empty() || found.verdict != "pass") return found.verdict;
+  std::vector<std::string> reported_before;
+  const Expectations recorded = read_expectations(each.test.folder, reported_before);
+  const auto record = recorded.find(each.test.name);
+  const bool has_changed = record != recorded.end() && !record->second.is_met_by(found, false);
+  return has_changed ? "changed (its checks pass)" : "failed (its own run passes)";
+}
+
 /// A line for a test, and what went wrong below it.
-void print_case(const TestCase& test, const std::optional<Expectation>& found, std::size_t width, const Style& style) {
-  const std::string result =
-      found ? fmt::format("{:<4}  {}", found->verdict, found->fingerprint) : fmt::format("{:<38}", "no result");
+void print_case(const SuiteCase& each, std::size_t width, const Style& style) {
+  const TestCase& test = each.test;
+  const std::string result = each.found
+                                 ? fmt::format("{:<4}  {}", case_verdict(each, *each.found), each.found->fingerprint)
+                                 : fmt::format("{:<38}", "no result");
   fmt::print("{} {:<{}}  {}  {:6.2f} s\n", test.failure.empty() ? style.green("✔") : style.red("✘"),
              (fs::path(test.folder) / test.name).string(), width, result, test.wall_time_s);
   if (!test.failure.empty()) fmt::print("    {}\n", indented(test.failure, 4));
@@ -163,9 +176,7 @@ int run_tests(const TestCommand& command) {
   const std::optional<SuiteResult> result = run_suite(selection, command, [&](const SuiteCase& each) {
     done++;
     if (!command.by_lines()) return;
-    std::optional<Expectation> shown = each.found;
-    if (shown && each.search && !each.search->failure.empty()) shown->verdict = "fail";
-    print_case(each.test, shown, width, style);
+    print_case(each, width, style);
     if (each.search && each.search->failure.empty())
       fmt::print("    the search found nothing in {}\n", counted(each.search->schedules, "schedule"));
     print_case_advisories(each);

@@ -14,6 +14,7 @@
 #include "cli/commands.hpp"
 #include "cli/explain/advisory_kinds.hpp"
 #include "cli/explain/component_text.hpp"
+#include "cli/explain/everyday_terms.hpp"
 #include "cli/explain/families.hpp"
 #include "cli/explain/metric_text.hpp"
 #include "cli/explain/option_defaults.hpp"
@@ -266,12 +267,14 @@ std::vector<std::string> all_names() {
   for (std::string& family : family_names()) names.insert(std::move(family));
   for (const MetricInfo& metric : all_metrics()) names.insert(metric.path);
   for (const BlockKind& kind : block_kinds()) names.emplace(kind.name);
-  for (const ResultTopic& topic : result_topics()) {
-    // With underscores, a suggested or completed term needs no quotes.
-    std::string term(topic.terms.front());
+  // With underscores, a suggested or completed term needs no quotes.
+  const auto add_term = [&names](std::string_view words) {
+    std::string term(words);
     std::ranges::replace(term, ' ', '_');
     names.insert(std::move(term));
-  }
+  };
+  for (const ResultTopic& topic : result_topics()) add_term(topic.terms.front());
+  for (const EverydayTerm& term : everyday_terms()) add_term(term.spellings.front());
   for (const ComponentInfo& component : all_components()) names.emplace(component.name);
   for (const SectionInfo& section : known_sections()) {
     names.insert(section.name);
@@ -294,12 +297,22 @@ std::string nearest_explained_name(const std::string& name) {
   return option.empty() ? nearest(name, all_names()) : name.substr(0, name.rfind('.') + 1) + option;
 }
 
+/// False if the name is no such term.
+bool explain_everyday_term(const std::string& name) {
+  const EverydayTerm* term = everyday_term_named(name);
+  if (!term) return false;
+  fmt::print("{}, common term\n\n{}\n", Style(colour_allowed(stdout)).bold(name), paragraph(term->answer));
+  if (term->same_as.empty()) return true;
+  fmt::print("\n");
+  return explain_name(std::string(term->same_as));
+}
+
 int explain(const std::string& name) {
   if (name == kContracts) {
     fmt::print("{}", contracts_text());
     return kExitOk;
   }
-  if (explain_name(name)) return kExitOk;
+  if (explain_name(name) || explain_everyday_term(name)) return kExitOk;
   // Such as `faults[2]`, `agents.replica` or `agents.replica.pbft`.
   const std::vector<std::string> keys = keys_of_option_path(name);
   const bool names_entry = !keys.empty() && std::ranges::count(ScenarioSection::params().names(), keys.front()) > 0 &&

@@ -18,6 +18,11 @@ std::vector<ResultTopic> common_topics() {
        "The longest time in which work waited and none completed, such as the time from a leader's crash until the "
        "next completion. The later gap leaves out the start of the run, which can include a first election.",
        {"performance.longest_gap_ns", "work_timing.KIND.longest_gap_ns", "work_timing.KIND.later_gap_ns"}},
+      {{},
+       {"queue length", "queue depth", "backlog"},
+       "The mean number of units of work that are open, which needs `over_time` in the scenario, and the growth of "
+       "that number per second. The queues of a host's link and inboxes are given as their total waiting time.",
+       {"over_time.KIND.open", "work_timing.KIND.backlog_growth_per_s", "metrics.hosts[].waited_ns"}},
   };
 }
 
@@ -73,6 +78,10 @@ std::vector<ResultTopic> auction_topics() {
        "share of that which was missed.",
        {"welfare", "optimum", "gap"}},
       {kOutcome, {"revenue"}, "The sum of the payments that the bidders received from the auctioneers.", {"paid"}},
+      {kOutcome,
+       {"makespan"},
+       "The time from the first call for bids to the last result, and its lower bound.",
+       {"waste.makespan_ns", "waste.makespan_lower_bound_ns"}},
   };
 }
 
@@ -101,6 +110,10 @@ std::vector<ResultTopic> hierarchy_topics() {
        "The makespan, messages and load that the root predicted for each job, and those that were measured. Times are "
        "in nanoseconds, and loads in thousandths.",
        {"jobs[].predicted", "jobs[].measured"}},
+      {kOutcome,
+       {"makespan"},
+       "The time from the beginning of each job to its end, its lower bound, and the root's prediction.",
+       {"jobs[].measured.makespan_ns", "jobs[].measured.lower_bound_ns", "jobs[].predicted.makespan"}},
       {kOutcome,
        {"assignment efficiency"},
        "The share of the places that are filled, weighted by the criticality of the role and the suitability of its "
@@ -138,6 +151,8 @@ std::vector<ResultTopic> delivery_topics() {
   };
 }
 
+}  // namespace
+
 std::string as_topic_term(std::string_view name) {
   std::string term(name);
   for (char& letter : term) {
@@ -146,8 +161,6 @@ std::string as_topic_term(std::string_view name) {
   }
   return term;
 }
-
-}  // namespace
 
 std::string ResultTopic::path_of(std::string_view key) const {
   return outcome.empty() ? std::string(key) : fmt::format("outcome.{}.{}", outcome, key);

@@ -19,6 +19,9 @@ struct ResultTopic {
 
 const std::vector<ResultTopic>& result_topics();
 
+/// The name in lower case, with spaces between its words.
+std::string as_topic_term(std::string_view name);
+
 /// The topics with this term or this path. A term may have capitals, and `_` or `-` between its words.
 std::vector<const ResultTopic*> result_topics_named(std::string_view name);
 

@@ -321,7 +321,8 @@ void read_faults(Draft& draft) {
     if (fault) fault = with_isolated_leader(*fault, draft);
     if (!fault) continue;
     for (const Value& entry : spread_over_leaders(*fault, position, draft))
-      read_fault(entry, has_zero_length(written), claims, draft, all_resolved);
+      if (const std::optional<Value> named = with_rest_beside_leaders(entry, draft))
+        read_fault(*named, has_zero_length(written), claims, draft, all_resolved);
   }
   draft.scenario.fault_wholes.clear();
   std::size_t behaviours = 0, links = 0;

@@ -156,6 +156,7 @@ class Spreading {
     Value plain = entry_;
     each_scalar(plain, [](Value& scalar) {
       if (const std::optional<Part> part = part_in(scalar.text)) scalar.text = std::string(part->group);
+      if (scalar.text.ends_with("[rest]")) scalar.text.resize(scalar.text.rfind('['));  // any member can be one of them
     });
     Value& when = *plain.find("when");
     const Value* role = when.find("role");
@@ -268,6 +269,10 @@ void note_further_leaders(const std::string& name, Draft& draft) {
 }
 
 }  // namespace
+
+bool is_leader_term(const Value& term) {
+  return part_in(term.text).has_value();
+}
 
 std::optional<Value> group_of_timed_leader(const Value& entry) {
   if (!entry.is_map() || !entry.find("behaviour") || entry.find("when")) return std::nullopt;

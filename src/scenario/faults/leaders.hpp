@@ -17,4 +17,7 @@ std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position,
 /// that leader during the run.
 std::optional<Value> group_of_timed_leader(const Value& entry);
 
+/// True for a name such as `replica[leader]` or `replica[next_leader]`.
+bool is_leader_term(const Value& term);
+
 }  // namespace conclave

@@ -14,6 +14,7 @@
 #include "core/stake.hpp"
 #include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/faults/leaders.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/groups/stake_share.hpp"
 
@@ -118,13 +119,20 @@ std::vector<std::string> member_names(const Group& group, const std::vector<bool
 
 class StakeSelector {
  public:
-  StakeSelector(Value entry, Draft& draft) : entry_(std::move(entry)), draft_(draft) {}
+  /// With `beside_leaders`, the entry is one of many for the same fault, so its selections get no notes.
+  StakeSelector(Value entry, Draft& draft, bool beside_leaders)
+      : entry_(std::move(entry)), draft_(draft), beside_leaders_(beside_leaders) {}
 
   std::optional<Value> replaced() {
     const std::size_t errors_before = draft_.diagnostics.count();
     replace_terms(is_share_term, &StakeSelector::by_share);
     each_side([&](Value& side, bool) { note_named(side); });
-    replace_terms(is_rest_term, &StakeSelector::rest);
+    // Each view has another rest. A link fault at a given time takes the whole group, because the leader has no link to
+    // itself.
+    const bool by_view = !leader_.empty() && entry_.find("when");
+    beside_leaders_ = beside_leaders_ || !leader_.empty();
+    if (!leader_.empty() && !entry_.find("link")) unknown_ = leader_;
+    if (!by_view) replace_terms(is_rest_term, &StakeSelector::rest);
     if (empty_side_ || draft_.diagnostics.count() > errors_before) return std::nullopt;
     return std::move(entry_);
   }
@@ -197,6 +205,7 @@ class StakeSelector {
   void note_named(const Value& side) {
     for (const Value& term : side.items) note_named(term);
     if (!side.is_scalar() || is_rest_term(side) || side.text.starts_with("host:")) return;
+    if (is_leader_term(side)) return void(leader_ = side.text);
     Diagnostics reported_later;
     const std::vector<AgentRange> ranges = select_agents(side, draft_.scenario.roster, reported_later);
     if (ranges.empty()) unknown_ = side.text;
@@ -205,13 +214,13 @@ class StakeSelector {
 
   /// Empty after an error.
   std::vector<bool> rest(const Value& term, const Group& group) {
-    if (!unknown_.empty() || (named_.empty() && !empty_side_)) {
+    if (!unknown_.empty() || (named_.empty() && leader_.empty() && !empty_side_)) {
       draft_.diagnostics.error(
           term.at,
           unknown_.empty()
               ? fmt::format("`{}` needs other members in the same fault", term.text)
               : fmt::format("`{}` needs members that are known before the run, not `{}`", term.text, unknown_),
-          fmt::format(R"(expected such as `between: ["{0}[stake > 1/3]", "{0}[rest]"]`)", group.name));
+          fmt::format(R"(expected such as `between: ["{0}[0..1]", "{0}[rest]"]`)", group.name));
       return {};
     }
     std::vector<bool> selected(group.agents.count, true);
@@ -230,6 +239,7 @@ class StakeSelector {
       return asks_for_nobody_ ? draft_.diagnostics.note("empty_selection", std::move(text), values)
                               : draft_.diagnostics.warn("empty_selection", std::move(text), values);
     }
+    if (beside_leaders_) return;
     const Stake stake = initial_stake(group);
     std::uint64_t weight = 0;
     for (std::uint32_t rank = 0; rank < stake.members(); rank++) weight += selected[rank] ? stake.weight(rank) : 0;
@@ -247,8 +257,10 @@ class StakeSelector {
 
   Value entry_;
   Draft& draft_;
+  bool beside_leaders_;
   std::vector<AgentRange> named_;  ///< by the entry, apart from `rest`
-  std::string unknown_;            ///< a term whose members are not known, such as `replica[leader]`
+  std::string leader_;             ///< a term such as `replica[leader]`, if the entry has one
+  std::string unknown_;            ///< a term whose members are not known
   bool empty_side_ = false;
   bool asks_for_nobody_ = false;  ///< the latest share is 0, as at one end of a sweep
 };
@@ -262,7 +274,12 @@ bool selects_by_stake(const Value& value) {
 
 std::optional<Value> with_stake_selections(const Value& entry, Draft& draft) {
   if (!entry.is_map() || !selects_by_stake(entry)) return entry;
-  return StakeSelector(entry, draft).replaced();
+  return StakeSelector(entry, draft, false).replaced();
+}
+
+std::optional<Value> with_rest_beside_leaders(const Value& entry, Draft& draft) {
+  if (!entry.is_map() || !selects_by_stake(entry)) return entry;
+  return StakeSelector(entry, draft, true).replaced();
 }
 
 }  // namespace conclave

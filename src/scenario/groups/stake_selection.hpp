@@ -14,6 +14,10 @@ struct Draft;
 /// share that each has selected. Nothing after an error, or if a key is left without agents. Requires the roster.
 std::optional<Value> with_stake_selections(const Value& entry, Draft& draft);
 
+/// Beside a leader of given views, with_stake_selections() leaves `replica[rest]` as it is. This replaces it, in an
+/// entry whose leaders have their names.
+std::optional<Value> with_rest_beside_leaders(const Value& entry, Draft& draft);
+
 /// True if the value has such a selection at any depth.
 bool selects_by_stake(const Value& value);
 

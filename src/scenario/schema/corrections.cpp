@@ -146,6 +146,12 @@ class KeyCorrector {
     return path.size() > 1 && document_.entries[path[0]].value.is_list() ? ValuePath{path[0], path[1]} : ValuePath();
   }
 
+  /// True unless the mistake is in a fault and the path leaves that fault.
+  bool stays_in_fault(const ValuePath& path) const {
+    const ValuePath fault = fault_around(document_, here_);
+    return std::ranges::mismatch(fault, path).in1 == fault.end();
+  }
+
   void propose_item(const std::string& list, const Value& item, std::size_t rank) {
     const auto written = std::ranges::find(document_.entries, list, &Value::Entry::key);
     if (written == document_.entries.end())
@@ -156,7 +162,8 @@ class KeyCorrector {
 
   void propose_component(const ComponentInfo& component) {
     if (component.kind == LinkKind::kName || component.kind == BehaviourKind::kName) propose_fault(component);
-    if (component.kind == CheckerKind::kName && component.name == entry_.key && !is_inside("checks"))
+    if (component.kind == CheckerKind::kName && component.name == entry_.key && !is_inside("checks") &&
+        stays_in_fault({}))
       propose_item("checks",
                    entry_.value.is_map() ? map_with_entry(entry_.key, entry_.value) : Value::scalar(entry_.key),
                    kCheck);
@@ -198,11 +205,11 @@ class KeyCorrector {
   }
 
   void propose_keys(const KeyHome& home) {
-    if (!keeps_meaning(home)) return;
+    if (!keeps_meaning(home) || !stays_in_fault(home.written)) return;
     const Value& map = value_at_path(document_, home.written);
     const bool is_near = item_around(home.written) == item_around(here_);
-    // An option of one fault or check says nothing about another one, or about a group.
-    if (!is_near && !item_around(home.written).empty() && (is_inside("faults") || is_inside("checks"))) return;
+    // An option of one check says nothing about another one, or about a group.
+    if (!is_near && !item_around(home.written).empty() && is_inside("checks")) return;
     std::vector<std::string> keys = home.table->names();
     if (is_here(home)) keys = with_period_aliases(keys);
     if (const Value* stack = home.table == &GroupSection::params() ? map.find("stack") : nullptr)
@@ -289,6 +296,13 @@ std::string selector_meant_by(const std::string& word, const std::string& group)
 }
 
 }  // namespace
+
+ValuePath fault_around(const Value& document, const ValuePath& path) {
+  const std::string_view section = path.empty() ? std::string_view() : document.entries[path.front()].key;
+  const std::size_t depth = section == "faults" ? 2 : section == "swarm" ? 3 : 0;
+  if (path.size() < depth) return {};
+  return {path.begin(), path.begin() + static_cast<std::ptrdiff_t>(depth)};
+}
 
 std::vector<Correction> key_corrections(const Value& document, const ValuePath& mistake,
                                         const std::vector<KeyHome>& homes) {

@@ -16,6 +16,9 @@ struct Correction {
   std::size_t rank = 0;  ///< the most plausible corrections have the lowest
 };
 
+/// The entry of `faults` or of a swarm's `draw` in which the map at this path lies. Empty if there is none.
+ValuePath fault_around(const Value& document, const ValuePath& path);
+
 /// For the entry at `mistake`, whose key is unknown. Sorted by rank.
 std::vector<Correction> key_corrections(const Value& document, const ValuePath& mistake,
                                         const std::vector<KeyHome>& homes);

@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/component.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
 #include "scenario/document/yaml.hpp"
@@ -45,6 +47,22 @@ std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous)
   if (value != key.npos)
     return fmt::format("a colon and a space follow a key; write `{}: {}`", key.substr(0, mark), key.substr(value));
   return {};
+}
+
+/// For a key with which a user tries to repeat a fault.
+std::string repetition_remedy(const Value::Entry& entry, const Value& fault) {
+  if (entry.key != "every" && entry.key != "period" && entry.key != "interval" && entry.key != "repeat") return {};
+  std::string remedy = "a fault does not repeat; write one entry for each time";
+  const std::string start_key = fault.find("at") ? "at" : "from";
+  const Value* written_start = fault.find(start_key);
+  if (Duration start{}, period{};
+      written_start && !parse(written_start->text, start) && !parse(entry.value.text, period))
+    remedy += fmt::format(", the next one with `{}: {}`", start_key, text(std::min(start + period, kLongestDuration)));
+  std::vector<std::string> recurring;
+  for (const ComponentInfo& component : all_components())
+    if (!fault_options_of(component.kind, component.name).intervals.empty())
+      recurring.push_back(fmt::format("`{}: {}`", component.kind, component.name));
+  return stacked_hints(remedy, "for failures at random times, use " + join_text(recurring, " or "));
 }
 
 bool lists_error(const std::vector<Diagnostic>& errors, const Diagnostic& error) {
@@ -94,7 +112,11 @@ class RemedySearch {
     if (entry.at == error.at && error.message == unknown_key(entry.key)) {
       const std::string slip = slip_remedy(entry, path.back() > 0 ? &map.entries[path.back() - 1] : nullptr);
       if (!slip.empty()) return stacked_hints(slip, error.hint);
-      return accepted(error, path, key_corrections(document_, path, homes_));
+      const std::string correction = accepted(error, path, key_corrections(document_, path, homes_));
+      const ValuePath here(path.begin(), path.end() - 1);
+      const bool is_key_of_fault = !here.empty() && fault_around(document_, here) == here;
+      const std::string repetition = correction.empty() && is_key_of_fault ? repetition_remedy(entry, map) : "";
+      return repetition.empty() ? correction : stacked_hints(repetition, error.hint);
     }
     // The loader does not know the keys of a fault without a name, so it rejects the whole entry.
     if (map.at == error.at && path.size() == 3 && document_.entries[path[0]].key == "faults" &&

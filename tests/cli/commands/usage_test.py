@@ -24,6 +24,13 @@ class Help(CliTest):
         for word in ("run", "validate", "test", "trace", "list", "explain", "schema", "Exit codes: 0"):
             self.assertIn(word, text)
 
+    def test_groups_the_commands_and_begins_with_new(self):
+        text = self.conclave("--help").stdout
+        self.assertRegex(text, r"\n\nWrite and run scenarios:\n  new .*\n  run ")
+        self.assertRegex(text, r"\n\nFind bugs:\n  test ")
+        self.assertIn("Examples:\n  conclave new scenario consensus ", text)
+        self.assertNotIn("Subcommands:", text)
+
 
 class Mistake(CliTest):
     def test_is_explained(self):

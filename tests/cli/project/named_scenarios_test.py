@@ -24,7 +24,8 @@ class NamedScenarios(CliTest):
 
     def help_texts(self, *command):
         yield (text := self.said(*command, "--help"))
-        for name in re.findall(r"^  ([a-z]+) ", text.partition("Subcommands:\n")[2].partition("\n\n")[0], re.MULTILINE):
+        commands = text.partition("Options:\n")[2].partition("\n\n")[2].partition("Examples:")[0]
+        for name in re.findall(r"^  ([a-z]+)  ", commands, re.MULTILINE):
             yield from self.help_texts(*command, name)
 
     def assert_edition_4(self, files):
