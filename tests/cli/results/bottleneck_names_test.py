@@ -61,8 +61,8 @@ class BottleneckNames(CliTest):
 
     def test_agents_that_share_a_host_are_named_by_their_group(self):
         report = self.result(OPEN_LOOP, "agents.client.count=2", "agents.client.hosts=[host-4]",
-                             "agents.client.workload.rate=400/s", "agents.replica.access_link={bandwidth: 1Gbps}")
-        self.assertEqual("the uplink of `client` on host-4", report["work_timing"]["requests"]["bottleneck"])
+                             "agents.client.workload={rate: 100/s, duration: 3s}", "agents.client.handling=10ms")
+        self.assertEqual("the message handling of `client` on host-4", report["work_timing"]["requests"]["bottleneck"])
 
     def test_the_congestion_window_is_a_limit(self):
         self.assertEqual("TCP's congestion window", self.result(LOSSY_TCP)["work_timing"]["messages"]["bottleneck"])
