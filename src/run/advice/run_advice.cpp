@@ -4,6 +4,7 @@
 
 #include "core/hosting/signature_count.hpp"
 #include "run/advice/cost_notes.hpp"
+#include "run/advice/load_generator.hpp"
 #include "run/advice/long_timers.hpp"
 #include "run/advice/measurement_notes.hpp"
 #include "run/advice/retry_load.hpp"
@@ -16,12 +17,16 @@ RunAdvice::RunAdvice(const Scenario& scenario, const RunFacts& facts, std::vecto
   observers.push_back(&stall_);
 }
 
-void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::vector<ListedFault>& faults,
+void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::vector<TriggeredFault>& faults,
                          Report& report) {
   std::vector<Advisory>& notes = report.notes;
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
   for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
-  advise_on_long_timers(run.resolved(), ledger, faults, report);
+  if (auto note = load_generator_note(run, report)) notes.push_back(*note);
+  std::vector<ListedFault> listed;
+  listed.reserve(faults.size());
+  for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);
+  advise_on_long_timers(run.resolved(), ledger, listed, report);
   for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = retry_load_note(report.result.metrics, report.scenario.roster, run.estimate()))
     notes.push_back(*note);
