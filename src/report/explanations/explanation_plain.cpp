@@ -63,6 +63,17 @@ AwardRule opened_award_rule(std::string_view opened) {
   return traits_of("mechanism", name.substr(0, name.find_first_of("\"{"))).award_rule;
 }
 
+/// The first row from `from` on that is an emitted record of this name and passes the test; CausalTrace::kNone if there
+/// is none. Only the test reads a row's text, so the other rows cost little.
+template <class Test>
+std::size_t next_record(const CausalTrace& trace, std::size_t from, std::string_view name, const Test& test) {
+  const auto subject = static_cast<std::size_t>(std::ranges::find(trace.names(), name) - trace.names().begin());
+  const CausalRows& rows = trace.rows();
+  for (std::size_t i = from; i < rows.size(); i++)
+    if (rows[i].subject == subject && rows[i].kind == EventKind::emitted && test(i)) return i;
+  return CausalTrace::kNone;
+}
+
 /// Decides which records belong to the work that begins at a row.
 class WorkFilter {
  public:
@@ -72,14 +83,7 @@ class WorkFilter {
         owner_(trace.rows()[first].agent),
         led_(consequences(trace, first)),
         key_(LineFields::find(trace.text(trace.rows()[first]), course.field)) {
-    for (std::size_t i = first; i < trace.rows().size() && task_.empty() && !course.task_end.empty(); i++) {
-      const CausalTraceRow& row = trace.rows()[i];
-      if (row.kind != EventKind::emitted || trace.subject(row) != course.task_end || !has_key(row)) continue;
-      task_ = field(row, "task");
-      bidder_ = field(row, "bidder");
-      rule_ = opened_award_rule(trace.text(trace.rows()[first]));
-      if (rule_ == AwardRule::next_price) find_second_bid(first, i);
-    }
+    if (!course.task_end.empty()) follow_task(first);
     for (const WorkPath& path : work_paths())
       if (const auto unit = path.thing == "request" ? unit_beginning_at(trace, path, first) : std::nullopt)
         request_.emplace(trace, *unit);
@@ -119,6 +123,17 @@ class WorkFilter {
   }
 
  private:
+  /// Selects the unit's first task that ends.
+  void follow_task(std::size_t first) {
+    const std::size_t end =
+        next_record(trace_, first, course_.task_end, [&](std::size_t at) { return has_key(trace_.rows()[at]); });
+    if (end == CausalTrace::kNone) return;
+    task_ = field(trace_.rows()[end], "task");
+    bidder_ = field(trace_.rows()[end], "bidder");
+    rule_ = opened_award_rule(trace_.text(trace_.rows()[first]));
+    if (rule_ == AwardRule::next_price) find_second_bid(first, end);
+  }
+
   /// Searches backwards from the end of the task, so that its award comes before the bids.
   void find_second_bid(std::size_t first, std::size_t closed) {
     std::string_view payment;
@@ -194,13 +209,16 @@ void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& s
 Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first) {
   const CausalRows& rows = trace.rows();
   const WorkFilter work(trace, course, first);
+  // Finding the steps reads the text of most records, so it begins only if the unit has an end.
+  const std::size_t last = next_record(trace, first + 1, course.end, [&](std::size_t at) { return work.contains(at); });
+  if (last == CausalTrace::kNone) return {};
   Explanation story;
   story.steps.push_back({first, in_words(trace, rows[first]), {}});
   ShortNames names;
   std::set<std::string_view> told(std::begin(kUntold), std::end(kUntold));
   told.insert(course.beginning);
   std::size_t steps_max = Explanation::kStepsMax;
-  for (std::size_t i = first + 1; i < rows.size(); i++) {
+  for (std::size_t i = first + 1; i <= last; i++) {
     if (rows[i].kind != EventKind::emitted) continue;
     if (work.is_failed_contract(rows[i])) {
       story.steps.push_back({i, in_words(trace, rows[i]), trace.subject(rows[i]) == "contract_ended" ? "failed" : ""});
@@ -217,17 +235,14 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
       names.emplace(digest, "value A");
       story.values.emplace_back("value A", digest);
     }
-    const bool end = subject == course.end;
-    if (end || (story.steps.size() + 1 < steps_max && told.insert(subject).second))
+    if (i == last || (story.steps.size() + 1 < steps_max && told.insert(subject).second))
       story.steps.push_back({i, in_words(trace, rows[i], names), subject == "fault_injected" ? "fault" : ""});
-    if (!end) continue;
-    if (course.milestones == kSuspicionRecords)
-      add_unanswered_probe(trace, story);
-    else
-      add_arrows(trace, work, story);
-    return story;
   }
-  return {};
+  if (course.milestones == kSuspicionRecords)
+    add_unanswered_probe(trace, story);
+  else
+    add_arrows(trace, work, story);
+  return story;
 }
 
 bool is_about_down_agent(const CausalTrace& trace, const CausalTraceRow& row, std::string_view field,
