@@ -10,6 +10,7 @@
 #include "core/text/wording.hpp"
 #include "engine/platform/platform.hpp"
 #include "scenario/document/include.hpp"
+#include "scenario/document/override.hpp"
 #include "sweep/design/axis.hpp"
 #include "sweep/design/completion_bound.hpp"
 #include "sweep/design/equal_points.hpp"
@@ -100,6 +101,7 @@ class PointSurvey {
       if (std::string error = duplicate_parameter_error(campaign_.sweep, points[i], *loaded.scenario); !error.empty())
         return error;
       record_files(*loaded.scenario);
+      record_entry_names(points[i]);
       metrics_.add(*loaded.scenario);
       all_bound_completion_ = all_bound_completion_ && expects_completed_share(*loaded.scenario);
       pairing_.add(points[i], loaded.scenario->roster);
@@ -135,6 +137,25 @@ class PointSurvey {
     for (const Point::Parameter& parameter : point.parameters)
       if (!parse_quantity(parameter.value)) found = values_.emplace(parameter.path, parameter.value).second || found;
     return found;
+  }
+
+  /// The resolved scenario cannot give these names, because it splits some entries of `faults`.
+  void record_entry_names(const Point& point) {
+    SweepPlan& plan = campaign_.plan;
+    const auto is_positional = [](const Point::Parameter& each) { return entry_name({}, each.path).has_value(); };
+    if (std::ranges::none_of(point.parameters, is_positional)) return;
+    Value document = campaign_.document;
+    bool is_known = plan.scenario_of(point) == plan.provenance.scenario;
+    Diagnostics ignored;  // the point has loaded
+    for (const std::string& setting : plan.settings(point)) {
+      is_known = is_known && !setting.starts_with("include");
+      if (is_known) apply_override(document, setting, {}, ignored);
+    }
+    for (const Point::Parameter& parameter : point.parameters)
+      if (const std::optional<std::string> name = entry_name(document, parameter.path)) {
+        std::string& known = plan.entry_names.try_emplace(parameter.path, *name).first->second;
+        if (!is_known || known != *name) known.clear();
+      }
   }
 
   void record_files(const Scenario& scenario) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 
 #include "core/diagnostics.hpp"
 
@@ -30,6 +31,22 @@ bool may_contain(std::string_view a, std::string_view b) {
   return !b.empty();
 }
 
+/// The step that selects a fault or a group, as a position or a name; empty unless the path leads into one.
+std::string_view entry_step(std::string_view path) {
+  const std::string_view section = take_step(path), entry = take_step(path);
+  const bool is_entry = section == "agents" || (section == "faults" && entry.starts_with('['));
+  return is_entry && path.starts_with('.') ? entry : std::string_view();
+}
+
+/// Like parameter_label(), but two parameters of one fault or group can get the same label.
+std::string plain_parameter_label(const std::string& path, const std::vector<std::string>& paths,
+                                  const EntryNames& names) {
+  std::string_view entry = entry_step(path);
+  if (entry.empty()) return short_parameter_name(path, paths);
+  if (entry.starts_with('[')) entry = names.contains(path) ? std::string_view(names.at(path)) : std::string_view();
+  return entry.empty() ? path : fmt::format("{} {}", entry, path.substr(path.rfind('.') + 1));
+}
+
 }  // namespace
 
 std::optional<std::string> resolve_parameter(std::string_view name, const std::vector<std::string>& paths) {
@@ -45,6 +62,23 @@ std::optional<std::string> resolve_parameter(std::string_view name, const std::v
 std::string short_parameter_name(const std::string& path, const std::vector<std::string>& paths) {
   const std::string last = path.substr(path.rfind('.') + 1);
   return resolve_parameter(last, paths) == path ? last : path;
+}
+
+std::string parameter_label(const std::string& path, const std::vector<std::string>& paths, const EntryNames& names) {
+  const auto label_of = [&](const std::string& each) { return plain_parameter_label(each, paths, names); };
+  return std::ranges::count(paths, label_of(path), label_of) > 1 ? path : label_of(path);
+}
+
+std::optional<std::string> entry_name(const Value& document, std::string_view path) {
+  const std::string_view entry = entry_step(path);
+  if (!entry.starts_with('[')) return std::nullopt;
+  const Value* list = document.is_map() ? document.find(take_step(path)) : nullptr;
+  std::size_t position = 0;
+  const bool is_number = std::from_chars(entry.data() + 1, entry.data() + entry.size(), position).ec == std::errc();
+  if (!list || !is_number || position >= list->items.size() || !list->items[position].is_map()) return "";
+  for (const char* key : {"group", "behaviour", "link"})
+    if (const Value* name = list->items[position].find(key)) return name->text;
+  return "";
 }
 
 std::string unknown_parameter(std::string_view name, const std::vector<std::string>& paths) {

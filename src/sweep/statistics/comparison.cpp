@@ -7,6 +7,7 @@
 #include <cmath>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -132,8 +133,7 @@ class SweepComparison {
     out += marks_.legend();
     if (marks_.are_all_intervals_empty())
       out += "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`\n";
-    if (compares_offered_load_)
-      out += "under an open loop that all designs keep up with, throughputs differ only by the work in flight\n";
+    out += offered_load_remark();
     std::vector<std::string> omitted;
     if (const std::size_t left = metrics.size() - shown.size() + further_.size(); left > 0)
       omitted.push_back(counted(left, "metric"));
@@ -245,9 +245,29 @@ class SweepComparison {
     return declaration_of(metric).value("path", metric.name) == "performance.completed_per_s";
   }
 
-  bool keeps_up(std::size_t point) const {
-    const PointCaveats caveats = statistics_.caveats(point);
-    return caveats.failed + caveats.saturated + caveats.incomplete + caveats.session_limited == 0;
+  bool all_keep_up(const std::string& group, const std::string& column) const {
+    return std::ranges::all_of(designs_, [&](const std::string& design) {
+      const auto cell = cells_.find({group, design, column});
+      const PointCaveats caveats = cell == cells_.end() ? PointCaveats() : statistics_.caveats(cell->second);
+      return caveats.failed + caveats.saturated + caveats.incomplete + caveats.session_limited == 0;
+    });
+  }
+
+  /// Names the columns that it concerns, and their groups of rows unless it concerns all.
+  std::string offered_load_remark() const {
+    if (similar_throughputs_.empty()) return {};
+    std::vector<std::string> places;
+    for (const std::string& column : columns_) {
+      std::vector<std::string> groups = groups_;
+      std::erase_if(groups, [&](const std::string& group) { return !similar_throughputs_.contains({group, column}); });
+      if (groups.size() == groups_.size())
+        places.push_back(column);
+      else if (!groups.empty())
+        places.push_back(fmt::format("{} ({})", column, join_text(groups, "; ")));
+    }
+    const std::string head =
+        across_.empty() ? "" : fmt::format("{} {}: ", statistics_.label(across_, plan_.paths), join_text(places, ", "));
+    return head + "under an open loop that all designs keep up with, throughputs differ only by the work in flight\n";
   }
 
   void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
@@ -272,8 +292,9 @@ class SweepComparison {
         marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
       }
       compared = true;
-      if (paired.mean != 0 && is_throughput(metric) && keeps_up(own->second) && keeps_up(first->second))
-        compares_offered_load_ = compares_offered_load_ || std::abs(paired.mean) < kSimilarShare * estimate.mean;
+      if (paired.mean != 0 && is_throughput(metric) && std::abs(paired.mean) < kSimilarShare * estimate.mean &&
+          all_keep_up(group, column))
+        similar_throughputs_.insert({group, column});
     }
     if (present) rows.push_back(std::move(means));
     if (compared) rows.push_back(std::move(differences));
@@ -321,7 +342,8 @@ class SweepComparison {
   std::vector<std::string> groups_, designs_, columns_;
   std::vector<const MetricSamples*> further_;  ///< main figures that have no table yet
   bool has_intervals_ = false;
-  bool compares_offered_load_ = false;
+  /// The groups and columns in which all designs keep up, but their throughputs differ a little.
+  std::set<std::pair<std::string, std::string>> similar_throughputs_;
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
   CaveatMarks marks_;

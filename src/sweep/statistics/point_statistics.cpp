@@ -96,6 +96,8 @@ void PointCaveats::add(const RunVerdict& verdict) {
 }
 
 void PointStatistics::present(const SweepPlan& plan) {
+  for (const auto& [path, name] : plan.entry_names)
+    if (std::string& known = entry_names_.try_emplace(path, name).first->second; known != name) known.clear();
   if (plan.presentation.empty()) return;
   const auto presentation = parse_json<nlohmann::ordered_json>(plan.presentation);
   for (const auto& [path, text] : presentation.at("labels").items()) labels_.try_emplace(path, text.get<std::string>());
@@ -154,7 +156,7 @@ std::vector<const MetricSamples*> PointStatistics::metrics(bool all) const {
 std::string PointStatistics::label(const std::string& path, const std::vector<std::string>& paths) const {
   const auto found = labels_.find(path);
   if (found != labels_.end()) return found->second;
-  const std::string name = short_parameter_name(path, paths);
+  const std::string name = parameter_label(path, paths, entry_names_);
   return std::ranges::count(declared_, name, &MetricSamples::name) > 0 ? path : name;
 }
 

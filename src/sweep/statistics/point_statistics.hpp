@@ -75,6 +75,7 @@ class PointStatistics {
   std::vector<MetricSamples> declared_;                                   ///< without values
   std::map<std::pair<std::string, std::string>, MetricSamples> metrics_;  ///< by name and unit
   std::map<std::string, std::string> labels_;
+  EntryNames entry_names_;
   std::vector<PointCaveats> caveats_;
 };
 

@@ -23,7 +23,8 @@ void put_estimate(SummaryJson& object, const char* key, const std::string& prefi
   object[prefix + "high"] = estimate.interval ? SummaryJson(estimate.interval->high) : SummaryJson();
 }
 
-/// For each point of a later design, the point of the first design with the same other values.
+}  // namespace
+
 std::map<std::size_t, std::size_t> baseline_points(const SweepPlan& plan, const std::vector<std::size_t>& points) {
   std::map<std::size_t, std::size_t> baselines;
   const std::string design = design_parameter(plan.paths);
@@ -36,8 +37,6 @@ std::map<std::size_t, std::size_t> baseline_points(const SweepPlan& plan, const 
   }
   return baselines;
 }
-
-}  // namespace
 
 std::vector<SampledEffect> sampled_effects(const SweepPlan& plan, const std::vector<std::size_t>& points,
                                            const MetricSamples& metric, std::size_t offset) {

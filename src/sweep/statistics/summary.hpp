@@ -1,6 +1,7 @@
 // The answers of a sweep as values: its estimates, their paired differences, its limits and its rank correlations.
 #pragma once
 
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
@@ -22,6 +23,9 @@ struct SampledEffect {
 /// `offset` is the number that the plan's first point has in `metric`.
 std::vector<SampledEffect> sampled_effects(const SweepPlan& plan, const std::vector<std::size_t>& points,
                                            const MetricSamples& metric, std::size_t offset = 0);
+
+/// For each of the `points` of a later design, the point of the first design with the same other values.
+std::map<std::size_t, std::size_t> baseline_points(const SweepPlan& plan, const std::vector<std::size_t>& points);
 
 /// A sweep that keeps all numbers of its runs has no summary in `sweep status --json`.
 bool names_its_metrics(const SweepPlan& plan);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sweep/design/design.hpp"
+#include "sweep/design/paths.hpp"
 #include "sweep/storage/identity.hpp"
 #include "sweep/storage/run_record.hpp"
 
@@ -34,6 +35,7 @@ struct SweepPlan {
   std::string presentation{};          ///< see sweep/design/presentation.hpp; earlier versions stored none
   std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
   std::optional<LimitRule> limit{};    ///< likewise
+  EntryNames entry_names{};            ///< for labels; they are not stored, so only a sweep file gives them
 
   /// Sets `presentation`, and the members that are parts of it.
   void present(std::string text);

@@ -30,11 +30,11 @@ class Study(Pages):
     def test_finished_runs_count_as_zero_and_a_repeated_warning_is_folded(self) -> None:
         self.expect(OK, self.conclave("sweep", "run", self.write("s.yaml", RETRIES), "--jobs", 1))
         self.open(self.report("s.yaml"))
-        self.assertIn("slowest, sent against count", self.text("main"))
+        self.assertIn("slowest, sent against node count", self.text("main"))
         steps = list(csv.DictReader(io.StringIO(self.exported("arrivals against time", "CSV"))))
         self.assertEqual({"8"}, {step["number of values"] for step in steps})
         for count in (2, 4):
-            rates = [float(step["value"]) for step in steps if step["line"] == f"count {count}"]
+            rates = [float(step["value"]) for step in steps if step["line"] == f"node count {count}"]
             self.assertAlmostEqual(count, 0.1 * sum(rates))
         self.assertNotIn("`", self.browser.run("[...document.querySelectorAll('td')].map(cell => cell.textContent).join()"))
         self.assertTrue(self.browser.run("!!document.querySelector('[aria-label=warnings] code')"))
