@@ -3,13 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+#include <cmath>
 #include <filesystem>
 #include <memory>
+#include <optional>
 
 #include "cli/commands.hpp"
 #include "cli/explain/families.hpp"
 #include "cli/new/starters.hpp"
+#include "core/options/quantity.hpp"
 #include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
 #include "process/shell_word.hpp"
@@ -61,44 +63,80 @@ struct SuggestedParameter {
   std::vector<std::string> values;
 };
 
-/// The written number times each factor, with its unit. Without values if it is no number.
-SuggestedParameter scaled_parameter(const std::string& path, const Value* written, const std::vector<double>& factors) {
+/// The quantity times each factor. Without values if there is no quantity.
+SuggestedParameter scaled_parameter(const std::string& path, const std::optional<Quantity>& quantity,
+                                    const std::vector<double>& factors) {
   SuggestedParameter parameter{path, {}};
-  if (!written) return parameter;
-  double number = 0;
-  const char* unit = std::from_chars(written->text.data(), written->text.data() + written->text.size(), number).ptr;
-  for (const double factor : factors)
-    if (number > 0) parameter.values.push_back(fmt::format("{}{}", number * factor, unit));
+  if (!quantity || quantity->steps == 0) return parameter;
+  for (const double factor : factors) {
+    const auto steps = static_cast<std::uint64_t>(std::llround(static_cast<double>(quantity->steps) * factor));
+    parameter.values.push_back(text(Quantity{quantity->kind, steps}));
+  }
   return parameter;
 }
 
-/// Loads, probabilities of faults and sizes of groups with which the scenario loads. The first two only get lighter.
+std::optional<Quantity> written_quantity(const Value* map, std::string_view key) {
+  const Value* written = map && map->is_map() ? map->find(key) : nullptr;
+  return written ? parse_quantity(written->text) : std::nullopt;
+}
+
+/// A rare fault changes a latency by less than the seeds do, so the probabilities go up to at least 10%.
+SuggestedParameter fault_probabilities(std::size_t position, const Value& fault) {
+  constexpr double kHighestLeast = 0.1, kStepsOfCertainty = 1e8;
+  const std::optional<Quantity> written = written_quantity(&fault, "probability");
+  if (!written) return {};
+  const double highest = std::round(std::max(written->number(), kHighestLeast) * kStepsOfCertainty);
+  return scaled_parameter(fmt::format("faults[{}].probability", position),
+                          Quantity{Quantity::Kind::probability, static_cast<std::uint64_t>(highest)},
+                          {0.1, 0.2, 0.5, 1});
+}
+
+/// A small group grows, and a large one shrinks, so that no run takes much longer than a small or the given one.
+SuggestedParameter group_sizes(const std::string& path, const Value& group) {
+  constexpr std::uint64_t kGrownMax = 25;
+  const std::optional<Quantity> count = written_quantity(&group, "count");
+  if (!count || count->steps == 1) return {};
+  return scaled_parameter(path + ".count", count,
+                          count->steps <= kGrownMax ? std::vector{1.0, 2.0, 4.0} : std::vector{0.25, 0.5, 1.0});
+}
+
+/// Probabilities of faults, sizes of groups and loads with which the scenario loads. The order is that of their usual
+/// effect: a light load can change a lot before a latency does.
 std::vector<SuggestedParameter> suggested_parameters(const fs::path& file) {
   constexpr std::size_t kSuggestedMax = 4;
   Diagnostics ignored;
   const Value document = read_document(*read_input(file, InputKind::yaml).text, file, ignored).value_or(Value());
   const auto items = [&](const char* key) { return document.find(key) ? document.find(key)->items : Value().items; };
-  std::vector<SuggestedParameter> all, sizes, valid;
+  std::vector<SuggestedParameter> all, loads, valid;
+  const std::vector<Value> faults = items("faults");
+  for (std::size_t i = 0; i < faults.size(); i++) all.push_back(fault_probabilities(i, faults[i]));
   for (const Value& group : items("agents")) {
     const std::string path = "agents." + group.find("group")->text;
-    if (const Value* workload = group.find("workload"))
-      all.push_back(scaled_parameter(path + ".workload.rate", workload->find("rate"), {0.25, 0.5, 1}));
-    if (const Value* count = group.find("count"); count && count->text != "1")
-      sizes.push_back(scaled_parameter(path + ".count", count, {1, 2}));
+    all.push_back(group_sizes(path, group));
+    loads.push_back(
+        scaled_parameter(path + ".workload.rate", written_quantity(group.find("workload"), "rate"), {1, 2, 4}));
   }
-  const std::vector<Value> faults = items("faults");
-  for (std::size_t i = 0; i < faults.size(); i++)
-    all.push_back(scaled_parameter(fmt::format("faults[{}].probability", i), faults[i].find("probability"), {0.5, 1}));
-  all.insert(all.end(), sizes.begin(), sizes.end());
+  all.insert(all.end(), loads.begin(), loads.end());
   for (const SuggestedParameter& parameter : all) {
-    const auto loads = [&](const std::string& value) {
+    const auto is_valid = [&](const std::string& value) {
       return load_scenario(file, {.set = {parameter.path + "=" + value}}).scenario.has_value();
     };
-    if (valid.size() < kSuggestedMax && !parameter.values.empty() && std::ranges::all_of(parameter.values, loads))
+    if (valid.size() < kSuggestedMax && !parameter.values.empty() && std::ranges::all_of(parameter.values, is_valid))
       valid.push_back(parameter);
   }
   return valid;
 }
+
+/// Faults hardly move the median. Failed runs and undone work need no metric, because tables and figures mark them.
+constexpr std::string_view kFirstMetricsOfWork = R"(  mean_latency: performance.latency_ns.mean
+  p99_latency: performance.latency_ns.p99
+  messages: performance.messages_per_unit
+labels: { mean_latency: mean latency, p99_latency: p99 latency, messages: messages per unit of work }
+)";
+constexpr std::string_view kFirstMetricsOfTraffic = R"(  messages: metrics.messages_sent
+  passed: verdict
+labels: { messages: messages sent, passed: runs that pass }
+)";
 
 std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
   std::string grids;
@@ -110,16 +148,12 @@ std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
       "scenario: {}\n"
       "# A parameter is a path into the scenario, as for `--set`. All combinations are run.\n"
       "{}"
-      "repetitions: 5   # seeds for each combination\n"
-      "metrics:         # `conclave explain metrics` lists them\n"
-      "{}"
-      "  passed: verdict\n",
+      "repetitions: 10   # seeds for each combination\n"
+      "metrics:          # `conclave explain metrics` lists them\n"
+      "{}",
       flow_text(Value::scalar(named.string(), true)),
       grids.empty() ? "# parameters: [{ grid: { platform.star.latency: [1ms, 10ms] } }]\n" : grids,
-      measured_kinds(scenario).size() == 1 ? "  latency: performance.latency_ns.p50\n"
-                                             "  completed: performance.completed_share\n"
-                                             "  messages: performance.messages_per_unit\n"
-                                           : "  messages: metrics.messages_sent\n");
+      measured_kinds(scenario).size() == 1 ? kFirstMetricsOfWork : kFirstMetricsOfTraffic);
 }
 
 int create_sweep(const NewInputCommand& command) {

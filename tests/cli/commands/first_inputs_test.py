@@ -38,8 +38,27 @@ class FirstInputs(CliTest):
         self.said("new", "scenario", "auctions", "-o", "my market.yaml")
         self.said("new", "sweep", "my market.yaml", "-o", "studies/load.yaml")
         table = self.said("sweep", "run", "studies/load.yaml")
-        self.assertRegex(table, r"rate +0.5/s +1/s +2/s")
+        self.assertRegex(table, r"loss probability +1% +2% +5% +10%")
         self.assertNotRegex(table, "with warnings|failed checks")
+
+    @in_both_sizes
+    def test_the_first_sweep_of_each_family_changes_by_more_than_its_intervals(self):
+        for family in sample(["delivery", "consensus", "auction", "hierarchy"], 2):
+            with self.subTest(family):
+                self.said("new", "scenario", family)
+                self.said("new", "sweep", f"{family}.yaml")
+                self.assertNotRegex(self.said("sweep", "run", f"{family}_sweep.yaml"), "with warnings|failed checks")
+                estimates = json.loads(self.said("sweep", "status", f"{family}_sweep.yaml", "--json"))["estimates"]
+                for metric in ("mean_latency", "p99_latency", "messages"):
+                    first, *_, last = (each for each in estimates if each["metric"] == metric)
+                    self.assertLess(first["high"], last["low"], metric)
+                self.said("report", f"{family}_sweep.yaml", "-o", "first.svg")
+                self.assertRegex((self.folder / "first.svg").read_text(), r"(?s)>loss probability \[%\]<.*>mean latency \[m?s\]<")
+
+    def test_without_a_random_fault_a_small_group_grows_and_a_large_one_shrinks(self):
+        for count, sizes in ((4, "[4, 8, 16]"), (100, "[25, 50, 100]")):
+            self.said("new", "sweep", self.write(f"s{count}.yaml", PBFT.replace("count: 4", f"count: {count}")))
+            self.assertIn(f'\n  - grid: {{ "agents.replica.count": {sizes} }}', (self.folder / f"s{count}_sweep.yaml").read_text())
 
     def test_run_names_the_command_for_a_sweep(self):
         self.said("new", "sweep", "study.yaml")
