@@ -155,6 +155,7 @@ std::vector<ResultKeys> run_keys() {
       {"scenario$ scenario_hash$ title$ seed version$ executor$ network$ simgrid$", "provenance of the run"},
       {"columns_read{...} inputs{...} drawn{...}", "the files that were read, and the faults that `swarm` sampled"},
       {"outputs{...}", "the files of applications that the result folder keeps; only in verdict.json"},
+      {"summaries{...}", "the console's line for each family; only in verdict.json"},
       {"results$ trace_omitted", "the result folder, and whether its trace was left out"},
   };
 }

@@ -236,8 +236,7 @@ Explanation tell(const CausalTrace& trace, const TracedFailure& check) {
     for (const auto* agents : {&check.agents, &check.mentioned})
       for (const std::uint32_t one : *agents)
         if (std::ranges::find(story.agents, one) == story.agents.end()) story.agents.push_back(one);
-  std::ranges::stable_sort(story.steps, {},
-                           [&](const ExplanationStep& step) { return std::pair(step.time_in(trace), step.row); });
+  story.sort_steps(trace);
   return story;
 }
 
@@ -253,6 +252,11 @@ void Explanation::add_arrow(const CausalTrace& trace, std::size_t arrival) {
   const auto known = std::find(sides.begin(), sides.end(), kind);
   arrows.push_back({arrival, static_cast<std::uint32_t>(known - sides.begin())});
   if (known == sides.end()) sides.push_back(kind);
+}
+
+void Explanation::sort_steps(const CausalTrace& trace) {
+  std::ranges::stable_sort(steps, {},
+                           [&](const ExplanationStep& step) { return std::pair(step.time_in(trace), step.row); });
 }
 
 std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row) {

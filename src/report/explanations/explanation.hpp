@@ -56,11 +56,14 @@ struct Explanation {
   std::string work;                     ///< of a passing run: what the steps follow, such as `request`
   std::vector<std::uint32_t> agents{};  ///< that the sentence names; each has a lane
   std::optional<Stall> stall{};
+  bool is_slowest = false;  ///< whether the steps follow the slowest unit of `work` instead of the first
 
   static constexpr std::size_t kStepsMax = 8;
 
   /// Adds the message of an arrival in the colour of its kind.
   void add_arrow(const CausalTrace& trace, std::size_t arrival);
+  /// Puts the steps in the order of their times.
+  void sort_steps(const CausalTrace& trace);
 };
 
 struct TracedFailure {
@@ -82,6 +85,9 @@ Explanation tell(const CausalTrace& trace, const TracedFailure& check);
 std::optional<Explanation> tell_of_stall(const CausalTrace& trace, const TracedFailure& check);
 
 class UnitProgress;
+/// The long waits of a unit that has ended, and the faults and other obstacles that it met in them.
+Explanation tell_of_waits(const CausalTrace& trace, const KnownFaults& faults, const UnitProgress& unit);
+
 struct Forwarding {
   std::vector<ExplanationStep> steps;
   std::vector<std::size_t> arrivals;
@@ -100,8 +106,12 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
 /// none.
 Explanation tell_of_first(const CausalTrace& trace);
 
-/// The path on which the first gossip message reached its last receiver. No steps if there is none.
-Explanation tell_of_gossip(const CausalTrace& trace);
+/// What held up the slowest unit of work of a run. It is tell_of_first() if the run has no unit with a latency.
+Explanation tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults);
+
+/// The path on which the first gossip message from the row `from` on reached its last receiver. No steps if there is
+/// none.
+Explanation tell_of_gossip(const CausalTrace& trace, std::size_t from = 0);
 
 /// The messages that left in that time, and what was decided; no steps.
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);

@@ -93,12 +93,12 @@ Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& che
   return told;
 }
 
-Explanation tell_of_gossip(const CausalTrace& trace) {
+Explanation tell_of_gossip(const CausalTrace& trace, std::size_t from) {
   const CausalRows& rows = trace.rows();
   std::size_t published = CausalTrace::kNone, last = CausalTrace::kNone;
   std::string_view id;
   std::map<std::string, std::size_t, std::less<>> receipts;  // by the agent's number, as records write it
-  for (std::size_t i = 0; i < rows.size(); i++) {
+  for (std::size_t i = from; i < rows.size(); i++) {
     if (rows[i].kind != EventKind::emitted) continue;
     const std::string& subject = trace.subject(rows[i]);
     if (published == CausalTrace::kNone && subject == "gossip_published") {

@@ -77,13 +77,14 @@ std::size_t next_record(const CausalTrace& trace, std::size_t from, std::string_
 /// Decides which records belong to the work that begins at a row.
 class WorkFilter {
  public:
-  WorkFilter(const CausalTrace& trace, const Course& course, std::size_t first)
+  /// `task` selects one of the unit's tasks. If it is empty, the first that ends is followed.
+  WorkFilter(const CausalTrace& trace, const Course& course, std::size_t first, std::string_view task)
       : trace_(trace),
         course_(course),
         owner_(trace.rows()[first].agent),
         led_(consequences(trace, first)),
         key_(LineFields::find(trace.text(trace.rows()[first]), course.field)) {
-    if (!course.task_end.empty()) follow_task(first);
+    if (!course.task_end.empty()) follow_task(first, task);
     for (const WorkPath& path : work_paths())
       if (const auto unit = path.thing == "request" ? unit_beginning_at(trace, path, first) : std::nullopt)
         request_.emplace(trace, *unit);
@@ -122,16 +123,25 @@ class WorkFilter {
            field(row, "task") == task_ && field(row, "bidder") != bidder_;
   }
 
+  /// True for the bid that led to such a contract.
+  bool is_bid_of_failed_contract(const CausalTraceRow& row) const {
+    return trace_.subject(row) == "bid_placed" && failed_bidders_.contains(std::to_string(row.agent)) &&
+           is_bid_for_task(row);
+  }
+
  private:
-  /// Selects the unit's first task that ends.
-  void follow_task(std::size_t first) {
-    const std::size_t end =
-        next_record(trace_, first, course_.task_end, [&](std::size_t at) { return has_key(trace_.rows()[at]); });
+  void follow_task(std::size_t first, std::string_view wanted) {
+    const std::size_t end = next_record(trace_, first, course_.task_end, [&](std::size_t at) {
+      return has_key(trace_.rows()[at]) && (wanted.empty() || field(trace_.rows()[at], "task") == wanted);
+    });
     if (end == CausalTrace::kNone) return;
     task_ = field(trace_.rows()[end], "task");
     bidder_ = field(trace_.rows()[end], "bidder");
     rule_ = opened_award_rule(trace_.text(trace_.rows()[first]));
     if (rule_ == AwardRule::next_price) find_second_bid(first, end);
+    for (std::size_t i = first; i < end; i++)
+      if (const CausalTraceRow row = trace_.rows()[i]; row.kind == EventKind::emitted && is_failed_contract(row))
+        failed_bidders_.insert(field(row, "bidder"));
   }
 
   /// Searches backwards from the end of the task, so that its award comes before the bids.
@@ -143,10 +153,15 @@ class WorkFilter {
       const std::string& name = trace_.subject(row);
       if ((name != "task_awarded" && name != "bid_placed") || field(row, "task") != task_) continue;
       if (name == "task_awarded" && has_key(row) && payment.empty()) payment = field(row, "payment");
-      if (name == "bid_placed" && field(row, "auction") == key_ && field(row, "auctioneer") == std::to_string(owner_) &&
-          std::to_string(row.agent) != bidder_ && field(row, "price") == payment)
+      if (name == "bid_placed" && is_bid_for_task(row) && std::to_string(row.agent) != bidder_ &&
+          field(row, "price") == payment)
         second_bid_ = i;
     }
+  }
+
+  bool is_bid_for_task(const CausalTraceRow& bid) const {
+    return field(bid, "task") == task_ && field(bid, "auction") == key_ &&
+           field(bid, "auctioneer") == std::to_string(owner_);
   }
 
   /// The messages of one request also carry the votes and decisions of other slots.
@@ -175,7 +190,8 @@ class WorkFilter {
   const std::vector<char> led_;
   const std::string_view key_;
   std::string_view task_;
-  std::string_view bidder_;  ///< that won the task
+  std::string_view bidder_;                    ///< that won the task
+  std::set<std::string_view> failed_bidders_;  ///< that were awarded the task before
   AwardRule rule_ = AwardRule::undeclared;
   std::size_t second_bid_ = CausalTrace::kNone;
   std::optional<UnitProgress> request_;
@@ -206,9 +222,9 @@ void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& s
 }
 
 /// Explains the unit that begins at the row `first`. The result has no steps if the unit never ends.
-Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first) {
+Explanation tell_course(const CausalTrace& trace, const Course& course, std::size_t first, std::string_view task = {}) {
   const CausalRows& rows = trace.rows();
-  const WorkFilter work(trace, course, first);
+  const WorkFilter work(trace, course, first, task);
   // Finding the steps reads the text of most records, so it begins only if the unit has an end.
   const std::size_t last = next_record(trace, first + 1, course.end, [&](std::size_t at) { return work.contains(at); });
   if (last == CausalTrace::kNone) return {};
@@ -220,7 +236,7 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
   std::size_t steps_max = Explanation::kStepsMax;
   for (std::size_t i = first + 1; i <= last; i++) {
     if (rows[i].kind != EventKind::emitted) continue;
-    if (work.is_failed_contract(rows[i])) {
+    if (work.is_failed_contract(rows[i]) || (work.is_bid_of_failed_contract(rows[i]) && i != work.second_bid())) {
       story.steps.push_back({i, in_words(trace, rows[i]), trace.subject(rows[i]) == "contract_ended" ? "failed" : ""});
       steps_max++;
     }
@@ -253,6 +269,34 @@ bool is_about_down_agent(const CausalTrace& trace, const CausalTraceRow& row, st
   });
 }
 
+/// The slowest unit of the work that begins with this record; nothing if none has ended.
+std::optional<UnitProgress> slowest_beginning_with(const CausalTrace& trace, std::string_view record) {
+  if (std::ranges::find(trace.names(), record) == trace.names().end()) return std::nullopt;
+  for (const WorkPath& path : work_paths())
+    if (const auto unit = path.beginning().record == record ? slowest_unit(trace, path) : std::nullopt)
+      if (UnitProgress progress(trace, *unit); progress.ended()) return progress;
+  return std::nullopt;
+}
+
+/// Adds the bids and contracts of the task's last auction, because its waits do not say who won. Removes the messages
+/// of other tasks, whose loss does not hold this one up.
+void add_contracts(const CausalTrace& trace, const Course& course, const UnitProgress& task, Explanation& story) {
+  const auto is_of_other_task = [&](const auto& part) {
+    return trace.rows()[part.row].arrival() && !task.led_to(part.row);
+  };
+  std::erase_if(story.steps, is_of_other_task);
+  std::erase_if(story.arrows, is_of_other_task);
+  std::size_t opened = task.reached().front().row;
+  for (const UnitProgress::Reached& reached : task.reached())
+    if (reached.stage->record == course.beginning) opened = reached.row;
+  for (ExplanationStep& step : tell_course(trace, course, opened, task.unit().number).steps) {
+    const std::string& name = trace.subject(trace.rows()[step.row]);
+    const bool is_new = std::ranges::find(story.steps, step.row, &ExplanationStep::row) == story.steps.end();
+    if (is_new && (name == "bid_placed" || name == "task_awarded" || name == "contract_ended"))
+      story.steps.push_back(std::move(step));
+  }
+}
+
 }  // namespace
 
 Explanation tell_of_first(const CausalTrace& trace) {
@@ -273,6 +317,25 @@ Explanation tell_of_first(const CausalTrace& trace) {
     }
   }
   return tell_of_gossip(trace);
+}
+
+Explanation tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults) {
+  for (const Course& course : kCourses) {
+    const std::optional<UnitProgress> unit = slowest_beginning_with(trace, course.beginning);
+    if (!unit) continue;
+    Explanation story = tell_of_waits(trace, faults, *unit);
+    const bool is_auction = course.end == course.task_end;
+    if (is_auction) add_contracts(trace, course, *unit, story);
+    story.work = is_auction ? "auctioned task" : course.work;
+    story.is_slowest = true;
+    story.sort_steps(trace);
+    return story;
+  }
+  const std::optional<UnitProgress> message = slowest_beginning_with(trace, "gossip_published");
+  if (!message) return tell_of_first(trace);
+  Explanation story = tell_of_gossip(trace, message->unit().first);
+  story.is_slowest = true;
+  return story;
 }
 
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns) {

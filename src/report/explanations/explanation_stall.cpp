@@ -1,4 +1,4 @@
-// Explains a liveness failure: the unit of work that was stuck or late, what it waited for, and what was in between.
+// Explains a unit of work that was stuck, late or slow: what it waited for, and what was in between.
 
 #include <fmt/format.h>
 
@@ -10,6 +10,7 @@
 #include <tuple>
 #include <utility>
 
+#include "core/assert.hpp"
 #include "core/component.hpp"
 #include "core/units.hpp"
 #include "report/explanations/explanation.hpp"
@@ -197,6 +198,25 @@ std::optional<Explanation> tell_of_stall(const CausalTrace& trace, const TracedF
   const std::optional<UnitProgress> progress = stuck_unit(trace, check);
   if (!progress) return std::nullopt;
   return StallTelling(trace, check, *progress).story();
+}
+
+Explanation tell_of_waits(const CausalTrace& trace, const KnownFaults& faults, const UnitProgress& unit) {
+  CONCLAVE_ASSERT(unit.ended());
+  const TracedFailure no_failure{.faults = faults};
+  Explanation story = StallTelling(trace, no_failure, unit).story();
+  story.stall.reset();
+  // A behaviour has a step for each kind of message that it alters, which would crowd out the unit's own steps.
+  std::set<std::pair<std::uint32_t, std::string>> told;
+  std::vector<ExplanationStep> steps;
+  story.sort_steps(trace);
+  for (ExplanationStep& step : story.steps) {
+    const CausalTraceRow row = trace.rows()[step.row];
+    const bool is_behaviour = row.kind == EventKind::emitted && trace.subject(row) == FaultInjected::kName &&
+                              trace.effect(row) == FaultEffect::other;
+    if (!is_behaviour || told.emplace(row.agent, step.fault).second) steps.push_back(std::move(step));
+  }
+  story.steps = std::move(steps);
+  return story;
 }
 
 }  // namespace conclave

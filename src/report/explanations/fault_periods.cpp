@@ -51,8 +51,9 @@ std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& tra
 std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
                                         std::span<const DownPeriod> down) {
   std::vector<FaultPeriods> found;
-  for (std::size_t i = 0; i < faults.size(); i++) found.push_back({faults[i].what, {}});
-  found.push_back({"other downtime", {}});
+  for (std::size_t i = 0; i < faults.size(); i++)
+    found.push_back({faults[i].what, faults[i].name.empty() ? "outage" : faults[i].name, {}});
+  found.push_back({"other downtime", "downtime", {}});
   for (const DownPeriod& period : down) {
     std::vector<std::size_t> sources = faults.sources_of(trace.rows()[period.row]);
     if (sources.empty()) sources.push_back(faults.size());

@@ -12,6 +12,7 @@ namespace conclave {
 
 struct FaultPeriods {
   std::string fault;                ///< `partition between seller and bidder`
+  std::string kind;                 ///< `partition`
   std::vector<TimeWindow> periods;  ///< in order and apart; one that never ends lasts until kNever
 };
 

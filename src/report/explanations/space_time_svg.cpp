@@ -22,7 +22,8 @@ namespace conclave {
 
 namespace {
 
-constexpr double kWidth = 1000, kLeft = 120, kRight = 24, kNumbers = 60,  // room for numbers behind the last event
+constexpr double kWidth = 1000, kNarrowWidth = 500;
+constexpr double kLeft = 120, kRight = 24, kNumbers = 60,  // room for numbers behind the last event
     kLegend = 26, kLane = 44, kBottom = 34, kNumberRadius = 9;
 constexpr double kLine = 24;  ///< height of a line of words
 constexpr std::size_t kColours = 6;
@@ -67,7 +68,7 @@ std::string time_label(std::int64_t time_ns) {
 class TimeScale {
  public:
   /// A time in which nothing happens is as long as `idle_ns` at most. Requires a time.
-  TimeScale(std::vector<std::int64_t> times, std::int64_t idle_ns) {
+  TimeScale(std::vector<std::int64_t> times, std::int64_t idle_ns, double width) : width_(width) {
     std::sort(times.begin(), times.end());
     times.erase(std::unique(times.begin(), times.end()), times.end());
     double length = 0;
@@ -77,13 +78,13 @@ class TimeScale {
       length += static_cast<double>(std::min(gap, idle_ns));
       places_[times[i]] = length;
     }
-    scale_ = (kWidth - kLeft - kRight - kNumbers) / std::max(length, 1.0);
+    scale_ = (width - kLeft - kRight - kNumbers) / std::max(length, 1.0);
   }
 
   /// A time between two of the times is interpolated, and one outside them is at the edge.
   double x(std::int64_t time_ns) const {
     const auto after = places_.lower_bound(time_ns);
-    if (after == places_.end()) return kWidth - kRight;
+    if (after == places_.end()) return width_ - kRight;
     if (after->first == time_ns) return kLeft + 10 + after->second * scale_;
     if (after == places_.begin()) return kLeft;
     const auto before = std::prev(after);
@@ -99,6 +100,7 @@ class TimeScale {
   const std::map<std::int64_t, double>& places() const { return places_; }
 
  private:
+  double width_;
   std::map<std::int64_t, double> places_;
   std::vector<double> cuts_;
   double scale_ = 1;
@@ -113,11 +115,13 @@ struct LegendKey {
 
 class Drawing {
  public:
-  Drawing(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down, bool words)
+  Drawing(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down, bool words,
+          double width = kWidth)
       : trace_(trace),
         story_(story),
         words_(words),
-        scale_(times(trace, story), idle(trace, story)),
+        width_(width),
+        scale_(times(trace, story), idle(trace, story), width),
         shown_(diagram_lanes(trace, story)) {
     for (const DiagramLane& lane : shown_)
       for (const std::uint32_t agent : lane.agents) lanes_[agent] = 0;
@@ -138,7 +142,7 @@ class Drawing {
   std::string svg(const std::vector<std::string>& footer = {}) {
     out_ = fmt::format(
         R"(<svg xmlns="http://www.w3.org/2000/svg" class="story" viewBox="0 0 {} {}" role="img"><title>{}</title><style>{}</style>)",
-        kWidth, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size() + footer.size()) + 10 : 0),
+        width_, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size() + footer.size()) + 10 : 0),
         markup_text(story_.sentence), diagram_style());
     if (words_) write(0, 20, "sentence", story_.sentence);
     draw_legend();
@@ -199,10 +203,10 @@ class Drawing {
     if (has("faulty")) legend_.push_back({trace_.has_fault_classes() ? "Byzantine" : "faulty", "faulty"});
     if (has("benign")) legend_.push_back({"benign fault", "benign"});
     if (!down_.empty()) legend_.push_back({"down", "shade"});
-    double x = kWidth;
+    double x = width_;
     for (LegendKey& key : legend_) {
       const double width = 46 + 7.5 * static_cast<double>(key.text.size());
-      if (x + width > kWidth) {
+      if (x + width > width_) {
         x = kLeft;
         legend_rows_++;
       }
@@ -269,7 +273,7 @@ class Drawing {
   void draw_lane(const DiagramLane& lane) {
     const std::uint32_t number = lane.agents.front();
     const double y = lanes_.at(number);
-    out_ += fmt::format(R"(<line class="lane" x1="{}" x2="{}" y1="{}" y2="{}"/>)", kLeft, kWidth - kRight, y, y);
+    out_ += fmt::format(R"(<line class="lane" x1="{}" x2="{}" y1="{}" y2="{}"/>)", kLeft, width_ - kRight, y, y);
     out_ += fmt::format(R"(<text x="{}" y="{}" text-anchor="end" class="{}">{}</text>)", kLeft - 8, y + 4,
                         fault_style(number), markup_text(lane.label));
   }
@@ -318,6 +322,7 @@ class Drawing {
   const CausalTrace& trace_;
   const Explanation& story_;
   bool words_;
+  double width_;
   TimeScale scale_;
   std::vector<DiagramLane> shown_;
   std::vector<DownPeriod> down_;                                                 ///< those in the picture
@@ -334,6 +339,11 @@ class Drawing {
 
 std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
   return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, down, false).svg();
+}
+
+std::string draw_narrow(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
+  if (story.steps.empty() && story.arrows.empty()) return {};
+  return Drawing(trace, story, down, false, kNarrowWidth).svg();
 }
 
 std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,

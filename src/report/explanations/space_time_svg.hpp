@@ -12,7 +12,9 @@ namespace conclave {
 /// An SVG drawing, light or dark as its reader likes it. Long times in which nothing happens are cut short, and marked.
 /// Empty when the story has neither steps nor messages.
 std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down = {});
-/// The same with the sentence above it and the steps in words below, followed by the `causes` of a counterexample.
+/// The same at half the width, so that its texts stay readable on a narrow screen.
+std::string draw_narrow(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down);
+/// Like draw(), with the sentence above it and the steps in words below, followed by a counterexample's `causes`.
 std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,
                             std::span<const std::string> causes);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "report/explanations/phrases.hpp"
@@ -30,7 +31,7 @@ bool is_stage_record(const CausalTrace& trace, const WorkStage& stage, const Cau
 }
 
 std::uint32_t stage_owner(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
-  const std::string_view written = value_at(trace.text(row), stage.owner);
+  const std::string_view written = value_at(trace.glance(row), stage.owner);
   std::uint32_t owner = row.agent;  // stays if there is no number
   if (!written.empty()) std::from_chars(written.data(), written.data() + written.size(), owner);
   return owner;
@@ -39,9 +40,9 @@ std::uint32_t stage_owner(const CausalTrace& trace, const WorkStage& stage, cons
 /// A list of tasks has several.
 std::vector<std::string> stage_numbers(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
   if (stage.mark == StageMark::offer) return {std::to_string(row.message)};
-  const auto value = [&](std::string_view key) { return value_at(trace.text(row), key); };
+  const auto value = [&](std::string_view key) { return value_at(trace.glance(row), key); };
   if (const std::size_t space = stage.number.find(' '); space != std::string_view::npos)
-    return {fmt::format("{} {}", LineFields::find_text(trace.text(row), stage.number.substr(0, space)),
+    return {fmt::format("{} {}", LineFields::find_text(trace.glance(row), stage.number.substr(0, space)),
                         value(stage.number.substr(space + 1)))};
   std::string_view written = value(stage.number);
   if (!written.starts_with('[')) return {std::string(written)};
@@ -53,6 +54,59 @@ std::vector<std::string> stage_numbers(const CausalTrace& trace, const WorkStage
   }
   return numbers;
 }
+
+/// Follows the units of a path through the rows, and keeps the slowest.
+class SlowestUnit {
+ public:
+  SlowestUnit(const CausalTrace& trace, const WorkPath& path) : trace_(trace), path_(path) {}
+
+  void observe(std::size_t at) {
+    const CausalTraceRow row = trace_.rows()[at];
+    const WorkStage& first = path_.stages.front();
+    // A further attempt continues its unit, and so does the start of an offered one. Any other beginning reuses the
+    // number, as after a restart without state.
+    if (first.mark != StageMark::each_attempt)
+      for (const Key& key : keys_of(first, row)) open_[key] = {at};
+    for (const Key& key : keys_of(path_.beginning(), row)) open_.try_emplace(key, OpenUnit{at});
+    for (const Key& key : keys_of(path_.stages.back(), row)) end(key, row);
+  }
+
+  const std::optional<TracedUnit>& unit() const { return slowest_; }
+
+ private:
+  using Key = std::pair<std::uint32_t, std::string>;  ///< the owner and the number
+  struct OpenUnit {
+    std::size_t row = 0;
+    std::set<std::uint32_t> receivers{};  ///< that the unit has reached
+  };
+
+  /// The units for which the row marks this stage.
+  std::vector<Key> keys_of(const WorkStage& stage, const CausalTraceRow& row) const {
+    std::vector<Key> keys;
+    if (!is_stage_record(trace_, stage, row)) return keys;
+    const std::uint32_t owner = path_.stages.back().owner == "*" ? 0 : stage_owner(trace_, stage, row);
+    for (std::string& number : stage_numbers(trace_, stage, row)) keys.emplace_back(owner, std::move(number));
+    return keys;
+  }
+
+  void end(const Key& key, const CausalTraceRow& row) {
+    const auto found = open_.find(key);
+    if (found == open_.end() || !found->second.receivers.insert(row.agent).second) return;
+    const CausalTraceRow first = trace_.rows()[found->second.row];
+    if (const std::int64_t latency_ns = row.time_ns - first.time_ns; !slowest_ || latency_ns > longest_ns_) {
+      longest_ns_ = latency_ns;
+      slowest_ = TracedUnit{&path_, first.agent, key.second, found->second.row};
+      if (path_.has_receiver()) slowest_->receiver = row.agent;
+    }
+    if (!path_.has_receiver()) open_.erase(found);
+  }
+
+  const CausalTrace& trace_;
+  const WorkPath& path_;
+  std::map<Key, OpenUnit> open_;
+  std::optional<TracedUnit> slowest_;
+  std::int64_t longest_ns_ = 0;
+};
 
 }  // namespace
 
@@ -90,6 +144,14 @@ std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path)
   }
   for (UnitSpan& span : spans) span.unit.first = &path.beginning() == path.stages.data() ? span.begin : 0;
   return spans;
+}
+
+std::optional<TracedUnit> slowest_unit(const CausalTrace& trace, const WorkPath& path) {
+  SlowestUnit slowest(trace, path);
+  const CausalRows& rows = trace.rows();
+  for (std::size_t i = 0; i < rows.size(); i++)
+    if (rows[i].kind == EventKind::emitted || rows[i].kind == EventKind::requested) slowest.observe(i);
+  return slowest.unit();
 }
 
 UnitProgress::UnitProgress(const CausalTrace& trace, TracedUnit unit)
@@ -133,7 +195,7 @@ bool UnitProgress::in_slot(const CausalTraceRow& row) const {
 
 bool UnitProgress::carries_request(const CausalTraceRow& row) const {
   return row.kind == EventKind::sent && !request_text_.empty() &&
-         trace_.text(row).find(request_text_) != std::string_view::npos;
+         trace_.glance(row).find(request_text_) != std::string_view::npos;
 }
 
 /// The slot in which the request was executed, or else the first that was proposed in a step that sent the request.

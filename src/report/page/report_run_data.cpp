@@ -273,7 +273,8 @@ struct ExplainedRun {
   std::string check{};  ///< the name of the one that is explained
 };
 
-/// Explains a check that failed, or the first unit of work when none did. `trace` may be null.
+/// Explains a check that failed. If none did, it explains the slowest unit of work of a run with faults, and the first
+/// of any other. `trace` may be null.
 ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const CausalTrace* trace) {
   const Json* check = failed_check(verdict.at("checks"));
   ExplainedRun run;
@@ -281,9 +282,11 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
     Diagnostics none;  // it has been read before
     const KnownFaults faults(parse_yaml(scenario, none).value_or(Value()), verdict.value("cause_test", Json()),
                              check ? check->value("name", "") : "");
-    run = {check ? tell(*trace, traced_check(*check, *trace, faults)) : tell_of_first(*trace),
-           down_periods(*trace, faults)};
+    run.down = down_periods(*trace, faults);
     run.faults = fault_periods(*trace, faults, run.down);
+    run.story = check                ? tell(*trace, traced_check(*check, *trace, faults))
+                : run.faults.empty() ? tell_of_first(*trace)
+                                     : tell_of_slowest(*trace, faults);
   } else if (check) {
     run.story.sentence = shown_detail(*check);
   }
@@ -319,11 +322,13 @@ Json story_json(const ExplainedRun& run, const std::optional<CausalTrace>& trace
   return {{"sentence", story.sentence},
           {"check", run.check},
           {"work", story.work},
+          {"which", story.is_slowest ? "slowest" : "first"},
           {"steps", std::move(steps)},
           {"values", std::move(values)},
           {"agents", story.agents},
           {"stuck", story.stall ? stall_json(*story.stall) : Json()},
-          {"picture", trace ? draw(*trace, story, run.down) : ""}};
+          {"picture", trace ? draw(*trace, story, run.down) : ""},
+          {"narrow_picture", trace ? draw_narrow(*trace, story, run.down) : ""}};
 }
 
 /// Each period is the agent, the beginning, and the end or null.
@@ -337,11 +342,11 @@ Json down_json(const std::vector<DownPeriod>& periods) {
 /// Each period is the beginning, and the end or null.
 Json fault_timeline_json(const std::vector<FaultPeriods>& faults) {
   Json out = Json::array();
-  for (const auto& [fault, windows] : faults) {
+  for (const auto& [fault, kind, windows] : faults) {
     Json periods = Json::array();
     for (const TimeWindow& window : windows)
       periods.push_back({nanoseconds(window.from), window.until == kNever ? Json() : Json(nanoseconds(window.until))});
-    out.push_back({{"fault", fault}, {"periods", std::move(periods)}});
+    out.push_back({{"fault", fault}, {"kind", kind}, {"periods", std::move(periods)}});
   }
   return out;
 }

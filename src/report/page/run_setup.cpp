@@ -23,36 +23,24 @@ const Value& setup_entry(const Value& map, std::string_view key) {
   return found ? *found : none;
 }
 
-std::string setup_list(std::vector<std::string> items, std::size_t shown_max) {
+std::vector<std::string> setup_list(std::vector<std::string> items, std::size_t shown_max) {
   if (const std::size_t size = items.size(); size > shown_max + 1) {
     items.resize(shown_max);
     items.push_back(fmt::format("and {} more", size - shown_max));
   }
-  return join_text(items, "; ");
+  return items;
 }
 
-/// The stack from the protocol outwards. An auctioneer's mechanism decides as much as a protocol does.
+/// The stack as a scenario writes it. An auctioneer's mechanism decides as much as a protocol does.
 std::string setup_group(const Value& group) {
   std::vector<std::string> stack;
-  for (const Value& layer : setup_entry(group, "stack").items) stack.insert(stack.begin(), layer.text);
-  const std::string& name = setup_entry(group, "group").text;
-  std::string text = fmt::format("{} × {}", setup_entry(group, "count").text, name);
+  for (const Value& layer : setup_entry(group, "stack").items) stack.push_back(layer.text);
+  std::string text = fmt::format("{} × {}", setup_entry(group, "count").text, setup_entry(group, "group").text);
   if (stack.empty()) return text;
-  if (stack != std::vector{name}) text += fmt::format(" with `{}`", join_text(stack, "` over `"));
-  const Value& mechanism = setup_entry(setup_entry(group, stack.front()), "mechanism");
+  text += fmt::format(" `[{}]`", join_text(stack, ", "));
+  const Value& mechanism = setup_entry(setup_entry(group, stack.back()), "mechanism");
   const std::string& chosen = mechanism.entries.empty() ? mechanism.text : mechanism.entries.front().key;
-  return chosen.empty() ? text : fmt::format("{} (`{}`)", text, chosen);
-}
-
-std::string setup_agents(const Value& resolved) {
-  constexpr std::size_t kGroupsMax = 6;
-  std::vector<std::string> groups;
-  std::uint64_t total = 0;
-  for (const Value& group : setup_entry(resolved, "agents").items) {
-    total += std::strtoull(setup_entry(group, "count").text.c_str(), nullptr, 10);
-    groups.push_back(setup_group(group));
-  }
-  return (groups.size() > 1 ? fmt::format("{} in all: ", total) : "") + setup_list(groups, kGroupsMax);
+  return chosen.empty() ? text : fmt::format("{} with `{}`", text, chosen);
 }
 
 std::string setup_network(const Value& resolved) {
@@ -77,13 +65,23 @@ std::string setup_faults(const Value& resolved) {
   constexpr std::size_t kFaultsMax = 3;
   std::vector<std::string> faults;
   for (const ListedFault& fault : list_faults(resolved)) faults.push_back(fault.what + fault.when);
-  return faults.empty() ? "none" : setup_list(faults, kFaultsMax);
+  return faults.empty() ? "none" : join_text(setup_list(faults, kFaultsMax), "; ");
 }
 
 }  // namespace
 
 nlohmann::ordered_json run_setup(const Value& resolved) {
-  return {{"agents", setup_agents(resolved)}, {"network", setup_network(resolved)}, {"faults", setup_faults(resolved)}};
+  constexpr std::size_t kGroupsMax = 6;
+  std::vector<std::string> groups;
+  std::uint64_t agents = 0;
+  for (const Value& group : setup_entry(resolved, "agents").items) {
+    agents += std::strtoull(setup_entry(group, "count").text.c_str(), nullptr, 10);
+    groups.push_back(setup_group(group));
+  }
+  return {{"agents", agents},
+          {"groups", setup_list(groups, kGroupsMax)},
+          {"network", setup_network(resolved)},
+          {"faults", setup_faults(resolved)}};
 }
 
 }  // namespace conclave

@@ -7,7 +7,8 @@
 
 namespace conclave {
 
-/// An object with the texts `agents`, `network` and `faults`. Takes the resolved scenario of any release.
+/// An object with the number of `agents`, a line for each of the first `groups`, and the texts `network` and `faults`.
+/// Takes the resolved scenario of any release.
 nlohmann::ordered_json run_setup(const Value& resolved);
 
 }  // namespace conclave

@@ -151,7 +151,8 @@ class SweepPages {
   }
 
   ReportPage page() {
-    const Json about = data();
+    Json about = data();
+    about["differences"] = differences();
     return {about.at("title"), about.at("sentence"), table_.pack(about)};
   }
 
@@ -266,6 +267,27 @@ class SweepPages {
                           {"group", sweeps_.size() > 1 ? label_of(sweep) + " " + effect.group.name : effect.group.name},
                           {"value", effect.correlation.values > 0 ? Json(effect.correlation.mean) : Json()},
                           {"text", estimate_text(effect.correlation, 1, true)}});
+    return list;
+  }
+
+  /// For each point of a later design: the `baseline` point, and by metric the difference to it as on the console.
+  Json differences() const {
+    Json list = Json::array();
+    const std::vector<const MetricSamples*> named = statistics_.metrics(false);
+    std::vector<double> factors(named.size());
+    std::ranges::transform(named, factors.begin(), [](const MetricSamples* one) { return one->display_unit().second; });
+    for (const Part& sweep : sweeps_)
+      for (const auto& [own, first] : baseline_points(sweep.plan, all_points(sweep.plan.points.size()))) {
+        const std::size_t point = sweep.first_point + own, baseline = sweep.first_point + first;
+        Json metrics = Json::object();
+        for (std::size_t i = 0; i < named.size(); i++)
+          if (const PointEstimate paired = named[i]->difference(point, baseline); paired.values > 0)
+            metrics[named[i]->name] = {{"value", paired.mean / factors[i]},
+                                       {"pairs", paired.values},
+                                       {"text", estimate_text(paired, factors[i], true)}};
+        if (!metrics.empty())
+          list.push_back({{"point", point}, {"baseline", baseline}, {"metrics", std::move(metrics)}});
+      }
     return list;
   }
 

@@ -242,6 +242,8 @@ void write_results_but_outcome(Report& report, const Value& resolved, const RunF
   const nlohmann::ordered_json outputs = write_kept_outputs(folder.path(), report.notes);
   nlohmann::ordered_json verdict = verdict_value(report);
   if (!outputs.is_null()) verdict[kOutputCopies] = outputs;
+  for (const OutcomeResult& outcome : report.outcomes)
+    if (!outcome.summary.key().empty()) verdict["summaries"][outcome.family] = outcome.summary.key();
   write_file(folder.path() / kVerdictFile, json_line(verdict));
 }
 

@@ -9,9 +9,11 @@ FALLBACK = PROJECT / "scenarios/models/fallback.yaml"
 
 
 class Models(Pages):
-    def test_a_passing_run_follows_the_first_conversation(self):
-        self.open(self.report(FALLBACK))
+    def test_a_passing_run_follows_the_first_or_the_slowest_conversation(self):
+        self.open(self.report(FALLBACK, "--set", "faults=[]"))
         self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*admits call 1 of user\[0\].*ends conversation 1")
+        self.open(self.report(FALLBACK))
+        self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*provider\[0\]: crashed.*ends conversation 1")
         for wanted in ("cost per correct result", "which is an input", "waiting time", "concurrency", "backup",
                        "Latency of model requests"):
             self.assertIn(wanted, self.text("main"))

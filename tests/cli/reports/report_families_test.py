@@ -38,16 +38,17 @@ class Families(Pages):
                 self.assertNotRegex(self.text("main"), r"job \d{10}")
 
     def test_a_passing_run_follows_one_unit_of_work(self):
-        for name, work, section in (("auction/own_tables", "auction", "Auctions"), ("auction/cbba", "bundle", "Task bundles"),
-                                    ("hierarchy/flat", "job", "Hierarchy"),
-                                    ("delivery/at_most_once", "message", "Message delivery"),
-                                    ("programs/broadcast", "operation", "Operations")):
+        for name, work, section in (("auction/own_tables", "first auction", "Auctions"),
+                                    ("auction/cbba", "first bundle", "Task bundles"),
+                                    ("hierarchy/flat", "first job", "Hierarchy"),
+                                    ("delivery/at_most_once", "slowest message", "Message delivery"),
+                                    ("programs/broadcast", "first operation", "Operations")):
             with self.subTest(name):
                 steps = " ".join(text for text, _ in self.steps(name))
                 self.assertLessEqual(len(set(re.findall(r"task (\d+)", steps))), 1, steps)
                 self.assertNotIn("emits", steps)
                 headings = self.browser.run("[...document.querySelectorAll('h2')].map(heading => heading.innerText)")
-                self.assertLessEqual({f"The first {work}, step by step", section}, set(headings))
+                self.assertLessEqual({f"The {work}, step by step", section}, set(headings))
 
     def test_the_time_axis_leaves_out_idle_heartbeats(self):
         self.open(self.report(self.write("a.yaml", SMALL.replace("pbft", "raft"))))

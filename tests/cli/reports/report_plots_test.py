@@ -9,7 +9,7 @@ HOURS = """\
 edition: 4
 agents:
   - { group: member, count: 3, stack: [hierarchy_member], hierarchy_member: { structure: flat, heartbeat: 5min } }
-  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 1, work: 12600Gf } }, workload: { requests: 2, every: 4h } }
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 1, work: 12600Gf } }, workload: { requests: 5, every: 4h } }
 """
 RAFT = """\
 edition: 4

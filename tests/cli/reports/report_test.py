@@ -309,7 +309,7 @@ metrics: { throughput: work_timing.requests.completed_per_s, latency: work_timin
         rings = [path.get("d") for path in drawing.iter() if path.get("class") == "saturated"]
         self.assertEqual([line[0] for line in self.places()],
                          [tuple(map(float, re.fullmatch(r"M(\S+) ([\d.]+)m[^M]*", ring).groups())) for ring in rings])
-        self.assertLessEqual({"throughput [1/s]", "count 3", "count 5", "saturated"}, set(drawing.itertext()))
+        self.assertLessEqual({"throughput [1/s]", "replica count 3", "replica count 5", "saturated"}, set(drawing.itertext()))
         self.assertNotIn("var(", self.saved("figure button"))
         self.assertEqual([("saturated", "4"), ("session_limit", "4")], [(row["kind"], row["runs"]) for row in self.rows("notes")])
         self.check_controls()

@@ -1,7 +1,7 @@
 // How an auctioneer's estimates of its bidders' reliability change during a run.
 import { curve } from "./curve.js";
 import { h } from "./dom.js";
-import { seconds, spans, timeAxis } from "./plots.js";
+import { inSeconds, seconds, timeAxis } from "./plots.js";
 import { count } from "./units.js";
 
 const LINES_MAX = 7;
@@ -22,6 +22,6 @@ export function assessments(title, trace, faults) {
   // An estimate holds until the next one, so the times of other bidders are no gaps.
   const lines = shown.map(({ bidder, estimates }) => ({ name: trace.nameOf(bidder), values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
   return h("div", {},
-    curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: spans(faults) }),
+    curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: inSeconds(faults) }),
     bidders.size > LINES_MAX && h("p", { class: "note" }, `The plot shows the ${LINES_MAX} of ${count(bidders.size)} bidders with the lowest last estimates.`));
 }

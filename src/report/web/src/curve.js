@@ -1,6 +1,7 @@
 // Line and scatter plots with shaded fault intervals. Each can be saved as SVG and as CSV.
 import uPlot from "uplot";
 import { h, svg } from "./dom.js";
+import { converted, faultMarks, labelY, MARK_FONT_SIZE, markElements, NO_FAULTS } from "./fault_marks.js";
 import { figure } from "./figure.js";
 import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
 import { quantity, rounded, tickLabel, ticks, timeUnit } from "./units.js";
@@ -33,14 +34,14 @@ function suitableAxis(name, givenUnit, largest) {
   return { title: `${name} [${unit}]`, convert: (value) => (value == null ? null : (value * given) / factor) };
 }
 
-function inSuitableUnits({ x, y, yUnit, lines, faults = [], ...rest }) {
+function inSuitableUnits({ x, y, yUnit, lines, faults = NO_FAULTS, ...rest }) {
   const [across, up] = [suitableAxis(x.name, x.unit, xRange(x)[1]), suitableAxis(y, yUnit, yRange(lines)[1])];
   return {
     ...rest,
     x: { ...x, name: across.title, values: x.values.map(across.convert), range: x.range?.map(across.convert) },
     y: up.title,
     lines: lines.map((line) => ({ ...line, name: line.name === y ? up.title : line.name, values: line.values.map(up.convert) })),
-    faults: faults.map((span) => span.map(across.convert)),
+    faults: converted(faults, across.convert),
   };
 }
 
@@ -59,18 +60,20 @@ const dotsOf = (line) => segmentsOf(line).filter((segment) => line.dots || line.
 
 const labelWidth = (labels) => Math.max(...labels.map((label) => label.length), 1) * CHARACTER_WIDTH;
 
-const faultKeys = ({ x, faults = [] }) => (faults.some(([begin, end]) => begin < xRange(x)[1] && end > xRange(x)[0]) ? [FAULT_KEY] : []);
+const faultKeys = ({ x, faults }) => (faults.spans.some(([begin, end]) => begin < xRange(x)[1] && end > xRange(x)[0]) ? [FAULT_KEY] : []);
 
 function drawing(shown) {
-  const { title, x, y, lines, faults = [] } = shown;
+  const { title, x, y, lines, faults } = shown;
   const [[from, until], [low, high]] = [xRange(x), yRange(lines)];
   const yTicks = ticks(low, high, 6);
-  const [width, top, bottom] = [640, 8, 258];
-  const [left, right, height] = [labelWidth(yTicks.map(tickLabel)) + 36, width - 20, bottom + 40];
+  const width = 640;
+  const [left, right] = [labelWidth(yTicks.map(tickLabel)) + 36, width - 20];
   const across = (value) => Number((left + ((value - from) / (until - from)) * (right - left)).toFixed(1));
+  const starts = faultMarks(faults.starts, across, [left, right]);
+  const [top, bottom, height] = [8, 258, 298].map((place) => place + starts.height);
   const up = (value) => Number((bottom - ((value - low) / (high - low)) * (bottom - top)).toFixed(1));
   const text = (px, py, words, more) => svg("text", { x: px, y: py, "font-size": 12, fill: "#333", ...more }, words);
-  const shades = faults.map(([begin, end]) => {
+  const shades = faults.spans.map(([begin, end]) => {
     const [a, b] = [across(Math.max(begin, from)), across(Math.min(end, until))];
     return b > a && svg("rect", { x: a, width: b - a, y: top, height: bottom - top, fill: "#b3261e", opacity: 0.12 });
   });
@@ -89,6 +92,7 @@ function drawing(shown) {
     yTicks.map((value) => [
       svg("line", { x1: left, x2: right, y1: up(value), y2: up(value), stroke: "#ddd" }),
       text(left - 6, up(value) + 4, tickLabel(value), { "text-anchor": "end" })]),
+    markElements(starts.marks, top, bottom),
     curves,
     text((left + right) / 2, bottom + 34, x.name, { "text-anchor": "middle" }),
     text(0, 0, y, { "text-anchor": "middle", transform: `translate(16 ${(top + bottom) / 2}) rotate(-90)` }));
@@ -97,23 +101,46 @@ function drawing(shown) {
 
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
-function paintFaults(plot, faults) {
+function paintShades(plot, spans) {
   plot.ctx.fillStyle = colour("--shade");
-  for (const [from, until] of faults) {
+  for (const [from, until] of spans) {
     const left = Math.max(plot.valToPos(from, "x", true), plot.bbox.left);
     const right = Math.min(plot.valToPos(until, "x", true), plot.bbox.left + plot.bbox.width);
     if (right > left) plot.ctx.fillRect(left, plot.bbox.top, right - left, plot.bbox.height);
   }
 }
 
+/** `room` is the height above the plot. The canvas counts in the pixels of the device, and the marks in those of CSS. */
+function paintStarts(plot, starts, room) {
+  const { ctx } = plot;
+  const { left, top, width, height } = Object.fromEntries(Object.entries(plot.bbox).map(([key, value]) => [key, value / uPlot.pxRatio]));
+  const { marks } = faultMarks(starts, (time) => left + plot.valToPos(time, "x"), [Math.floor(left), Math.ceil(left + width)], room);
+  ctx.save();
+  ctx.scale(uPlot.pxRatio, uPlot.pxRatio);
+  Object.assign(ctx, { fillStyle: colour("--bad"), font: `${MARK_FONT_SIZE}px system-ui, sans-serif`, textAlign: "left", textBaseline: "alphabetic" });
+  for (const mark of marks) {
+    ctx.fillRect(mark.x, top - mark.rise, 1, height + mark.rise);
+    ctx.fillText(mark.label, mark.labelX, labelY(mark, top));
+  }
+  ctx.restore();
+}
+
+/** The height of the labels of the faults. It is needed before the plot is laid out, so this assumes wide margins. */
+function roomForStarts({ x, faults }, width) {
+  const [[from, until], left, right] = [xRange(x), 90, width - 30];
+  return faultMarks(faults.starts, (time) => left + ((time - from) / (until - from)) * (right - left), [left, right]).height;
+}
+
 const legendValue = (_, value) => (value == null ? "" : rounded(value, 6));
 
-function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
+function plotOptions({ x, y, lines, faults, height = 240 }, width) {
+  const room = roomForStarts({ x, faults }, width);
   const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { stroke: colour("--line") }, labelSize: 20 };
   const whole = (from, until) => from <= x.values[0] && until >= x.values[x.values.length - 1];
   return {
     width,
-    height,
+    height: height + room,
+    padding: [room ? room + 8 : null, null, null, null],
     scales: {
       x: { time: false, range: (_, from, until) => (whole(from, until) ? xRange(x) : [from, until]) },
       y: { range: (plot) => yRange(lines.filter((_, i) => plot.series[i + 1].show)) },
@@ -130,7 +157,7 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
       spanGaps: Boolean(line.spansGaps),
       points: line.dots ? { show: true, size: 5, fill: colour(colourOf(line, i)) } : { show: true, filter: dotsOf(line) },
     }))],
-    hooks: { drawClear: [(plot) => paintFaults(plot, faults)] },
+    hooks: { drawClear: [(plot) => paintShades(plot, faults.spans)], drawAxes: [(plot) => paintStarts(plot, faults.starts, room)] },
   };
 }
 
@@ -140,7 +167,7 @@ function plotOptions({ x, y, lines, faults = [], height = 240 }, width) {
  * - `y` is the title of the y axis.
  * - `x.unit` and `yUnit` are given for times. The CSV file has these units, whereas the plot chooses suitable ones.
  * - `lines` are { name, values, dots?, spansGaps?, colour? }: a value or null for each x. A colour is a variable of style.css.
- * - `faults` are intervals [from, until] on the x axis.
+ * - `faults` are those of fault_intervals.js, in the unit of the x axis.
  */
 export function curve(shown) {
   const { title, x, y, yUnit, lines } = shown;

@@ -22,6 +22,9 @@ export const h = (name, attributes = {}, ...children) =>
 export const svg = (name, attributes = {}, ...children) =>
   fill(document.createElementNS(SVG, name), attributes, children);
 
+/** True on a phone, where drawings get a layout of their own. style.css has the same width. */
+export const isNarrow = () => matchMedia("(max-width: 560px)").matches;
+
 /** Offers bytes as a file. */
 export function save(name, type, text) {
   const link = h("a", { href: URL.createObjectURL(new Blob([text], { type })), download: name });

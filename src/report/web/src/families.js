@@ -11,7 +11,7 @@ import { membership } from "./membership.js";
 import { models } from "./models.js";
 import { organisation } from "./organisation.js";
 import { overlay } from "./overlay.js";
-import { points, rates, recordPlot, seconds, shortenedNote, spans, timeAxis, whole } from "./plots.js";
+import { inSeconds, points, rates, recordPlot, seconds, shortenedNote, timeAxis, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
 import { duration, moment, rounded } from "./units.js";
@@ -55,11 +55,11 @@ function consensus(outcome, { trace, faults, work, lead }) {
 }
 
 /** `tasks` are those of the outcome, with their names. */
-function holdings(trace, tasks = []) {
-  return whole(trace, ["task_held", "task_left", "contract_ended"], "Task assignment over time", () => holdingsChart(trace, tasks));
+function holdings(trace, faults, tasks = []) {
+  return whole(trace, ["task_held", "task_left", "contract_ended"], "Task assignment over time", () => holdingsChart(trace, faults, tasks));
 }
 
-function holdingsChart(trace, tasks) {
+function holdingsChart(trace, faults, tasks) {
   const names = new Map(tasks.filter((task) => task.name !== "task").map((task) => [`${task.auctioneer} ${task.task}`, task.name]));
   const nameOf = (auctioneer, task) => names.get(`${trace.nameOf(auctioneer)} ${task}`) || `task ${task}`;
   const held = new Map();
@@ -77,7 +77,7 @@ function holdingsChart(trace, tasks) {
     } else if (bar) Object.assign(bar, { until: trace.time[row], label: `${bar.name}, ${said.reason}`, bad: !said.executed || rejected.has(key) });
   });
   for (const bar of held.values()) cutOff(trace, bar);
-  return gantt("Task assignment over time", trace, bars);
+  return gantt("Task assignment over time", trace, bars, faults);
 }
 
 /** In the words of the console. Older results do not say whether their optimum is only a bound, so they get no comparison. */
@@ -95,7 +95,7 @@ function auction(outcome, { trace, faults, lead }) {
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
   return section("Auctions",
     outcome.welfare != null && h("p", {}, welfareText(outcome)),
-    lead(holdings(trace, tasks)),
+    lead(holdings(trace, faults, tasks)),
     h("div", { class: "figures" }, whole(trace, ["bidder_paid"], "Cumulative payments", () => points("Cumulative payments", "total paid", payments, faults)),
       whole(trace, ["capability_assessed"], "Assessed reliability", () => assessments("Assessed reliability", trace, faults))),
     h("h3", {}, "Tasks"),
@@ -122,9 +122,9 @@ function auction(outcome, { trace, faults, lead }) {
     ], bids, "bids"));
 }
 
-function bundles(outcome, { trace, lead }) {
+function bundles(outcome, { trace, faults, lead }) {
   return section("Task bundles",
-    lead(trace && routeMap(trace), holdings(trace)),
+    lead(trace && routeMap(trace), holdings(trace, faults)),
     table([
       { name: "agent", value: (one) => one.agent },
       { name: "tasks in route order", value: (one) => (one.tasks || []).join(", ") },
@@ -173,7 +173,7 @@ function load(bars, faults) {
     x: timeAxis(busy.map((_, i) => seconds((i + 0.5) * part))),
     y: "agents",
     lines: [{ name: "agents", values: busy }],
-    faults: spans(faults),
+    faults: inSeconds(faults),
   }));
 }
 

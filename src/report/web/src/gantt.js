@@ -1,5 +1,6 @@
 // A Gantt chart: a bar for each task, and a lane for each agent or, if there are many, for each set of agents.
-import { h, svg } from "./dom.js";
+import { h, isNarrow, svg } from "./dom.js";
+import { faultMarks, markElements, NO_FAULTS } from "./fault_marks.js";
 import { figure } from "./figure.js";
 import { downtimeBands, lanesOf } from "./lanes.js";
 import { FAULT_KEY, legend, savedDrawing } from "./saved_drawing.js";
@@ -32,10 +33,10 @@ function stack(bars) {
 }
 
 /** Gives each lane its `top` and `height`, and returns a bar's [top, height]. In a shared lane, an agent has a thin strip. */
-function layOut(lanes, bars) {
+function layOut(lanes, bars, chartTop) {
   const { rowOf, rowsOf } = stack(bars);
   const places = new Map();
-  let top = TOP;
+  let top = chartTop;
   for (const lane of lanes) {
     Object.assign(lane, { top, height: lane.agents.length > 1 ? SHARED_LANE : rowsOf(lane.agents[0]) * LANE });
     lane.agents.forEach((agent, i) => places.set(agent, [lane, i]));
@@ -48,17 +49,19 @@ function layOut(lanes, bars) {
   };
 }
 
-/** `bars` are { agent, from, until, name, label } and keys of BAR_KINDS, times in ns; `faults` are shaded spans. */
-export function gantt(title, trace, bars, faults = []) {
+/** `bars` are { agent, from, until, name, label } and keys of BAR_KINDS, times in ns; `faults` are those of fault_intervals.js. */
+export function gantt(title, trace, bars, faults = NO_FAULTS) {
   if (!bars.some((bar) => bar.until > bar.from)) return null;
   const shown = bars.slice(0, BARS_MAX);
   const lanes = lanesOf(trace, [...new Set(shown.map((bar) => bar.agent))].sort((a, b) => a - b));
-  const place = layOut(lanes, shown);
   const end = Math.max(...shown.map((bar) => bar.until), 1);
-  const width = 1100;
+  const width = isNarrow() ? 500 : 1100;
   const left = lanes.some((lane) => lane.agents.length > 1) ? 190 : 110;
-  const bottom = lanes.reduce((sum, lane) => sum + lane.height, TOP);
   const x = (time) => left + (Math.min(time, end) / end) * (width - left - RIGHT);
+  const starts = faultMarks(faults.starts.filter(({ time }) => time < end), x, [left, width - RIGHT]);
+  const chartTop = TOP + starts.height;
+  const place = layOut(lanes, shown, chartTop);
+  const bottom = lanes.reduce((sum, lane) => sum + lane.height, chartTop);
   const bar = (one) => {
     const [top, height] = place(one);
     const length = x(one.until) - x(one.from);
@@ -79,14 +82,16 @@ export function gantt(title, trace, bars, faults = []) {
   const drawing = svg("svg", {
     xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${bottom + 24}`, role: "img", "aria-label": title, "font-family": "sans-serif", "font-size": 12,
   },
-    faults.map(([from, until]) => from < end && svg("rect", { x: x(from), width: x(until) - x(from), y: TOP, height: bottom - TOP, fill: "#b3261e", opacity: 0.1 })),
+    faults.spans.map(([from, until]) => from < end &&
+      svg("rect", { x: x(from), width: x(until) - x(from), y: chartTop, height: bottom - chartTop, fill: "#b3261e", opacity: 0.1 })),
     downtimes,
     lanes.map((lane) => svg("text", { x: left - 8, y: lane.top + (lane.agents.length > 1 ? 19 : 15), "text-anchor": "end" }, lane.label)),
     shown.map(bar),
-    timeTicks(0, end, 8).map(([time, label]) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, label)));
+    markElements(starts.marks, chartTop, bottom),
+    timeTicks(0, end, isNarrow() ? 5 : 8).map(([time, label]) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, label)));
   const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [trace.nameOf(one.agent), one.from, one.until, one.label])];
   const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#c9c9c9", text: "agent down" }] : []),
-    ...(faults.some(([from]) => from < end) ? [FAULT_KEY] : [])];
+    ...(faults.spans.some(([from]) => from < end) ? [FAULT_KEY] : [])];
   return figure(title, { drawing: () => savedDrawing(title, drawing, keys), rows },
     bars.length > BARS_MAX && h("p", { class: "note" }, `The chart shows the first ${BARS_MAX} of ${bars.length} bars. The CSV file has all of them.`),
     legend(keys),

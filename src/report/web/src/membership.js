@@ -1,7 +1,7 @@
 // The section for failure detectors. It needs only the outcome, so it also works for runs without a trace.
 import { curve } from "./curve.js";
 import { h, section } from "./dom.js";
-import { seconds, spans, timeAxis } from "./plots.js";
+import { inSeconds, seconds, timeAxis } from "./plots.js";
 import { table } from "./table.js";
 import { count, duration, rounded } from "./units.js";
 
@@ -32,7 +32,7 @@ export function membership(outcome, { faults, lead }) {
     x: timeAxis(steps.map((step) => seconds(step.until_ns))),
     y,
     lines: Object.entries(lines).map(([key, name]) => ({ name, values: steps.map((step) => step[key]) })),
-    faults: spans(faults),
+    faults: inSeconds(faults),
   });
   return section("Membership",
     summary(outcome),

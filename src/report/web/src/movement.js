@@ -2,7 +2,7 @@
 import { curve } from "./curve.js";
 import { h, section, svg } from "./dom.js";
 import { figure } from "./figure.js";
-import { seconds, spans, timeAxis } from "./plots.js";
+import { inSeconds, seconds, timeAxis } from "./plots.js";
 import { COLOURS } from "./route_map.js";
 import { savedDrawing, sentences } from "./saved_drawing.js";
 import { count, counted, duration, rounded, tickLabel, ticks } from "./units.js";
@@ -94,6 +94,6 @@ export function movement({ period_ns, distance, transmissions, copies, samples }
       x: timeAxis(samples.map((sample) => seconds(sample.time_ns))),
       y: "pairs [%]",
       lines: [{ name: "connected by a path (sampled)", values: samples.map((sample) => 100 * sample.connected_pairs) }],
-      faults: spans(faults),
+      faults: inSeconds(faults),
     })));
 }

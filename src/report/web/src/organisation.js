@@ -1,5 +1,5 @@
 // An organisation as a tree, at any moment of the run.
-import { h, svg } from "./dom.js";
+import { h, isNarrow, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { savedDrawing, sentences } from "./saved_drawing.js";
 import { BENIGN, NOBODY } from "./trace.js";
@@ -81,7 +81,7 @@ function drawTree(trace, members, off) {
     return x;
   };
   for (const root of roots) place(root, 0);
-  const step = Math.max(25, Math.min(120, 1000 / Math.max(next, 1)));
+  const step = Math.max(25, Math.min(120, (isNarrow() ? 300 : 1000) / Math.max(next, 1)));
   const levels = levelsFrom(roots, reports);
   const [width, height] = [Math.max(LEVEL_LABEL_WIDTH + next * step + 20, 300), levels.length * LEVEL_HEIGHT + 10];
   const [across, down] = [(column) => LEVEL_LABEL_WIDTH + (column + 0.5) * step, (level) => level * LEVEL_HEIGHT + 26];
@@ -123,7 +123,7 @@ export function organisation(trace) {
     if (/^recovered/.test(said.what)) outages.push([trace.time[row], trace.agent[row], false]);
   });
   const changes = [...new Set([...joined, ...left].map((one) => one.time).concat(outages.map(([time]) => time)))].sort((a, b) => a - b);
-  const holder = h("div", { class: "picture tree", tabindex: 0, role: "region", "aria-label": "organisation" });
+  const holder = h("div", { class: "picture tree whole", tabindex: 0, role: "region", "aria-label": "organisation" });
   const status = h("output", {});
   let members;
   const show = (time) => {

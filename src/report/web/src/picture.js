@@ -1,7 +1,8 @@
-import { h } from "./dom.js";
+import { h, isNarrow } from "./dom.js";
 
-/** An SVG diagram that Conclave has drawn. */
-export function picture(text) {
+/** The SVG diagram that Conclave has drawn of an explanation. */
+export function picture(story) {
+  const text = isNarrow() ? story.narrow_picture : story.picture;
   const drawing = new DOMParser().parseFromString(text, "image/svg+xml").documentElement;
   return h("div", { class: "picture", tabindex: 0, role: "region", "aria-label": "Space-time diagram of these events" }, document.importNode(drawing, true));
 }

@@ -1,10 +1,11 @@
 // Plots over the time of a run. Each covers all units of work or all records, never a sample.
 import { curve } from "./curve.js";
 import { h } from "./dom.js";
+import { converted } from "./fault_marks.js";
 import { count, ticks } from "./units.js";
 
 export const seconds = (ns) => ns / 1e9;
-export const spans = (faults) => faults.map((span) => span.map(seconds));
+export const inSeconds = (faults) => converted(faults, seconds);
 
 /** What `plot` returns if the page has all records of these names, and otherwise a note. Nothing without a trace. */
 export function whole(trace, names, title, plot) {
@@ -56,7 +57,7 @@ export function points(title, name, found, faults, yUnit) {
     y: name,
     yUnit,
     lines: [{ name, values: found.map(([, value]) => value), dots: true }],
-    faults: spans(faults),
+    faults: inSeconds(faults),
   });
 }
 
@@ -65,7 +66,7 @@ export function rates(title, named, faults, work) {
   if (!seen.length) return null;
   const steps = work?.steps.length ? work.steps : roundSteps(seen.map(([, times]) => times));
   const lines = seen.map(([name, times, colour]) => ({ name, values: rate(times, steps), colour }));
-  return curve({ title, x: stepAxis(steps), y: "per second", lines, faults: spans(faults) });
+  return curve({ title, x: stepAxis(steps), y: "per second", lines, faults: inSeconds(faults) });
 }
 
 export const timesOf = (trace, name) => {
@@ -89,12 +90,12 @@ export function latencyPlot(title, work, faults) {
   if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms");
   const line = (name, key) => ({ name, values: work.steps.map((step) => (step[key] == null ? null : step[key] / 1e6)) });
   const lines = [line("mean of each interval", "latency_ns"), line("maximum of each interval", "latency_max_ns")];
-  return curve({ title, x: stepAxis(work.steps), y: "latency", yUnit: "ms", lines, faults: spans(faults) });
+  return curve({ title, x: stepAxis(work.steps), y: "latency", yUnit: "ms", lines, faults: inSeconds(faults) });
 }
 
 function ratePlot(title, { steps }, all, faults) {
   const lines = all.filter((line) => line.values.some((value) => value > 0));
-  return lines.length > 0 && curve({ title, x: stepAxis(steps), y: "per second", lines, faults: spans(faults) });
+  return lines.length > 0 && curve({ title, x: stepAxis(steps), y: "per second", lines, faults: inSeconds(faults) });
 }
 
 const recordLines = ({ steps, records }, names = {}) =>

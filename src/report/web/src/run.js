@@ -1,7 +1,7 @@
 // The report of one run.
 import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
-import { h, section } from "./dom.js";
+import { h, section, withCode } from "./dom.js";
 import { failureCause, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
@@ -11,11 +11,19 @@ import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
 import { Trace } from "./trace.js";
-import { count, duration, moment } from "./units.js";
-import { workSections } from "./work.js";
+import { count, counted, duration, moment } from "./units.js";
+import { plottedWork, workSections } from "./work.js";
 
-const setup = (texts) => h("dl", { class: "setup", "aria-label": "setup" },
-  Object.entries(texts).map(([name, text]) => h("div", {}, h("dt", {}, name), h("dd", {}, text))));
+/** The agents, beside the network, the faults and the console's line for each family. Older runs lack those lines. */
+function setup({ agents, groups, network, faults }, summaries = {}) {
+  // A line breaks between its items, unless one is too long.
+  const items = (text) => text.replace(/(;| ·) /g, "$1\n").split("\n").map((item, i) => [i > 0 && " ", h("span", {}, withCode(item))]);
+  const entry = ([name, text]) => [h("dt", {}, name), h("dd", {}, items(text))];
+  return h("div", { class: "setup", role: "group", "aria-label": "setup" },
+    h("dl", {}, h("dt", {}, counted(agents, "agent")), groups.map((group) => h("dd", {}, group))),
+    h("dl", {}, Object.entries({ network, faults }).map(entry)),
+    Object.keys(summaries).length > 0 && h("dl", { class: "summaries" }, Object.entries(summaries).map(entry)));
+}
 
 /** The events that explain the verdict. A click shows one in the space-time diagram. */
 function causes(story, passed, pick) {
@@ -23,14 +31,14 @@ function causes(story, passed, pick) {
   const step = (one) => h("li", { class: one.fault ? "fault" : null },
     h("time", {}, moment(one.time)),
     h("button", { type: "button", onclick: () => pick(one.row) }, one.text, one.fault && h("span", { class: "mark" }, one.fault.replaceAll("_", " "))));
-  return section(passed ? `The first ${story.work}, step by step` : "Events leading to the failure",
+  return section(passed ? `The ${story.which} ${story.work}, step by step` : "Events leading to the failure",
     h("ol", { class: "causes" }, story.steps.map(step)),
     story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")),
-    story.picture && picture(story.picture));
+    story.picture && picture(story));
 }
 
 const firstDiagram = (story) => h("div", { class: "lead" },
-  h("strong", {}, `The messages of the first ${story.work}`), h("span", { class: "quiet" }, " (its numbered steps are explained below)"), picture(story.picture));
+  h("strong", {}, `The messages of the ${story.which} ${story.work}`), h("span", { class: "quiet" }, " (its numbered steps are explained below)"), picture(story));
 
 function checksOf(checks) {
   if (!checks.length) return null;
@@ -131,7 +139,7 @@ export function runReport(about) {
   const { verdict, story } = about;
   const failed = verdict.verdict === "fail";
   const trace = about.roster && new Trace(about);
-  const faults = trace ? faultIntervals(about.faults, trace.end) : [];
+  const faults = faultIntervals(about.faults, trace?.end);
   let pick = () => {};
   let view;
   let details;
@@ -156,10 +164,10 @@ export function runReport(about) {
     view.canvas.scrollIntoView({ block: "center" });
   };
   const { movement: travel, ...outcomes } = about.outcome;
-  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, about.work_plots);
+  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about));
   const map = about.map && travel && movement(travel, about.map, faults);
   // Without a chart, the picture of an agreement or an auction is its pattern of messages.
-  const leadsWithDiagram = !failed && !leading && story.picture && ["request", "broadcast", "auction"].includes(story.work.split(" ")[0]);
+  const leadsWithDiagram = !failed && !leading && story.picture && ["request", "broadcast", "auction", "auctioned"].includes(story.work.split(" ")[0]);
   const lead = leadsWithDiagram ? firstDiagram(story) : leading;
   const work = workSections(about, trace, faults);
   const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`));
@@ -168,7 +176,7 @@ export function runReport(about) {
   return [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, badge(verdict), " ", story.sentence),
-    setup(about.setup),
+    setup(about.setup, verdict.summaries),
     failed && failureCause(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     ...(failed ? [notes, explanation, lead, results, map] : [lead, results, notes, possibleCauses(verdict), map, explanation]),

@@ -6,7 +6,7 @@ import { firstPlot } from "./figure/lines.js";
 import { declaredFigure, figureSection, rankingFigure } from "./sweep_figure.js";
 import { problemSections } from "./sweep_problems.js";
 import { table } from "./table.js";
-import { estimateText, quantity } from "./units.js";
+import { counted, estimateText, quantity } from "./units.js";
 
 function sweepOf(about) {
   const { columns, points } = about;
@@ -52,6 +52,19 @@ function pointsSection(sweep) {
   ].filter(Boolean), sweep.all, "points"));
 }
 
+/** `rows` are those of report_sweep_data.cpp. A difference omits the seeds for which only one design has a value. */
+function differenceSection(sweep, rows) {
+  const column = ({ name, title, estimates }) => {
+    const show = ({ point, baseline, metrics: { [name]: paired } }) =>
+      (!paired ? "–" : paired.text + (paired.pairs < Math.max(estimates[point].size, estimates[baseline].size) ? ` (${counted(paired.pairs, "pair")})` : ""));
+    return { name: title, value: (row) => row.metrics[name]?.value, show };
+  };
+  return section("Differences between designs",
+    h("p", { class: "quiet" }, "Each design minus the first design, paired by seed, with the 95% confidence interval."),
+    table([...sweep.parameterColumns((row) => row.point), ...sweep.metrics.filter(({ name }) => rows.some((row) => row.metrics[name])).map(column)],
+      rows, "differences"));
+}
+
 const textColumns = (names) => Object.entries(names).map(([key, name]) => ({ name, value: (row) => row[key] }));
 
 const limitSection = ({ heading, rows, remarks }) => section("Limit", h("p", {}, `The ${heading}:`),
@@ -93,6 +106,7 @@ export function sweepReport(about) {
     problems.warnings,
     problems.notes,
     !about.sensitivity && pointsSection(sweep),
+    !about.sensitivity && about.differences.length > 0 && differenceSection(sweep, about.differences),
     problems.runs,
     h('p', {class: 'quiet'}, `${about.scenario}: ${about.runs_done}.`),
   ];

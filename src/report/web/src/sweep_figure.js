@@ -1,5 +1,5 @@
 // The figures of a sweep's page: the declared ones, and one with controls for any metric against a parameter or another metric.
-import { h, section, svg } from "./dom.js";
+import { h, isNarrow, section, svg } from "./dom.js";
 import { figure } from "./figure.js";
 import { suitsLogarithm } from "./figure/axes.js";
 import { firstPlot, linesOf } from "./figure/lines.js";
@@ -11,6 +11,7 @@ import { LINES_MAX, choicesOf, viewOf } from "./figure/view.js";
 const LINES_AT_FIRST = 7; // one for each colour
 const DRAG_LEAST = 0.02; // of the width, for a zoom
 const SIZE_WITH_CONTROLS = { width: 640, height: 300 };
+const NARROW_SIZE = { width: 360, height: 200 };
 const PIXELS_PER_UNIT = 1.35;
 
 const isMetric = (axis) => !axis.isParameter;
@@ -43,7 +44,7 @@ const savedFigure = (sweep, view, picture) =>
 
 /** `zoom` gets the range of x values that the pointer was dragged across, or null after a double click. */
 function zoomablePlot(view, description, zoom) {
-  const { tree, valueAt } = plot(view, PAGE_COLOURS, SIZE_WITH_CONTROLS);
+  const { tree, valueAt } = plot(view, PAGE_COLOURS, isNarrow() ? NARROW_SIZE : SIZE_WITH_CONTROLS);
   const element = elementOf(tree);
   const fractionOf = ({ clientX }) => {
     const box = element.getBoundingClientRect();
@@ -144,7 +145,7 @@ export function declaredFigure(sweep, declared) {
   const choices = choicesOf(sweep, declared);
   if (choices.problem) return h("p", { class: "note" }, `Not drawn: ${choices.problem}.`);
   const view = viewOf(sweep, choices);
-  const { tree, width } = plot(view, PAGE_COLOURS);
+  const { tree, width } = plot(isNarrow() ? { ...view, columns: 1 } : view, PAGE_COLOURS);
   const picture = h("div", { class: "picture", role: "img", "aria-label": `${titleOf(view)}. The CSV file has the values.` }, elementOf(tree));
   const holder = h("div", {}, savedFigure(sweep, view, picture), h("p", { class: "quiet" }, view.caption));
   holder.style.maxWidth = `${Math.max(width * PIXELS_PER_UNIT, SIZE_WITH_CONTROLS.width)}px`;

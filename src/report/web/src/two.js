@@ -40,6 +40,6 @@ export function reportOfTwo({ sentence, runs }) {
       commandLine(run.command)]),
     runs[0].parting && section("First divergence and its causes", side(events)),
     section("Metrics that differ", sideBySide(runs)),
-    runs.some((run) => run.story.picture) && section("Space-time diagrams", runs.map((run, i) => run.story.picture && [h("h3", {}, i ? "B" : "A"), picture(run.story.picture)])),
+    runs.some((run) => run.story.picture) && section("Space-time diagrams", runs.map((run, i) => run.story.picture && [h("h3", {}, i ? "B" : "A"), picture(run.story)])),
   ];
 }

@@ -76,6 +76,14 @@ export const quantity = (text) => parseQuantity(text)?.value ?? null;
 
 export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? "" : "s"}`;
 
-/** `4.029 ± 0.12`, or `96.67 [83.33, 99.41]` if the interval is not symmetric. */
-export const estimateText = ({ mean, half, low, high }) =>
-  (mean === null ? "–" : rounded(mean, 4) + (half ? ` ± ${rounded(half, 3)}` : low < high ? ` [${rounded(low, 4)}, ${rounded(high, 4)}]` : ""));
+const decimalsFor = (value, digits) => (value === 0 ? 0 : Math.min(Math.max(digits - 1 - Math.floor(Math.log10(Math.abs(value))), 0), 12));
+
+/** `4.03 ± 0.12`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. It rounds as estimate_text() of sweep/statistics/comparison.cpp does. */
+export function estimateText({ mean, half, low, high }) {
+  if (mean === null) return "–";
+  const spread = half || (high - low) / 2;
+  const isWhole = Math.abs(mean - Math.round(mean)) <= 1e-12 * Math.abs(mean);
+  const decimals = spread > 0 ? Math.min(decimalsFor(spread, 2), decimalsFor(Math.max(Math.abs(mean), spread), 4)) : isWhole ? 0 : decimalsFor(mean, 4);
+  const text = (value) => value.toFixed(decimals);
+  return text(mean) + (half ? ` ± ${text(half)}` : spread > 0 ? ` [${text(low)}, ${text(high)}]` : "");
+}

@@ -21,12 +21,17 @@ function plotsOf(kind, data, faults) {
   return [latencyPlot(labels.latency, data, faults), throughputPlot(labels.rates, data, labels, faults)];
 }
 
-const FEW_UNITS = 8;
+const [PLOTTED_UNITS_LEAST, FEW_UNITS] = [5, 8];
 
-/** A row of plots for each kind: the measured kind first, unless it has few units. A single unit has no course over time. */
-function plotRows({ verdict, outcome, work_plots: work }, trace, faults) {
+/** The `work_plots` of the kinds that have enough units for a course over time. */
+export const plottedWork = ({ verdict, work_plots: work }) =>
+  work && Object.fromEntries(Object.entries(work).filter(([kind]) => (verdict.work?.[kind]?.offered ?? Infinity) >= PLOTTED_UNITS_LEAST));
+
+/** A row of plots for each kind: the measured kind first, unless it has few units. */
+function plotRows(about, trace, faults) {
+  const [{ verdict, outcome }, work] = [about, plottedWork(about)];
   const rank = (kind) => (verdict.work?.[kind]?.offered >= FEW_UNITS ? 2 : 0) + Number(kind === verdict.performance?.kind);
-  const kinds = Object.keys(work ?? {}).filter((kind) => verdict.work?.[kind]?.offered !== 1).sort((a, b) => rank(b) - rank(a));
+  const kinds = Object.keys(work ?? {}).sort((a, b) => rank(b) - rank(a));
   const rows = work ? kinds.map((kind) => plotsOf(kind, work[kind], faults)) : olderPlots(outcome, trace, faults);
   return rows.filter((plots) => plots.some(Boolean)).map((plots) => h("div", { class: "figures" }, plots));
 }

@@ -1,6 +1,9 @@
 // Figures in which each point of the sweep is a whole curve: a timeline, or a distribution.
 import { counted, inSuitableUnit } from "../units.js";
 import { exactly, grouped, shownAs } from "./axes.js";
+import { valueName } from "./lines.js";
+
+const CURVES_NAMED_MAX = 4;
 
 /** The series as an axis whose estimates are its entries at one point. */
 const entriesAt = (series, point) => shownAs({ ...series, numeric: true, stored: series.entries.map(({ estimates }) => estimates[point]) });
@@ -66,9 +69,17 @@ export function faultsOf(sweep, points, x) {
     .map(([fault]) => ({ name: fault.name, from: fault.from_s / x.factor, until: (fault.until_s ?? fault.from_s) / x.factor }));
 }
 
+/** The values that tell the curves of the points `some` from the others of `points`, in brackets. Empty if there are no others. */
+function curveNames(sweep, some, points) {
+  if (some.length === points.length) return "";
+  const varying = sweep.parameters.filter((axis) => points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));
+  const names = some.slice(0, CURVES_NAMED_MAX).map((point) => varying.map((axis) => valueName(axis, point)).join(", "));
+  return ` (${names.join("; ")}${some.length > names.length ? `; and ${some.length - names.length} more` : ""})`;
+}
+
 /** A curve has no markers, so the sentences carry the caveats of its point. */
 export function curveOmissions(sweep, points, x, ys) {
-  const having = (test) => points.filter((point) => test(sweep.points[point], point)).length;
+  const having = (test) => points.filter((point) => test(sweep.points[point], point));
   const losesSteps = (y, point) => y.log && y.entries && entriesAt(y, point).estimates.some(({ mean }) => mean !== null && mean <= 0);
   return [
     [having((point) => point.failed), "failed runs"],
@@ -77,5 +88,6 @@ export function curveOmissions(sweep, points, x, ys) {
     [having((_, point) => ys.some((y) => losesSteps(y, point))), "steps at or below zero, which a logarithmic axis omits"],
     [x.isTime && having(({ faults }) => !faults || faults.some((fault) => !("from_s" in fault))),
       "faults that are not marked, because their times are not known"],
-  ].filter(([count]) => count).map(([count, what]) => `${counted(count, "curve")} ${count === 1 ? "has" : "have"} ${what}.`);
+  ].filter(([some]) => some && some.length > 0).map(([some, what]) =>
+    `${counted(some.length, "curve")}${curveNames(sweep, some, points)} ${some.length === 1 ? "has" : "have"} ${what}.`);
 }

@@ -9,6 +9,7 @@ import { scaleOf, tenths } from "./scale.js";
 const POINTS_PER_UNIT = 2 / 3;
 const [COLUMN_WIDTH, PAGE_WIDTH] = [360, 756];
 const ROW = 15; // of text
+const MARGIN = 14; // right of a frame
 const CAP = 3; // half the width of the ends of a confidence bar
 const TITLED_POINTS_MAX = 300; // of a line; more get no tooltips
 
@@ -55,7 +56,15 @@ function spacedMarks(axis, across) {
   const marks = across.marks.map(([value, label]) => [value, axis.numeric ? [label] : wrapped(label, across.step - 4)]);
   const half = ([, rows]) => largest(rows.map(widthOf)) / 2 + (axis.numeric ? 2 : -3);
   const fit = (some) => some.every((mark, i) => i === 0 || across.at(mark[0]) - half(mark) >= across.at(some[i - 1][0]) + half(some[i - 1]));
-  if (!axis.numeric && !fit(marks)) return { marks: across.marks.map(([value, label]) => [value, wrapped(label, 140)]), upright: true };
+  if (!axis.numeric && !fit(marks)) {
+    // Names that are a little too wide alternate between two levels. Only wider ones are turned.
+    if (marks.every((mark) => half(mark) <= across.step / 2 + MARGIN)) {
+      const levels = [0, 1].map((level) => marks.filter((_, i) => i % 2 === level));
+      const above = levels[0].map(([, rows]) => rows).reduce((a, b) => (b.length > a.length ? b : a)).map(() => "");
+      if (levels.every(fit)) return { marks: marks.map(([value, rows], i) => [value, i % 2 ? above.concat(rows) : rows]), upright: false };
+    }
+    return { marks: across.marks.map(([value, label]) => [value, wrapped(label, 140)]), upright: true };
+  }
   let stride = 1;
   const thinned = () => marks.filter((_, i) => i % stride === 0);
   while (!fit(thinned())) stride++;
@@ -194,7 +203,7 @@ function layoutOf({ xs, ys, panels }, width, height) {
     const title = wrapped(y.title, height + 16);
     return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
   });
-  const [left, right] = [Math.ceil(largest(verticals.map(({ margin }) => margin))), width - 14];
+  const [left, right] = [Math.ceil(largest(verticals.map(({ margin }) => margin))), width - MARGIN];
   const horizontals = xs.map((x) => {
     const across = scaleOf(x, pointsOf(x).map((point) => point.x), left, right);
     const { marks, upright } = spacedMarks(x, across);
