@@ -12,7 +12,8 @@ A marker is an HTML comment on the line before a block. The blocks of a page run
     <!-- generated: COMMAND --> The text up to `<!-- end -->` is the output of COMMAND, which may span several lines.
     <!-- generated slow: ... --> The same, for commands that are too slow for the test suite. They run only on request.
     <!-- picture: FILE -->      The image on the next line is the SVG file FILE, which an earlier block has written.
-    <!-- picture: FILE; PART --> It is the figure with the title PART, as the HTML page FILE saves it. Both are drawn on request.
+                                If the image's name ends in `.png`, it is a screenshot of the run's page FILE.
+    <!-- picture: FILE; PART --> It is the figure with the title PART, as the HTML page FILE saves it. All are drawn on request.
 """
 
 import dataclasses

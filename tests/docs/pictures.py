@@ -1,5 +1,6 @@
 """Draws the manual's pictures from the files that its examples write."""
 
+import base64
 import json
 import pathlib
 import shutil
@@ -20,6 +21,15 @@ SAVE = """(title) => new Promise((done) => {
     figure.querySelector("figcaption button").click();
 })"""
 
+SCREEN_WIDTH = 1040
+# The plots are drawn in the frames after the page is laid out. A scroll bar would make the page narrower than its picture.
+END_OF_WORK = """(async () => {
+    document.documentElement.style.overflow = "hidden";
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    const work = document.querySelector("[aria-labelledby=work]");
+    return work && Math.ceil(work.getBoundingClientRect().bottom) + 8;
+})()"""
+
 
 def saved_figure(page: pathlib.Path, title: str) -> str:
     with Browser() as browser:
@@ -30,9 +40,22 @@ def saved_figure(page: pathlib.Path, title: str) -> str:
     return saved
 
 
+def screenshot(page: pathlib.Path) -> bytes:
+    """A PNG image of a run's page, from its top to the end of the section on its work."""
+    with Browser(width=SCREEN_WIDTH) as browser:
+        browser.open(page)
+        height = browser.run(END_OF_WORK)
+        if height is None:
+            raise PageError(f"{page.name} has no section `Work`; expected the page of a run")
+        clip = {"x": 0, "y": 0, "width": SCREEN_WIDTH, "height": height, "scale": 1}
+        return base64.b64decode(browser.call("Page.captureScreenshot", captureBeyondViewport=True, clip=clip)["data"])
+
+
 def draw(folder: pathlib.Path, source: pathlib.Path, title: str | None, image: str) -> None:
     """Writes `image`, which is relative to `folder`."""
-    if title is None:
+    if image.endswith(".png"):
+        (folder / image).write_bytes(screenshot(source))
+    elif title is None:
         shutil.copy(source, folder / image)
     else:
         (folder / image).write_text(saved_figure(source, title) + "\n", encoding="utf-8")
