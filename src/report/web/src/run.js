@@ -176,7 +176,7 @@ export function runReport(about) {
   return [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, badge(verdict), " ", story.sentence),
-    setup(about.setup, verdict.summaries),
+    setup(about.setup, failed ? {} : verdict.summaries), // the cause of a failure needs the room
     failed && failureCause(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
     ...(failed ? [notes, explanation, lead, results, map] : [lead, results, notes, possibleCauses(verdict), map, explanation]),
