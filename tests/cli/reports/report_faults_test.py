@@ -40,7 +40,10 @@ faults: [{ behaviour: overclaim, agents: "contractor[0]", quality: 1 }]
 """
 SWEEP = """\
 scenario: a.yaml
-designs: { PlainPBFT: {}, Tendermint: { agents.replica.stack: [tendermint] }, HotStuff: { agents.replica.stack: [hotstuff] } }
+designs:
+  OriginalPBFT: {}
+  Tendermint: { agents.replica.stack: [tendermint] }
+  HotStuff: { agents.replica.stack: [hotstuff] }
 set: { faults: [{ link: jitter, mean: 2ms }], agents.client.workload.duration: 1s }
 repetitions: 3
 metrics: { latency: performance.latency_ns.mean, messages: performance.messages_per_unit, bytes: performance.bytes_per_unit }
