@@ -9,6 +9,7 @@ agents:
     stack: [auctioneer]
     auctioneer:
       records: per_task
+      criteria: { cost: 0.5, quality: 0.5 }
       tasks: [{ name: translate, operations: 100Mf, reserve: 60 }, { name: summarise, operations: 100Mf, reserve: 60 }]
     workload: { requests: 40, every: 1s }
   - group: bidder
@@ -19,4 +20,4 @@ agents:
       qualities: [[translate, summarise], [0.9, 0.3], [0.7, 0.9], [0.8, 0.8]]
 faults: [{ behaviour: overclaim, agents: "bidder[0]", quality: 0.9, performance: 1 }]
 expect:
-  values: { outcome.auction.done: 40 }
+  values: { outcome.auction.done: 40, outcome.auction.phantoms: 4 }
