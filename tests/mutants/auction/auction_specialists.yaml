@@ -6,14 +6,12 @@ agents:
     auctioneer:
       records: per_task
       mechanism: vcg
-      scoring: quasi_linear
       lot: 2
-      criteria: { cost: 1, quality: { worth: 100 } }
       tasks: [{ name: a }, { name: b }]
     workload: { requests: 3, every: 1s }
   - group: single
     stack: [auctioneer]
     auctioneer: { records: per_task, criteria: { quality: 1 }, tasks: [{ name: c }, { name: d }] }
     workload: { requests: 4, every: 1s, start: 500ms }
-  - { group: bidder, count: 2, stack: [bidder], bidder: { qualities: [[0.9, 0.3], [0.3, 0.9]] } }
+  - { group: bidder, count: 2, stack: [bidder], bidder: { costs: [[10, 20], [20, 10]], qualities: [[0.9, 0.3], [0.3, 0.9]] } }
 checks: [auction_awards]
