@@ -8,8 +8,9 @@ namespace conclave {
 /// A built-in checker that also derives from this class is told before the first event.
 class TemporaryFaultsReader {
  public:
-  /// `end` is that of the last fault that ends within the run, and `length` the time in which any of them is active.
-  virtual void set_temporary_faults(Time end, Duration length) = 0;
+  /// `period` lasts from the start of the first fault that ends within the run to the end of the last one. `length` is
+  /// the time in which any of them is active. Faults that are switched off do not count.
+  virtual void set_temporary_faults(TimeWindow period, Duration length) = 0;
 
  protected:
   ~TemporaryFaultsReader() = default;

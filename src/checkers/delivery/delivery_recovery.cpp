@@ -65,9 +65,9 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         estimate_(facts.estimate),
         timeline_(facts) {}
 
-  void set_temporary_faults(Time end, Duration length) override {
-    if (excuses_downtime_ && end > recovered_at_ - recovery_)
-      excused_until_ = end + (has_stated_recovery_ ? recovery_ : std::max(recovery_, length));
+  void set_temporary_faults(TimeWindow period, Duration length) override {
+    if (excuses_downtime_ && period.until > recovered_at_ - recovery_)
+      excused_ = {period.from, period.until + (has_stated_recovery_ ? recovery_ : std::max(recovery_, length))};
   }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
@@ -99,7 +99,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
                                   seconds(recovered_at_));
     if (met_faults_ > 0)
       holds += fmt::format("; {} that were sent before {:.6f} s are excused by temporary faults", met_faults_,
-                           seconds(excused_until_));
+                           seconds(excused_.until));
     return with_cases(verdict(holds, judged), cases_);
   }
 
@@ -117,7 +117,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     const Time due = std::max(submission.time, receipts_[to].last_of_older(submission.time)) + transit_to(to);
     if (excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed))) {
       cases_.excused++;
-    } else if (submission.time < excused_until_) {
+    } else if (submission.time < excused_.until && due > excused_.from) {
       cases_.excused++;
       met_faults_++;
     } else if (end.interrupted || end.at < due) {
@@ -137,8 +137,9 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   const bool has_stated_recovery_;
   const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
-  Time excused_until_ = kStartOfRun;  ///< Temporary faults after `heal_at` excuse the messages sent before this time.
-  std::uint64_t met_faults_ = 0;      ///< The number of missing copies that have this excuse.
+  /// Temporary faults that end after `heal_at` excuse the messages that are on their way in this period.
+  TimeWindow excused_{kStartOfRun, kStartOfRun};
+  std::uint64_t met_faults_ = 0;  ///< The number of missing copies that have this excuse.
   std::map<AgentId, RecentReceipts> receipts_;
   /// The submission of each copy that has not arrived, by message and receiver.
   std::map<std::pair<MessageName, AgentId>, EventPlace> missing_;

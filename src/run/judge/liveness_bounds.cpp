@@ -79,18 +79,34 @@ std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group
 
 struct TemporaryFaults {
   Duration length{};  ///< in which at least one is active
+  Time start = kNever;
   Time end = kStartOfRun;
 };
 
 /// A fault that outlasts the run is not temporary.
-TemporaryFaults temporary_faults(const Scenario& scenario) {
+TemporaryFaults temporary_faults(const Scenario& scenario, const std::vector<TimeWindow>& windows) {
   TemporaryFaults all;
-  for (const TimeWindow& window : fault_windows(scenario)) {
+  for (const TimeWindow& window : windows) {
     if (window.until >= Time(scenario.stop_at) || window.until <= all.end) continue;
+    all.start = std::min(all.start, window.from);
     all.length += window.until - std::max(window.from, all.end);
     all.end = window.until;
   }
   return all;
+}
+
+TemporaryFaults temporary_faults(const Scenario& scenario) {
+  return temporary_faults(scenario, fault_windows(scenario));
+}
+
+/// The windows of all faults but the link faults that are switched off.
+std::vector<TimeWindow> windows_of_acting_faults(const Scenario& scenario) {
+  std::vector<TimeWindow> windows = fault_windows(scenario);
+  for (const LinkFault& fault : scenario.link_faults) {
+    const auto is_own = [&](TimeWindow window) { return window.from == fault.from && window.until == fault.until; };
+    if (fault.probability == Probability()) windows.erase(std::ranges::find_if(windows, is_own));
+  }
+  return windows;
 }
 
 /// True for a built-in checker that computes its bound itself, because `within` has no value.
@@ -143,10 +159,11 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
 
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
-  chosen.make = [make = chosen.make, faults = temporary_faults(scenario_)](const RunFacts& facts) {
+  const TemporaryFaults faults = temporary_faults(scenario_, windows_of_acting_faults(scenario_));
+  chosen.make = [make = chosen.make, faults](const RunFacts& facts) {
     std::unique_ptr<Checker> checker = make(facts);
     if (auto* reader = dynamic_cast<TemporaryFaultsReader*>(checker.get()))
-      reader->set_temporary_faults(faults.end, faults.length);
+      reader->set_temporary_faults({faults.start, faults.end}, faults.length);
     return checker;
   };
   if (!has_derived_rules(scenario_, position)) return chosen;

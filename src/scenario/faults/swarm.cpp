@@ -143,13 +143,15 @@ Value for_victim(Value fault, AgentId victim, const Roster& roster) {
 }
 
 /// What is wrong with these faults, taken together.
-void judge(const Draft& draft, std::vector<Value> faults, Diagnostics& found) {
+/// Returns the number of faults that are not switched off.
+std::size_t judge(const Draft& draft, std::vector<Value> faults, Diagnostics& found) {
   Draft trial{.document = draft.document, .files = draft.files, .diagnostics = found};
   trial.section = draft.section;
   trial.scenario = draft.scenario;
   trial.section.faults.written = Value::list(std::move(faults));
   read_faults(trial);
   for (const auto& check : trial.checks_of_components) check();
+  return trial.section.faults.written.items.size();
 }
 
 /// Each range must make sense at both its ends.
@@ -217,6 +219,8 @@ void draw(const SwarmSection& swarm, const std::vector<AgentRange>& among, Draft
   order.resize(std::min<std::size_t>(order.size(), pick(swarm.faults.least, swarm.faults.most, drawn(kFaultCount))));
 
   std::vector<Value> faults = draft.section.faults.written.items;
+  Diagnostics reported_later;
+  std::size_t acting = judge(draft, faults, reported_later);
   for (const std::size_t i : order) {
     Value fault = draw_value(templates[i], {Point::Where::drawn, draws.child(kValues).child(i)});
     if (fault.find("behaviour") && !fault.find("agents")) {
@@ -227,10 +231,11 @@ void draw(const SwarmSection& swarm, const std::vector<AgentRange>& among, Draft
     // Two faults may contradict each other, and a time drawn may lie after another: such a fault is left out.
     Diagnostics found;
     faults.push_back(std::move(fault));
-    judge(draft, faults, found);
-    if (!found.empty()) {
+    const std::size_t with_drawn = judge(draft, faults, found);
+    if (!found.empty() || with_drawn == acting) {
       faults.pop_back();
     } else {
+      acting = with_drawn;
       draft.scenario.drawn.push_back(flow_text(faults.back()));
     }
   }

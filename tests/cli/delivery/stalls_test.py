@@ -118,6 +118,12 @@ class Recovery(StallTest):
         self.assertEqual(10, cases["excused"])
         self.assertGreater(cases["violated"], 0)
 
+    def test_neither_a_later_fault_nor_one_that_is_switched_off_excuses_a_loss(self):
+        for fault in "{link: slow, by: 1ms, from: 9900ms, until: 10s}", "{link: slow, by: 0ms, until: 10s}":
+            with self.subTest(fault):
+                cases = self.cases(f"faults=[{{link: loss, probability: 50%}}, {fault}]", code=CHECK_FAILED)
+                self.assertGreater(cases["violated"], 30)
+
     def test_a_message_that_waits_at_a_slow_consumer_is_undecided(self):
         for handling in "300ms", "3s":
             with self.subTest(handling):
