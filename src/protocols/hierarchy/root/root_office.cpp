@@ -81,7 +81,12 @@ void RootOffice::forget_all_but(const std::vector<OrgNode>& nodes) {
 
 bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
   owner_check_->note_offer(owner);
-  if (!has_whole_script(*job)) return false;
+  // The forecast follows these links between tasks, which a faulty owner can corrupt.
+  const auto is_written = [](const JobTask& task) {
+    const TaskDetails& details = details_of(task);
+    return details.origin == TaskOrigin::written && details.creator == kNoTask && details.previous == kNoTask;
+  };
+  if (!has_whole_script(*job) || !std::ranges::all_of(job->tasks, is_written)) return false;
   if (!well_formed(job->tasks) || closed(job->job) || jobs_.size() >= kJobsMax) return false;
   latest_job_ = job;
   rules_.jobs_overlap |= jobs_.size() > jobs_.count(job->job);

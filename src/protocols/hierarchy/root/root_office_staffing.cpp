@@ -183,10 +183,10 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   void drop_hopeless_deadlines(bool has_staff, Duration makespan_of_all) {
     constexpr std::int64_t kMakespanResolution = 50;
     std::set<std::int64_t> hopeless;
-    find_hopeless(new_jobs_, hopeless);
-    const bool has_hopeless_arrival = !hopeless.empty();
-    find_hopeless(begun_jobs_, hopeless);
-    const bool is_overload = hopeless.size() > (has_hopeless_arrival ? 1 : kHopelessJobsMax);
+    find_hopeless(new_jobs_, 1, hopeless);
+    const std::size_t tolerated = hopeless.empty() ? kHopelessJobsMax : 1;
+    find_hopeless(begun_jobs_, tolerated, hopeless);
+    const bool is_overload = hopeless.size() > tolerated;
     ignored_jobs_ = std::move(hopeless);
     if (!is_overload && (has_staff || ignored_jobs_.size() < office_.jobs_.size())) return;
     ignored_jobs_.clear();
@@ -236,15 +236,15 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
 
   bool has_deadline(std::size_t task) const { return !ignored_jobs_.contains(arrivals_[task]); }
 
-  /// Adds those of the jobs that all members would end too late. It bisects, and stops once they are an overload.
-  void find_hopeless(std::span<const std::int64_t> jobs, std::set<std::int64_t>& hopeless) {
-    if (jobs.empty() || hopeless.size() > kHopelessJobsMax) return;
+  /// Adds those of the jobs that all members would end too late. It bisects, and stops once it has more than `most`.
+  void find_hopeless(std::span<const std::int64_t> jobs, std::size_t most, std::set<std::int64_t>& hopeless) {
+    if (jobs.empty() || hopeless.size() > most) return;
     ignored_jobs_ = {arrivals_.begin(), arrivals_.end()};
     for (const std::int64_t job : jobs) ignored_jobs_.erase(job);
     if (try_size(available()).meets_deadlines) return;
     if (jobs.size() == 1) return void(hopeless.insert(jobs.front()));
-    find_hopeless(jobs.first(jobs.size() / 2), hopeless);
-    find_hopeless(jobs.subspan(jobs.size() / 2), hopeless);
+    find_hopeless(jobs.first(jobs.size() / 2), most, hopeless);
+    find_hopeless(jobs.subspan(jobs.size() / 2), most, hopeless);
   }
 
   /// The planned worker of each task, or nothing. A second job would end an optional plan.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "protocols/hierarchy/bulk.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
@@ -17,8 +18,8 @@ void SimulatedNetwork::add_member(AgentId agent, const Machine& machine, Duratio
 }
 
 void SimulatedNetwork::at(Time time, Action action) {
-  CONCLAVE_ASSERT(time >= now_);
-  actions_.emplace(time, std::move(action));
+  // The sizes of a corrupted job can give any time.
+  actions_.emplace(std::max(time, now_), std::move(action));
 }
 
 void SimulatedNetwork::run() {
@@ -53,6 +54,7 @@ void SimulatedNetwork::send(std::uint32_t from, std::uint32_t to, std::uint64_t 
 
 void SimulatedNetwork::begin_transfer(std::uint32_t from, std::uint32_t to, std::uint64_t bytes, Bandwidth limit,
                                       Action handle) {
+  bytes = std::min(bytes, kResultBytesMax);
   const std::uint32_t transfer = ++last_transfer_;
   transfers_.emplace(transfer, Transfer{to, std::move(handle)});
   Host &source = hosts_[members_[from].host], &target = hosts_[members_[to].host];

@@ -98,7 +98,7 @@ class TreeSimulation {
     for (auto& [member, manager] : managers_) {
       const bool has_teams = problem_.queue.at_team_leaders;
       manager.team.set_window(has_teams && has_managers[member] ? 0 : facts.limits.window);
-      if (has_teams && !has_managers[member]) leaders_.push_back(member);
+      if (has_teams && !has_managers[member]) leaders_.push_back(member), borrowers_.insert(member);
     }
   }
 
@@ -303,13 +303,16 @@ class TreeSimulation {
 
   /// This leader's queue or its idle cores have changed.
   void exchange_work(std::uint32_t leader) {
-    const SimulatedManager& team = managers_.at(leader).team;
-    if (team.waiting() == 0 && team.idle_cores() <= 0) return;
-    for (const std::uint32_t peer : leaders_) {
-      if (peer == leader) continue;
-      ask_for_loans(leader, peer);
-      ask_for_loans(peer, leader);
+    const Manager& own = managers_.at(leader);
+    lenders_.erase(leader);
+    borrowers_.erase(leader);
+    for (auto peer = lenders_.begin(); peer != lenders_.end() && own.team.idle_cores() > 0 && !own.seeks_loans; ++peer)
+      ask_for_loans(leader, *peer);
+    if (own.team.waiting() > 0) {
+      for (const std::uint32_t peer : borrowers_) ask_for_loans(peer, leader);
+      lenders_.insert(leader);
     }
+    if (own.team.idle_cores() > 0) borrowers_.insert(leader);
   }
 
   void ask_for_loans(std::uint32_t borrower, std::uint32_t lender) {
@@ -392,6 +395,8 @@ class TreeSimulation {
   std::map<std::uint32_t, Manager> managers_;
   /// The managers that exchange work, in ascending order.
   std::vector<std::uint32_t> leaders_;
+  /// The leaders that had waiting tasks, and those that had idle cores, when they last exchanged work.
+  std::set<std::uint32_t> lenders_, borrowers_;
   /// When the workers are really free. A worker's `branch` is its own index.
   Workforce workers_;
   /// The results that travel directly, by the task that has made them and the worker that needs them.
