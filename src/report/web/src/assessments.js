@@ -8,20 +8,21 @@ const LINES_MAX = 7;
 
 /** Each auctioneer has its own estimates, so the plot shows those of the first one, for the bidders that it trusts least at the end. */
 export function assessments(title, trace, faults) {
-  const bidders = new Map(); // each with its estimates by time
+  const bidders = new Map(); // each with its estimates by time; with `records: per_task`, one for each task's name
   let auctioneer;
-  trace.eachSaid(["capability_assessed"], (row, { bidder, reliability }) => {
+  trace.eachSaid(["capability_assessed"], (row, { bidder, task_name: task, reliability }) => {
     auctioneer ??= trace.agent[row];
     if (trace.agent[row] !== auctioneer) return;
-    const estimates = bidders.get(bidder)?.estimates ?? new Map();
-    bidders.set(bidder, { bidder, estimates: estimates.set(trace.time[row], reliability / 1e6), last: reliability });
+    const name = task == null ? trace.nameOf(bidder) : `${trace.nameOf(bidder)} at ${task}`;
+    const estimates = bidders.get(name)?.estimates ?? new Map();
+    bidders.set(name, { bidder, name, task, estimates: estimates.set(trace.time[row], reliability / 1e6), last: reliability });
   });
   const shown = [...bidders.values()].sort((a, b) => a.last - b.last).slice(0, LINES_MAX).sort((a, b) => a.bidder - b.bidder);
   const times = [...new Set(shown.flatMap(({ estimates }) => [...estimates.keys()]))].sort((a, b) => a - b);
   if (times.length < 2) return null;
   // An estimate holds until the next one, so the times of other bidders are no gaps.
-  const lines = shown.map(({ bidder, estimates }) => ({ name: trace.nameOf(bidder), values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
+  const lines = shown.map(({ name, estimates }) => ({ name, values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
   return h("div", {},
     curve({ title, x: timeAxis(times.map(seconds)), y: `estimate of ${trace.nameOf(auctioneer)}`, lines, faults: inSeconds(faults) }),
-    bidders.size > LINES_MAX && h("p", { class: "note" }, `The plot shows the ${LINES_MAX} of ${count(bidders.size)} bidders with the lowest last estimates.`));
+    bidders.size > LINES_MAX && h("p", { class: "note" }, `The plot shows the ${LINES_MAX} of ${count(bidders.size)} ${shown[0].task == null ? "bidders" : "records"} with the lowest last estimates.`));
 }
