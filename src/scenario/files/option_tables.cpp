@@ -61,7 +61,7 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, s
         given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
       *given = in_place(*given, *companion->params, agents);
     if (given && names_file(*given) && param.type.ends_with(kOrTable))
-      *given = read_table(*given, param.section, agents);
+      *given = read_table(*given, param, agents);
   }
   read_recordings(full, declared);
   return full;
@@ -102,12 +102,14 @@ void OptionTables::read_recording(Value& option, RecordingUse use) {
 }
 
 /// Returns an empty list after an error.
-Value OptionTables::read_table(const Value& option, const ParamTable* keys, std::size_t agents) {
+Value OptionTables::read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents) {
+  const ParamTable* keys = declared.section;
   const Value& name = option.is_map() ? *option.find("file") : option;
   Value rows = Value::list({}, name.at);
   files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
     const RecordChoice choice = record_choice(option, keys, messages.diagnostics);
-    rows = keys ? read_record_table(text, *keys, messages, choice) : read_cost_table(text, agents, messages);
+    rows = keys ? read_record_table(text, *keys, messages, choice)
+                : read_cost_table(text, agents, messages, declared.name);
     rows.at = name.at;
   });
   return rows;

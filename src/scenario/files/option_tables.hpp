@@ -25,7 +25,7 @@ class OptionTables {
   Value in_place(const Value& options, const ParamTable& declared, std::size_t agents);
 
  private:
-  Value read_table(const Value& option, const ParamTable* keys, std::size_t agents);
+  Value read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents);
   /// Of a section, a list of sections, or a map of names to sections, at any depth.
   void read_recordings(Value& value, const ParamTable& section);
   void read_recording(Value& option, RecordingUse use);

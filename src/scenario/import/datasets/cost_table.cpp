@@ -41,9 +41,10 @@ bool is_cost_unit(const std::string& unit) {
 
 class CostRows {
  public:
-  CostRows(const SheetMatrix& matrix, char separator, const TableMessages& messages)
+  CostRows(const SheetMatrix& matrix, char separator, const TableMessages& messages, std::string_view option)
       : matrix_(matrix),
         messages_(messages),
+        option_(option),
         numbers_(separator, SheetNumbers::IfAmbiguous::reject, messages.report.warnings) {}
 
   Value read() {
@@ -57,7 +58,8 @@ class CostRows {
     const auto title = [&](std::size_t column) { return matrix_.header.title(column); };
     if (matrix_.label_column) messages_.report.columns.push_back({title(*matrix_.label_column), "row label", ""});
     const std::string first = title(matrix_.columns.front()), last = title(matrix_.columns.back());
-    messages_.report.columns.push_back({first == last ? first : first + " … " + last, "cost", ""});
+    const std::string read_as = option_ == "costs" ? "cost" : option_;
+    messages_.report.columns.push_back({first == last ? first : first + " … " + last, read_as, ""});
     return list;
   }
 
@@ -93,7 +95,7 @@ class CostRows {
     const std::size_t expected = columns_of(matrix_.has_header() ? matrix_.header : matrix_.rows[0]).size();
     if (columns.size() != expected)
       messages_.diagnostics.error(at,
-                                  fmt::format("the row has {} costs, but the {} has {}", columns.size(),
+                                  fmt::format("the row has {} {}, but the {} has {}", columns.size(), option_,
                                               matrix_.has_header() ? "header" : "first row", expected),
                                   columns.size() < expected
                                       ? "write `-` for a task that the agent cannot do"
@@ -115,25 +117,27 @@ class CostRows {
       problem = error.what();
     }
     messages_.diagnostics.error(messages_.place(row, column), problem,
-                                "expected a cost such as `2.5`, or `-` for a task that the agent cannot do");
+                                fmt::format("expected {}, or `-` for a task that the agent cannot do",
+                                            option_ == "costs" ? "a cost such as `2.5`" : "a number such as `0.5`"));
     return "-";
   }
 
   const SheetMatrix& matrix_;
   const TableMessages& messages_;
+  const std::string option_;
   SheetNumbers numbers_;
 };
 
 }  // namespace
 
-Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages) {
+Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages, std::string_view option) {
   if (holds_json(decoded_text(text)))
     throw TableError("the file is in the format JSON; expected a table with a row for each agent");
   Sheet sheet = read_sheet(text);
   regroup_or_library(sheet);
   const char separator = sheet.separator;
   const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report);
-  return CostRows(matrix, separator, messages).read();
+  return CostRows(matrix, separator, messages, option).read();
 }
 
 }  // namespace conclave

@@ -24,7 +24,9 @@ Value read_record_table(std::string_view text, const ParamTable& keys, const Tab
 
 /// Returns a text for each row, such as `52 - 40.5`, where `-` is a missing or infinite cost. A list of the column
 /// titles comes first if the table has any. `rows` is the expected number of rows, or 0. Also reads the assignment
-/// problems of the OR-Library: the size, then all costs in lines of any length. Throws TableError.
-Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages);
+/// problems of the OR-Library: the size, then all costs in lines of any length. Messages call the numbers
+/// by the name of the `option`. Throws TableError.
+Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages,
+                      std::string_view option = "costs");
 
 }  // namespace conclave
