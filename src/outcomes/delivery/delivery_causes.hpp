@@ -36,7 +36,7 @@ class DeliveryCauses {
     std::uint64_t highest_token = 0;  ///< a lower bound on the messages of its reliable layer
     std::uint64_t retransmissions = 0;
     std::int64_t buffered = 0;  ///< The messages that its ordering layers have buffered and not released.
-    bool elects = false;  ///< it has entered a view of a consensus protocol
+    bool elects = false;        ///< it has entered a view of a consensus protocol
   };
   struct MissingCopies;
 

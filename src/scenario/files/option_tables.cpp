@@ -60,8 +60,7 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, s
     if (const ComponentInfo* companion = find_component(ProtocolKind::kName, param.name);
         given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
       *given = in_place(*given, *companion->params, agents);
-    if (given && names_file(*given) && param.type.ends_with(kOrTable))
-      *given = read_table(*given, param, agents);
+    if (given && names_file(*given) && param.type.ends_with(kOrTable)) *given = read_table(*given, param, agents);
   }
   read_recordings(full, declared);
   return full;
