@@ -7,7 +7,9 @@
 #include <iterator>
 #include <map>
 #include <optional>
+#include <span>
 #include <utility>
+#include <vector>
 
 #include "checkers/delivery_checker.hpp"
 #include "core/estimate.hpp"
@@ -50,9 +52,9 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     static const ParamTable& params() {
       static const auto table = delivery_checker_params<Options>().add(
           kRecoveryOption, &Options::recovery,
-          "a message must arrive if it is sent this long after `heal_at`, after the last temporary fault and after any "
-          "downtime of its sender or receiver; by default the time until `heal_at`, and after the last temporary "
-          "fault at least the total length of such faults");
+          "a message must arrive if it is sent this long after `heal_at`, after earlier temporary faults and after any "
+          "downtime of its sender or receiver; by default the time until `heal_at`, and after a temporary "
+          "fault at least the total length of such faults until then");
       return table;
     }
   };
@@ -65,9 +67,14 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         estimate_(facts.estimate),
         timeline_(facts) {}
 
-  void set_temporary_faults(TimeWindow period, Duration length) override {
-    if (excuses_downtime_ && period.until > recovered_at_ - recovery_)
-      excused_ = {period.from, period.until + (has_stated_recovery_ ? recovery_ : std::max(recovery_, length))};
+  void set_temporary_faults(std::span<const TimeWindow> periods) override {
+    Duration length{};
+    for (const TimeWindow& period : periods) {
+      length += period.until - period.from;
+      if (excuses_downtime_ && period.until > recovered_at_ - recovery_)
+        excuses_.push_back(
+            {period.from, period.until + (has_stated_recovery_ ? recovery_ : std::max(recovery_, length))});
+    }
   }
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
@@ -97,9 +104,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         judged == 0 ? fmt::format("no message that was sent from {:.6f} s on could be checked", seconds(recovered_at_))
                     : fmt::format("{} arrived, of those sent from {:.6f} s on", counted(cases_.held, "message"),
                                   seconds(recovered_at_));
-    if (met_faults_ > 0)
-      holds += fmt::format("; {} that were sent before {:.6f} s are excused by temporary faults", met_faults_,
-                           seconds(excused_.until));
+    if (met_faults_ > 0) holds += fmt::format("; temporary faults excuse {}", counted(met_faults_, "other message"));
     return with_cases(verdict(holds, judged), cases_);
   }
 
@@ -112,12 +117,17 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     return std::max(recovery_, kTransitLeast) + estimate_.of(roster().group_of(receiver).agents).handling;
   }
 
+  bool has_met_fault(TimeWindow on_its_way) const {
+    const auto next = std::ranges::upper_bound(excuses_, on_its_way.from, {}, &TimeWindow::until);
+    return next != excuses_.end() && next->from < on_its_way.until;
+  }
+
   void judge_missing(const MessageName& message, AgentId to, const EventPlace& submission, const RunEnd& end) {
     const TimeWindow needed{submission.time - recovery_, kNever};
     const Time due = std::max(submission.time, receipts_[to].last_of_older(submission.time)) + transit_to(to);
     if (excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed))) {
       cases_.excused++;
-    } else if (submission.time < excused_.until && due > excused_.from) {
+    } else if (has_met_fault({submission.time, due})) {
       cases_.excused++;
       met_faults_++;
     } else if (end.interrupted || end.at < due) {
@@ -137,8 +147,8 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   const bool has_stated_recovery_;
   const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
-  /// Temporary faults that end after `heal_at` excuse the messages that are on their way in this period.
-  TimeWindow excused_{kStartOfRun, kStartOfRun};
+  /// The periods of the temporary faults that end after `heal_at`, each with its recovery. Their ends ascend.
+  std::vector<TimeWindow> excuses_;
   std::uint64_t met_faults_ = 0;  ///< The number of missing copies that have this excuse.
   std::map<AgentId, RecentReceipts> receipts_;
   /// The submission of each copy that has not arrived, by message and receiver.

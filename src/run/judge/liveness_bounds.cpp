@@ -79,8 +79,8 @@ std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group
 
 struct TemporaryFaults {
   Duration length{};  ///< in which at least one is active
-  Time start = kNever;
   Time end = kStartOfRun;
+  std::vector<TimeWindow> periods{};  ///< They ascend, and do not overlap.
 };
 
 /// A fault that outlasts the run is not temporary.
@@ -88,7 +88,7 @@ TemporaryFaults temporary_faults(const Scenario& scenario, const std::vector<Tim
   TemporaryFaults all;
   for (const TimeWindow& window : windows) {
     if (window.until >= Time(scenario.stop_at) || window.until <= all.end) continue;
-    all.start = std::min(all.start, window.from);
+    all.periods.push_back({std::max(window.from, all.end), window.until});
     all.length += window.until - std::max(window.from, all.end);
     all.end = window.until;
   }
@@ -163,7 +163,7 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   chosen.make = [make = chosen.make, faults](const RunFacts& facts) {
     std::unique_ptr<Checker> checker = make(facts);
     if (auto* reader = dynamic_cast<TemporaryFaultsReader*>(checker.get()))
-      reader->set_temporary_faults({faults.start, faults.end}, faults.length);
+      reader->set_temporary_faults(faults.periods);
     return checker;
   };
   if (!has_derived_rules(scenario_, position)) return chosen;

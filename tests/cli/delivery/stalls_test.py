@@ -124,6 +124,11 @@ class Recovery(StallTest):
                 cases = self.cases(f"faults=[{{link: loss, probability: 50%}}, {fault}]", code=CHECK_FAILED)
                 self.assertGreater(cases["violated"], 30)
 
+    def test_a_stall_between_two_temporary_faults_fails(self):
+        faults = "faults=[{link: loss, probability: 50%, from: 1s, until: 2s}, {link: slow, by: 1ms, from: 8s, until: 9s}]"
+        stacks = [f"agents.{group}.stack=[causal, traffic]" for group in ("producer", "consumer")]
+        self.assertGreater(self.cases(faults, *stacks, code=CHECK_FAILED)["violated"], 30)
+
     def test_a_message_that_waits_at_a_slow_consumer_is_undecided(self):
         for handling in "300ms", "3s":
             with self.subTest(handling):
