@@ -380,7 +380,9 @@ class TableRules(CliTest):
                           "where `reserve` keeps its default of `100`"],
                          notes("name,Reserve,within\ndig,25,1s\nhaul,n/a,1s\n"))
         self.assertIn("no value in 1 of 2 rows", notes('[{"name": "dig", "reserve": 25}, {"name": "haul", "reserve": null}]')[0])
-        self.assertIn("line 3: the table leaves out 1 row", notes("reserve\n25\nn/a\n30\n")[0])
+        for table in ("reserve\n25\nn/a\n30\n", "reserve\n25\n\n30\n\n", 'reserve\n25\n""\n30\n', "name,reserve\na,1\n,\nb,2\n,\n"):
+            self.assertIn("line 3: the table leaves out 1 row", notes(table)[0], table)
+        self.assertEqual([], notes("name,reserve\na,1\n\nb,2\n"))
 
     def stake_of(self, reply, **options):
         replicas, clients = READERS[-1].scenario["agents"]
@@ -397,6 +399,8 @@ class TableRules(CliTest):
         self.assertEqual(([40, 30, 20], []), self.stake_of(reply, columns={"stake": "result.current.stake"}))
         self.assertEqual(([41, 31, 21], []), self.stake_of(reply, column="next.stake"))
         self.assertEqual(([41, 31, 21], []), self.stake_of(reply, where={"epoch": 1}))
+        (warning,) = self.stake_of({"now": {"all": now}, "then": {"all": later}}, column="all.stake")[1]
+        self.assertIn("stake: now.all.stake }", warning)
         self.assertEqual(([40, 30, 20], []), self.stake_of({"active": now[:2], "jailed": now[2:]}))
 
     def test_json_is_named_where_only_a_table_is_read(self):

@@ -221,7 +221,11 @@ std::string RecordRows::list_choice(const std::string& list) {
     const Column* column = member_called(title).column;
     if (column == nullptr || column->kind == QuantityKind::text) continue;
     std::string option = column->option.empty() ? choice_option(column->name) : column->option;
-    return option.replace(option.find("{}"), 2, fmt::format("{}.{}", list, title));
+    // A chosen title may already begin with the end of the list's path.
+    const std::string path = "." + list + ".";
+    std::size_t shared = column->chosen ? path.size() : 1;
+    while (shared > 1 && !("." + title).starts_with(path.substr(path.size() - shared))) shared--;
+    return option.replace(option.find("{}"), 2, path.substr(1) + title.substr(shared - 1));
   }
   return {};
 }

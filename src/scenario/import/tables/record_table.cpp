@@ -98,10 +98,25 @@ void note_defaulted_cells(const Table& table, const ParamTable& keys, const Valu
   }
 }
 
+/// The lines above a sheet's last row that have only empty cells, which the reader of sheets omits. A blank line is
+/// such a row only in a table with one column.
+std::vector<std::uint32_t> lines_of_empty_rows(std::string_view text, const TableRows& rows) {
+  std::vector<std::uint32_t> lines;
+  const std::string marks{rows.separator, '"'};
+  for (std::uint32_t number = 1; rows.is_sheet() && !text.empty() && number < rows.rows.back().line; number++) {
+    const std::string_view line = take_line(text);
+    if (number <= rows.header.line || line.find_first_not_of(marks + " \t") != std::string_view::npos) continue;
+    if (rows.header.width() == 1 || (rows.separator != ' ' && line.find_first_of(marks) != std::string_view::npos))
+      lines.push_back(number);
+  }
+  return lines;
+}
+
 Value read_records(std::string_view text, const ParamTable& keys, const TableMessages& messages,
                    const RecordChoice& choice) {
   const std::vector<Column> columns = columns_of_keys(keys, choice);
-  const TableRows rows = read_rows(decoded_text(text), columns, messages.report, choice.where);
+  const std::string decoded = decoded_text(text);
+  const TableRows rows = read_rows(decoded, columns, messages.report, choice.where);
   if (choice.titles.empty() && std::ranges::none_of(columns, [&](const Column& column) { return rows.has(column); }))
     throw TableError(
         fmt::format("the table has no header: expected a row with some of the titles {}; name the columns{}{}, as in "
@@ -113,7 +128,8 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   for (std::size_t key = 0; key < columns.size(); key++)
     if (columns[key].chosen) table.require(key);
   Value list = Value::list();
-  std::vector<std::uint32_t> lines, empty_lines;
+  std::vector<std::uint32_t> lines, empty_lines = lines_of_empty_rows(decoded, rows);
+  messages.report.taken += empty_lines.size();
   for (std::size_t row = 0; row < table.size(); row++) {
     std::optional<Value> map = read_record(table, row, columns.size(), messages);
     (map ? lines : empty_lines).push_back(table.place(row).line);
@@ -124,7 +140,7 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   if (!empty_lines.empty()) {
     messages.report.drop(empty_lines.size(), "no value");
     messages.report.notes.push_back(fmt::format("line {}: the table leaves out {} without the value of any option",
-                                                empty_lines.front(), counted(empty_lines.size(), "row")));
+                                                std::ranges::min(empty_lines), counted(empty_lines.size(), "row")));
   }
   check_other_titles(table, columns, messages);
   table.report_columns();
