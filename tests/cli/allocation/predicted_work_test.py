@@ -175,6 +175,14 @@ class Electors(PredictionTest):
         job = self.outcome(owned(document, deadline="9s", expire=False))["jobs"][0]
         self.assertEqual((1, 15), (job["failed"], job["completed"]))
 
+    def test_a_root_that_could_meet_the_deadline_alone_hires_a_worker(self):
+        poison = {"behaviour": "crash", "agents": "member", "after": {"kinds": ["task_started"], "wait": "300ms"}}
+        options = {**FEWEST, "worker_loss_limit": 2, "on_failure": "stop_job"}
+        document = short_hierarchy(12, options, {"tasks": 1, "work": "2Gf"}, ONE_JOB, faults=[poison])
+        outcome = self.outcome(owned(document, deadline="10s"))
+        self.assertEqual(["member[3]", "member[4]"], [each["member"] for each in outcome["executions"]])
+        self.assertEqual(1, outcome["jobs"][0]["failed"])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -33,11 +33,11 @@ namespace {
 /// Orders the spares. The next one is the fastest for the class of tasks with the most work per power so far.
 class SpareOrder {
  public:
-  /// Borrows all its arguments. The order begins with `staff`, whose first member is the root. Among equal spares,
-  /// those of the `reserve` come last.
+  /// Borrows all its arguments. The order begins with `staff`, whose first member is the root. A spare of the `reserve`
+  /// is taken only for tasks that no other spare can do.
   SpareOrder(const std::vector<AgentId>& staff, AgentRange reserve, const Profiles& profiles,
              const std::vector<JobTask>& tasks, const PlanningRules& rules, ComputeSpeed default_speed)
-      : profiles_(profiles), rules_(rules), default_speed_(default_speed) {
+      : profiles_(profiles), rules_(rules), default_speed_(default_speed), reserve_(reserve) {
     std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, TaskClass> by_needs;
     for (const JobTask& task : tasks) {
       const TaskDetails& needs = details_of(task);
@@ -105,7 +105,10 @@ class SpareOrder {
   void append_best_spare() {
     while (!classes_.empty()) {
       const auto neediest = std::ranges::max_element(classes_, has_less_need);
-      const AgentId best = std::ranges::max(spares_, {}, [&](AgentId spare) { return power_for(*neediest, spare); });
+      const AgentId best = std::ranges::max(spares_, {}, [&](AgentId spare) {
+        const double power = power_for(*neediest, spare);
+        return std::pair(power > 0 && !reserve_.contains(spare), power);
+      });
       if (power_for(*neediest, best) > 0) return append(best, &*neediest);
       classes_.erase(neediest);
     }
@@ -115,6 +118,7 @@ class SpareOrder {
   const Profiles& profiles_;
   const PlanningRules& rules_;
   const ComputeSpeed default_speed_;
+  const AgentRange reserve_;
   std::vector<TaskClass> classes_;
   std::vector<AgentId> order_;
   std::vector<AgentId> spares_;  ///< These are not in `order_` yet.
@@ -228,8 +232,9 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   }
 
  private:
-  /// The roles without a holder, the holders that are missing to reach `fewest`, and the needs that no worker meets.
-  using Shortfall = std::pair<std::pair<std::uint32_t, std::uint32_t>, std::size_t>;
+  /// The roles without a holder, the holders that are missing to reach `fewest`, the needs that no worker meets, and
+  /// whether all tasks fall to members of the reserve.
+  using Shortfall = std::tuple<std::pair<std::uint32_t, std::uint32_t>, std::size_t, bool>;
 
   /// More jobs than these are an overload.
   static constexpr std::size_t kHopelessJobsMax = 8;
@@ -287,11 +292,13 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   }
 
   Shortfall shortfall_of(const std::vector<OrgNode>& nodes) const {
+    const auto is_in_reserve = [&](const OrgNode& node) { return office_.staff_.reserve().contains(node.holder); };
     return {office_.vacancies(nodes, office_.needed_kinds()),
-            unmet_needs(tasks_, nodes, office_.profiles_, office_.rules_).size()};
+            unmet_needs(tasks_, nodes, office_.profiles_, office_.rules_).size(),
+            std::ranges::all_of(nodes, is_in_reserve)};
   }
 
-  /// A design must not save members at the price of a fallback.
+  /// A design must not save members at the price of a fallback, or by leaving all tasks to the reserve.
   bool leaves_no_avoidable_vacancy(const std::vector<OrgNode>& nodes) {
     const Shortfall own = shortfall_of(nodes);
     if (own == Shortfall()) return true;

@@ -43,7 +43,7 @@ class Staff {
   void set_keeps_spares(bool keeps_spares) { keeps_spares_ = keeps_spares; }
   bool keeps_spares() const { return keeps_spares_; }
   bool is_spare(AgentId member) const { return keeps_spares_ && !members_.contains(member); }
-  /// Among equal spares, these members are taken last.
+  /// These members are taken last, and are not enough for a staff while others can work.
   void set_reserve(AgentRange members) { reserve_ = members; }
   AgentRange reserve() const { return reserve_; }
   /// The profiles of the members that are no spares.
