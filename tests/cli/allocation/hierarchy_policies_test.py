@@ -392,6 +392,18 @@ class BlamedTasks(PolicyTest):
                     document = short_hierarchy(5, {"heartbeat": "5s", "worker_loss_limit": 1}, job, ONE_JOB, faults=[fault])
                     self.assertEqual(failed, outcome(self.run_document(document))["jobs"][0]["failed"])
 
+    def test_a_restarted_worker_does_not_begin_the_task_again_by_itself(self):
+        for members, options in (1, {}), (8, {}), (13, {"span": 3}):
+            for lasts in "5ms", "1s":
+                with self.subTest(members=members, lasts=lasts):
+                    faults = [{"behaviour": "crash_recover", "agents": "member", "lasts": lasts,
+                               "after": {"kinds": ["task_started"], "when": {"fields": {"task": 0}, "nth": nth}, "wait": "300ms"}}
+                              for nth in range(1, 6)]
+                    document = short_hierarchy(members, {"worker_loss_limit": 2, **options}, SIXTEEN, ONE_JOB, faults=faults)
+                    result = outcome(self.run_document(document))
+                    starts, job = sum(each["task"] == 0 for each in result["executions"]), result["jobs"][0]
+                    self.assertEqual((2, 1, 15), (starts, job["failed"], job["completed"]))
+
 
 class ExpiredJobs(PolicyTest):
     def advice(self, checks, deadline="3.2s", *arguments, code=OK, **owner):

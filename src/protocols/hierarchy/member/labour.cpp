@@ -364,4 +364,18 @@ void Labour::restart(const View& view, Outbox& out) {
   fill_cores(view, out);
 }
 
+std::vector<OrderPtr> Labour::abandon() {
+  std::vector<OrderPtr> orders;
+  for (const Item& item : std::exchange(queue_, {})) {
+    const bool under_way = item.computation != 0;
+    if (under_way && item.details().calls) {
+      queue_.push_back(item);
+      continue;
+    }
+    if (under_way) vacate(item.details());
+    orders.push_back(item.order);
+  }
+  return orders;
+}
+
 }  // namespace conclave

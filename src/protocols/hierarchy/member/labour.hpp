@@ -81,6 +81,8 @@ class Labour {
   bool runs_in_order_of_arrival() const;
   /// After an outage: computations that were under way begin again, and conversations continue.
   void restart(const View& view, Outbox& out);
+  /// After an outage: removes and returns all tasks except the conversations that are under way.
+  std::vector<OrderPtr> abandon();
   std::uint32_t cores() const { return cores_; }
   /// The inputs that must come from other workers first, as indices into the task's `after`.
   std::vector<std::uint32_t> missing_inputs(const HierarchyDelegate& order) const;

@@ -2,6 +2,7 @@
 // that stays silent (failure_handling.cpp). One that restarts before it is suspected is noticed in one of two ways:
 //
 //   with its state      worker -> manager -> root   loss       these tasks were running
+//                       worker -> manager -> root   result     each of its tasks, marked as untried
 //
 //   without its state   worker -> root              profile    I have restarted
 //                       root   -> manager           restart    your worker has restarted
@@ -44,10 +45,20 @@ void HierarchyMember::blame_tasks(const View& view, AgentId worker, LossReason r
   tasks_.return_waiting(view, running.names, out);
 }
 
-/// Call before the tasks begin again.
-void HierarchyMember::report_own_restart(const View& view, Outbox& out) {
+/// The root may have failed any of the member's tasks during the outage, or may do so for this restart. So the member
+/// begins none of them by itself, and returns them after its notice.
+void HierarchyMember::restart_without_own_tasks(const View& view, Outbox& out) {
   LostTasks running{incident_of_restart(view.now), tasks_.running()};
-  if (running.names.empty() || place_.manager() == kNobody) return;
+  const std::vector<OrderPtr> abandoned = tasks_.abandon_own_tasks();
+  tasks_.restart(view, out);
+  if (!running.names.empty()) report_own_restart(view, std::move(running), out);
+  tasks_.return_untried(view, abandoned, out);
+}
+
+void HierarchyMember::report_own_restart(const View& view, LostTasks running, Outbox& out) {
+  if (rooted() && !elector_->has_lost_lease(view.now))
+    return elector_->count_lost_worker(view, view.self, view.self, running, out);
+  if (place_.manager() == kNobody) return;
   out.send(place_.manager(), share(HierarchyLoss{.epoch = place_.epoch(),
                                                  .manager = place_.manager(),
                                                  .gone = view.self,

@@ -132,8 +132,7 @@ void HierarchyMember::restart(const View& view, Outbox& out) {
   if (!placed()) declare(out);
   if (placed() && !place_.ready()) out.set_timer({.name = MemberTimer::kJoin}, options_.join_within);
   if (elector_) elector_->restart_root_search(out);
-  if (counts_lost_workers()) report_own_restart(view, out);
-  tasks_.restart(view, out);
+  counts_lost_workers() ? restart_without_own_tasks(view, out) : tasks_.restart(view, out);
   if (elector_) elector_->restart_election(view, out);
 }
 

@@ -101,7 +101,8 @@ class HierarchyMember final : public Protocol, private TaskFlowCallbacks, privat
   bool counts_lost_workers() const { return options_.worker_loss_limit && oversight_.on(); }
   void announce_running_tasks(const View& view, Outbox& out);
   void blame_tasks(const View& view, AgentId worker, LossReason reason, const LostTasks& running, Outbox& out);
-  void report_own_restart(const View& view, Outbox& out);
+  void restart_without_own_tasks(const View& view, Outbox& out);
+  void report_own_restart(const View& view, LostTasks running, Outbox& out);
   void on_restarted_member(const View& view, AgentId member, Time restarted, Outbox& out);
   void on_restart(const View& view, AgentId from, const HierarchyRestart& notice, Outbox& out);
   void on_loss_by_restart(const View& view, AgentId from, const HierarchyLoss& loss, Outbox& out);

@@ -259,7 +259,6 @@ void TaskFlow::send_result(AgentId to, const ResultPtr& result, Outbox& out) {
   out.send(place_.manager(), share(std::move(finished)));
 }
 
-/// Returns these orders as untried, so that their senders can assign them elsewhere.
 void TaskFlow::return_untried(const View& view, const std::vector<OrderPtr>& orders, Outbox& out) {
   for (const OrderPtr& order : orders) {
     HierarchyResult failed;

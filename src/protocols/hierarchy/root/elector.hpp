@@ -73,6 +73,8 @@ class Elector {
 
   /// Call before the member handles an input. The root steps down if its lease has expired.
   void check_lease(const View& view, const Input& input, Outbox& out);
+  /// A root that restarts can have lost its lease without having stepped down yet.
+  bool has_lost_lease(Time now) const { return lease_.expired(now); }
   /// A heartbeat of another elector can renew this root's lease, or reveal another root.
   void on_elector_beat(const View& view, AgentId from, const HierarchyBeat& beat, Outbox& out);
   /// The failure detector suspects the root that this elector follows.

@@ -94,6 +94,10 @@ class TaskFlow {
   void resume(const View& view, std::uint64_t incident, Outbox& out);
   /// After too many incidents, returns all waiting tasks untried to the members that sent them.
   void escalate(const View& view, std::uint64_t incident, Outbox& out);
+  /// Returns these orders as untried, so that their senders can assign them elsewhere.
+  void return_untried(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
+  /// Call before restart(). Removes the member's own tasks that restart() would begin, and returns their orders.
+  std::vector<OrderPtr> abandon_own_tasks() { return labour_.abandon(); }
   /// Returns those of these tasks that wait here, untried.
   void return_waiting(const View& view, const std::vector<TaskName>& names, Outbox& out);
 
@@ -164,7 +168,6 @@ class TaskFlow {
   void report_own_result(const View& view, const ResultPtr& result, Outbox& out);
   void report_result(const View& view, const ResultPtr& result, Outbox& out);
   void send_result(AgentId to, const ResultPtr& result, Outbox& out);
-  void return_untried(const View& view, const std::vector<OrderPtr>& orders, Outbox& out);
 
   // task_handover.cpp
   void keep_one_window();
