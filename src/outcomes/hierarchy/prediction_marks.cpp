@@ -83,6 +83,10 @@ std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJ
   if (marks.empty() && seen.has_further_attempts)
     marks.push_back({"for one placement of the attempts",
                      "the tasks that need further attempts go to the same workers as in the forecast"});
+  if (marks.empty())
+    marks.push_back({"for one placement at nominal speeds",
+                     "each task goes to the same worker as in the forecast, and computations and messages take the "
+                     "times that the declared hosts and links suggest"});
   return marks;
 }
 

@@ -1,5 +1,6 @@
 // Says what the prediction for a job assumes. Some assumptions are known to fail before the job begins, and are always
 // stated. Others usually do no harm, so they are stated only if the run has broken them and has missed its prediction.
+// A miss without a known cause gets the assumptions that every forecast makes.
 #pragma once
 
 #include <cstdint>

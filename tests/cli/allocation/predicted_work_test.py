@@ -130,6 +130,16 @@ class Misses(PredictionTest):
         job = {"tasks": 12, "calls": {"input_tokens": 10, "output_tokens": {"mean": 2000}}}
         self.assertEqual(("for average calls", True), self.marks(with_calls(13, {}, job)))
 
+    def test_a_miss_without_a_known_cause_names_what_every_forecast_assumes(self):
+        self.write("half.txt", "0 0.5\n")
+        hosts = '<host id="h0" speed="1Gf" speed_file="half.txt"/><host id="h1" speed="1Gf"/>'
+        self.write("slow.xml", '<?xml version="1.0"?>\n<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">\n'
+                               f'<platform version="4.1"><zone id="site" routing="Full">{hosts}'
+                               '<link id="l" bandwidth="1Gbps" latency="500us"/>'
+                               '<route src="h0" dst="h1"><link_ctn id="l"/></route></zone></platform>\n')
+        document = short_hierarchy(1, {}, {"tasks": 1, "work": "1Gf"}, ONE_JOB, platform={"file": "slow.xml"})
+        self.assertEqual(("for one placement at nominal speeds", True), self.marks(document))
+
     def test_a_failed_task_is_named(self):
         job = {"graph": [{"work": "1Gf", "fails": "100%", "attempts": 1}, {"work": "1Gf", "after": [0]}, {"work": "1Mf"}]}
         self.assertEqual(("without failed tasks", True), self.marks(short_hierarchy(2, {}, job, ONE_JOB)))
