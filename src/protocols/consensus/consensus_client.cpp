@@ -279,7 +279,7 @@ class ConsensusClient final : public Protocol {
         backoff_(retry_, pacing_.paced() ? retry_round_cost(deployment, *deployment.roster.find(options.replicas),
                                                             options.follow_failover == true)
                                          : Duration::zero()),
-        storm_(retry_, replicas_.count),
+        storm_(retry_, replicas_.count, leader_timeout(deployment.estimate, *deployment.roster.find(options.replicas))),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         reports_queue_(deployment.group.protocol != kConsensusClientName && !options.closed_loop.value_or(false)),
         unpaced_(deployment.group.protocol == kConsensusClientName &&
@@ -407,6 +407,8 @@ class ConsensusClient final : public Protocol {
           if (rank >= sessions_.size()) return;  // of an earlier incarnation
           if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
           if (sessions_[rank].awaited() == 0) return;
+          if (pacing_.paced() && !completed_at_ && !extends_retry())
+            storm_.on_no_result_yet(view.now, view.now - sessions_[rank].issued_at, requests_of_all_clients());
           if (const Time due = end_of_patience(sessions_[rank]); due > view.now)
             return out.set_timer(retry_of(rank), due - view.now);
           if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);
@@ -458,6 +460,7 @@ class ConsensusClient final : public Protocol {
   static constexpr TimerKey retry_of(std::uint32_t rank) { return {.id = rank}; }
 
   std::size_t open_requests() const { return sessions_.size() - idle_.size(); }
+  std::uint64_t requests_of_all_clients() const { return std::max<std::uint64_t>(pacing_.sessions(), open_requests()); }
   /// True if an open loop has so many requests open that it must pace their retries, at any load and with any `retry`.
   bool has_backlog() const { return open_requests() > usual_open_; }
   bool extends_retry() const { return extends_retry_ || has_backlog(); }
@@ -697,8 +700,7 @@ class ConsensusClient final : public Protocol {
   void watch_for_storm(const View& view, std::uint32_t rank, const Record& reply) {
     const Session& done = sessions_[rank];
     if (done.retries == 0) return storm_.on_first_try(view.now, rank, view.now - done.issued_at);
-    const std::uint64_t requests = std::max<std::uint64_t>(pacing_.sessions(), open_requests());
-    const std::uint64_t round_bytes = requests * (done.wanted.payload_bytes + kRequestOverheadBytes);
+    const std::uint64_t round_bytes = requests_of_all_clients() * (done.wanted.payload_bytes + kRequestOverheadBytes);
     storm_.on_retried(view.now, rank, {done.awaited(), done.issued_at, done.sent_at, done.replied.voters()},
                       open_requests(), round_bytes / (reply.encode().wire_bytes() + header_bytes_));
   }

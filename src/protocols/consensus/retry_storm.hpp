@@ -8,9 +8,13 @@
 //   - Two rounds of many requests were retried, and their results came as far apart as a slow link spaces them.
 //
 // From then on, a request is retried only after twice the recent latency. That wait shrinks again with the latency.
+//
+// Both signs need a result, and a storm can prevent the first one. So the guard also suspects a storm if several
+// requests are open and the first result is later than a failover can explain.
 #pragma once
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -35,10 +39,22 @@ class RetryStormGuard {
     VoteSet replied;
   };
 
-  RetryStormGuard(Duration retry, std::uint32_t replicas) : retry_(retry), replicas_(replicas) {}
+  /// `leader_timeout` is the time after which the replicas replace a silent leader, or zero if it is unknown.
+  RetryStormGuard(Duration retry, std::uint32_t replicas, Duration leader_timeout)
+      : retry_(retry),
+        longest_start_(std::max(repeated(retry, kRetriesPerStart), repeated(leader_timeout, kTimeoutsPerStart))),
+        replicas_(replicas) {}
 
   /// The age below which a copy of a request is taken to be queued. It is zero unless there has been a storm lately.
   Duration patience() const { return patience_; }
+
+  /// A request of this age is due for a retry, and the client has never had a result. All clients together have
+  /// `sessions` requests open. The leader can receive each retry from every replica, and each copy adds one `retry` to
+  /// the wait.
+  void on_no_result_yet(Time now, Duration age, std::uint64_t sessions) {
+    if (sessions > 1 && age > longest_start_)
+      raise_patience(now, std::min(repeated(retry_, sessions * replicas_), kLongestWaitWithoutResult));
+  }
 
   /// A replica has answered a request that its session no longer awaits. A second answer is the answer to a retry.
   void on_stale_reply(Time now, std::uint32_t session, std::uint64_t number, std::uint32_t replica) {
@@ -86,6 +102,11 @@ class RetryStormGuard {
   static constexpr std::uint64_t kRetriesPerWaitMost = 64;
   /// With fewer requests, no two results need follow each other directly, and loss can hit all of them by chance.
   static constexpr std::uint64_t kStreakLeast = 16;
+  /// The first result may need several retries, or two changes of the leader.
+  static constexpr std::uint64_t kRetriesPerStart = 16;
+  static constexpr std::uint64_t kTimeoutsPerStart = 2;
+  /// An outage from the start looks like a storm, so this wait can delay the recovery from it.
+  static constexpr Duration kLongestWaitWithoutResult = std::chrono::seconds(1);
 
   /// The last request of a session, if it was retried.
   struct LastRetried {
@@ -129,6 +150,8 @@ class RetryStormGuard {
   }
 
   Duration retry_;
+  /// The longest wait for the first result that is no sign of a storm.
+  Duration longest_start_;
   std::uint32_t replicas_;
   /// It is zero, or else above `retry_`.
   Duration patience_{};

@@ -37,6 +37,14 @@ class Storms(ConsensusTest):
         result = self.simulate(closed_loop("raft", {"behaviour": "slow", "agents": "replica", "by": "1ms"}, duration="5s"))
         self.assertGreater(throughput(result), 250)
 
+    def test_a_storm_does_not_prevent_the_first_election(self):
+        content = {"edition": 4,
+                   "agents": [{"group": "replica", "count": 3, "stack": ["raft"]},
+                              {"group": "client", "stack": ["consensus_client"], "workload": {"duration": "15s"},
+                               "consensus_client": {"closed_loop": True, "outstanding": 10}}],
+                   "faults": [{"behaviour": "slow", "agents": "replica", "by": "10ms"}]}
+        self.assertGreater(throughput(self.simulate(content)), 20)
+
     def test_large_requests_are_not_retried_in_every_round(self):
         for protocol in "pbft", "tendermint":
             with self.subTest(protocol):
@@ -60,6 +68,9 @@ class NoStorm(ConsensusTest):
 
     def test_a_failover_delays_no_retry(self):
         self.assert_retries_unchanged({"behaviour": "crash", "agents": "replica[0]", "at": "200ms"})
+
+    def test_a_failover_before_the_first_result_delays_no_retry(self):
+        self.assert_retries_unchanged({"behaviour": "crash", "agents": "replica[0]", "at": "1ms"})
 
     def test_loss_delays_no_retry(self):
         self.assert_retries_unchanged({"link": "loss", "probability": "50%", "agents": "client"})
