@@ -82,6 +82,22 @@ class PbftRestart(ConsensusTest):
                 result = self.simulate(hundred_requests("pbft", fault, replica=replica, checks=["catch_up"]))
                 self.assertEqual([], lag_notes(result))
 
+    def test_it_asks_again_if_answers_are_lost(self):
+        def cut_off(agents, start):
+            return {"link": "loss", "probability": "100%", "agents": agents, "from": start, "until": "13s"}
+
+        cases = {"only one peer answers": cut_off(["replica[0]", "replica[1]"], "11s"),
+                 "the second query is lost": cut_off("replica[3]", "12100ms")}
+        for name, loss in cases.items():
+            with self.subTest(name):
+                result = self.simulate(hundred_requests("pbft", restart(), loss, checks=["catch_up"]))
+                self.assertEqual([], lag_notes(result))
+
+    def test_it_stops_asking_if_no_quorum_answers(self):
+        crashes = [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": "11s"} for rank in (0, 1)]
+        result = self.simulate(hundred_requests("pbft", restart(), *crashes, stop_at="60s"))
+        self.assertEqual(3 * 9, result["sent"]["status"])
+
     def test_it_asks_once_if_one_answer_suffices(self):
         for at, until in ("9s", "12s"), ("1s", "1500ms"):
             with self.subTest(at):

@@ -21,7 +21,7 @@
 //
 // A replica that has lost its state asks at once, and again until the answers bring no progress. As the primary it
 // proposes nothing meanwhile, and takes back its own earlier proposals from the backups instead of contradicting them.
-// One that has kept its state asks at once too, and again while the answers may have been cut off.
+// One that has kept its state asks at once too, and again while the answers may have been cut off or lost.
 //
 // A replica that has nothing left to do is silent. It wakes up when it hears of a slot that it has not executed; a
 // single liar cannot keep it awake, as it takes f + 1 replicas that speak of later slots to call it stuck.
@@ -140,11 +140,11 @@ void Pbft::tell_status(const View& view, Outbox& out) {
 }
 
 void Pbft::follow_restart_query(const View& view, bool idle, Outbox& out) {
-  switch (restart_query_.after_step(view.now, {view_.number(), executed_}, idle)) {
+  switch (restart_query_.after_step(view.now, {view_.number(), executed_}, heard_most_, idle)) {
     case PbftRestartQuery::Action::none: return;
+    case PbftRestartQuery::Action::ask_and_set_timer: tell_status(view, out); [[fallthrough]];
     case PbftRestartQuery::Action::set_timer: return out.set_timer({kPbftRestartTimer}, resend_timer_.period());
     case PbftRestartQuery::Action::cancel_timer: return out.cancel_timer({kPbftRestartTimer});
-    case PbftRestartQuery::Action::ask: return tell_status(view, out);
   }
 }
 

@@ -1,18 +1,23 @@
 // Decides whether a PBFT replica that has restarted with its state must send another STATUS. The answers to one STATUS
 // cover only some slots of one view, and do not say whether there are more. Under load, new slots show that. An idle
 // group shows nothing, so the replica asks again if it comes to rest just where the answers can have been cut off.
+//
+// A STATUS or its answers can also be lost. So the replica repeats it if a peer has spoken of a slot that it still
+// lacks, or if a further STATUS has brought nothing. A peer can lie, and has no answer for a replica that lacks
+// nothing, so these repeats are limited.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include "core/assert.hpp"
 #include "core/time.hpp"
 
 namespace conclave {
 
-/// Guarantees that a replica asks again only after answers that have brought progress, and at most once for each.
+/// Guarantees that a replica without progress asks at most once per period, and at most kRepeatsMost times.
 class PbftRestartQuery {
  public:
   /// How far a replica has come.
@@ -21,7 +26,7 @@ class PbftRestartQuery {
     std::uint64_t executed = 0;
   };
   /// What the replica must do after a step.
-  enum class Action : std::uint8_t { none, set_timer, cancel_timer, ask };
+  enum class Action : std::uint8_t { none, set_timer, cancel_timer, ask_and_set_timer };
 
   /// The answers to a STATUS repeat at most `slots_per_answer` slots, and begin to arrive within `period`.
   PbftRestartQuery(std::uint64_t slots_per_answer, Duration period)
@@ -41,35 +46,43 @@ class PbftRestartQuery {
   void on_state(std::uint64_t sequence) {
     if (query_) query_->transferred = sequence;
   }
-  /// The timer has expired, so no new slot has come, and the replica asks. From now on it asks without a wait.
+  /// The timer has expired, so no new slot has come, and the replica asks. From now on, a full answer needs no wait.
   void on_timer() {
     if (!query_) return;
     query_->timer_runs = false;
     query_->group_is_idle = true;
+    query_->repeats++;
   }
 
-  /// Requires open(). A replica is `idle` if it knows of nothing left to do.
-  Action after_step(Time now, Position position, bool idle) {
+  /// Requires open(). A replica is `idle` if it knows of nothing left to do. `heard` is the highest slot of which
+  /// any peer has spoken lately.
+  Action after_step(Time now, Position position, std::uint64_t heard, bool idle) {
     CONCLAVE_ASSERT(open());
     Query& query = *query_;
     const bool was_silent = query.idle_since && now - *query.idle_since >= period_;
     query.idle_since = idle ? std::optional(query.idle_since.value_or(now)) : std::nullopt;
-    const bool cut_off = idle && may_be_cut_off(query, position);
-    if (query.timer_runs) {
-      query.timer_runs = cut_off;
-      return cut_off ? Action::none : Action::cancel_timer;
-    }
+    query.heard = std::max(query.heard, heard);
+    if (position.executed > query.asked.executed && position.executed >= query.heard) query.repeats = 0;
+    const bool lost = idle && answers_may_be_lost(query, position);
     // After a silence, or beyond the reach of the answers, its progress comes from new slots.
-    if (was_silent || (idle && position.executed > query.reach_from() + slots_per_answer_)) {
+    const bool out_of_reach = idle && !lost && position.executed > query.reach_from() + slots_per_answer_;
+    if (!query.timer_runs && (was_silent || out_of_reach)) {
       query_.reset();
       return Action::none;
     }
-    if (!cut_off) return Action::none;
-    query.timer_runs = !query.group_is_idle;
-    return query.timer_runs ? Action::set_timer : Action::ask;
+    const bool cut_off = idle && may_be_cut_off(query, position);
+    const bool timer_ran = std::exchange(query.timer_runs, cut_off || lost);
+    if (cut_off && query.group_is_idle) return Action::ask_and_set_timer;
+    if (query.timer_runs == timer_ran) return Action::none;
+    return query.timer_runs ? Action::set_timer : Action::cancel_timer;
   }
 
  private:
+  /// The limit on repeats for a slot of which a peer has spoken.
+  static constexpr std::uint32_t kRepeatsMost = 8;
+  /// The limit on repeats without any sign of a missing slot.
+  static constexpr std::uint32_t kRepeatsInSilenceMost = 2;
+
   struct Query {
     /// The position in the latest STATUS.
     Position asked;
@@ -78,6 +91,10 @@ class PbftRestartQuery {
     bool group_is_idle = false;
     /// The checkpoint whose state the replica has received last, or 0.
     std::uint64_t transferred = 0;
+    /// The highest slot of which any peer has spoken.
+    std::uint64_t heard = 0;
+    /// The expiries of the timer since the replica last advanced to `heard` or beyond.
+    std::uint32_t repeats = 0;
 
     /// The slot after which the answers repeat slots.
     std::uint64_t reach_from() const { return std::max(asked.executed, transferred); }
@@ -87,6 +104,12 @@ class PbftRestartQuery {
   bool may_be_cut_off(const Query& query, Position position) const {
     if (position.executed == query.asked.executed) return position.view > query.asked.view;
     return position.executed == query.transferred || position.executed == query.reach_from() + slots_per_answer_;
+  }
+
+  /// Silence after the first STATUS does not count, because it is the usual outcome for a replica that missed nothing.
+  static bool answers_may_be_lost(const Query& query, Position position) {
+    if (query.heard > position.executed) return query.repeats < kRepeatsMost;
+    return query.group_is_idle && position.executed == query.asked.executed && query.repeats < kRepeatsInSilenceMost;
   }
 
   std::uint64_t slots_per_answer_;
