@@ -2,10 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/derivation.hpp"
 #include "core/groups/group_stack.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "words/delivery/directions.hpp"
 
 namespace conclave {
@@ -36,6 +40,24 @@ Location place_of_option(const Value& written, std::string_view option) {
   return value ? value->at : written.at;
 }
 
+bool is_ordering_layer(const ComponentInfo* layer) {
+  return layer->traits.stack.role == StackRole::order || layer->traits.stack.role == StackRole::total_order;
+}
+
+/// The envelopes of an inner layer belong to conversation 0, so `conversations` gives them its first order.
+bool leaves_envelopes_unordered(const Deployment& deployment) {
+  const Value* options = deployment.estimate.options(deployment.group.name, "conversations");
+  const Value* orders = options ? options->find("orders") : nullptr;
+  return orders && (orders->items.empty() ? *orders : orders->items.front()).text == "none";
+}
+
+bool has_planned_restart(const Deployment& deployment) {
+  for (const AgentId id : deployment.group.agents)
+    for (const PlannedFault& fault : deployment.roster.planned_faults(id))
+      if (traits_of(BehaviourKind::kName, fault.behaviour).fault.kind == BenignFault::restart) return true;
+  return false;
+}
+
 constexpr std::string_view kSupportedStack =
     "expected one reliable layer, and inside it at most one of `fifo`, `per_key` and `dag`";
 
@@ -62,6 +84,35 @@ void check_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployme
   else if (const ComponentInfo* layer = unsupported_layer(deployment))
     diagnostics.error(at, fmt::format("`after_dead_letter` must be `skip` in a stack that also has `{}`", layer->name),
                       std::string(kSupportedStack));
+}
+
+bool restarts_with_inner_order(const Deployment& deployment) {
+  if (deployment.instance == 0) return false;
+  const std::vector<const ComponentInfo*> layers = stack_layers(deployment.estimate, deployment.group);
+  const auto retransmits = [](const ComponentInfo* layer) {
+    return layer->name == "exactly_once" || layer->name == "at_least_once";
+  };
+  // Any other layer might reorder messages, or hide the outer ordering layer from the reliable one.
+  const auto is_known = [&](const ComponentInfo* layer) {
+    return retransmits(layer) || (layer->built_in && is_ordering_layer(layer));
+  };
+  return std::ranges::count_if(layers, is_ordering_layer) > 1 && std::ranges::any_of(layers, retransmits) &&
+         std::ranges::all_of(layers, is_known) && !leaves_envelopes_unordered(deployment);
+}
+
+void note_inner_order_at_restart(const Deployment& deployment, Derivation& derivation) {
+  std::vector<std::string> names;
+  for (const ComponentInfo* layer : stack_layers(deployment.estimate, deployment.group))
+    if (is_ordering_layer(layer)) names.emplace_back(layer->name);
+  if (names.size() < 2 || !has_planned_restart(deployment)) return;
+  std::string layers = fmt::format("`{}`", names.front());
+  for (std::size_t i = 1; i < names.size(); i++)
+    layers += fmt::format("{} `{}`", i + 1 < names.size() ? "," : " and", names[i]);
+  derivation.note("two_ordering_layers", "",
+                  fmt::format("follows only the outermost of {}, so a restart without state can lose or reorder the "
+                              "messages that an inner layer buffers, and later ones can wait for them for ever: use "
+                              "one ordering layer, or `state: kept`",
+                              layers));
 }
 
 void note_unused_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployment, Derivation& derivation) {

@@ -17,6 +17,16 @@ agents:
     workload: { every: 200ms, duration: 3s }
 faults: [{ behaviour: crash_recover, agents: "peer[2]", at: 1050ms, until: 1250ms, state: lost }]
 """
+LONG_RESTART = """\
+edition: 4
+agents:
+  - group: peer
+    count: 4
+    stack: [exactly_once, causal, fifo, traffic]
+    traffic: { pattern: all, requires: 50% }
+    workload: { requests: 40, every: 100ms }
+faults: [{ behaviour: crash_recover, agents: "peer[2]", at: 1550ms, lasts: 500ms, state: lost }]
+"""
 LOST_ANNOUNCEMENT = """\
 edition: 4
 platform: { star: { latency: 5ms } }
@@ -75,6 +85,22 @@ class Restarts(StallTest):
         self.assert_survives(["conversations", "sequencer"], "agents.peer.conversations={orders: [none]}")
         self.assert_survives(["dag", "fifo"], "agents.peer.fifo={naks: 0}")
         self.assert_survives(["fifo", "sequencer", "causal"])
+
+    def test_an_inner_layer_keeps_the_order_of_the_outer_one(self):
+        for layers in "causal, fifo", "sequencer, per_key", "atomic_broadcast, conversations", "fifo, dag":
+            with self.subTest(layers):
+                report = self.simulate(LONG_RESTART, f"agents.peer.stack=[exactly_once, {layers}, traffic]")
+                self.assertEqual(0, report["work"]["messages"]["open"])
+
+    def test_a_note_names_two_ordering_layers_if_an_agent_restarts(self):
+        def notes(*settings):
+            advisories = self.simulate(RESTART, *settings)["advisories"]
+            return [each["text"] for each in advisories if each["kind"] == "two_ordering_layers"]
+
+        (note,) = notes()
+        self.assertRegex(note, "`fifo` and `sequencer`.*use one ordering layer")
+        self.assertEqual([], notes("faults=[]"))
+        self.assertEqual([], notes("agents.peer.stack=[exactly_once, fifo, traffic]"))
 
     def test_a_sequencer_without_an_inner_order_tells_no_author(self):
         self.assertNotIn("sequencer_forgotten", self.assert_survives(["fifo", "sequencer"])["metrics"]["messages_by_kind"])

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "core/component.hpp"
 #include "core/record.hpp"
 #include "words/delivery/messages.hpp"
 
@@ -30,5 +31,13 @@ class InnerOrder {
  private:
   bool exists_ = false;
 };
+
+/// True if the agent has restarted, and the inner ordering layers of its stack get each sender's messages in order. The
+/// first message from an older sender then shows where its numbers continue. To wait for that sender's declaration
+/// would reorder what the outer layer has ordered. The outermost layer, which gets a DeliveryCarried, must wait.
+bool restarts_with_inner_order(const Deployment& deployment);
+
+/// For a reliable layer. It notes that a restart can lose the messages which an inner ordering layer buffers.
+void note_inner_order_at_restart(const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave

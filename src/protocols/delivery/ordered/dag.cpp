@@ -72,8 +72,9 @@ class Dag final : public Layer {
       return table;
     }
   };
-  Dag(const Options& options, const Deployment&)
+  Dag(const Options& options, const Deployment& deployment)
       : options_(options),
+        restarted_with_inner_order_(restarts_with_inner_order(deployment)),
         declarations_(options.again, options.after_dead_letter),
         high_water_("held for requirements", options.buffer) {}
 
@@ -218,6 +219,7 @@ class Dag final : public Layer {
     const auto judged = stream->had.judge(sequence);
     if (judged == DedupWindow::Verdict::duplicate || stream->waiting.contains(sequence)) return tell("duplicate");
     if (judged == DedupWindow::Verdict::beyond) return tell("beyond_window");
+    if (joins_at(*stream, *envelope)) pass_over(from, *stream, 1, sequence, out);
     const std::uint64_t missing = first_missing(*stream, *envelope);
     if (!missing) {
       hand_over(view, from, *stream, *envelope, out);
@@ -234,6 +236,12 @@ class Dag final : public Layer {
     held.received = sequence;
     held.position = stream->waiting.size();
     out.emit(std::move(held));
+  }
+
+  /// Inside another ordering layer, a receiver that has lost its state continues at the first message that would wait.
+  bool joins_at(const Incoming& stream, const DagEnvelope& envelope) const {
+    return restarted_with_inner_order_ && !turns_.carried() && envelope.epoch < life_ && stream.had.low() == 0 &&
+           stream.waiting.empty() && first_missing(stream, envelope) != 0;
   }
 
   /// The first number that a message requires and that is neither had nor gone; 0 if there is none.
@@ -397,6 +405,7 @@ class Dag final : public Layer {
   }
 
   const Options options_;
+  const bool restarted_with_inner_order_;
   std::uint64_t life_ = 0;  ///< of the protocol inside, which names its messages anew after a restart from disk
   std::uint64_t epoch_ = 0;
   FlatTable<Outgoing> outgoing_;

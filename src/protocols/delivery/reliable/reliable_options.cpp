@@ -4,6 +4,7 @@
 
 #include "core/roster.hpp"
 #include "core/units.hpp"
+#include "protocols/delivery/detail/inner_order.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 #include "protocols/delivery/reliable/stated_schedule.hpp"
 #include "protocols/delivery/stack_checks.hpp"
@@ -125,6 +126,7 @@ void derive_reliable_options(ReliableOptions& options, const Deployment& deploym
   if (exact) derive_attempts(options, derivation);
   derive_window_bytes(options, estimate, derivation);
   note_unused_receiver_options(deployment, derivation);
+  note_inner_order_at_restart(deployment, derivation);
 }
 
 InitialCredit::InitialCredit(std::string_view layer, const ReliableOptions& own, const Deployment& deployment)
