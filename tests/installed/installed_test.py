@@ -66,7 +66,7 @@ MISTAKES = {
     "consensus": {
         "agent_zero_leads": ("other_deployment", "progress", "return view.peers.first;", "return AgentId{0};"),
         "quorum_of_stated_f": ("outsiders", "certificates", QUORUM, f"options.f ? 2 * *options.f + 1 : {QUORUM}"),
-        "outsiders_vote": ("outsiders", "certificates", "if (!view.peers.contains(message.from)) return;", "")},
+        "outsiders_vote": ("outsiders", "certificates", "!view.peers.contains(message.from)", "message.from < view.peers.first")},
     "delivery": {
         "first_receiver_only": ("other_deployment", "delivery_recovery", "Send{send->to,",
                                 "Send{Recipients::one(send->to.as_range().first),")},

@@ -13,11 +13,15 @@ MISTAKES = {
         ("other_deployment", "certificates", QUORUM, "(len(self.peers) + 3) // 2"),
         ("other_deployment", "progress", "self.service.batch(self.batch)", "self.service.batch(64)"),
         ("outsiders", "certificates", QUORUM, f"{QUORUM} if self.f is None else 2 * self.f + 1"),
-        ("outsiders", "certificates", "sender not in self.peers or ", "")],
+        ("outsiders", "progress", QUORUM, "byzantine_quorum(len(self.peers), None)"),
+        ("outsiders", "certificates", "sender not in self.peers or ", ""),
+        ("outsiders", "certificates", "sender not in self.peers", "sender > self.peers[-1]"),
+        ("outsiders", "certificates", "sender not in self.peers", "sender < self.peers[0]")],
     "delivery": [
         ("other_deployment", "delivery_recovery", "self.forward(Envelope", "self.send(receivers[0], Envelope")],
     "auction": [
-        ("other_deployment", "auction_payments", "(winner, tasks[0].reserve)", "(winner, int(tasks[0].reserve))")],
+        ("other_deployment", "auction_payments", "(winner, tasks[0].reserve)", "(winner, int(tasks[0].reserve))"),
+        ("other_deployment", "auction_payments", "(winner, tasks[0].reserve)", "(winner, min(100, tasks[0].reserve))")],
     "hierarchy": [
         ("other_deployment", "completion", "self.foreman = self.peers[0]", "self.foreman = 0"),
         ("outsiders", "no_exceptions", "tuple[int, int]] = {}", "tuple[int, int]] = {} if self.id == self.foreman else None")]}
@@ -48,6 +52,13 @@ class OtherDeployments(CliTest):
 
     def test_hierarchy(self):
         self.check_family("hierarchy")
+
+    def test_a_worker_that_obeys_strangers_repeats_tasks(self):
+        self.expect(OK, self.conclave("new", "protocol", "mine", "--python", "--family", "hierarchy"))
+        code = self.folder / "mine/mine.py"
+        code.write_text(code.read_text().replace("if sender != self.foreman", "if False"))
+        finished = self.expect(CHECK_FAILED, self.conclave("test", "mine/scenarios/outsiders.yaml"))
+        self.assertIn("repeated_executions: expected 0", finished.stdout)
 
 
 if __name__ == "__main__":

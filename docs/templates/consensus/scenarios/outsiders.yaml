@@ -1,15 +1,22 @@
-# A second group runs the protocol a little earlier, and most of it sends its messages to any agent. Their signatures are valid,
-# but the replicas must not count them. The option `f` lowers the replicas' quorum from six votes to five.
+# Two other groups, listed before and after the replicas, run the protocol a little earlier. Most of their agents send their
+# messages to any agent. Their signatures are valid, but the replicas must not count them.
+# The option `f` lowers the replicas' quorum from six votes to five, so the last request completes after three replicas crash.
 edition: 4
 platform: { star: { latency: 5ms } }
 agents:
+  - { group: before, count: 12, stack: [unison] }
   - { group: replica, count: 8, stack: [unison], unison: { f: 1 } }
-  - { group: outsider, count: 12, stack: [unison] }
+  - { group: after, count: 12, stack: [unison] }
   - { group: client, stack: [consensus_client], workload: { requests: 3, every: 100ms, start: 1s } }
-  - group: outside_client
+  - group: client_before
     stack: [consensus_client]
-    consensus_client: { replicas: outsider }
+    consensus_client: { replicas: before }
+    workload: { requests: 3, every: 100ms }
+  - group: client_after
+    stack: [consensus_client]
+    consensus_client: { replicas: after }
     workload: { requests: 3, every: 100ms }
 faults:
-  - { behaviour: replay, agents: "outsider[2..11]", of: sent, to: anyone, probability: 100%, memory: 2 }
+  - { behaviour: replay, agents: ["before[2..11]", "after[2..11]"], of: sent, to: anyone, probability: 100%, memory: 2 }
+  - { behaviour: crash, agents: "replica[5..7]", at: 1190ms }
 expect: { verdict: pass }

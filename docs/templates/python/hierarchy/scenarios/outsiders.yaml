@@ -1,5 +1,5 @@
 # A second group runs the protocol, and also sends its messages to any agent. So members get messages from strangers,
-# for unknown jobs, and for a role that they do not have.
+# for unknown jobs, and for a role that they do not have. A member that obeys a stranger repeats a task.
 edition: 4
 python: [../unison.py]
 platform: { star: { latency: 5ms } }
@@ -17,4 +17,4 @@ agents:
 faults:
   - { behaviour: replay, agents: outsider, of: sent, to: anyone, probability: 100% }
 checks: [{ completion: { failed_most: 0 } }]
-expect: { verdict: pass }
+expect: { verdict: pass, values: { instances.member.outcome.hierarchy.waste.repeated_executions: 0 } }
