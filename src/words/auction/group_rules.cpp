@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "core/variants.hpp"
 #include "words/auction/ability.hpp"
@@ -83,6 +84,34 @@ void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bid
   }
 }
 
+/// The number of columns of a table that has rows. A row of values is a text with blanks between them.
+std::uint64_t column_count(const Value& table) {
+  return static_cast<std::uint64_t>(std::ranges::count(table.items.back().text, ' ')) + 1;
+}
+
+/// Without a header, tasks take the columns of `qualities` in turn. A name must get the same column every time.
+void check_quality_positions(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders,
+                             Diagnostics& diagnostics) {
+  const Value* table = bidders.options.find("qualities");
+  const Value* tasks = auctioneer.options.find("tasks");
+  if (!table || !tasks || table->items.empty() || table->items[0].is_list()) return;
+  const std::uint64_t columns = column_count(*table);
+  const std::uint64_t lot = std::stoull(std::string(option(auctioneer.options, "lot")));
+  const std::uint64_t two_passes = 2 * tasks->items.size();  // If the second pass agrees with the first, all do.
+  const std::uint64_t sold = std::min(two_passes, auctioneer.requests.value_or(two_passes)) * lot;
+  std::map<std::string_view, std::uint64_t> first_columns;
+  for (std::uint64_t i = 0; i < std::min(sold, two_passes); i++) {
+    const std::string_view name = option(tasks->items[i % tasks->items.size()], "name");
+    const std::uint64_t column = i % columns, first = first_columns.try_emplace(name, column).first->second;
+    if (name == "task" || column == first) continue;
+    return diagnostics.error(
+        bidders.place_of("qualities"),
+        fmt::format("`qualities` has no header, so the task `{}` of `{}` would get column {} and then column {}", name,
+                    auctioneer.name, first + 1, column + 1),
+        "add a header: a first row with the name of each column's task");
+  }
+}
+
 /// Calls visit(auctioneer, bidders) for each group of bidders that is asked.
 template <class Visit>
 void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
@@ -101,8 +130,7 @@ std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGr
   if (!table || !tasks || table->items.empty() || !auctioneer.requests) return {};
   const auto named = [](const Value& task) { return option(task, "name") != "task"; };
   if (table->items[0].is_list() && std::any_of(tasks->items.begin(), tasks->items.end(), named)) return {};
-  const std::string& row = table->items.back().text;
-  const auto columns = static_cast<std::uint64_t>(std::count(row.begin(), row.end(), ' ')) + 1;
+  const std::uint64_t columns = column_count(*table);
   const std::uint64_t used =
       std::min(columns, *auctioneer.requests) * std::stoull(std::string(option(auctioneer.options, "lot")));
   if (used == 0 || used >= columns) return {};
@@ -159,6 +187,7 @@ void check_strategy(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bi
 void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics,
                           std::vector<std::string>&) {
   each_asked(groups, [&](const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders) {
+    if (diagnostics.empty()) check_quality_positions(auctioneer, bidders, diagnostics);
     for (const std::string_view table : {"costs", "qualities"}) {
       check_columns(auctioneer, bidders, table, diagnostics);
       if (diagnostics.empty())
