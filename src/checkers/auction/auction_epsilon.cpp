@@ -1,13 +1,15 @@
 // Epsilon-complementary slackness when the rounds of Bertsekas' auction are over, by the true costs of honest bidders:
 // what a holder gains from its task at the final prices is within epsilon of the most that it could gain from any, or
 // from none; who holds nothing could gain at most epsilon; and a task that nobody holds is still at its reserve. From
-// these three follows that the assignment is within n epsilon of the best.
+// these three follows that the assignment is within n epsilon of the best. A bidder can gain nothing from a task
+// for which its quality is not accepted.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/auction/accepted_quality.hpp"
 #include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
@@ -33,7 +35,8 @@ class AuctionEpsilon final : public Checker {
   void observe(const Event& event) override {
     if (stalls_.observe(event)) return;
     if (const auto* placed = event.record->as<BidPlaced>())
-      return void(costs_[{placed->auctioneer, placed->auction}][event.agent][placed->task] = placed->cost);
+      return void(offers_[{placed->auctioneer, placed->auction}][event.agent][placed->task] =
+                      TrueOffer{placed->cost, placed->quality});
     if (!roster_.truthful(event.agent)) return;
     if (const auto* opened = event.record->as<AuctionOpened>())
       calls_.try_emplace({event.agent, opened->auction},
@@ -64,6 +67,11 @@ class AuctionEpsilon final : public Checker {
     std::shared_ptr<const AuctionOpened> opened;
   };
 
+  struct TrueOffer {
+    Millionths cost = 0;
+    Millionths quality = 0;
+  };
+
   const Call* find_call(AgentId auctioneer, std::uint64_t auction) const {
     const auto found = calls_.find({auctioneer, auction});
     return found == calls_.end() ? nullptr : &found->second;
@@ -80,17 +88,18 @@ class AuctionEpsilon final : public Checker {
              {{auctioneer}, {{"auction", agreed.auction}, {"task", tasks[at].number}}, {said}});
     const TimeWindow bidding{auction.opened_in.time, said.time};
     if (!stalls_.follows_rounds(auctioneer, bidding)) return;
-    const auto known = costs_.find({auctioneer, agreed.auction});
-    if (known == costs_.end()) return;
-    for (const auto& [bidder, costs] : known->second) {
+    const auto known = offers_.find({auctioneer, agreed.auction});
+    if (known == offers_.end()) return;
+    for (const auto& [bidder, offers] : known->second) {
       if (!stalls_.follows_rounds(bidder, bidding)) continue;
       judged_++;
       Millionths best = 0, own = 0;
       for (std::size_t at = 0; at < tasks.size(); at++) {
-        const auto cost = costs.find(tasks[at].number);
-        if (cost == costs.end()) continue;
-        best = std::max(best, agreed.prices[at] - cost->second);
-        if (agreed.holders[at] == bidder) own = agreed.prices[at] - cost->second;
+        const auto offer = offers.find(tasks[at].number);
+        if (offer == offers.end()) continue;
+        const Millionths gain = agreed.prices[at] - offer->second.cost;
+        if (is_quality_accepted(auction.opened->terms, tasks[at], offer->second.quality)) best = std::max(best, gain);
+        if (agreed.holders[at] == bidder) own = gain;
       }
       if (own + epsilon < best)
         fail(fmt::format("auction {} of {}: {} gains {} where it could gain {} at these prices", agreed.auction,
@@ -104,7 +113,7 @@ class AuctionEpsilon final : public Checker {
   const NoAuctionCase no_case_;
   StallTimeline stalls_;
   std::map<AuctionName, Call> calls_;
-  std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, Millionths>>> costs_;
+  std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, TrueOffer>>> offers_;
   std::vector<std::pair<EventPlace, std::shared_ptr<const PricesAgreed>>> agreed_;  ///< and where it was said
   std::uint64_t judged_ = 0;
   Violation violation_;

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "checkers/auction/accepted_quality.hpp"
 #include "checkers/auction/award_rule.hpp"
 #include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
@@ -127,7 +128,8 @@ class AuctionOptimum final : public Checker {
         if (holders == holders_.end() || std::ranges::count(holders->second, bidder) > 0) return;
         continue;
       }
-      if (const AuctionTask* task = auction.task(bid->task))
+      const AuctionTask* task = auction.task(bid->task);
+      if (task && is_quality_accepted(auction.opened->terms, *task, bid->quality))
         at(savings, bidder, auction, bid->task) = task->reserve - bid->cost;
     }
     Millionths saved = 0;

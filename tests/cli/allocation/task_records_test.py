@@ -5,7 +5,7 @@ import json
 import unittest
 
 from allocation_support import AllocationTest, notes, short_market
-from support import PROJECT, USAGE
+from support import OK, PROJECT, USAGE
 
 KINDS = [{"name": "draw"}, {"name": "write"}]
 SPECIALISTS = [[0.9, 0.3], [0.3, 0.9]]
@@ -48,6 +48,32 @@ class Qualities(AllocationTest):
         document["agents"][1]["bidder"]["costs"] = [[10], [10]]
         outcome = self.run_document(document)["outcome"]["auction"]
         self.assertEqual((10 * 80 + 10 * 20, 20 * 80), (outcome["welfare"], outcome["optimum"]))
+
+    def run_rounds(self, qualities, costs, least=0.5, **options):
+        tasks = [{**kind, "quality_least": least} for kind in KINDS]
+        document = short_market(len(costs), {"mechanism": "bertsekas", "lot": 2, "tasks": tasks, **options},
+                                {"requests": 2, "every": "5s"}, bidder={"qualities": qualities, "costs": costs},
+                                checks=["auction_epsilon", "auction_optimum"])
+        return self.run_document(document)["outcome"]["auction"]
+
+    def test_in_rounds_a_bidder_passes_over_a_cheap_task_for_which_its_quality_is_too_low(self):
+        costs = [[30, 10], [10, 30]]
+        self.assertEqual(280, self.run_rounds(SPECIALISTS, costs)["welfare"])
+        criteria = {"cost": 1, "quality": {"weight": 1, "least": 0.5}}
+        self.assertEqual(280, self.run_rounds(SPECIALISTS, costs, 0, criteria=criteria)["welfare"])
+
+    def test_in_rounds_a_cheap_bidder_that_is_poor_at_every_task_displaces_nobody(self):
+        self.assertEqual(280, self.run_rounds([*SPECIALISTS, [0.3, 0.3]], [[30, 10], [10, 30], [1, 1]])["welfare"])
+
+    def test_without_a_header_a_name_must_keep_its_column(self):
+        for names in ["draw"], ["draw", "write", "read"], ["draw", "write", "draw"]:
+            document = market({"tasks": [{"name": name} for name in names]})
+            errors = self.expect(USAGE, self.conclave("validate", self.write("a.yaml", json.dumps(document)))).stderr
+            self.assertRegex(errors, r"(?s)the task `draw` of `auctioneer` would get column 1 and then column 2.*add a header")
+            document["agents"][1]["bidder"] = {"costs": SPECIALISTS}
+            self.expect(OK, self.conclave("validate", self.write("a.yaml", json.dumps(document))))
+        for tasks in [{}], KINDS * 2:
+            self.expect(OK, self.conclave("validate", self.write("a.yaml", json.dumps(market({"tasks": tasks})))))
 
     def test_a_wrong_table_is_an_error(self):
         for table, message in (([[0.9, 0.3]], "`qualities` is about 1 agents"), ([[0.9, 0.3], [0.3]], "1 qualities in a row"),
