@@ -301,6 +301,12 @@ constexpr const char* kAdaptiveWindowHelp =
 constexpr const char* kShortestWindowHelp =
     "bidding ends when all bidders have answered. This is the minimum wait for one that stays silent. With "
     "`adaptive_window` by default 1.25 times the time of the call and all bids, plus the bidders' `thinking`";
+constexpr const char* kDataWithinHelp =
+    "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
+    "time for the data of a whole lot. In `auctioned`, an estimate for the data of each task is added";
+constexpr const char* kRecordsHelp =
+    "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
+    "`per_bidder` by default";
 
 const ParamTable& AuctioneerOptions::params() {
   using Self = AuctioneerOptions;
@@ -333,10 +339,7 @@ const ParamTable& AuctioneerOptions::params() {
           .add("busy_wait", &Self::busy_wait,
                "time for which a task waits for busy bidders in any case, also for those that work. In `auctioned` by "
                "default 24h, unless `busy_retries` is set")
-          .add("data_within", &Self::data_within,
-               "timeout for the transfer of a task's input, and for that of its result. By default at least twice the "
-               "time for the data of a whole lot. In `auctioned`, an estimate for the data of each task is added",
-               {.least = Duration(1)})
+          .add("data_within", &Self::data_within, kDataWithinHelp, {.least = Duration(1)})
           .add("call_again", &Self::call_again,
                "delay before a task is offered in a new auction after a failure; doubled each time for a task without "
                "`due`",
@@ -362,9 +365,7 @@ const ParamTable& AuctioneerOptions::params() {
           .add("compare", &Self::compare,
                "show winning bids to the other auctioneers of the group, to detect bidders that claim different speeds")
           .only_if("count exceeds 1")
-          .add("records", &Self::records,
-               "`per_task` assesses a bidder's quality, speed and reliability separately for each `name` in `tasks`; "
-               "`per_bidder` by default")
+          .add("records", &Self::records, kRecordsHelp)
           .add("newcomer_trust", &Self::newcomer_trust, "share of a new bidder's promises that is believed",
                {.most = Factor::of(1)})
           .add("prior_strength", &Self::prior_strength, "weight of `newcomer_trust`, as a number of contracts")

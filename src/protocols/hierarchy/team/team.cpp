@@ -23,6 +23,18 @@ OrderPtr avoiding_electors(HierarchyDelegate order) {
   return share(std::move(order));
 }
 
+/// Moves what a manager has learnt about a branch that a reorganisation leaves unchanged.
+template <class Report>
+void keep_branch_history(Report& old, Report& renewed) {
+  renewed.had = old.had, renewed.over = old.over;
+  renewed.other_work_seen = old.other_work_seen;
+  renewed.recalled = std::move(old.recalled);
+  renewed.joined = old.joined;
+  renewed.members_joined = old.members_joined;
+  renewed.inherited = std::move(old.inherited);
+  renewed.running = std::move(old.running);
+}
+
 }  // namespace
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
@@ -69,15 +81,7 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       still->second.had += task.takes;
     };
     for (auto& [name, late] : still->second.overdue) restart_time(late);
-    if (kept.contains(agent)) {
-      still->second.had = old.had, still->second.over = old.over;
-      still->second.other_work_seen = old.other_work_seen;
-      still->second.recalled = std::move(old.recalled);
-      still->second.joined = old.joined;
-      still->second.members_joined = old.members_joined;
-      still->second.inherited = std::move(old.inherited);
-      still->second.running = std::move(old.running);
-    }
+    if (kept.contains(agent)) keep_branch_history(old, still->second);
     for (auto& [name, given] : old.given) {
       count_given(still->second, *given.order, true);
       Load& load = loads_[given.worker];
