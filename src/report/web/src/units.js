@@ -78,12 +78,18 @@ export const counted = (number, noun) => `${count(number)} ${noun}${number === 1
 
 const decimalsFor = (value, digits) => (value === 0 ? 0 : Math.min(Math.max(digits - 1 - Math.floor(Math.log10(Math.abs(value))), 0), 12));
 
+/** Rounds an exact tie to an even digit, as C++ does. toFixed() would round it away from zero. */
+function withDecimals(value, decimals) {
+  const tie = value.toFixed(decimals + 30).match(/^(.*[02468])\.?50{29}$/);
+  return tie ? tie[1] : value.toFixed(decimals);
+}
+
 /** `4.03 ± 0.12`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. It rounds as estimate_text() of sweep/statistics/comparison.cpp does. */
 export function estimateText({ mean, half, low, high }) {
   if (mean === null) return "–";
   const spread = half || (high - low) / 2;
   const isWhole = Math.abs(mean - Math.round(mean)) <= 1e-12 * Math.abs(mean);
   const decimals = spread > 0 ? Math.min(decimalsFor(spread, 2), decimalsFor(Math.max(Math.abs(mean), spread), 4)) : isWhole ? 0 : decimalsFor(mean, 4);
-  const text = (value) => value.toFixed(decimals);
+  const text = (value) => withDecimals(value, decimals);
   return text(mean) + (half ? ` ± ${text(half)}` : spread > 0 ? ` [${text(low)}, ${text(high)}]` : "");
 }
