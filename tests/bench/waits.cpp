@@ -47,7 +47,8 @@ Measurement sweep_of_short_runs(std::string_view name) {
 }
 
 Measurement report_large_auction() {
-  output_of({CONCLAVE_PROGRAM, "run", CONCLAVE_SOURCE_DIR "/docs/examples/thousands/auction.yaml", "--out", "run"});
+  const std::string scenario = CONCLAVE_SOURCE_DIR "/docs/examples/thousands/auction.yaml";
+  output_of({CONCLAVE_PROGRAM, "run", scenario, "--out", "run"});
   return cpu_time_of({CONCLAVE_PROGRAM, "report", "run", "-o", "page.html"});
 }
 
