@@ -273,6 +273,8 @@ class ConsensusClient final : public Protocol {
         retry_(options.retry),
         header_bytes_(deployment.estimate.between(replicas_, deployment.group.agents).header_bytes),
         extends_retry_(options.extend_retry.value_or(false)),
+        watches_for_storm_(!extends_retry_ ||
+                           !client_load(deployment, *deployment.roster.find(options.replicas)).open_loop),
         probes_(extends_retry_ && options.retransmit == RetransmitMode::paced &&
                 client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
         pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
@@ -706,7 +708,7 @@ class ConsensusClient final : public Protocol {
   }
 
   void believe(const View& view, std::uint32_t rank, const ClientReply& reply, const Record& carrier, Outbox& out) {
-    if (pacing_.paced()) watch_for_storm(view, rank, carrier);
+    if (pacing_.paced() && watches_for_storm_) watch_for_storm(view, rank, carrier);
     if (is_stalled(view)) resumed_at_ = view.now;
     update_first_tries(view.now, sessions_[rank]);
     backoff_.on_result(view.now - sessions_[rank].issued_at);
@@ -740,6 +742,8 @@ class ConsensusClient final : public Protocol {
   const Duration retry_;
   const std::uint64_t header_bytes_;
   const bool extends_retry_;
+  /// An open loop that extends its retries sees the queue move, and its retries must still expose a slow leader.
+  const bool watches_for_storm_;
   const bool probes_;
   RetransmitPacing pacing_;
   RetryBackoff backoff_;
