@@ -36,7 +36,7 @@ std::string option_of_phase(const NetworkEstimate& estimate, const Group& group,
 /// A stall can hold several expiries, which are not counted.
 std::string expiries_in_words(std::uint64_t stalls, Duration waited, bool has_repeats) {
   const std::string times = stalls == 1 ? "once" : counted(stalls, "time");
-  if (has_repeats) return fmt::format("held up requests {} for a total of {}", times, rounded(waited));
+  if (has_repeats) return fmt::format("delayed requests {}, by {}", times, rounded(waited));
   return "expired " + times;
 }
 
