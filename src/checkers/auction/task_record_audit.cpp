@@ -7,20 +7,11 @@
 #include "core/estimate.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/text/wording.hpp"
-#include "core/variants.hpp"
+#include "words/auction/configured_market.hpp"
 
 namespace conclave {
 
 namespace {
-
-bool keeps_records_by_task(const NetworkEstimate& estimate, const Group& group) {
-  const Value* options = version_options(estimate, group.name, "auctioneer");
-  if (const Value* layer = version_options(estimate, group.name, "auctioned"))
-    for (const Value::Entry& option : layer->entries)
-      if (is_version_of(option.key, "auctioneer")) options = &option.value;
-  const Value* records = options && options->is_map() ? options->find("records") : nullptr;
-  return records && records->text == "per_task";
-}
 
 /// `promised` is the bid's quality, if it is known. The promises of a distrusted bidder, whose failure is certain,
 /// count for nothing.

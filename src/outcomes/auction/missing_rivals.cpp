@@ -6,7 +6,7 @@
 
 #include "core/estimate.hpp"
 #include "core/text/wording.hpp"
-#include "core/variants.hpp"
+#include "words/auction/configured_market.hpp"
 #include "words/auction/missed.hpp"
 #include "words/auction/planned_abilities.hpp"
 #include "words/auction/rules.hpp"
@@ -14,14 +14,9 @@
 namespace conclave {
 
 MissingRivals::MissingRivals(const RunFacts& facts) : roster_(facts.roster), seed_(facts.seed) {
-  for (const Group& group : roster_.groups()) {
-    const Value* options = facts.estimate.options(group.name, group.protocol);
-    const Value* strategy = options && is_version_of(group.protocol, "bidder") ? options->find("strategy") : nullptr;
-    if (!strategy) continue;
-    const std::string& name = strategy->entries.empty() ? strategy->text : strategy->entries.front().key;
-    if (is_version_of(name, "equilibrium"))
+  for (const Group& group : roster_.groups())
+    if (assumes_all_rivals_bid(facts.estimate, group))
       groups_[group.agents.first] = {.name = group.name, .abilities = planned_abilities(facts, group)};
-  }
 }
 
 bool MissingRivals::reads_record(const RecordType& kind) {

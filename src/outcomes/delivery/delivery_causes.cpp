@@ -10,9 +10,9 @@
 #include "core/groups/group_stack.hpp"
 #include "core/quorum.hpp"
 #include "core/text/wording.hpp"
-#include "core/variants.hpp"
 #include "observe/fault_recorder.hpp"
 #include "words/consensus/events.hpp"
+#include "words/delivery/configured_order.hpp"
 #include "words/delivery/events.hpp"
 #include "words/delivery/policy_events.hpp"
 
@@ -205,7 +205,7 @@ void DeliveryCauses::add_missing_predecessor(Time end, std::vector<std::string>&
   const FaultTimeline& timeline = work_->timeline();
   const auto is_blocked = [&](AgentId id) {
     return agents_[index(id)].buffered > 0 && !timeline.down(id, end) && !timeline.lost_state(id, {}) &&
-           version_options(*estimate_, roster_->group_of(id).name, "causal") != nullptr;
+           waits_for_other_senders(*estimate_, roster_->group_of(id));
   };
   std::map<AgentId, WorkUnit> lost;  // by receiver
   std::map<AgentId, std::uint64_t> waiting;

@@ -37,7 +37,7 @@ class Source(unittest.TestCase):
     def test_no_built_in_warning_or_note_is_a_bare_text(self):
         bare = re.compile(r"diagnostics_?\.(warn|note)\(\s*(fmt::|std::|\"[^\"]* )"
                           r"|(report|result|scenario)\.(warnings|notes)\.(push|emplace)_back\(\s*(fmt::|\"[^\"]* )"
-                          r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override")
+                          r"|std::vector<std::string> (warnings|notes)\([^)]*\) const override(?! \{ return \{\}; \})")
         found = [f"{file.relative_to(PROJECT)}: {match[0]}" for file in sorted((PROJECT / "src").rglob("*.[ch]pp"))
                  for match in bare.finditer(file.read_text(encoding="utf-8"))
                  if match[3] != "report" or "scenario" not in file.relative_to(PROJECT).parts]  # DataFiles gives those a kind
