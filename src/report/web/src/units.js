@@ -80,8 +80,9 @@ const decimalsFor = (value, digits) => (value === 0 ? 0 : Math.min(Math.max(digi
 
 /** Rounds an exact tie to an even digit, as C++ does. toFixed() would round it away from zero. */
 function withDecimals(value, decimals) {
-  const tie = value.toFixed(decimals + 30).match(/^(.*[02468])\.?50{29}$/);
-  return tie ? tie[1] : value.toFixed(decimals);
+  const isTie = Math.abs(value * Math.pow(2, decimals + 1)) % 2 === 1;
+  const even = isTie && value.toFixed(decimals + 1).match(/^(.*[02468])\.?5$/);
+  return even ? even[1] : value.toFixed(decimals);
 }
 
 /** `4.03 ± 0.12`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. It rounds as estimate_text() of sweep/statistics/comparison.cpp does. */
