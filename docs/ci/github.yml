@@ -6,7 +6,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 14cf6132b3a6386a1e30384dc663c0ad2fc4aca1
+  CONCLAVE_VERSION: 631a5525cf1583e97e095db54306dd72725d5975
 jobs:
   test:
     runs-on: ubuntu-latest

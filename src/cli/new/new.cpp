@@ -36,7 +36,7 @@ constexpr std::string_view kSearchTemplates = "searches";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "14cf6132b3a6386a1e30384dc663c0ad2fc4aca1";
+constexpr std::string_view kTemplateCommit = "631a5525cf1583e97e095db54306dd72725d5975";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "
