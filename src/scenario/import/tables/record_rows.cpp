@@ -9,6 +9,7 @@
 #include "core/text/utf8.hpp"
 #include "scenario/import/json_records.hpp"
 #include "scenario/import/tables/list_overlap.hpp"
+#include "scenario/import/tables/sheet_cell.hpp"
 
 namespace conclave {
 
