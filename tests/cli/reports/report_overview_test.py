@@ -53,7 +53,8 @@ class Overview(Pages):
         self.assertEqual(2, len(self.texts("[aria-labelledby=work] canvas")))
 
     def test_failed_work_is_red(self):
-        self.open(self.report(PROJECT / "scenarios/gossip/rumour.yaml", "--set", "agents.peer.count=200"))
+        self.open(self.report(PROJECT / "scenarios/gossip/rumour.yaml", "--set", "agents.peer.count=200",
+                              "--set", "agents.peer.gossip_peer.messages=5"))
         self.assertRegex(self.exported("Throughput of gossip", "SVG"), r'<polyline[^>]*stroke="#b3261e"')
 
     def test_the_setup_names_protocols_agents_network_and_faults(self):
