@@ -33,7 +33,7 @@ struct Draft {
   bool roster_complete = false;  ///< every group is well-formed: what depends on who takes part can be judged
   std::vector<std::function<void()>> checks_of_components;  ///< to be made once the roster is complete
   AssumedValues assumed{};
-  std::set<std::pair<std::string, std::string>> malformed_components{};  ///< by group and component
+  std::set<std::pair<std::string, std::string>> malformed_components{};  ///< The group and name of each one.
 };
 
 void read_platform(Draft& draft);

@@ -190,8 +190,8 @@ class WorkFilter {
   const std::vector<char> led_;
   const std::string_view key_;
   std::string_view task_;
-  std::string_view bidder_;                    ///< that won the task
-  std::set<std::string_view> failed_bidders_;  ///< that were awarded the task before
+  std::string_view bidder_;                    ///< The winner of the task.
+  std::set<std::string_view> failed_bidders_;  ///< The task's earlier winners.
   AwardRule rule_ = AwardRule::undeclared;
   std::size_t second_bid_ = CausalTrace::kNone;
   std::optional<UnitProgress> request_;

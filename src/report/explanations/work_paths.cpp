@@ -77,7 +77,7 @@ class SlowestUnit {
   using Key = std::pair<std::uint32_t, std::string>;  ///< the owner and the number
   struct OpenUnit {
     std::size_t row = 0;
-    std::set<std::uint32_t> receivers{};  ///< that the unit has reached
+    std::set<std::uint32_t> receivers{};  ///< The agents that the unit has reached.
   };
 
   /// The units for which the row marks this stage.

@@ -12,7 +12,7 @@ namespace conclave {
 
 struct CauseBudget {
   std::uint64_t runs = 20;
-  std::optional<std::uint64_t> events = 5'000'000;  ///< of all runs; the one that exceeds it gives no result
+  std::optional<std::uint64_t> events = 5'000'000;  ///< The budget of all runs. A run beyond it gives no result.
   Duration time = std::chrono::seconds(30);         ///< wall time of all runs
 
   /// The budget of `--cause-runs`.

@@ -35,7 +35,7 @@ struct SweepPlan {
   std::string presentation{};          ///< see sweep/design/presentation.hpp; earlier versions stored none
   std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
   std::optional<LimitRule> limit{};    ///< likewise
-  EntryNames entry_names{};            ///< for labels; they are not stored, so only a sweep file gives them
+  EntryNames entry_names{};            ///< The names for labels. Only a sweep file has them.
 
   /// Sets `presentation`, and the members that are parts of it.
   void present(std::string text);
