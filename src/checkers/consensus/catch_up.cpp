@@ -5,13 +5,15 @@
 // its previous target. So the state does not grow with the log, and a group that decides without end can be checked.
 //
 // Once a group has executed a request, only slots with requests are targets. A pipelined protocol ends with empty
-// blocks, which not every replica learns of before the group falls silent.
+// blocks, which not every replica learns of before the group falls silent. A replica that executes requests must
+// also have executed its target, because it can decide a slot while it lacks an earlier one.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>
-#include <utility>
+#include <limits>
+#include <optional>
 #include <vector>
 
 #include "checkers/violation.hpp"
@@ -55,9 +57,17 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
 
   void observe(const Event& event) override {
     if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
-    if (const auto* decided = event.record->as<Decided>()) advance({decided->sequence, event}, false);
-    if (const auto* snapshot = event.record->as<Checkpointed>()) advance({snapshot->sequence, event}, false);
-    if (const auto* executed = event.record->as<Executed>()) advance({executed->sequence, event}, true);
+    LogPosition& position = replicas_[index(event.agent)].position;
+    if (const auto* decided = event.record->as<Decided>()) {
+      position.decide(decided->sequence);
+      advance({decided->sequence, event}, false);
+    } else if (const auto* snapshot = event.record->as<Checkpointed>()) {
+      position.checkpoint(snapshot->sequence);
+      advance({snapshot->sequence, event}, false);
+    } else if (const auto* executed = event.record->as<Executed>()) {
+      position.execute(executed->sequence);
+      advance({executed->sequence, event}, true);
+    }
   }
 
   bool needs_time(Time stop_at) const override {
@@ -81,11 +91,38 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
     std::uint64_t slot = 0;
     EventPlace event;
   };
+  /// What one replica has reported about its log.
+  class LogPosition {
+   public:
+    void decide(std::uint64_t slot) {
+      lowest_decided_ = std::min(lowest_decided_, slot);
+      highest_decided_ = std::max(highest_decided_, slot);
+    }
+    void checkpoint(std::uint64_t slot) { applied_ = std::max(applied_, slot); }
+    void execute(std::uint64_t slot) {
+      executes_ = true;
+      applied_ = std::max(applied_, slot);
+    }
+    /// `first_executed` is the slot of the group's first execution. A protocol need not execute requests at every
+    /// replica, so decisions count for a replica that has executed nothing, unless they begin above that slot.
+    std::uint64_t reached(std::optional<std::uint64_t> first_executed) const {
+      const bool lacks_start = first_executed && applied_ < *first_executed && lowest_decided_ > *first_executed;
+      return executes_ || lacks_start ? applied_ : std::max(applied_, highest_decided_);
+    }
+
+   private:
+    std::uint64_t lowest_decided_ = std::numeric_limits<std::uint64_t>::max();
+    std::uint64_t highest_decided_ = 0;
+    std::uint64_t applied_ = 0;  ///< The highest slot that it has executed, or restored from a snapshot.
+    bool executes_ = false;
+  };
   struct Replica {
-    std::uint64_t reached = 0;    ///< The highest slot that it has decided, or restored from a snapshot.
-    Milestone target;             ///< Its slot is 0 until another replica has been ahead.
-    Milestone highest;            ///< The group's highest slot. Only the entry of its first member holds it.
-    bool group_executes = false;  ///< The group has executed a request. Only the entry of its first member says so.
+    LogPosition position;
+    std::uint64_t reached = 0;
+    Milestone target;   ///< Its slot is 0 until another replica has been ahead.
+    Milestone highest;  ///< The group's highest slot. Only the entry of its first member holds it.
+    /// The slot of the group's first execution. Only the entry of its first member holds it.
+    std::optional<std::uint64_t> first_executed;
     bool has_met_target = false;
     bool is_behind() const { return reached < target.slot; }
   };
@@ -93,25 +130,21 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
   void advance(const Milestone& step, bool has_requests) {
     const AgentRange group = roster_.group_of(step.event.agent).agents;
     Milestone& highest = replicas_[index(group.first)].highest;
-    bool& group_executes = replicas_[index(group.first)].group_executes;
-    if (has_requests && !std::exchange(group_executes, true) && step.slot < highest.slot) {
-      highest = step;
-      for (const AgentId id : group)
-        if (replicas_[index(id)].target.slot > step.slot) replicas_[index(id)].target = step;
+    std::optional<std::uint64_t>& first_executed = replicas_[index(group.first)].first_executed;
+    const bool is_first_execution = has_requests && !first_executed;
+    const bool is_highest =
+        is_first_execution ? step.slot != highest.slot : step.slot > highest.slot && (has_requests || !first_executed);
+    if (is_first_execution) first_executed = step.slot;
+    if (is_highest) highest = step;
+    for (const AgentId id : is_highest || is_first_execution ? group : AgentRange{step.event.agent, 1}) {
+      Replica& replica = replicas_[index(id)];
+      if (replica.target.slot > highest.slot) replica.target = highest;
+      const bool was_behind = replica.is_behind();
+      replica.reached = replica.position.reached(first_executed);
+      replica.has_met_target = replica.has_met_target || (was_behind && !replica.is_behind());
+      if (!replica.is_behind() && replica.reached < highest.slot) replica.target = highest;
+      CONCLAVE_ASSERT(replica.is_behind() == (replica.reached < highest.slot));
     }
-    Replica& replica = replicas_[index(step.event.agent)];
-    const bool was_behind = replica.is_behind();
-    replica.reached = std::max(replica.reached, step.slot);
-    replica.has_met_target = replica.has_met_target || (was_behind && !replica.is_behind());
-    const auto aim = [&highest](Replica& each) {
-      if (!each.is_behind() && each.reached < highest.slot) each.target = highest;
-    };
-    if (step.slot > highest.slot && (has_requests || !group_executes)) {
-      highest = step;
-      for (const AgentId id : group) aim(replicas_[index(id)]);
-    }
-    aim(replica);
-    CONCLAVE_ASSERT(replica.is_behind() == (replica.reached < highest.slot));
   }
 
   /// If members change, a replica need not be one at the end. One that has lost its state counts as faulty.
@@ -150,10 +183,9 @@ const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
      .family = "consensus",
      .summary = "every live replica reaches the last slot that an honest replica has decided",
      .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
-              "`decided`, `executed` or `checkpointed`. Once the group has executed a request, a replica may lack "
-              "slots without requests at the end of the log. It is excused if it is down at the end, has lost its "
-              "state, or belongs to "
-              "a group whose members change.",
+              "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
+              "a request, a replica may lack slots without requests at the end of the log. It is excused if it is down "
+              "at the end, has lost its state, or belongs to a group whose members change.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

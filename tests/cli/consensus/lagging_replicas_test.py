@@ -69,6 +69,15 @@ class Check(ConsensusTest):
     def test_missing_requests_fail_it(self):
         self.simulate(hundred_requests("hotstuff", CUT_OFF, checks=["catch_up"]), code=CHECK_FAILED)
 
+    def test_decisions_above_a_gap_do_not_satisfy_it(self):
+        unheard = {"link": "loss", "senders": "replica[3]", "kinds": ["status", "decision_fetch", "view_change"]}
+        for start in "0s", "1s":
+            with self.subTest(start):
+                gap = CUT_OFF | {"from": start, "until": "2s"}
+                replica = {"pbft": {"checkpoint": 200, "window": 400}}
+                self.simulate(hundred_requests("pbft", gap, replica=replica, checks=["catch_up"]))
+                self.simulate(hundred_requests("pbft", gap, unheard, replica=replica, checks=["catch_up"]), code=CHECK_FAILED)
+
 
 class PbftRestart(ConsensusTest):
     def test_a_replica_fetches_all_that_it_has_missed(self):
