@@ -69,12 +69,18 @@ struct PathEstimate {
   /// The time for which those layers can hold a message behind a lost one, or for a silent agent. Only a timer that
   /// takes silence for a failure should add it.
   Duration stall{};
-  /// The share of TCP's segments that links lose at random; 0 without TCP. It is the only fact that follows `faults`,
-  /// because it limits the rate of a connection. No time below includes it.
+  /// The share of TCP's segments that links lose at random; 0 without TCP. It follows `faults`, because it limits the
+  /// rate of a connection. No time below includes it.
   struct SegmentLoss {
     double lasting = 0;  ///< the share that is lost during most of the workload, and until its end
     double peak = 0;     ///< the highest share that is lost at any time
   } segment_loss{};
+  /// The share of `bandwidth` that remains while faults limit the agents' access links. Limits that a quorum can avoid
+  /// do not count. No time below includes it.
+  struct BandwidthShare {
+    double lasting = 1;  ///< the share that remains during most of the workload, and until its end
+    double lowest = 1;   ///< the lowest share at any time
+  } bandwidth_share{};
 
   /// One message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;

@@ -41,8 +41,14 @@ Amount least_known(Amount a, Amount b) {
   return a == Amount{} || (b != Amount{} && b < a) ? b : a;
 }
 
-/// A shorter period of loss ends within a few timeouts, so it is no reason to configure the whole run for it.
-constexpr Duration kPeakLossLengthLeast = std::chrono::seconds(10);
+/// The share of a bandwidth that remains under a limit. For both, zero means unlimited.
+double remaining_share(Bandwidth whole, Bandwidth limit) {
+  if (limit == Bandwidth{0} || limit >= whole) return 1;
+  return static_cast<double>(limit.bits_per_second) / static_cast<double>(whole.bits_per_second);
+}
+
+/// A shorter fault ends within a few timeouts, so it is no reason to configure the whole run for it.
+constexpr Duration kPlannedFaultLengthLeast = std::chrono::seconds(10);
 
 /// A rate of loss on the links of a scope.
 using ScopedLoss = std::pair<const LinkScope*, double>;
@@ -79,13 +85,6 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
   std::erase_if(pairs, [](const auto& each) { return each.second == 0; });
   return pairs;
 }
-
-/// The members of a group that faults keep from voting.
-struct AbsentVoters {
-  std::set<AgentId> known;
-  /// The number of further ones, which only the run will show.
-  std::uint32_t leaders = 0;
-};
 
 /// The highest rate that a quorum of two thirds of the `agents` cannot avoid, if it is chosen from the `present` ones.
 /// If all are present, it can leave out 5/9 of the pairs.
@@ -130,7 +129,8 @@ PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<con
       placed_(std::move(placed)),
       sample_(std::move(sample)),
       find_options_(std::move(find_options)),
-      agents_on_(hosts_.size()) {
+      agents_on_(hosts_.size()),
+      access_limits_(scenario, host_names, placed_) {
   CONCLAVE_ASSERT(placed_.size() == scenario.roster.size());
   CONCLAVE_ASSERT(scenario.groups.size() == scenario.roster.groups().size());
   for (const std::uint32_t host : placed_) agents_on_[host]++;
@@ -144,12 +144,13 @@ PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<con
     add(group.protocol.options);
     for (const auto& layer : group.layers) add(layer.options);
   }
-  if (!scenario.network.tcp()) return;
-  const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed_);
-  for (const LinkFault& fault : scenario.link_faults)
-    if (const double rate = random_loss_rate(fault, scenario.roster); rate > 0)
-      losses_.push_back({&fault, rate, LinkScope(fault, false, scenario.roster.size(), host_names, shared)});
-  if (!losses_.empty()) plan_absences(host_names);
+  if (scenario.network.tcp()) {
+    const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed_);
+    for (const LinkFault& fault : scenario.link_faults)
+      if (const double rate = random_loss_rate(fault, scenario.roster); rate > 0)
+        losses_.push_back({&fault, rate, LinkScope(fault, false, scenario.roster.size(), host_names, shared)});
+  }
+  if (!losses_.empty() || !access_limits_.empty()) plan_absences(host_names);
 }
 
 void PlatformEstimate::plan_absences(const std::vector<std::string>& host_names) {
@@ -201,6 +202,12 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   path.header_bytes = network.header.bytes;
   if (network.tcp()) path.initial_window = network.initial_window;
   path.segment_loss = out.segment_loss;
+  if (!access_limits_.empty()) {
+    const Summary &from = summary(span_of(senders)), &to = summary(span_of(receivers));
+    path.bandwidth_share = {
+        .lasting = remaining_share(path.bandwidth, least_known(from.lasting_limit, to.lasting_limit)),
+        .lowest = remaining_share(path.bandwidth, least_known(from.lowest_limit, to.lowest_limit))};
+  }
   return path;
 }
 
@@ -259,6 +266,26 @@ bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
   return true;
 }
 
+AbsentVoters PlatformEstimate::absent_voters(AgentRange voters, const PeriodFilter& counts) const {
+  AbsentVoters absent;
+  for (const auto& [id, window, leader_only] : absences_)
+    if (voters.contains(id) && counts(window)) leader_only ? void(absent.leaders++) : void(absent.known.insert(id));
+  return absent;
+}
+
+void PlatformEstimate::add_access_limits(const Group& group, Summary& summary) const {
+  const auto limit_if = [&](const PeriodFilter& counts) {
+    return access_limits_.unavoidable(group, absent_voters(group.agents, counts), counts).value_or(Bandwidth{0});
+  };
+  const auto lasts = [this](TimeWindow period) { return lasts_through_offers(period.from, period.until); };
+  const auto is_long = [&](TimeWindow period) {
+    return lasts(period) ||
+           (period.from < Time(scenario_.stop_at) && period.until - period.from >= kPlannedFaultLengthLeast);
+  };
+  summary.lasting_limit = least_known(summary.lasting_limit, limit_if(lasts));
+  summary.lowest_limit = least_known(least_known(summary.lowest_limit, summary.lasting_limit), limit_if(is_long));
+}
+
 /// Each fault counts by the share of the pairs that it covers, and a graph's edges as seen from the first sender.
 /// Loss that a quorum can avoid does not count, so that it does not limit the throughput of the other links. Within
 /// a group, the members that are planned to stay down count against those that a quorum can leave out.
@@ -268,12 +295,8 @@ PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, Age
   double arrives = 1;
   if (scenario_.heal_at == Duration::zero() || lasts_through_offers(kStartOfRun, Time(scenario_.heal_at)))
     arrives -= peak;
-  const auto absent_if = [&](const auto& counts) {
-    AbsentVoters absent;
-    for (const auto& [id, window, leader_only] : absences_)
-      if (senders.first == receivers.first && senders.contains(id) && counts(window))
-        leader_only ? void(absent.leaders++) : void(absent.known.insert(id));
-    return absent;
+  const auto absent_if = [&](const PeriodFilter& counts) {
+    return senders.first == receivers.first ? absent_voters(senders, counts) : AbsentVoters{};
   };
   std::vector<ScopedLoss> partial;  // the lasting faults that cover only some pairs
   for (const auto& [fault, rate, scope] : losses_) {
@@ -281,7 +304,7 @@ PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, Age
         fault->directions.empty() ? PairsByLoss{{rate, 1}} : pairs_by_loss({{&scope, rate}}, senders, receivers);
     const TimeWindow lossy{fault->from, fault->until};
     const auto overlaps = [&lossy](TimeWindow away) {
-      return std::min(away.until, lossy.until) - std::max(away.from, lossy.from) >= kPeakLossLengthLeast;
+      return std::min(away.until, lossy.until) - std::max(away.from, lossy.from) >= kPlannedFaultLengthLeast;
     };
     if (overlaps(lossy))
       peak = std::max(peak, fault->directions.empty()
@@ -311,6 +334,7 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
       made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
       made.costs.requests += group.workload->requests * group.count;
     }
+    if (!access_limits_.empty()) add_access_limits(scenario_.roster.groups()[position], made);
     if (group.disk)  // a replica stores the payloads of other groups
       made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(workloads_->largest_payload_bytes()));
     for (const AgentId id : scenario_.roster.groups()[position].agents) {

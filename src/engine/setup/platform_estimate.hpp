@@ -18,6 +18,7 @@
 #include "core/offers.hpp"
 #include "engine/network/link_faults.hpp"
 #include "engine/platform/route_table.hpp"
+#include "engine/setup/access_limits.hpp"
 #include "engine/workload/workloads.hpp"
 #include "scenario/scenario.hpp"
 
@@ -68,6 +69,8 @@ class PlatformEstimate final : public NetworkEstimate {
   struct Summary {
     AgentsEstimate costs;
     std::vector<ZoneShare> zones;
+    /// The limits of PathEstimate::BandwidthShare. Zero means that there is none.
+    Bandwidth lasting_limit{0}, lowest_limit{0};
   };
   struct Delays {
     Duration worst{};
@@ -95,6 +98,8 @@ class PlatformEstimate final : public NetworkEstimate {
   GroupSpan span_of(AgentRange agents) const;
   AgentRange agents_of(GroupSpan span) const;
   bool lasts_through_offers(Time from, Time until) const;
+  AbsentVoters absent_voters(AgentRange voters, const PeriodFilter& counts) const;
+  void add_access_limits(const Group& group, Summary& summary) const;
   PathEstimate::SegmentLoss segment_loss(AgentRange senders, AgentRange receivers) const;
   // These require the lock.
   const Summary& summary(GroupSpan span) const;
@@ -112,8 +117,9 @@ class PlatformEstimate final : public NetworkEstimate {
   const RouteSampler sample_;
   const OptionsFinder find_options_;
   std::vector<std::uint32_t> agents_on_;  ///< the number of agents on each host
+  const AccessLimits access_limits_;
   std::vector<RandomLoss> losses_;
-  std::vector<Absence> absences_;  ///< It is empty unless there are such losses.
+  std::vector<Absence> absences_;  ///< It is empty unless there are such limits or losses.
   /// The positions of the groups that groups_naming() returns, by the name of its argument.
   std::map<std::string_view, std::set<std::size_t>> naming_;
 

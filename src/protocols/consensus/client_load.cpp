@@ -315,6 +315,30 @@ std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration
                                              segments, static_cast<double>(path.initial_window), kSegmentsMax)));
 }
 
+/// The size that a leader can send to all replicas in this time while faults leave only `share` of the bandwidth.
+/// Without such faults it is the maximum.
+std::uint64_t bytes_despite_limit(const PathEstimate& peers, double share, Duration time,
+                                  const std::optional<BulkEstimate>& bulk = {}, std::uint64_t concurrent = 1) {
+  std::optional<ByteCount> limited;
+  if (share < 1)
+    derive_batch_bytes(limited, peers, std::chrono::duration_cast<Duration>(time * share), bulk, concurrent);
+  return limited ? limited->bytes : std::numeric_limits<std::uint64_t>::max();
+}
+
+/// Lowers `batch_bytes` to the size that limited links carry, with a note if the clients can fill such a batch.
+void limit_batch_bytes(ByteCount& batch_bytes, std::uint64_t carried, const ClientLoad& load, Derivation& derivation) {
+  if (carried >= batch_bytes.bytes) return;
+  const std::uint64_t wanted = std::exchange(batch_bytes.bytes, carried);
+  const std::uint64_t fitting = carried / std::max<std::uint64_t>(load.mean_request_bytes, 1);
+  if (std::max(load.sessions, load.sessions_max) <= std::max<std::uint64_t>(fitting, 1)) return;
+  derivation.note("batch_limited_by_fault", "batch_bytes",
+                  fmt::format("is {} instead of {}, so that a batch arrives in time while a fault limits the "
+                              "bandwidth; that size also holds before and after the fault, and can lower the "
+                              "throughput there",
+                              rounded_bytes(carried), rounded_bytes(wanted)),
+                  {{"value_bytes", carried}, {"wanted_bytes", wanted}});
+}
+
 /// The part of a proposal that TCP sends in slow start, which ends when the copies fill the leader's link, or 0 if the
 /// initial window holds it. A derived `batch_bytes` allows for the link's time, but not for these round trips.
 std::uint64_t bytes_in_slow_start(const Deployment& deployment, const Group& replicas, std::uint64_t bytes) {
@@ -487,6 +511,13 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
   batch_bytes = ByteCount{two_digits_down(std::clamp<std::uint64_t>(bytes, 1, kLargest))};
 }
 
+void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
+                                double share, const ClientLoad& load, Derivation& derivation) {
+  if (batch_bytes) return;
+  derive_batch_bytes(batch_bytes, peers, time);
+  if (batch_bytes) limit_batch_bytes(*batch_bytes, bytes_despite_limit(peers, share, time), load, derivation);
+}
+
 void note_capped_option(std::string_view option, std::uint64_t value, std::string_view limit, std::uint64_t allowed,
                         Derivation& derivation) {
   if (value > allowed && derivation.given(option) && !derivation.given(limit))
@@ -561,20 +592,28 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
                                      Duration plain_time, Duration view_max, Derivation& derivation) const {
   if (batch_bytes) return;
   conclave::derive_batch_bytes(batch_bytes, peers, time, load_.bulk, concurrent_);
+  if (!batch_bytes) return;
   // After one late view, each leader would otherwise propose the whole backlog, which grows faster than its timeout.
   // A quorum includes connections below the mean rate, so the batch gets half of the time that the timeout leaves.
   const Duration spare = (view_max - view_time_({})) / 2;
   std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
-  if (batch_bytes) batch_bytes->bytes = std::min(batch_bytes->bytes, carried);
-  if (!batch_bytes || !load_.open_loop)
+  const auto bytes_at_share = [&](double share) {
+    return bytes_despite_limit(peers, share, std::max(spare, time), load_.bulk, concurrent_);
+  };
+  std::uint64_t limited = bytes_at_share(peers.bandwidth_share.lasting);
+  batch_bytes->bytes = std::min(batch_bytes->bytes, carried);
+  if (!load_.open_loop) {
+    limit_batch_bytes(*batch_bytes, limited, load_, derivation);
     return note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
+  }
   std::optional<ByteCount> plain;
   conclave::derive_batch_bytes(plain, peers, plain_time, load_.bulk, concurrent_);
   // A batch that is larger than the load needs only delays the first results after a stall.
   const double usual = usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
   const MessageEstimate draining =
       std::ranges::min(batch_of(kViewsPerDrainingBatch * usual), full_, {}, &MessageEstimate::bytes);
-  // Loss in a part of the run must not limit the throughput of the rest.
+  // A fault in a part of the run must not limit the throughput of the rest.
+  limited = std::min(limited, std::max(bytes_at_share(peers.bandwidth_share.lowest), draining.bytes));
   carried = std::min(carried, std::max(bytes_despite_loss(peers, peers.segment_loss.peak, spare), draining.bytes));
   const std::uint64_t least = std::min(batch_bytes->bytes, carried),
                       wanted = std::min(std::max({least, plain->bytes, draining.bytes}), carried);
@@ -582,8 +621,9 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   while (bytes > least && view_time_({.bytes = bytes, .signatures = draining.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
   batch_bytes = ByteCount{bytes};
+  limit_batch_bytes(*batch_bytes, limited, load_, derivation);
   note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
-  if (bytes < std::min(draining.bytes, carried) && draining.bytes > load_.request_bytes)
+  if (bytes < std::min({draining.bytes, carried, limited}) && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
                                 "that is set, so a backlog drains slowly or not at all",

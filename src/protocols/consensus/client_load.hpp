@@ -151,6 +151,9 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 /// in that time.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                         const std::optional<BulkEstimate>& bulk, std::uint64_t concurrent = 1);
+/// The same without such a layer, if faults leave only `share` of the bandwidth. A note says if that can limit `load`.
+void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
+                                double share, const ClientLoad& load, Derivation& derivation);
 
 /// The time without progress after which a replica retransmits: 1.5 times a view with a usual batch.
 Duration retransmission_period(Duration usual_view);

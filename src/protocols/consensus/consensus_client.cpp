@@ -171,6 +171,15 @@ Duration retry_round_cost(const Deployment& deployment, const Group& replicas, b
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
 }
 
+/// The time that a request occupies a replica's link while a fault limits it. It is zero without such a fault.
+Duration limited_request_time(const Deployment& deployment, AgentRange replicas) {
+  const PathEstimate peers = deployment.estimate.between(replicas, replicas);
+  if (peers.bandwidth_share.lowest >= 1) return Duration::zero();
+  const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
+  const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(bytes);
+  return std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lowest);
+}
+
 /// The longest `retry` that does not dominate a failover.
 Duration retry_for_failover(Asked ask, const NetworkEstimate& estimate, const Group& replicas) {
   const auto timeout = configured_option<Duration>(estimate, replicas, leader_timeout_option(estimate, replicas));
@@ -281,7 +290,8 @@ class ConsensusClient final : public Protocol {
         backoff_(retry_, pacing_.paced() ? retry_round_cost(deployment, *deployment.roster.find(options.replicas),
                                                             options.follow_failover == true)
                                          : Duration::zero()),
-        storm_(retry_, replicas_.count, leader_timeout(deployment.estimate, *deployment.roster.find(options.replicas))),
+        storm_(retry_, replicas_.count, leader_timeout(deployment.estimate, *deployment.roster.find(options.replicas)),
+               limited_request_time(deployment, replicas_)),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
         reports_queue_(deployment.group.protocol != kConsensusClientName && !options.closed_loop.value_or(false)),
         unpaced_(deployment.group.protocol == kConsensusClientName &&
@@ -409,8 +419,9 @@ class ConsensusClient final : public Protocol {
           if (rank >= sessions_.size()) return;  // of an earlier incarnation
           if (sessions_[rank].query && quorum_reads_) return order(view, rank, out);
           if (sessions_[rank].awaited() == 0) return;
-          if (pacing_.paced() && !completed_at_ && !extends_retry())
-            storm_.on_no_result_yet(view.now, view.now - sessions_[rank].issued_at, requests_of_all_clients());
+          if (pacing_.paced() && !extends_retry())
+            storm_.on_overdue(view.now, view.now - sessions_[rank].issued_at, requests_of_all_clients(),
+                              completed_at_.has_value());
           if (const Time due = end_of_patience(sessions_[rank]); due > view.now)
             return out.set_timer(retry_of(rank), due - view.now);
           if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);

@@ -1,5 +1,6 @@
 #include "protocols/consensus/pacing.hpp"
 
+#include <cmath>
 #include <numeric>
 
 #include "core/backoff.hpp"
@@ -20,6 +21,17 @@ Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures) 
 namespace {
 
 constexpr std::uint64_t kLeaderTimePerRelayTime = 10;
+
+/// The bandwidth that retransmissions must not overload. A lasting limit counts only if the usual requests congest it.
+Bandwidth paced_bandwidth(Duration period, const Deployment& deployment, const Group& replicas) {
+  const PathEstimate path = deployment.estimate.between(deployment.group.agents, replicas.agents);
+  if (path.bandwidth_share.lasting >= 1) return path.bandwidth;
+  const double bits_per_second = static_cast<double>(path.bandwidth.bits_per_second) * path.bandwidth_share.lasting;
+  const Bandwidth limited{static_cast<std::uint64_t>(std::llround(bits_per_second))};
+  const ClientLoad load = client_load(deployment, replicas);
+  const std::uint64_t bytes_per_request = bytes_within(limited, period / 2) / replicas.agents.count / load.sessions;
+  return load.mean_request_bytes > bytes_per_request ? limited : path.bandwidth;
+}
 
 bool is_recipient(const Recipients& to, AgentId peer) {
   return to.as_list() ? std::ranges::binary_search(*to.as_list(), peer) : to.as_range().contains(peer);
@@ -61,8 +73,7 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
     : paced_(mode == RetransmitMode::paced),
       replicas_(replicas.agents.count),
       period_(period),
-      bandwidth_(paced_ ? deployment.estimate.between(deployment.group.agents, replicas.agents).bandwidth
-                        : Bandwidth{0}),
+      bandwidth_(paced_ ? paced_bandwidth(period, deployment, replicas) : Bandwidth{0}),
       small_bytes_(bytes_within(bandwidth_, period / 50) / replicas_),
       answer_bytes_(bytes_within(bandwidth_, period / 2)) {
   const ClientLoad load = client_load(deployment, replicas);

@@ -10,7 +10,8 @@
 // From then on, a request is retried only after twice the recent latency. That wait shrinks again with the latency.
 //
 // Both signs need a result, and a storm can prevent the first one. So the guard also suspects a storm if several
-// requests are open and the first result is later than a failover can explain.
+// requests are open and the first result is later than a failover can explain. A storm on links that a fault limits
+// can stop all results at any time, so the same holds for every result of such a run.
 #pragma once
 
 #include <algorithm>
@@ -40,20 +41,25 @@ class RetryStormGuard {
   };
 
   /// `leader_timeout` is the time after which the replicas replace a silent leader, or zero if it is unknown.
-  RetryStormGuard(Duration retry, std::uint32_t replicas, Duration leader_timeout)
+  /// `limited_copy` is the time that a request occupies a replica's link while a fault limits it, or else zero.
+  RetryStormGuard(Duration retry, std::uint32_t replicas, Duration leader_timeout, Duration limited_copy)
       : retry_(retry),
         longest_start_(std::max(repeated(retry, kRetriesPerStart), repeated(leader_timeout, kTimeoutsPerStart))),
+        longest_failover_(retry + repeated(leader_timeout, kTimeoutsPerFailover)),
+        limited_copy_(limited_copy),
         replicas_(replicas) {}
 
   /// The age below which a copy of a request is taken to be queued. It is zero unless there has been a storm lately.
   Duration patience() const { return patience_; }
 
-  /// A request of this age is due for a retry, and the client has never had a result. All clients together have
-  /// `sessions` requests open. The leader can receive each retry from every replica, and each copy adds one `retry` to
-  /// the wait.
-  void on_no_result_yet(Time now, Duration age, std::uint64_t sessions) {
-    if (sessions > 1 && age > longest_start_)
-      raise_patience(now, std::min(repeated(retry_, sessions * replicas_), kLongestWaitWithoutResult));
+  /// A request of this age is due for a retry. All clients together have `sessions` requests open, and the leader can
+  /// receive each retry from every replica. Before the first result, each such copy adds one `retry` to the wait.
+  void on_overdue(Time now, Duration age, std::uint64_t sessions, bool has_had_result) {
+    if (sessions <= 1) return;
+    const std::uint64_t copies = sessions * replicas_;
+    if (!has_had_result && age > longest_start_)
+      raise_patience(now, std::min(repeated(retry_, copies), kLongestWaitWithoutResult));
+    if (age > longest_failover_) raise_patience(now, std::min(age, repeated(limited_copy_, 2 * copies)));
   }
 
   /// A replica has answered a request that its session no longer awaits. A second answer is the answer to a retry.
@@ -105,6 +111,8 @@ class RetryStormGuard {
   /// The first result may need several retries, or two changes of the leader.
   static constexpr std::uint64_t kRetriesPerStart = 16;
   static constexpr std::uint64_t kTimeoutsPerStart = 2;
+  /// A failover may need two elections, and a random timeout can be twice as long as the shortest one.
+  static constexpr std::uint64_t kTimeoutsPerFailover = 4;
   /// An outage from the start looks like a storm, so this wait can delay the recovery from it.
   static constexpr Duration kLongestWaitWithoutResult = std::chrono::seconds(1);
 
@@ -152,6 +160,9 @@ class RetryStormGuard {
   Duration retry_;
   /// The longest wait for the first result that is no sign of a storm.
   Duration longest_start_;
+  /// The longest wait for any result that is no sign of a storm on limited links.
+  Duration longest_failover_;
+  Duration limited_copy_;
   std::uint32_t replicas_;
   /// It is zero, or else above `retry_`.
   Duration patience_{};

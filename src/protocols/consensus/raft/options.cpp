@@ -255,7 +255,9 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration timeout = derivation.given("election_timeout") || wanted == sending
                                ? options.election_timeout
                                : std::max(plain_timeout, rounded_up(sending));
-  derive_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4);
+  // Appends are pipelined, so small ones cost little outside the period in which a fault limits the links.
+  derive_limited_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4,
+                             peers.bandwidth_share.lowest, load, derivation);
   note_capped_appends(options, load, derivation);
 }
 

@@ -1,0 +1,64 @@
+"""Batches and retransmissions allow for a `bandwidth` fault that no quorum can avoid, and for no other one."""
+
+import unittest
+
+from consensus_protocols import PROTOCOLS
+from consensus_support import ConsensusTest
+
+NARROW = {"link": "bandwidth", "agents": "replica", "limit": "4Mbps"}
+# A leader sends three copies of each request of 4 kB.
+CAPACITY_PER_S = 4e6 / (3 * 8 * 4000)
+
+
+def scenario(protocol, *faults, sessions=60, clients=1, latency="2ms", options=None, **workload):
+    client = {} if "rate" in workload else {"closed_loop": True, "outstanding": sessions}
+    return {"edition": 4, "platform": {"star": {"latency": latency}},
+            "agents": [{"group": "replica", "count": 4, "stack": [protocol], protocol: options or {}},
+                       {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client,
+                        "workload": {"duration": "15s", "payload": "4kB", **workload}}],
+            "faults": list(faults)}
+
+
+class Throughput(ConsensusTest):
+    def test_a_closed_loop_gets_most_of_the_capacity(self):
+        for protocol in PROTOCOLS:
+            for sessions, clients, share in (60, 1, 2 / 3), (2, 40, 1 / 2):
+                with self.subTest(protocol, clients=clients):
+                    result = self.simulate(scenario(protocol, NARROW, sessions=sessions, clients=clients))
+                    self.assertGreater(result["performance"]["completed_per_s"], share * CAPACITY_PER_S)
+
+    def test_the_backlog_of_a_partition_drains(self):
+        split = {"link": "partition", "agents": ["replica[0]", "replica[1]"], "from": "5s", "until": "20s"}
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                result = self.simulate(scenario(protocol, NARROW, split, rate="15/s", duration="60s"))
+                self.assertLess(result["performance"]["latency_ns"]["max"], 26e9)
+
+    def test_raft_continues_under_a_limit_that_begins_late(self):
+        result = self.simulate(scenario("raft", NARROW | {"from": "12s"}, latency="20ms", duration="30s"))
+        self.assertEqual(result["consensus"]["requests_issued"], result["consensus"]["requests_completed"])
+
+
+class Confinement(ConsensusTest):
+    def is_lowered(self, protocol, *faults, **more):
+        result = self.simulate(scenario(protocol, *faults, latency="20ms", duration="3s", **more))
+        return any(each["kind"] == "batch_limited_by_fault" for each in result["advisories"])
+
+    def test_a_limit_counts_if_no_quorum_avoids_it(self):
+        one = NARROW | {"agents": "replica[3]"}
+        self.assertFalse(self.is_lowered("pbft", one))
+        self.assertTrue(self.is_lowered("pbft", one, NARROW | {"agents": "replica[2]"}))
+        self.assertTrue(self.is_lowered("pbft", one, {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}))
+
+    def test_a_short_limit_does_not_count(self):
+        self.assertFalse(self.is_lowered("raft", NARROW | {"from": "1s", "until": "2s"}))
+        self.assertTrue(self.is_lowered("raft", NARROW | {"from": "1s", "until": "11s"}))
+
+    def test_there_is_no_note_for_a_stated_size_or_a_light_load(self):
+        self.assertTrue(self.is_lowered("pbft", NARROW))
+        self.assertFalse(self.is_lowered("pbft", NARROW, options={"batch_bytes": "100kB"}))
+        self.assertFalse(self.is_lowered("pbft", NARROW, sessions=2))
+
+
+if __name__ == "__main__":
+    unittest.main()
