@@ -30,7 +30,7 @@
 namespace conclave {
 namespace {
 
-class ReplicaCatchUp final : public Checker, public TimeDemand {
+class ReplicaCatchUp final : public Checker, public TimeDemand, public IdleRunReader {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
@@ -38,7 +38,7 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
       static const auto table = Params<Options>().add(
           "within", &Options::within,
           "time for which a replica may lack a decided slot when the run ends; it restarts at `heal_at` and after the "
-          "replica's downtime",
+          "replica's downtime, and does not apply if the run has no message or timer left",
           {.least = Duration(1)});
       return table;
     }
@@ -75,6 +75,8 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
       if (replicas_[index(id)].is_behind() && !is_excused(id, stop_at)) return true;
     return false;
   }
+
+  void note_idle_run() override { is_idle_ = true; }
 
   Verdict conclude(const RunEnd& end) override {
     CaseCounts cases;
@@ -158,7 +160,7 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
     if (!replica.is_behind()) return void(cases.held++);
     const auto& [slot, decision] = replica.target;
     const Time due = std::max({decision.time, heal_at_, timeline_.up_since(id, end.at - Duration(1))}) + within_;
-    if (due > end.at || end.interrupted) {
+    if ((due > end.at && !is_idle_) || end.interrupted) {
       (replica.has_met_target ? cases.held : cases.undecided)++;
       if (!replica.has_met_target) cases.decided_at = std::max(cases.decided_at, due);
       return;
@@ -176,6 +178,7 @@ class ReplicaCatchUp final : public Checker, public TimeDemand {
   FaultTimeline timeline_;
   std::vector<Replica> replicas_;  ///< Indexed by agent.
   Violation violation_;
+  bool is_idle_ = false;  ///< Nothing is pending, so more time would not help a replica that is behind.
 };
 
 const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(

@@ -1,6 +1,7 @@
 #include "engine/ending/idle_run.hpp"
 
 #include <algorithm>
+#include <vector>
 
 #include "core/work/run_end.hpp"
 #include "engine/agents/agent_process.hpp"
@@ -34,9 +35,11 @@ bool has_messages_in_flight(const Metrics& metrics) {
 }
 
 void report_idle_run(const Simulation& simulation, std::span<Observer* const> observers) {
-  if (simulation.scenario.python.empty() || !is_idle(simulation)) return;
+  std::vector<IdleRunReader*> readers;
   for (Observer* observer : observers)
-    if (auto* reader = dynamic_cast<IdleRunReader*>(observer)) reader->note_idle_run();
+    if (auto* reader = dynamic_cast<IdleRunReader*>(observer)) readers.push_back(reader);
+  if (readers.empty() || !is_idle(simulation)) return;
+  for (IdleRunReader* reader : readers) reader->note_idle_run();
 }
 
 }  // namespace conclave

@@ -69,6 +69,12 @@ class Check(ConsensusTest):
     def test_missing_requests_fail_it(self):
         self.simulate(hundred_requests("hotstuff", CUT_OFF, checks=["catch_up"]), code=CHECK_FAILED)
 
+    def test_an_idle_group_fails_it_before_the_bound_is_over(self):
+        self.simulate(hundred_requests("pbft", CUT_OFF, checks=["catch_up"], stop_at="20s"), code=CHECK_FAILED)
+
+    def test_a_busy_group_passes_it_before_the_bound_is_over(self):
+        self.simulate(hundred_requests("pbft", CUT_OFF, checks=["catch_up"], stop_at="9s"))
+
     def test_decisions_above_a_gap_do_not_satisfy_it(self):
         unheard = {"link": "loss", "senders": "replica[3]", "kinds": ["status", "decision_fetch", "view_change"]}
         for start in "0s", "1s":
