@@ -266,6 +266,20 @@ bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
   return true;
 }
 
+/// The end of a closed loop without a `duration` is unknown, so it counts as offering work until the end of the run.
+bool PlatformEstimate::overlaps_offers(TimeWindow period) const {
+  if (period.from >= Time(scenario_.stop_at)) return false;
+  for (std::size_t position = 0; position < scenario_.groups.size(); position++) {
+    const GroupWorkload* offered = workloads_->of(position);
+    if (!offered || scenario_.groups[position].count == 0) continue;
+    const WorkloadSection& workload = *scenario_.groups[position].workload;
+    const OfferSchedule offers = offered->schedule(0);
+    const bool has_end = workload.duration || !offers.burst();
+    if (period.until > Time(workload.start) && (!has_end || period.from <= offers.until)) return true;
+  }
+  return false;
+}
+
 AbsentVoters PlatformEstimate::absent_voters(AgentRange voters, const PeriodFilter& counts) const {
   AbsentVoters absent;
   for (const auto& [id, window, leader_only] : absences_)
@@ -277,10 +291,12 @@ void PlatformEstimate::add_access_limits(const Group& group, Summary& summary) c
   const auto limit_if = [&](const PeriodFilter& counts) {
     return access_limits_.unavoidable(group, absent_voters(group.agents, counts), counts).value_or(Bandwidth{0});
   };
-  const auto lasts = [this](TimeWindow period) { return lasts_through_offers(period.from, period.until); };
-  const auto is_long = [&](TimeWindow period) {
-    return lasts(period) ||
-           (period.from < Time(scenario_.stop_at) && period.until - period.from >= kPlannedFaultLengthLeast);
+  const auto is_long = [this](TimeWindow period) {
+    return (period.until >= Time(scenario_.stop_at) || period.until - period.from >= kPlannedFaultLengthLeast) &&
+           overlaps_offers(period);
+  };
+  const auto lasts = [&](TimeWindow period) {
+    return is_long(period) && lasts_through_offers(period.from, period.until);
   };
   summary.lasting_limit = least_known(summary.lasting_limit, limit_if(lasts));
   summary.lowest_limit = least_known(least_known(summary.lowest_limit, summary.lasting_limit), limit_if(is_long));

@@ -98,6 +98,7 @@ class PlatformEstimate final : public NetworkEstimate {
   GroupSpan span_of(AgentRange agents) const;
   AgentRange agents_of(GroupSpan span) const;
   bool lasts_through_offers(Time from, Time until) const;
+  bool overlaps_offers(TimeWindow period) const;
   AbsentVoters absent_voters(AgentRange voters, const PeriodFilter& counts) const;
   void add_access_limits(const Group& group, Summary& summary) const;
   PathEstimate::SegmentLoss segment_loss(AgentRange senders, AgentRange receivers) const;

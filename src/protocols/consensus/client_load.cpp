@@ -597,10 +597,8 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   // A quorum includes connections below the mean rate, so the batch gets half of the time that the timeout leaves.
   const Duration spare = (view_max - view_time_({})) / 2;
   std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
-  const auto bytes_at_share = [&](double share) {
-    return bytes_despite_limit(peers, share, std::max(spare, time), load_.bulk, concurrent_);
-  };
-  std::uint64_t limited = bytes_at_share(peers.bandwidth_share.lasting);
+  const std::uint64_t limited =
+      bytes_despite_limit(peers, peers.bandwidth_share.lasting, std::max(spare, time), load_.bulk, concurrent_);
   batch_bytes->bytes = std::min(batch_bytes->bytes, carried);
   if (!load_.open_loop) {
     limit_batch_bytes(*batch_bytes, limited, load_, derivation);
@@ -612,8 +610,7 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   const double usual = usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
   const MessageEstimate draining =
       std::ranges::min(batch_of(kViewsPerDrainingBatch * usual), full_, {}, &MessageEstimate::bytes);
-  // A fault in a part of the run must not limit the throughput of the rest.
-  limited = std::min(limited, std::max(bytes_at_share(peers.bandwidth_share.lowest), draining.bytes));
+  // Loss in a part of the run must not limit the throughput of the rest.
   carried = std::min(carried, std::max(bytes_despite_loss(peers, peers.segment_loss.peak, spare), draining.bytes));
   const std::uint64_t least = std::min(batch_bytes->bytes, carried),
                       wanted = std::min(std::max({least, plain->bytes, draining.bytes}), carried);

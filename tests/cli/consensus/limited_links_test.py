@@ -54,6 +54,15 @@ class Confinement(ConsensusTest):
         self.assertFalse(self.is_lowered("raft", NARROW | {"from": "1s", "until": "2s"}))
         self.assertTrue(self.is_lowered("raft", NARROW | {"from": "1s", "until": "11s"}))
 
+    def test_a_limit_outside_the_workload_does_not_count(self):
+        self.assertFalse(self.is_lowered("raft", NARROW | {"from": "5s", "until": "15s"}))
+        self.assertFalse(self.is_lowered("raft", NARROW | {"until": "10s"}, start="11s"))
+
+    def test_a_limit_in_a_part_of_the_workload_counts_only_for_raft(self):
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                self.assertEqual(protocol == "raft", self.is_lowered(protocol, NARROW | {"from": "2s"}, rate="20/s"))
+
     def test_there_is_no_note_for_a_stated_size_or_a_light_load(self):
         self.assertTrue(self.is_lowered("pbft", NARROW))
         self.assertFalse(self.is_lowered("pbft", NARROW, options={"batch_bytes": "100kB"}))
