@@ -66,7 +66,8 @@ Duration lasting_fault_delay(const Scenario& scenario) {
   };
   for (const BehaviourFault& fault : scenario.faults)
     if (fault.behaviour.window.until == kNever) add(BehaviourKind::kName, fault.behaviour);
-  for (const LinkFault& fault : scenario.link_faults) add(LinkKind::kName, fault.rule);
+  for (const LinkFault& fault : scenario.link_faults)
+    if (fault.probability != Probability()) add(LinkKind::kName, fault.rule);
   return longest;
 }
 
@@ -84,29 +85,15 @@ struct TemporaryFaults {
 };
 
 /// A fault that outlasts the run is not temporary.
-TemporaryFaults temporary_faults(const Scenario& scenario, const std::vector<TimeWindow>& windows) {
+TemporaryFaults temporary_faults(const Scenario& scenario) {
   TemporaryFaults all;
-  for (const TimeWindow& window : windows) {
+  for (const TimeWindow& window : fault_windows(scenario)) {
     if (window.until >= Time(scenario.stop_at) || window.until <= all.end) continue;
     all.periods.push_back({std::max(window.from, all.end), window.until});
     all.length += window.until - std::max(window.from, all.end);
     all.end = window.until;
   }
   return all;
-}
-
-TemporaryFaults temporary_faults(const Scenario& scenario) {
-  return temporary_faults(scenario, fault_windows(scenario));
-}
-
-/// The windows of all faults but the link faults that are switched off.
-std::vector<TimeWindow> windows_of_acting_faults(const Scenario& scenario) {
-  std::vector<TimeWindow> windows = fault_windows(scenario);
-  for (const LinkFault& fault : scenario.link_faults) {
-    const auto is_own = [&](TimeWindow window) { return window.from == fault.from && window.until == fault.until; };
-    if (fault.probability == Probability()) windows.erase(std::ranges::find_if(windows, is_own));
-  }
-  return windows;
 }
 
 /// True for a built-in checker that computes its bound itself, because `within` has no value.
@@ -159,7 +146,7 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
 
 CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   CheckerCatalog::Chosen chosen = scenario_.checks.at(position);
-  const TemporaryFaults faults = temporary_faults(scenario_, windows_of_acting_faults(scenario_));
+  const TemporaryFaults faults = temporary_faults(scenario_);
   chosen.make = [make = chosen.make, faults](const RunFacts& facts) {
     std::unique_ptr<Checker> checker = make(facts);
     if (auto* reader = dynamic_cast<TemporaryFaultsReader*>(checker.get()))

@@ -154,6 +154,12 @@ void note_endless_stall(const LinkFault& fault, std::string_view name, Draft& dr
       {{"link", name}, {"line", fault.line}});
 }
 
+/// The start and the end of a fault that never acts must lengthen neither the run nor its liveness bounds.
+void remove_planned_times(LinkFault& fault) {
+  fault.from = kStartOfRun;
+  if (fault.until != kNever) fault.until = kStartOfRun;
+}
+
 }  // namespace
 
 std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
@@ -196,6 +202,7 @@ std::optional<Value> read_link_fault(const Value& entry, Draft& draft) {
   if (draft.diagnostics.count() > errors_before) return std::nullopt;
   // The entry keeps its position, on which the random numbers of later link faults depend.
   if (is_switched_off(fault.rule)) fault.probability = Probability();
+  if (fault.probability == Probability()) remove_planned_times(fault);
   if (rule->interrupts()) note_endless_stall(fault, section.link, draft);
 
   Value resolved = LinkFaultSection::params().write(&section);

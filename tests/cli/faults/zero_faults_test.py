@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from support import OK, USAGE, CliTest
+from support import CHECK_FAILED, OK, USAGE, CliTest
 
 PBFT = """edition: 4
 agents:
@@ -59,6 +59,13 @@ class ZeroFaults(CliTest):
         jitter = "link: jitter, mean: 1ms"
         self.assertEqual(self.result("link: loss, probability: 0%", jitter)["performance"],
                          self.result("link: slow, by: 0ns", jitter)["performance"])
+
+    def test_a_link_fault_that_is_off_hides_no_stall(self):
+        for fault in "slow, by: 10s, probability: 0%", "loss, probability: 0%, until: 50s":
+            with self.subTest(fault):
+                faults = f"faults: [{{ link: partition, agents: client, from: 200ms }}, {{ link: {fault} }}]\n"
+                other = "  - { group: other, stack: [consensus_client], workload: { rate: 1/s, duration: 50s } }\n"
+                self.run_json(self.write("s.yaml", f"{PBFT}{other}{faults}stop_at: 60s"), "--no-trace", code=CHECK_FAILED)
 
     def test_a_restart_without_downtime_is_explained(self):
         notes = self.result("behaviour: crash, agents: replica, at: 200ms, lasts: 0s")["advisories"]
