@@ -30,7 +30,10 @@ class RecentReceipts {
     while (!receipts_.empty() && receipts_.back().submitted >= submitted) receipts_.pop_back();
     while (!receipts_.empty() && receipts_.front().received + horizon < received) receipts_.pop_front();
     receipts_.push_back({submitted, received});
+    newest_ = std::max(newest_, submitted);
   }
+  /// True if the agent has ever received a message that was submitted after this time.
+  bool has_newer(Time submitted) const { return newest_ > submitted; }
   /// The last receipt of a message that was submitted by this time, or kStartOfRun if there is no recent one.
   Time last_of_older(Time submitted) const {
     const auto newer = std::ranges::upper_bound(receipts_, submitted, {}, &Receipt::submitted);
@@ -43,6 +46,7 @@ class RecentReceipts {
     Time received;
   };
   std::deque<Receipt> receipts_;  ///< Both times ascend.
+  Time newest_ = kStartOfRun;
 };
 
 class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsReader {
@@ -99,6 +103,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [copy, submission] : missing_)
       if (submission.time >= recovered_at_) judge_missing(copy.first, copy.second, submission, end);
+    if (unrecovered_ && cases_.violated == 0) return without_evidence();
     const std::uint64_t judged = cases_.held + cases_.violated;
     std::string holds =
         judged == 0 ? fmt::format("no message that was sent from {:.6f} s on could be checked", seconds(recovered_at_))
@@ -122,6 +127,16 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     return next != excuses_.end() && next->from < on_its_way.until;
   }
 
+  /// The messages that arrived before a fault do not show that delivery recovers from it.
+  Verdict without_evidence() {
+    cases_.excused += std::exchange(cases_.held, 0);
+    const std::string detail = fmt::format(
+        "{} got no message that was sent after {:.6f} s, but temporary faults excuse {}, so the workload must "
+        "continue for longer after these faults",
+        roster().name(unrecovered_->first), seconds(unrecovered_->second), counted(met_faults_, "message"));
+    return with_cases(verdict(detail, 0), cases_);
+  }
+
   void judge_missing(const MessageName& message, AgentId to, const EventPlace& submission, const RunEnd& end) {
     const TimeWindow needed{submission.time - recovery_, kNever};
     const Time due = std::max(submission.time, receipts_[to].last_of_older(submission.time)) + transit_to(to);
@@ -130,6 +145,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     } else if (has_met_fault({submission.time, due})) {
       cases_.excused++;
       met_faults_++;
+      if (!unrecovered_ && !receipts_[to].has_newer(submission.time)) unrecovered_ = {to, submission.time};
     } else if (end.interrupted || end.at < due) {
       cases_.undecided++;
       cases_.decided_at = std::max(cases_.decided_at, due);
@@ -150,6 +166,8 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   /// The periods of the temporary faults that end after `heal_at`, each with its recovery. Their ends ascend.
   std::vector<TimeWindow> excuses_;
   std::uint64_t met_faults_ = 0;  ///< The number of missing copies that have this excuse.
+  /// A receiver that got nothing newer than such a copy, and the time at which that copy was submitted.
+  std::optional<std::pair<AgentId, Time>> unrecovered_;
   std::map<AgentId, RecentReceipts> receipts_;
   /// The submission of each copy that has not arrived, by message and receiver.
   std::map<std::pair<MessageName, AgentId>, EventPlace> missing_;
