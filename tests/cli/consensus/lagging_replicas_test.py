@@ -108,6 +108,12 @@ class PbftRestart(ConsensusTest):
                 result = self.simulate(hundred_requests("pbft", restart(), loss, checks=["catch_up"]))
                 self.assertEqual([], lag_notes(result))
 
+    def test_it_asks_again_after_a_restart_without_state(self):
+        loss = {"link": "loss", "probability": "20%", "from": "11s", "until": "13s"}
+        for seed in range(1, 11):
+            with self.subTest(seed):
+                self.assertEqual([], lag_notes(self.simulate(hundred_requests("pbft", restart(state="lost"), loss, seed=seed))))
+
     def test_it_stops_asking_if_no_quorum_answers(self):
         crashes = [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": "11s"} for rank in (0, 1)]
         result = self.simulate(hundred_requests("pbft", restart(), *crashes, stop_at="60s"))

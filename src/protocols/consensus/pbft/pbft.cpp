@@ -108,7 +108,9 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
       [&](const Start&) {
         if (restarts_from_disk(view)) return recover(view, out);
         recovering_ = recovering_ && view.now > kStartOfRun;  // a twin starts with the others
-        if (recovering_) tell_status(view, out);
+        if (!recovering_) return;
+        restart_query_.on_restart();
+        tell_status(view, out);
       });
   propose_waiting(view, out);
   if (view.disk) bound_log(view, out);

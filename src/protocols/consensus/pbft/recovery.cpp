@@ -21,7 +21,7 @@
 //
 // A replica that has lost its state asks at once, and again until the answers bring no progress. As the primary it
 // proposes nothing meanwhile, and takes back its own earlier proposals from the backups instead of contradicting them.
-// One that has kept its state asks at once too, and again while the answers may have been cut off or lost.
+// One that has kept its state asks at once too. Both ask again while the answers may have been cut off or lost.
 //
 // A replica that has nothing left to do is silent. It wakes up when it hears of a slot that it has not executed; a
 // single liar cannot keep it awake, as it takes f + 1 replicas that speak of later slots to call it stuck.

@@ -1,4 +1,4 @@
-// Decides whether a PBFT replica that has restarted with its state must send another STATUS. The answers to one STATUS
+// Decides whether a PBFT replica that has restarted must send another STATUS to its peers. The answers to one STATUS
 // cover only some slots of one view, and do not say whether there are more. Under load, new slots show that. An idle
 // group shows nothing, so the replica asks again if it comes to rest just where the answers can have been cut off.
 //
