@@ -303,18 +303,6 @@ std::uint64_t two_digits_down(std::uint64_t number) {
   return number / unit * unit;
 }
 
-/// The bytes that a typical TCP connection carries in this time at this loss rate, and at least an initial
-/// window: the throughput equation of Padhye et al. (1998). Without loss it is the maximum.
-std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time) {
-  constexpr double kSegmentsMax = 1e12;
-  if (loss <= 0) return std::numeric_limits<std::uint64_t>::max();
-  const double round_trip = 2 * in_seconds(path.typical), timeout = round_trip + in_seconds(kRetransmissionMarginMin);
-  const double timeouts = std::min(1.0, 3 * std::sqrt(3 * loss / 8)) * loss * (1 + 32 * loss * loss);
-  const double segments = in_seconds(time) / (round_trip * std::sqrt(2 * loss / 3) + timeout * timeouts);
-  return two_digits_down(kSegmentBytes * static_cast<std::uint64_t>(std::clamp(
-                                             segments, static_cast<double>(path.initial_window), kSegmentsMax)));
-}
-
 /// The size that a leader can send to all replicas in this time while faults leave only `share` of the bandwidth.
 /// Without such faults it is the maximum.
 std::uint64_t bytes_despite_limit(const PathEstimate& peers, double share, Duration time,
@@ -493,6 +481,16 @@ std::uint64_t bytes_within(Bandwidth bandwidth, Duration time) {
   __extension__ using Wide = unsigned __int128;
   const Wide bytes = Wide{bandwidth.bits_per_second} * static_cast<std::uint64_t>(time.count()) / 8'000'000'000;
   return bytes < kUnlimited ? static_cast<std::uint64_t>(bytes) : kUnlimited;
+}
+
+std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time) {
+  constexpr double kSegmentsMax = 1e12;
+  if (loss <= 0) return std::numeric_limits<std::uint64_t>::max();
+  const double round_trip = 2 * in_seconds(path.typical), timeout = round_trip + in_seconds(kRetransmissionMarginMin);
+  const double timeouts = std::min(1.0, 3 * std::sqrt(3 * loss / 8)) * loss * (1 + 32 * loss * loss);
+  const double segments = in_seconds(time) / (round_trip * std::sqrt(2 * loss / 3) + timeout * timeouts);
+  return two_digits_down(kSegmentBytes * static_cast<std::uint64_t>(std::clamp(
+                                             segments, static_cast<double>(path.initial_window), kSegmentsMax)));
 }
 
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time) {

@@ -145,6 +145,10 @@ PathEstimate without_latency(PathEstimate path);
 /// The bytes that a link carries in this time; the maximum if bandwidth is unlimited.
 std::uint64_t bytes_within(Bandwidth bandwidth, Duration time);
 
+/// The bytes that a typical TCP connection carries in this time at this loss rate, and at least an initial
+/// window: the throughput equation of Padhye et al. (1998). Without loss it is the maximum.
+std::uint64_t bytes_despite_loss(const PathEstimate& path, double loss, Duration time);
+
 /// Sets an absent `batch_bytes` to the size that a leader can send to all replicas in `time`.
 void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time);
 /// The same if a layer may relay large proposals. It is then at least the size of which the layer carries `concurrent`

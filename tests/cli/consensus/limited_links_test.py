@@ -1,4 +1,4 @@
-"""Batches and retransmissions allow for a `bandwidth` fault that no quorum can avoid, and for no other one."""
+"""Batches and retransmissions allow for a fault that limits the links of every quorum, and for no other one."""
 
 import unittest
 
@@ -37,6 +37,14 @@ class Throughput(ConsensusTest):
     def test_raft_continues_under_a_limit_that_begins_late(self):
         result = self.simulate(scenario("raft", NARROW | {"from": "12s"}, latency="20ms", duration="30s"))
         self.assertEqual(result["consensus"]["requests_issued"], result["consensus"]["requests_completed"])
+
+    def test_raft_drains_a_backlog_over_lossy_tcp(self):
+        loss = {"link": "loss", "probability": "1%"}
+        content = scenario("raft", loss, latency="50ms", rate="20/s", duration="10s", payload="10kB")
+        for seed in range(1, 7):
+            with self.subTest(seed):
+                result = self.simulate(content | {"network": {"transport": "tcp"}, "seed": seed})
+                self.assertEqual(200, result["consensus"]["requests_completed"])
 
 
 class Confinement(ConsensusTest):

@@ -255,9 +255,14 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration timeout = derivation.given("election_timeout") || wanted == sending
                                ? options.election_timeout
                                : std::max(plain_timeout, rounded_up(sending));
+  const bool is_derived = !options.batch_bytes;
   // Appends are pipelined, so small ones cost little outside the period in which a fault limits the links.
   derive_limited_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4,
                              peers.bandwidth_share.lowest, load, derivation);
+  // A new leader sends the whole backlog, and its heartbeats wait behind that in the same connection.
+  const std::uint64_t carried =
+      bytes_despite_loss(peers, peers.segment_loss.lasting, (timeout - options.heartbeat) / 2);
+  if (is_derived && options.batch_bytes) options.batch_bytes->bytes = std::min(options.batch_bytes->bytes, carried);
   note_capped_appends(options, load, derivation);
 }
 
