@@ -141,7 +141,7 @@ class Recovery(StallTest):
     def test_messages_before_a_fault_show_no_recovery_from_it(self):
         faults = "faults=[{link: loss, probability: 50%, from: 1s, until: 2s}, {link: slow, by: 1ms, until: 9s}]"
         stacks = [f"agents.{group}.stack=[causal, traffic]" for group in ("producer", "consumer")]
-        cases = self.cases(faults, *stacks)
+        cases = self.cases(faults, *stacks, code=CHECK_FAILED)
         self.assertEqual((0, 100), (cases["held"], cases["excused"]))
 
     def test_a_loss_after_the_temporary_faults_fails(self):
