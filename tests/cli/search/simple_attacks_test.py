@@ -133,7 +133,10 @@ class Stalls(ProjectTest):
 
         self.assertEqual((0, 1), cases())
         self.assertEqual((1, 0), cases(deaf, code=CHECK_FAILED))
-        self.assertEqual((0, 0), cases(deaf, "--set=stop_at=5s", "--set=checks=[{catch_up: {within: 5s}}]"))
+        patient = "--set=checks=[{catch_up: {within: 5s}}]"
+        self.assertEqual((0, 0), cases(deaf, "--set=stop_at=1500ms", patient))
+        # The group is idle at 5 s, so the rest of the bound could not help the replica.
+        self.assertEqual((1, 0), cases(deaf, "--set=stop_at=5s", patient, code=CHECK_FAILED))
 
     def test_a_layer_that_stops_delivering_is_found(self):
         self.create(family="delivery")
