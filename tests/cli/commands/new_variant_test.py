@@ -25,8 +25,10 @@ SOURCES = {
 
 
 def defined_types(files):
+    """A type in an unnamed namespace is left out, because it cannot clash with one of the library."""
+    unnamed = re.compile(r"(?ms)^namespace \{$.*?^\}  // namespace$")
     definition = re.compile(r"(?m)^(?:struct|class|enum class) (\w+) (?:final|\{|: )")
-    return {name for file in files for name in definition.findall(file.read_text())}
+    return {name for file in files for name in definition.findall(unnamed.sub("", file.read_text()))}
 
 
 class NewVariant(CliTest):
