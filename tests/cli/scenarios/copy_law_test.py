@@ -45,8 +45,8 @@ class CopyLaw(CliTest):
 
     def is_untested_by_chance(self, folder, scenario, second, check):
         """The second instance has other random numbers, so it may draw only reads, for example. It must then be untested
-        alone as well, behind idle agents that keep its numbers."""
-        if check["state"] != "vacuous" or scenario["faults"]:
+        alone as well, behind idle agents that keep its numbers, and with its faults if it has any."""
+        if check["state"] != "vacuous" or (scenario["faults"] and second != scenario["agents"]):
             return False
         idle = {"group": "idle", "count": sum(group["count"] for group in second), "stack": ["traffic"]}
         alone = self.verdicts(folder, {**scenario, "agents": [idle, *second]})
