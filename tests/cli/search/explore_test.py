@@ -3,6 +3,8 @@
 import json
 import unittest
 
+import yaml
+
 from consensus_protocols import BYZANTINE, PROTOCOLS
 from sizes import FULL, count, in_both_sizes, sample
 from support import CHECK_FAILED, OK, PROJECT, CliTest
@@ -11,6 +13,15 @@ CONSENSUS = PROJECT / "scenarios/consensus"
 
 # Examples whose run passes, and whose bug a search is meant to find.
 PLANTED = {"transactions_hasty.yaml"}
+
+
+def checks_for_any_fault(file):
+    """These scenarios show that a replica catches up under load. A search would rightly find that it cannot in an idle group."""
+    if file.name not in ("pbft_catch_up.yaml", "simplex_state_transfer.yaml"):
+        return []
+    checks = yaml.safe_load(file.read_text())["checks"]
+    checks.remove("catch_up")
+    return [f"--set=checks={json.dumps(checks)}"]
 
 
 class Quiet(CliTest):
@@ -51,7 +62,8 @@ class Quiet(CliTest):
             records = [line.split() for line in listing.read_text().splitlines() if ".yaml " in line]
             for name in sample((name for name, verdict, *_ in records if verdict == "pass" and name not in PLANTED), 40):
                 with self.subTest(f"{folder.name}/{name}"):
-                    result = self.conclave("explore", folder / name, "--method", "timed", "--schedules", schedules, *options)
+                    result = self.conclave("explore", folder / name, "--method", "timed", "--schedules", schedules, *options,
+                                           *checks_for_any_fault(folder / name))
                     if "a search at most 64" not in result.stderr and "has no `checks`" not in result.stderr:
                         self.expect(OK, result)
                         explored += 1
