@@ -242,7 +242,7 @@ class Outside(Prefix):
             fit.write_text(re.sub(r"\((\w{12})\)", "(000000000000)", kept))
             call(CMAKE, "--build", self.project / "build", "--target", "ledger_conclave", cwd=self.home)
             said = call(self.own, "list", cwd=self.home, code=2)
-            self.assertRegex(said, r"\.cpp was compiled against the headers of Conclave .*000000000000")
+            self.assertRegex(said, r"ledger/\S+\.(cpp|cxx) was compiled against the headers of Conclave .*000000000000")
         finally:
             fit.write_text(kept)
             call(CMAKE, "--build", self.project / "build", "--target", "ledger_conclave", cwd=self.home)
