@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 631a5525cf1583e97e095db54306dd72725d5975
+  CONCLAVE_VERSION: 96ac1eed3efb13b7de97a0ca3a87b0cfa44e205b
 jobs:
   test:
     runs-on: ubuntu-latest
