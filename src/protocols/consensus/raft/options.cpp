@@ -55,6 +55,17 @@ Params<Raft::Options> raft_limit_params() {
            "snapshot of the state");
 }
 
+/// Sets an absent `batch_bytes`. A heartbeat may be late by `slack` before a follower starts an election.
+void derive_append_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration slack,
+                         const ClientLoad& load, Derivation& derivation) {
+  if (batch_bytes) return;
+  // Appends are pipelined, so small ones cost little outside the period in which a fault limits the links.
+  derive_limited_batch_bytes(batch_bytes, peers, slack / 4, peers.bandwidth_share.lowest, load, derivation);
+  if (!batch_bytes) return;
+  // A new leader sends the whole backlog, and its heartbeats wait behind that in the same connection.
+  batch_bytes->bytes = std::min(batch_bytes->bytes, bytes_despite_loss(peers, peers.segment_loss.lasting, slack / 2));
+}
+
 void note_capped_appends(const Raft::Options& options, const ClientLoad& load, Derivation& derivation) {
   note_capped_batch("entries_per_append", options.entries_per_append, options.batch_bytes, load, derivation);
   note_capped_option("entries_per_append", options.entries_per_append, "entries_in_flight", options.entries_in_flight,
@@ -255,14 +266,7 @@ void Raft::derive(Options& options, const Deployment& deployment, Derivation& de
   const Duration timeout = derivation.given("election_timeout") || wanted == sending
                                ? options.election_timeout
                                : std::max(plain_timeout, rounded_up(sending));
-  const bool is_derived = !options.batch_bytes;
-  // Appends are pipelined, so small ones cost little outside the period in which a fault limits the links.
-  derive_limited_batch_bytes(options.batch_bytes, peers, (timeout - options.heartbeat) / 4,
-                             peers.bandwidth_share.lowest, load, derivation);
-  // A new leader sends the whole backlog, and its heartbeats wait behind that in the same connection.
-  const std::uint64_t carried =
-      bytes_despite_loss(peers, peers.segment_loss.lasting, (timeout - options.heartbeat) / 2);
-  if (is_derived && options.batch_bytes) options.batch_bytes->bytes = std::min(options.batch_bytes->bytes, carried);
+  derive_append_bytes(options.batch_bytes, peers, timeout - options.heartbeat, load, derivation);
   note_capped_appends(options, load, derivation);
 }
 
