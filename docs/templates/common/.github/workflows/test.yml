@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 96ac1eed3efb13b7de97a0ca3a87b0cfa44e205b
+  CONCLAVE_VERSION: f710f7fb1392d4669d95de778d30318e91c1efc4
 jobs:
   test:
     runs-on: ubuntu-latest
