@@ -279,17 +279,15 @@ class ConsensusClient final : public Protocol {
         witnesses_(replies_needed(stake_, f_, needs_quorum_)),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
-        retry_(options.retry),
+        retry_(retry_period_of(options, deployment)),
         header_bytes_(deployment.estimate.between(replicas_, deployment.group.agents).header_bytes),
         extends_retry_(options.extend_retry.value_or(false)),
         watches_for_storm_(!extends_retry_ ||
                            !client_load(deployment, *deployment.roster.find(options.replicas)).open_loop),
         probes_(extends_retry_ && options.retransmit == RetransmitMode::paced &&
                 client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
-        pacing_(options.retransmit, options.retry, deployment, *deployment.roster.find(options.replicas)),
-        backoff_(retry_, pacing_.paced() ? retry_round_cost(deployment, *deployment.roster.find(options.replicas),
-                                                            options.follow_failover == true)
-                                         : Duration::zero()),
+        pacing_(options.retransmit, retry_, deployment, *deployment.roster.find(options.replicas)),
+        backoff_(retry_, pacing_.paced() ? round_cost_of(options, deployment) : Duration::zero()),
         storm_(retry_, replicas_.count, leader_timeout(deployment.estimate, *deployment.roster.find(options.replicas)),
                limited_request_time(deployment, replicas_)),
         choice_(choice_of_replicas(ask_, retry_, deployment, replicas_)),
@@ -359,7 +357,8 @@ class ConsensusClient final : public Protocol {
     if (options.follow_failover == true && !derivation.given("retry")) {
       const Duration wanted =
           retry_for_failover(options.ask.value_or(usually_asked(replicas)), deployment.estimate, replicas);
-      options.retry = std::min(options.retry, rounded_up(std::max({wanted, repeated(loaded, 3), Duration(1)})));
+      options.retry =
+          std::min(options.retry, rounded_up(std::max({wanted, repeated(loaded, kLatenciesPerRetry), Duration(1)})));
       derivation.at_least("retry", options.retry, retry_among_many(load, deployment, replicas));
     }
     derivation.at_least("retry", options.retry, retransmission_period(loaded));
@@ -467,10 +466,31 @@ class ConsensusClient final : public Protocol {
   /// The wait between retries of a request above one packet grows to this many times `retry`, whatever they cost.
   static constexpr std::uint64_t kPeriodsMax = 8;
 
+  /// A `retry` that follows the failover is at least this many times the expected latency.
+  static constexpr std::uint64_t kLatenciesPerRetry = 3;
+
   /// Below this share of the replicas' capacity, all sessions can afford to retry.
   static constexpr double kProbingLoadMin = 0.05;
 
   static constexpr TimerKey retry_of(std::uint32_t rank) { return {.id = rank}; }
+
+  /// The time that one request or retry occupies the leader's link while a fault limits it. It is zero unless an open
+  /// loop polls for an elected leader: such a client has a short `retry`, and does not watch for retry storms.
+  static Duration limited_poll_cost(const Options& options, const Deployment& deployment) {
+    const Group& replicas = *deployment.roster.find(options.replicas);
+    if (options.retransmit != RetransmitMode::paced || options.extend_retry != true || !only_leader_replies(replicas))
+      return Duration::zero();
+    const Duration cost = repeated(limited_request_time(deployment, replicas.agents), replicas.agents.count);
+    return cost > Duration::zero() && client_load(deployment, replicas).open_loop ? cost : Duration::zero();
+  }
+  static Duration retry_period_of(const Options& options, const Deployment& deployment) {
+    return std::max(options.retry, repeated(limited_poll_cost(options, deployment), kLatenciesPerRetry));
+  }
+  static Duration round_cost_of(const Options& options, const Deployment& deployment) {
+    const Group& replicas = *deployment.roster.find(options.replicas);
+    return std::max(retry_round_cost(deployment, replicas, options.follow_failover == true),
+                    repeated(limited_poll_cost(options, deployment), client_count(deployment, replicas)));
+  }
 
   std::size_t open_requests() const { return sessions_.size() - idle_.size(); }
   std::uint64_t requests_of_all_clients() const { return std::max<std::uint64_t>(pacing_.sessions(), open_requests()); }

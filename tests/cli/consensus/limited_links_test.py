@@ -34,6 +34,13 @@ class Throughput(ConsensusTest):
                 result = self.simulate(scenario(protocol, NARROW, split, rate="15/s", duration="60s"))
                 self.assertLess(result["performance"]["latency_ns"]["max"], 26e9)
 
+    def test_an_open_loop_below_the_capacity_does_not_congest_raft_with_retries(self):
+        # The leader receives one copy and sends three, each in 20 ms, and a request makes four trips of 4 ms.
+        for clients in 2, 20:
+            with self.subTest(clients=clients):
+                result = self.simulate(scenario("raft", NARROW, clients=clients, rate="10/s", payload="10kB", start="1s"))
+                self.assertLess(result["performance"]["latency_ns"]["mean"], 1.25 * 96e6)
+
     def test_raft_continues_under_a_limit_that_begins_late(self):
         result = self.simulate(scenario("raft", NARROW | {"from": "12s"}, latency="20ms", duration="30s"))
         self.assertEqual(result["consensus"]["requests_issued"], result["consensus"]["requests_completed"])
