@@ -68,7 +68,7 @@ LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
 
 def readme(rows: Rows) -> str:
     table = Table(rows, "case | CPU time, with all checks | speed relative to a SimPy model that checks nothing | "
-                        "the same, if Conclave also runs that model", "---|--:|--:|--:")
+                        "speed relative to SimPy if both simulate that model", "---|--:|--:|--:")
     for label, row, case, model in (
             ("10,000 requests to 5 PBFT replicas", PHASES, "PBFT", "three_phases"),
             ("100 auctions among 1,000 bidders", "peers/contract_net", "conclave", "contract_net"),
