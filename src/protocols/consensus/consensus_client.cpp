@@ -421,7 +421,7 @@ class ConsensusClient final : public Protocol {
           if (pacing_.paced() && !extends_retry())
             storm_.on_overdue(view.now, view.now - sessions_[rank].issued_at, requests_of_all_clients(),
                               completed_at_.has_value());
-          if (const Time due = end_of_patience(sessions_[rank]); due > view.now)
+          if (const Time due = end_of_patience(view.now, sessions_[rank]); due > view.now)
             return out.set_timer(retry_of(rank), due - view.now);
           if (!waits_in_backlog(view, sessions_[rank])) return on_overdue(view, rank, out);
           out.set_timer(retry_of(rank), *completed_at_ + retry_ - view.now);
@@ -621,8 +621,9 @@ class ConsensusClient final : public Protocol {
 
   /// A client with few requests cannot see the queue move, so it judges by the latency of its last result. So does
   /// any client whose retries have congested the replicas.
-  Time end_of_patience(const Session& session) const {
-    const Duration patience = std::max(extends_retry() ? backoff_.patience() : Duration::zero(), storm_.patience());
+  Time end_of_patience(Time now, const Session& session) const {
+    const Duration patience =
+        std::max(extends_retry() ? backoff_.patience() : Duration::zero(), storm_.patience(now - session.sent_at));
     const bool may_be_queued = patience > retry_ && !at_former_leader(session) && !overtaken(session);
     return may_be_queued ? session.sent_at + patience : kStartOfRun;
   }

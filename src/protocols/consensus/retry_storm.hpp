@@ -49,8 +49,9 @@ class RetryStormGuard {
         limited_copy_(limited_copy),
         replicas_(replicas) {}
 
-  /// The age below which a copy of a request is taken to be queued. It is zero unless there has been a storm lately.
-  Duration patience() const { return patience_; }
+  /// The age until which a copy that now has this `age` is taken to be queued. It is zero unless there has been a storm
+  /// lately. The client must ask again whenever the age has doubled, because the storm can end meanwhile.
+  Duration patience(Duration age) const { return std::min(patience_, repeated(std::max(age, retry_), 2)); }
 
   /// A request of this age is due for a retry. All clients together have `sessions` requests open, and the leader can
   /// receive each retry from every replica. Before the first result, each such copy adds one `retry` to the wait.
@@ -79,8 +80,10 @@ class RetryStormGuard {
     last_retried_.erase(session);
     if (streak_ && (streak_->results /= 2) == 0) streak_.reset();
     if (patience_ == Duration::zero()) return;
-    // The latencies of one round can differ widely, so only a whole wait without a slow result lowers the patience.
-    if (const Duration wanted = repeated(latency, 2); wanted >= patience_ || now - confirmed_at_ > patience_)
+    // The latencies of one round can differ widely. So the patience falls only after a whole wait without a slow
+    // result, or after a result that has met no queue.
+    const Duration wanted = repeated(latency, 2);
+    if (wanted >= patience_ || now - confirmed_at_ > patience_ || wanted <= retry_)
       set_patience(now, std::max(wanted, patience_ / 2));
   }
 

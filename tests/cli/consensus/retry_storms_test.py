@@ -85,6 +85,15 @@ class NoStorm(ConsensusTest):
                               for faults in ([NARROW_LEADER | {"until": "2s"}], []))
         self.assertLess(after_storm["performance"]["latency_ns"]["max"], plain["performance"]["latency_ns"]["max"] + 60e6)
 
+    def test_a_pause_that_looks_like_a_storm_does_not_delay_later_retries(self):
+        # The pause holds back the answers to retries, so they arrive as late as in a storm.
+        faults = ({"link": "slow", "by": "25ms", "agents": "client", "until": "1s"},
+                  {"behaviour": "pause", "agents": "replica", "from": "500ms", "until": "2s"},
+                  {"link": "loss", "probability": "100%", "agents": "client", "from": "2700ms", "until": "2750ms"})
+        afterwards = {"over_time": {"every": "1s", "after": "2600ms"}}
+        result = self.simulate(closed_loop("raft", *faults, sessions=2, duration="6s") | afterwards)
+        self.assertLess(result["performance"]["latency_ns"]["max"], 300e6)
+
 
 if __name__ == "__main__":
     unittest.main()
