@@ -60,9 +60,9 @@ def workload(requests: int, every_ms: int, **more: object) -> dict:
     return {"requests": requests, "every": f"{every_ms}ms", **more}
 
 
-def world(agents: list[dict], stop_ms: int, checks: list, faults: tuple[dict, ...] = ()) -> dict:
+def world(agents: list[dict], stop_ms: int, checks: list, faults: tuple[dict, ...] = (), spread: str = "100ns") -> dict:
     hosts = sum(each["count"] for each in agents)
-    return {"seed": 1, "platform": {"star": {"hosts": hosts, "latency": "500us", "spread": "100ns"}},
+    return {"seed": 1, "platform": {"star": {"hosts": hosts, "latency": "500us", "spread": spread}},
             "crypto": {"signatures": "modelled", "sign": "20us", "verify": "50us"}, "agents": agents, "faults": list(faults),
             "stop_at": f"{stop_ms}ms", "checks": checks}
 
@@ -297,11 +297,12 @@ add_fault("auction/selective_deadline", "auction/second_price",
 def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
     checks = ["tree", {"completion": {"within": "30s"}}, "assignment_certificate", "capacity", "prediction", "reorganisations",
               "role_holder", "supervision", "job_finality", "task_precedence"]
+    # The root also simulates each job if the latencies differ by more than 1%. With this spread, it does so at both sizes.
     return lambda size, length: world(
         [group("member", size, "hierarchy_member", hierarchy_member={"span": 5, **options}),
          group("owner", 1, "job_owner", workload=workload(2 * length, 3000),
                job_owner={"job": {"tasks": 6 * size, "layers": 3, "work": "100Mf", "spread": "50%", "bytes": data}})],
-        6000 * length + 2000, checks)
+        6000 * length + 2000, checks, spread="400ns")
 
 
 def expiring_jobs(size: int, length: int) -> dict:
