@@ -205,6 +205,18 @@ def reports(rows: Rows) -> str:
     return table.text()
 
 
+def waits(rows: Rows) -> str:
+    table = Table(rows, "row | command | CPU time", "---|---|--:")
+    for name, command in (("cpp_edit", "`cmake --build` of a generated consensus project in C++, after an edit"),
+                          ("python_seeds", "`conclave test --seeds 10` of one scenario of that project in Python"),
+                          ("python_project", "`conclave test` of all its scenarios, with their searches"),
+                          ("python_sweep", "a sweep of 100 short runs in Python"),
+                          ("platform_sweep", "a sweep of 100 short runs on a platform file"),
+                          ("auction_report", "`conclave report` for a run of `docs/examples/thousands/auction.yaml`")):
+        table.add(f"`{name}`", command, table.time(f"waits/{name}"))
+    return table.text()
+
+
 def decisions(rows: Rows) -> str:
     table = Table(rows, "one decision of 1,000 replicas | event loop", "---|--:")
     for name in ("Raft", "HotStuff", "PBFT", "Tendermint", "Bracha", "Simplex"):
@@ -237,4 +249,4 @@ def baselines(rows: Rows) -> str:
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
     block.__name__: block for block in (readme, peers, thousands, loaded, comparisons, large, search, steady, allocation, tcp,
-                                        tcp_voting, sweep, short_runs, coroutines, reports, decisions, layers, baselines)}
+                                        tcp_voting, sweep, short_runs, coroutines, reports, waits, decisions, layers, baselines)}
