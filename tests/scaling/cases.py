@@ -294,15 +294,15 @@ add_fault("auction/selective_deadline", "auction/second_price",
 
 # Hierarchies
 
-def hierarchy(data: str, **options: object) -> Callable[[int, int], dict]:
+def hierarchy(data: str, spread: str = "400ns", **options: object) -> Callable[[int, int], dict]:
     checks = ["tree", {"completion": {"within": "30s"}}, "assignment_certificate", "capacity", "prediction", "reorganisations",
               "role_holder", "supervision", "job_finality", "task_precedence"]
-    # The root also simulates each job if the latencies differ by more than 1%. With this spread, it does so at both sizes.
+    # The root also simulates each job if the latencies differ by more than 1%. With the default spread, it does so at both sizes.
     return lambda size, length: world(
         [group("member", size, "hierarchy_member", hierarchy_member={"span": 5, **options}),
          group("owner", 1, "job_owner", workload=workload(2 * length, 3000),
                job_owner={"job": {"tasks": 6 * size, "layers": 3, "work": "100Mf", "spread": "50%", "bytes": data}})],
-        6000 * length + 2000, checks, spread="400ns")
+        6000 * length + 2000, checks, spread=spread)
 
 
 def expiring_jobs(size: int, length: int) -> dict:
@@ -312,6 +312,7 @@ def expiring_jobs(size: int, length: int) -> dict:
 
 
 CASES["hierarchy/tree"] = Case(hierarchy("1kB"), (75, 300), (20, 2))
+CASES["hierarchy/even_network"] = Case(hierarchy("1kB", spread="10ns"), (75, 300), (20, 2))
 CASES["hierarchy/teams"] = Case(hierarchy("1kB", structure="teams", span=0), (75, 300), (20, 2))
 CASES["hierarchy/deadline"] = Case(expiring_jobs, (75, 300), (20, 2))
 CASES["hierarchy/data"] = Case(hierarchy("100kB"), (75, 300), (20, 2))
