@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/groups/group_stack.hpp"
@@ -53,10 +54,12 @@ class StackAssumptions {
         if (!SettingScope(*component.options, nullptr, &settings_).holds(assumption.applies_if)) continue;
         const std::string fact = breach(assumption, component, is_retransmitted);
         if (fact.empty()) continue;
-        causes.push_back(
-            fmt::format("`{}` assumes {}, but {}", component.info->name, assumed_text(assumption.condition), fact));
+        std::string cause =
+            fmt::format("`{}` assumes {}, but {}", component.info->name, assumed_text(assumption.condition), fact);
         for (const std::string_view clause : {assumption.reason, assumption.remedy})
-          if (!clause.empty()) causes.back().append("; ").append(clause);
+          if (!clause.empty()) cause.append("; ").append(clause);
+        // Another group with this component can have given the same cause.
+        if (std::ranges::find(causes, cause) == causes.end()) causes.push_back(std::move(cause));
         break;  // the first explains the most
       }
       // A user's layer without a role may retransmit too.

@@ -88,6 +88,10 @@ class BrokenAssumptions(ShortScenario):
         self.simulate(peers("exactly_once bracha"), LOSS)
         self.assertNotIn("exactly_once", self.causes(peers("bracha"), SPLIT))
 
+    def test_groups_with_the_same_cause_name_it_once(self):
+        agents = peers("fifo traffic", 1, traffic={"to": "sink"}) + [{"group": "sink", "stack": ["fifo", "traffic"]}]
+        self.assertEqual(1, self.causes(agents, TOTAL_LOSS, checks=["delivery_recovery"]).count("`fifo` assumes reliable links"))
+
     def test_only_the_instance_that_failed_is_named(self):
         def other(stack):
             return peers(stack, group="other")
