@@ -151,8 +151,8 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
       cases_.decided_at = std::max(cases_.decided_at, due);
     } else {
       cases_.violated++;
-      fail(fmt::format("{} to {} never arrived, although it was submitted at {:.6f} s, after the faults", text(message),
-                       roster().name(to), seconds(submission.time)),
+      fail(fmt::format("{} to {} was submitted at {:.6f} s and never arrived, and no temporary fault excuses that",
+                       text(message), roster().name(to), seconds(submission.time)),
            {{message.author, to}, {{"message", message.number}}, {submission}});
     }
   }
