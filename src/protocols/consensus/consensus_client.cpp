@@ -279,7 +279,7 @@ class ConsensusClient final : public Protocol {
         witnesses_(replies_needed(stake_, f_, needs_quorum_)),
         ask_(options.ask.value_or(usually_asked(*deployment.roster.find(options.replicas)))),
         first_leader_(first_leader_rank(deployment.estimate, *deployment.roster.find(options.replicas))),
-        retry_(retry_period_of(options, deployment)),
+        retry_(options.retry),
         header_bytes_(deployment.estimate.between(replicas_, deployment.group.agents).header_bytes),
         extends_retry_(options.extend_retry.value_or(false)),
         watches_for_storm_(!extends_retry_ ||
@@ -363,6 +363,7 @@ class ConsensusClient final : public Protocol {
     }
     derivation.at_least("retry", options.retry, retransmission_period(loaded));
     if (!options.extend_retry) options.extend_retry = load.open_loop && !derivation.given("retry");
+    allow_for_limited_links(options, deployment, derivation);
     if (const Duration every = deployment.estimate.of(deployment.group.agents).every;
         options.closed_loop == true && derivation.given("outstanding") && repeated(every, open) > 2 * latency)
       derivation.note("closed_loop", fmt::format("does not measure the peak throughput, because the workload offers "
@@ -483,8 +484,16 @@ class ConsensusClient final : public Protocol {
     const Duration cost = repeated(limited_request_time(deployment, replicas.agents), replicas.agents.count);
     return cost > Duration::zero() && client_load(deployment, replicas).open_loop ? cost : Duration::zero();
   }
-  static Duration retry_period_of(const Options& options, const Deployment& deployment) {
-    return std::max(options.retry, repeated(limited_poll_cost(options, deployment), kLatenciesPerRetry));
+  /// Raises a derived `retry` that a single request could outlast on a limited link, and reports the change.
+  static void allow_for_limited_links(Options& options, const Deployment& deployment, Derivation& derivation) {
+    const Duration usual = options.retry;
+    derivation.at_least("retry", options.retry, repeated(limited_poll_cost(options, deployment), kLatenciesPerRetry));
+    if (options.retry == usual) return;
+    derivation.note("retry_raised_by_fault", "retry",
+                    fmt::format("is {} instead of {}, so that retries do not congest the links while a fault limits "
+                                "the bandwidth; that value holds for the whole run, and can delay a failover",
+                                rounded(options.retry), rounded(usual)),
+                    {{"value_ns", options.retry}, {"usual_ns", usual}});
   }
   static Duration round_cost_of(const Options& options, const Deployment& deployment) {
     const Group& replicas = *deployment.roster.find(options.replicas);

@@ -84,5 +84,26 @@ class Confinement(ConsensusTest):
         self.assertFalse(self.is_lowered("pbft", NARROW, sessions=2))
 
 
+class RaisedRetry(ConsensusTest):
+    def raft(self, *faults, payload="10kB", **client):
+        content = scenario("raft", *faults, rate="10/s", payload=payload, start="1s")
+        content["agents"][1]["consensus_client"] = client
+        return self.simulate(content)
+
+    def notes(self, result):
+        return [each for each in result["advisories"] if each["kind"] == "retry_raised_by_fault"]
+
+    def test_the_run_reports_the_raised_value(self):
+        # Four copies take a little more than 80 ms. Three times that is rounded up to two digits.
+        self.assertEqual([250e6], [each["values"]["value_ns"] for each in self.notes(self.raft(NARROW))])
+        self.assertEqual([], self.notes(self.raft(NARROW, payload="100B")))
+
+    def test_a_stated_value_stays(self):
+        cut = {"link": "partition", "agents": "client", "from": "2s", "until": "2050ms"}
+        short, long = (self.raft(NARROW | {"from": "15s"}, cut, retry=each, extend_retry=True) for each in ("150ms", "200ms"))
+        self.assertEqual([], self.notes(short))
+        self.assertEqual(50e6, long["performance"]["latency_ns"]["max"] - short["performance"]["latency_ns"]["max"])
+
+
 if __name__ == "__main__":
     unittest.main()
