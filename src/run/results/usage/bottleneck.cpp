@@ -16,6 +16,20 @@ std::string_view ResourceUse::kind_text() const {
   return kTexts.at(static_cast<std::size_t>(kind));
 }
 
+bool ResourceUse::is_saturated() const {
+  constexpr double kSaturated = 0.9;
+  return utilisation >= kSaturated;
+}
+
+bool ResourceUse::is_saturated_at_times(TimeWindow period) const {
+  // The resource was busy for at least this share, and the total queueing delay was at least this multiple of its busy
+  // time. With random arrivals, that multiple means a utilisation of about 90%.
+  constexpr double kBusyLeast = 0.1;
+  constexpr double kQueuedPerBusy = 4;
+  const double length = seconds(period.until - period.from);
+  return is_saturated() || (utilisation >= kBusyLeast && seconds(waited) >= kQueuedPerBusy * utilisation * length);
+}
+
 ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
                              const std::function<bool(const ResourceUse&)>& is_eligible) {
   using Kind = ResourceUse::Kind;

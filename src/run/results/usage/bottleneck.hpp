@@ -27,6 +27,10 @@ struct ResourceUse {
   Duration waited{};  ///< the total queueing delay at the host, per agent
 
   std::string_view kind_text() const;
+  /// True if the resource was busy nearly all the time.
+  bool is_saturated() const;
+  /// True if it was saturated in at least a part of the measured period.
+  bool is_saturated_at_times(TimeWindow period) const;
 };
 
 /// Of the metrics' eligible resources and this disk, which wins a tie. Its utilisation is 0 if none was used.

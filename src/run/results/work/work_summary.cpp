@@ -22,13 +22,6 @@ namespace conclave {
 
 namespace {
 
-/// The share of the run from which a resource counts as saturated.
-constexpr double kSaturated = 0.9;
-/// A resource was saturated for a part of the run if it was busy for at least this share, and the total queueing delay
-/// was at least this multiple of its busy time. With random arrivals, that multiple means a utilisation of about 90%.
-constexpr double kBusyLeast = 0.1;
-constexpr double kQueuedPerBusy = 4;
-
 /// Requires the report's `over_time`.
 void warn_of_empty_period(Report& report) {
   const auto measured = [](const nlohmann::ordered_json& series) { return !series.at("done_per_s").is_null(); };
@@ -46,7 +39,6 @@ void warn_of_empty_period(Report& report) {
 void add_saturation(const Report& report, const WorkResources& resources, const FaultLog& faults, bool late,
                     std::vector<std::string>& causes) {
   const Metrics& metrics = report.result.metrics;
-  const double length = seconds(metrics.period.until - metrics.period.from);
   const auto handles = [](const GroupSection& group) { return group.handling > Duration::zero(); };
   const Scenario& scenario = report.scenario;
   const bool costs = std::any_of(scenario.groups.begin(), scenario.groups.end(), handles) ||
@@ -56,9 +48,7 @@ void add_saturation(const Report& report, const WorkResources& resources, const 
                                                        : "`behaviour: slow`";
   using Kind = ResourceUse::Kind;
   const ResourceUse most = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
-    const bool queued =
-        use.utilisation >= kBusyLeast && seconds(use.waited) >= kQueuedPerBusy * use.utilisation * length;
-    return (late || use.kind != Kind::cpu) && (use.utilisation >= kSaturated || queued);
+    return (late || use.kind != Kind::cpu) && use.is_saturated_at_times(metrics.period);
   });
   if (most.utilisation == 0) return;
   const std::string_view options = most.kind == Kind::handling ? handling
@@ -67,7 +57,7 @@ void add_saturation(const Report& report, const WorkResources& resources, const 
   // It usually explains the outcomes' causes, so it belongs among the three that the short summary shows.
   causes.insert(late && !causes.empty() ? causes.begin() + 1 : causes.end(),
                 fmt::format("{} was saturated{}, busy for {:.0f}% of the run ({})", resources.named(most).name,
-                            most.utilisation < kSaturated ? " at times" : "", most.utilisation * 100, options));
+                            most.is_saturated() ? "" : " at times", most.utilisation * 100, options));
 }
 
 /// A disk that explains the failure comes first, because queues and elections are then its consequences.
