@@ -445,6 +445,17 @@ Duration longest_processor_backlog(const Deployment& deployment, const Group& re
   return unbounded_queue(all);
 }
 
+Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas) {
+  const PathEstimate peers = deployment.estimate.between(replicas.agents, replicas.agents);
+  const std::uint64_t copies = transmissions_per_request(deployment, replicas);
+  std::vector<Clients> all = all_clients(deployment, replicas);
+  for (Clients& clients : all) {
+    const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(copies * clients.mean.bytes);
+    clients.cost = std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lowest);
+  }
+  return unbounded_queue(all);
+}
+
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas) {
   const AgentsEstimate replica = deployment.estimate.of(replicas.agents);
   return replica.handling +

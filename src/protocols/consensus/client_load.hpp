@@ -127,6 +127,8 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 Duration longest_backlog(const Deployment& deployment, const Group& replicas);
 /// The same at its processor, where its timers wait too.
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas);
+/// The longest such wait at the leader's link, if the lowest `bandwidth` fault limits it during the whole workload.
+Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas);
 
 /// The time in which a replica processes a further copy of a request. A leader that alone keeps requests verifies it.
 Duration duplicate_cost(const Deployment& deployment, const Group& replicas);

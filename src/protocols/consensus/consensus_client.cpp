@@ -23,6 +23,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <deque>
 #include <map>
 #include <optional>
@@ -190,11 +191,16 @@ Duration retry_for_failover(Asked ask, const NetworkEstimate& estimate, const Gr
   return *timeout / (only_leader_replies(replicas) ? 4 : 2);
 }
 
+/// A `retry` that outwaits a backlog, or else lets the retries of all clients take a tenth of a replica's time.
+Duration retry_for_backlog(Duration backlog, Duration round_cost) {
+  return std::min(retransmission_period(backlog), repeated(round_cost, 10));
+}
+
 /// One of many clients cannot tell a queue from a dead leader, and even one retry of each can congest the replicas. So
 /// it outwaits the backlog of an overload, and the queue that forms while all clients look for a new leader.
 Duration retry_among_many(const ClientLoad& load, const Deployment& deployment, const Group& replicas) {
-  const Duration affordable = repeated(retry_round_cost(deployment, replicas, true), 10);
-  const Duration backlog = std::min(retransmission_period(longest_backlog(deployment, replicas)), affordable);
+  const Duration backlog =
+      retry_for_backlog(longest_backlog(deployment, replicas), retry_round_cost(deployment, replicas, true));
   if (replica_traits(replicas).every_replica_proposes) return backlog;
   const Duration cost = duplicate_cost(deployment, replicas),
                  round = repeated(cost, client_count(deployment, replicas));
@@ -285,7 +291,7 @@ class ConsensusClient final : public Protocol {
         watches_for_storm_(!extends_retry_ ||
                            !client_load(deployment, *deployment.roster.find(options.replicas)).open_loop),
         probes_(extends_retry_ && options.retransmit == RetransmitMode::paced &&
-                client_load(deployment, *deployment.roster.find(options.replicas)).utilisation >= kProbingLoadMin),
+                utilisation_of(options, deployment) >= kProbingLoadMin),
         pacing_(options.retransmit, retry_, deployment, *deployment.roster.find(options.replicas)),
         backoff_(retry_, pacing_.paced() ? round_cost_of(options, deployment) : Duration::zero()),
         storm_(retry_, replicas_.count, leader_timeout(deployment.estimate, *deployment.roster.find(options.replicas)),
@@ -484,10 +490,15 @@ class ConsensusClient final : public Protocol {
     const Duration cost = repeated(limited_request_time(deployment, replicas.agents), replicas.agents.count);
     return cost > Duration::zero() && client_load(deployment, replicas).open_loop ? cost : Duration::zero();
   }
-  /// Raises a derived `retry` that a single request could outlast on a limited link, and reports the change.
+  /// Raises a derived `retry` that a request or its queue could outlast on a limited link, and reports the change.
+  /// The value also holds outside the fault, so the queue of an overload raises it only to the plain default.
   static void allow_for_limited_links(Options& options, const Deployment& deployment, Derivation& derivation) {
+    const Duration cost = limited_poll_cost(options, deployment);
+    if (cost == Duration::zero()) return;
+    const Duration backlog = longest_limited_backlog(deployment, *deployment.roster.find(options.replicas));
+    const Duration queued = std::min(retry_for_backlog(backlog, round_cost_of(options, deployment)), Options().retry);
     const Duration usual = options.retry;
-    derivation.at_least("retry", options.retry, repeated(limited_poll_cost(options, deployment), kLatenciesPerRetry));
+    derivation.at_least("retry", options.retry, std::max(repeated(cost, kLatenciesPerRetry), queued));
     if (options.retry == usual) return;
     derivation.note("retry_raised_by_fault", "retry",
                     fmt::format("is {} instead of {}, so that retries do not congest the links while a fault limits "
@@ -495,10 +506,20 @@ class ConsensusClient final : public Protocol {
                                 rounded(options.retry), rounded(usual)),
                     {{"value_ns", options.retry}, {"usual_ns", usual}});
   }
+  /// The share of the replicas' capacity that open loops take, also while a fault limits the leader's link.
+  static double utilisation_of(const Options& options, const Deployment& deployment) {
+    const ClientLoad load = client_load(deployment, *deployment.roster.find(options.replicas));
+    return std::max(load.utilisation, load.arrivals_per_s * seconds(limited_poll_cost(options, deployment)));
+  }
+  /// The time that the busiest replica spends on a round of retries. On a limited link, only the clients that issue a
+  /// request within one second count. Many idle clients would otherwise let a lost request wait for many seconds.
   static Duration round_cost_of(const Options& options, const Deployment& deployment) {
     const Group& replicas = *deployment.roster.find(options.replicas);
-    return std::max(retry_round_cost(deployment, replicas, options.follow_failover == true),
-                    repeated(limited_poll_cost(options, deployment), client_count(deployment, replicas)));
+    const Duration usual = retry_round_cost(deployment, replicas, options.follow_failover == true);
+    const Duration limited = limited_poll_cost(options, deployment);
+    if (limited == Duration::zero()) return usual;
+    const auto active = static_cast<std::uint64_t>(std::ceil(client_load(deployment, replicas).arrivals_per_s));
+    return std::max(usual, repeated(limited, std::min(active, client_count(deployment, replicas))));
   }
 
   std::size_t open_requests() const { return sessions_.size() - idle_.size(); }

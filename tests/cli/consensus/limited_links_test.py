@@ -41,6 +41,21 @@ class Throughput(ConsensusTest):
                 result = self.simulate(scenario("raft", NARROW, clients=clients, rate="10/s", payload="10kB", start="1s"))
                 self.assertLess(result["performance"]["latency_ns"]["mean"], 1.25 * 96e6)
 
+    def test_many_clients_outwait_the_queue_of_random_arrivals(self):
+        # A request takes 56 ms without a queue. At 75% load, an M/D/1 queue with a service time of 30 ms adds 45 ms.
+        content = scenario("raft", NARROW, clients=100, rate="25/s", payload="5kB", arrivals="poisson", duration="60s")
+        self.assertLess(self.simulate(content)["performance"]["latency_ns"]["mean"], 2 * 101e6)
+
+    def test_many_clients_recover_from_an_outage(self):
+        cut = {"link": "partition", "agents": "client", "from": "15s", "until": "20s"}
+        for rate, *loss in ("20/s",), ("3/s", {"link": "loss", "probability": "5%"}):
+            for seed in 1, 2, 3:
+                with self.subTest(rate, seed=seed):
+                    content = scenario("raft", NARROW, cut, *loss, clients=100, rate=rate, payload="5kB", duration="60s")
+                    latency = self.simulate(content | {"seed": seed})["performance"]["latency_ns"]
+                    # At 60% load, the backlog of 5 s drains in 7.5 s. At a light load, it drains at once.
+                    self.assertLess(latency["max"], 2 * (5e9 if loss else 12.5e9))
+
     def test_raft_continues_under_a_limit_that_begins_late(self):
         result = self.simulate(scenario("raft", NARROW | {"from": "12s"}, latency="20ms", duration="30s"))
         self.assertEqual(result["consensus"]["requests_issued"], result["consensus"]["requests_completed"])
