@@ -9,12 +9,12 @@
 
 #include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
+#include "run/results/usage/bottleneck.hpp"
 
 namespace conclave {
 
 namespace {
 
-constexpr double kStormUtilisationLeast = 0.9;
 constexpr double kStormTrafficShareLeast = 1.0 / 3;
 /// A request has about this many bytes besides its payload.
 constexpr std::uint64_t kRetryOverheadBytes = 128;
@@ -52,22 +52,22 @@ std::optional<Advisory> retry_load_note(const Metrics& metrics, const Roster& ro
   const RetryingClients clients = retrying_clients(roster, estimate);
   if (clients.options.empty() || copies <= metrics.requests * clients.replicas) return std::nullopt;
   const std::uint64_t retries = copies - metrics.requests * clients.replicas;
-  double receiving = 0, handling = 0;
-  for (const HostUse& host : metrics.hosts) {
-    receiving = std::max(receiving, host.receiving);
-    handling = std::max(handling, host.handling / std::max(host.agents, 1U));
-  }
-  const bool fills_link = receiving >= handling;
-  const double utilisation = std::min(std::max(receiving, handling), 1.0);
+  using Kind = ResourceUse::Kind;
+  const ResourceUse busiest = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
+    return (use.kind == Kind::downlink || use.kind == Kind::handling) && use.is_saturated_at_times(metrics.period);
+  });
+  const bool fills_link = busiest.kind == Kind::downlink;
+  const double utilisation = busiest.utilisation;
   const auto amount = static_cast<double>(retries * (fills_link ? clients.payload_bytes + kRetryOverheadBytes : 1));
   const double share = amount / static_cast<double>(fills_link ? metrics.bytes_sent : metrics.messages_sent);
-  if (utilisation < kStormUtilisationLeast || share < kStormTrafficShareLeast || share > 1) return std::nullopt;
-  return Advisory("retry_storm",
-                  fmt::format("at least {} messages were retries of requests, which is about {:.0f}% of all {}, while "
-                              "the busiest {} was {:.0f}% utilised; a longer `{}` leaves more of it for new requests",
-                              retries, 100 * share, fills_link ? "bytes" : "messages",
-                              fills_link ? "downlink" : "agent", 100 * utilisation, clients.options.front()),
-                  {{"retries", retries}, {"share", share}, {"utilisation", utilisation}, {"options", clients.options}});
+  if (utilisation == 0 || share < kStormTrafficShareLeast || share > 1) return std::nullopt;
+  return Advisory(
+      "retry_storm",
+      fmt::format("at least {} messages were retries of requests, which is about {:.0f}% of all {}, while "
+                  "the busiest {} was {:.0f}% utilised{}; a longer `{}` leaves more of it for new requests",
+                  retries, 100 * share, fills_link ? "bytes" : "messages", fills_link ? "downlink" : "agent",
+                  100 * utilisation, busiest.is_saturated() ? "" : " and saturated at times", clients.options.front()),
+      {{"retries", retries}, {"share", share}, {"utilisation", utilisation}, {"options", clients.options}});
 }
 
 }  // namespace conclave

@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// A note `retry_storm` if a downlink or an agent is nearly always busy, and retries are much of what it receives.
+/// A note `retry_storm` if a downlink or an agent is saturated at times, and retries are much of what it receives.
 std::optional<Advisory> retry_load_note(const Metrics& metrics, const Roster& roster, const NetworkEstimate& estimate);
 
 }  // namespace conclave

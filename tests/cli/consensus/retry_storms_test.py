@@ -55,6 +55,11 @@ class Storms(ConsensusTest):
         result = self.simulate(closed_loop("raft", NARROW_LEADER, duration="2s", retransmit="eager") | {"stop_at": "2s"})
         self.assertTrue(has_note(result))
 
+    def test_the_note_also_names_a_storm_in_a_part_of_the_run(self):
+        late = NARROW_LEADER | {"from": "1s"}
+        result = self.simulate(closed_loop("raft", late, duration="5s", retransmit="eager") | {"stop_at": "5s"})
+        self.assertRegex(" ".join(result["notes"]), r"were retries of requests.* 8\d% utilised and saturated at times")
+
 
 class NoStorm(ConsensusTest):
     def assert_retries_unchanged(self, *faults, **more):
