@@ -79,7 +79,7 @@ struct PathEstimate {
   /// do not count. No time below includes it.
   struct BandwidthShare {
     double lasting = 1;  ///< the share that remains during most of the workload, and until its end
-    double lowest = 1;   ///< the lowest share at any time
+    double lowest = 1;   ///< the lowest share during the workload, under a limit that lasts 10 s or has no end
   } bandwidth_share{};
 
   /// One message from one sender to one receiver.
