@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 2f82368eda2d06188892e1f389d933500451a8ce
+  CONCLAVE_VERSION: 6e63ce1242ce8757abcf9675f774a3eba031437b
 jobs:
   test:
     runs-on: ubuntu-latest
