@@ -54,7 +54,7 @@ class TwoFaced final : public Behaviour {
     std::vector<std::pair<std::uint64_t, AgentId>> honest;  // the same at all accomplices
     const Stream plan(deployment.seed, "two_faced parts");
     for (const AgentId id : group_)
-      if (roster_.truthful(id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
+      if (!is_two_faced(id)) honest.emplace_back(options.drawn ? plan.at(index(id)) : 0, id);
     std::sort(honest.begin(), honest.end());
     const std::size_t half = (honest.size() + 1) / 2;
     const std::size_t first =
@@ -107,8 +107,12 @@ class TwoFaced final : public Behaviour {
   }
 
  private:
+  bool is_two_faced(AgentId id) const {
+    return !roster_.truthful(id) &&
+           std::ranges::count(roster_.planned_faults(id), "two_faced", &PlannedFault::behaviour) > 0;
+  }
   bool is_accomplice(const View& view, AgentId other) const {
-    return other != view.self && group_.contains(other) && !roster_.truthful(other);
+    return other != view.self && group_.contains(other) && is_two_faced(other);
   }
   /// Which face an honest replica sees.
   std::size_t face_for(AgentId replica) const { return first_part_.contains(replica) ? 0 : 1; }
@@ -120,7 +124,7 @@ class TwoFaced final : public Behaviour {
     } else if (acts(view) && !group_.contains(message.from)) {
       give(0, view, message, out);
       give_in_another_order(view, message, out);
-    } else if (!acts(view) || is_accomplice(view, message.from)) {  // an accomplice that has no faces
+    } else if (!acts(view) || is_accomplice(view, message.from)) {  // an accomplice outside its window
       give(0, view, message, out);
       give(1, view, message, out);
     } else {
