@@ -66,10 +66,14 @@ const bool registered = BehaviourCatalog::add<Omit>(
      .summary = "omits some of the messages it should send or receive",
      .about = "The omission fault: each copy that the agent sends is omitted with probability `sends`, "
               "independently per receiver, and each arriving message is ignored with probability `receives`. This "
-              "models full buffers, broken network cards, and attackers that imitate them. Unlike `link: loss`, it "
-              "is a fault of the agent.",
+              "models full buffers, broken network cards, and attackers that imitate them. The agent follows its "
+              "protocol, so checks and metrics cover it.",
      .example = "- { behaviour: omit, agents: \"replica[3]\", sends: 10%, receives: 5%, kinds: [prepare] }",
-     .traits = {.fault = {.only_omits = true, .link_rule = "loss"}, .idle_when_silent = true}});
+     .traits = {.fault = {.loses_messages = true,
+                          .only_omits = true,
+                          .link_rule = "loss",
+                          .loses_all_if = "sends is 100% or receives is 100%"},
+                .idle_when_silent = true}});
 const bool kOmitDeclared =
     declare_fault_options(BehaviourKind::kName, "omit", {.off_if = "sends is 0% and receives is 0%"});
 

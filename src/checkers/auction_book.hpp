@@ -27,7 +27,7 @@ inline bool bids_in_every_round(const Roster& roster, const FaultTimeline& fault
   const auto slows = [&](const PlannedFault& one) {
     return benign_fault(one.behaviour) == BenignFault::slowness && one.window.overlaps(period);
   };
-  return roster.truthful(agent) && !faults.was_down(agent, period) &&
+  return roster.cooperative_at(agent, period.until) && !faults.was_down(agent, period) &&
          std::none_of(planned.begin(), planned.end(), slows);
 }
 

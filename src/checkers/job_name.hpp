@@ -16,8 +16,12 @@ inline std::uint64_t job_number(std::uint64_t job) {
   return job & 0xffff'ffff;
 }
 
+inline AgentId owner_of_job(std::uint64_t job) {
+  return agent(static_cast<std::uint32_t>(job >> 32));
+}
+
 inline bool has_byzantine_owner(const Roster& roster, std::uint64_t job) {
-  const AgentId owner = agent(static_cast<std::uint32_t>(job >> 32));
+  const AgentId owner = owner_of_job(job);
   return index(owner) < roster.size() && !roster.truthful(owner);
 }
 

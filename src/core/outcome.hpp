@@ -25,6 +25,10 @@ struct WorkCount {
   std::uint64_t cancelled = 0;  ///< by its owner
   std::uint64_t expired = 0;    ///< its deadline passed
   std::uint64_t refused = 0;    ///< by an admission limit
+  /// Units that `offered` leaves out, because one of their agents was Byzantine or down.
+  std::uint64_t not_counted = 0;
+  /// Failed or open units that the omissions of their own agents explain.
+  std::uint64_t excused = 0;
 
   /// Ended on purpose without a result, which is no failure.
   std::uint64_t stopped() const { return cancelled + expired + refused; }

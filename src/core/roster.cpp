@@ -48,6 +48,11 @@ void Roster::mark_faulty(AgentId id) {
 
 void Roster::mark(AgentId id, FaultClass fault) {
   faulty_.at(index(id)) = std::max(faulty_.at(index(id)), fault);
+  if (fault == FaultClass::byzantine) standings_.plan(id, Standing::byzantine, kStartOfRun);
+}
+
+void Roster::advance(Time now) {
+  for (const AgentId id : standings_.advance(now)) faulty_.at(index(id)) = FaultClass::byzantine;
 }
 
 std::span<const PlannedFault> Roster::planned_faults(AgentId id) const {

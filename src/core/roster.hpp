@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/faults/standings.hpp"
 #include "core/ids.hpp"
 #include "core/options/time_window.hpp"
 
@@ -58,7 +59,12 @@ class Roster {
   void clear_faults() {
     faulty_.assign(faulty_.size(), FaultClass::none);
     planned_.clear();
+    standings_ = {};
   }
+  /// Gives the agent at least this standing from `since` on, which may be in the future. Call advance() afterwards.
+  void plan_standing(AgentId id, Standing standing, Time since) { standings_.plan(id, standing, since); }
+  /// Sets the time to which truthful(), cooperative() and is_attacker() refer. It never goes back.
+  void advance(Time now);
 
   /// A view for the observers of one instance. Its groups() are those at these ascending positions, and its other
   /// queries answer for the whole run. It borrows this roster, and must not be changed.
@@ -73,6 +79,22 @@ class Roster {
   bool honest(AgentId id) const { return index(id) < size() && fault_class(id) == FaultClass::none; }
   /// Not Byzantine: all that it does follows its protocol, so safety properties apply to it.
   bool truthful(AgentId id) const { return index(id) < size() && fault_class(id) != FaultClass::byzantine; }
+  /// Neither Byzantine nor excused by its own omissions, so liveness properties apply to it while it is up.
+  bool cooperative(AgentId id) const { return cooperative_at(id, whole().standings_.now()); }
+  /// It is Byzantine or withholds messages, so it counts against the faults that a protocol tolerates.
+  bool is_attacker(AgentId id) const { return is_attacker_at(id, whole().standings_.now()); }
+  bool truthful_at(AgentId id, Time at) const { return standing(id, at) < Standing::byzantine; }
+  bool cooperative_at(AgentId id, Time at) const { return standing(id, at) == Standing::cooperative; }
+  bool is_attacker_at(AgentId id, Time at) const { return standing(id, at) >= Standing::withholding; }
+  /// An invalid id is Byzantine.
+  Standing standing(AgentId id, Time at) const {
+    return index(id) < size() ? whole().standings_.at(id, at) : Standing::byzantine;
+  }
+  /// When the agent stops being truthful; kNever if it does not, as far as is known by now.
+  Time byzantine_since(AgentId id) const { return whole().standings_.since(id, Standing::byzantine); }
+  /// When the agent stops being cooperative; kNever if it does not, as far as is known by now.
+  Time excused_since(AgentId id) const { return whole().standings_.since(id, Standing::excused); }
+  const Standings& standings() const { return whole().standings_; }
   /// Requires a valid id.
   FaultClass fault_class(AgentId id) const { return whole().faulty_[index(id)]; }
   std::span<const PlannedFault> planned_faults(AgentId id) const;
@@ -114,6 +136,7 @@ class Roster {
   std::shared_ptr<const Overlays> overlays_;
   std::shared_ptr<const Geography> geography_;
   RandomStreams random_streams_ = RandomStreams::by_number;
+  Standings standings_;
 };
 
 }  // namespace conclave

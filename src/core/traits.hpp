@@ -123,7 +123,7 @@ enum class BenignFault : std::uint8_t {
 
 /// Of a behaviour or a link rule.
 struct FaultTraits {
-  bool loses_messages = false;  ///< this trait is not needed, because LinkRule::loses() gives the answer
+  bool loses_messages = false;  ///< a behaviour with a `link_rule` drops messages; a rule has LinkRule::loses()
   BenignFault kind = BenignFault::undeclared;
   bool controls_disk = false;       ///< the fault needs a disk, and is placed directly around it
   bool stops_clock = false;         ///< the fault is a clock fault with the rate 0
@@ -134,9 +134,11 @@ struct FaultTraits {
   std::string_view
       kept_writes{};  ///< the option that says how many unsynced writes survive: a number, `all` or `random`
   std::string_view queue_option{};  ///< the option of a crash that says whether queued messages are `sent` or `lost`
-  /// The behaviour is Byzantine, but does nothing but drop or delay messages, as a network can.
+  /// The behaviour does nothing but drop or delay messages, so safety checks cover its agent and its work counts.
   bool only_omits = false;
-  std::string_view link_rule{};  ///< the link rule with the same effect, under which the agent stays honest
+  /// The link rule with the same effect. With `only_omits`, liveness checks cover the agent as under that rule.
+  std::string_view link_rule{};
+  std::string_view loses_all_if{};  ///< a condition under which such a behaviour drops every message that it selects
 };
 
 /// The timer that drives the retransmissions of a consensus protocol or client. Results say what it has cost.
@@ -231,6 +233,13 @@ struct Assumption {
   std::string_view rank_option{};  ///< the option that gives the rank of the coordinator; without it, rank 0
 };
 
+/// The agents that are truthful in the roster of a checker or outcome.
+enum class CoveredAgents : std::uint8_t {
+  undeclared,    ///< this means `while_honest` for a built-in component, and `benign_only` for a user's
+  while_honest,  ///< every agent, until it begins a behaviour that does more than drop or delay messages
+  benign_only,   ///< only the agents that have nothing but benign behaviours in the whole run
+};
+
 struct Traits {
   /// The shared settings that a protocol or layer reads, separated by commas: `workload`, `workload.payload`,
   /// `overlay`, `crypto` and `wall_clock`, each optionally followed by ` if CONDITION`; or `nothing`. A setting that
@@ -275,6 +284,7 @@ struct Traits {
   DeliveryTraits delivery{};
   AwardRule award_rule = AwardRule::undeclared;
   std::span<const Assumption> assumptions{};
+  CoveredAgents covers = CoveredAgents::undeclared;
 };
 
 }  // namespace conclave

@@ -36,6 +36,7 @@ template <class Derived>
   AgentProcess& process = *agent.process;
   if (process.state() == Process::State::down) {
     const auto* message = std::get_if<Message>(&input);
+    if (message) metrics_.messages_to_crashed++;
     if (!message || !process.has_sockets()) return;
     return act_as_host(agent, [&](const View& view, Outbox& out) { process.answer(view, *message, out); });
   }

@@ -101,7 +101,8 @@ void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
 
 Time DeadlineTally::unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout) const {
   const auto has_absent_owner = [&](const WorkUnit& unit) {
-    return unit.state == WorkState::open && faults_->down(unit.owner, end);
+    return unit.state == WorkState::open &&
+           (faults_->down(unit.owner, end) || roster_->excused_since(unit.owner) <= end);
   };
   const ServiceFacts facts{has_absent_owner, last_fault(end), fails_by_timeout};
   const auto stop = service_stop(WorkAccount({}, *faults_, units), end, facts);

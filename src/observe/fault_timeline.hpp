@@ -1,7 +1,7 @@
-// When each agent was down. Together with Roster::truthful() this defines whom a property applies to:
+// When each agent was down. Together with the Roster this defines whom a property applies to:
 //
 //   safety     every truthful agent, for everything that it did
-//   liveness   every truthful agent, except while it is down
+//   liveness   every cooperative agent, except while it is down
 //
 // An agent is down while it is crashed or paused, or while its host is off. A slow agent is not down.
 //
@@ -65,9 +65,10 @@ class FaultTimeline {
     return record(event);
   }
 
+  const Roster& roster() const { return *roster_; }
   bool down(AgentId id, Time at) const { return was_down(id, {at, at + Duration{1}}); }
-  /// Truthful and not down: liveness properties apply.
-  bool live(AgentId id, Time at) const { return roster_->truthful(id) && !down(id, at); }
+  /// Cooperative and not down: liveness properties apply.
+  bool live(AgentId id, Time at) const { return roster_->cooperative_at(id, at) && !down(id, at); }
   bool was_down(AgentId id, TimeWindow during) const;
   /// True if it was down for another cause than a pause, which loses nothing.
   bool lost_inputs(AgentId id, TimeWindow during) const;

@@ -51,10 +51,10 @@ void UserWork::observe(const Event& event) {
     if (source->interests().contains(event.kind)) source->observe(event, *this);
   if (event.kind != EventKind::emitted) return;
   for (const WorkTracker track : work_trackers()) track(event, roster_, *this);
-  if (!roster_.truthful(event.agent)) return;
   if (const auto* started = event.record->as<WorkUnitStarted>())
     on_started(*started);
-  else if (const auto* ended = event.record->as<WorkUnitEnded>())
+  else if (const auto* ended = event.record->as<WorkUnitEnded>();
+           ended && (roster_.truthful(event.agent) || ended->owner.value_or(event.agent) == event.agent))
     end(ended->kind, {index(ended->owner.value_or(event.agent)), ended->number}, !ended->failed);
 }
 
@@ -69,7 +69,7 @@ void UserWork::on_started(const WorkUnitStarted& started) {
     unit.offered = offers_.offered(now_.agent, started.request);
     kind.served.add(now_.agent, started.request);
     add_workload(kind, roster_.group_of(now_.agent));
-  } else if (started.request > 0) {
+  } else if (started.request > 0 && roster_.truthful(now_.agent)) {
     unknown_requests_++;
   }
   kind.units.start(key, unit);
@@ -79,8 +79,10 @@ UserWork::Kind& UserWork::kind_called(std::string_view name, WorkRole role) {
   if (const auto known = kinds_.find(name); known != kinds_.end()) return known->second;
   const std::string_view marks =
       role == WorkRole::tracked ? "a work tracker" : "the events `work_unit_started` and `work_unit_ended`";
-  WorkKind about{
-      .name = std::string(name), .definition = fmt::format("a unit of work, marked by {}", marks), .role = role};
+  WorkKind about{.name = std::string(name),
+                 .definition = fmt::format("a unit of work, marked by {}", marks),
+                 .role = role,
+                 .parties = role == WorkRole::tracked ? WorkParties::none : WorkParties::owner};
   return kinds_.try_emplace(std::string(name), *this, std::move(about)).first->second;
 }
 
@@ -103,8 +105,7 @@ void UserWork::completed(std::string_view kind, Duration elapsed) {
 void UserWork::list_units(const Kind& kind, Time until, const WorkAccount::Visit& visit) const {
   kind.units.each(visit);
   for (const AgentId first : kind.groups)
-    for (const AgentId id : roster_.group_of(first).agents)
-      if (roster_.truthful(id)) offers_.each_unserved(id, kind.served, 1, until, visit);
+    for (const AgentId id : roster_.group_of(first).agents) offers_.each_unserved(id, kind.served, 1, until, visit);
 }
 
 std::vector<const WorkAccount*> UserWork::accounts() const {

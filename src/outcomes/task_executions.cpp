@@ -37,7 +37,8 @@ TaskExecutions::TaskExecutions(Of source, const Roster& roster, const FaultTimel
       account_({.name = "tasks",
                 .definition = "an execution of a task by an honest member, completed if it is the first to finish the "
                               "task; it fails if it finishes later, is started again, or loses its member or its job",
-                .role = WorkRole::auxiliary},
+                .role = WorkRole::auxiliary,
+                .parties = WorkParties::owner},
                faults, [this](Time, const WorkAccount::Visit& visit) { list_units(visit); }) {}
 
 bool TaskExecutions::reads_record(const RecordType& kind) const {
@@ -235,12 +236,11 @@ void TaskExecutions::add_to(OrderedJson& out, const ResultDetail& detail, Time e
 void TaskExecutions::list_units(const WorkAccount::Visit& visit) const {
   std::map<Task, const Execution*> first;
   for (const Execution& execution : executions_) {
-    if (execution.end != End::finished || !roster_.truthful(execution.member)) continue;
+    if (execution.end != End::finished || !roster_.truthful_at(execution.member, execution.ended)) continue;
     const Execution*& best = first[execution.task];
     if (!best || std::pair(execution.ended, execution.member) < std::pair(best->ended, best->member)) best = &execution;
   }
   for (const Execution& execution : executions_) {
-    if (!roster_.truthful(execution.member)) continue;
     const Time began = execution.periods.front().from;
     WorkUnit unit{.owner = execution.member,
                   .number = execution.task.first,

@@ -197,6 +197,7 @@ struct BehaviourFault {
   /// If true, `agents` is a whole group, and only the agent that leads when the behaviour begins is affected.
   bool leader_only = false;
   std::uint32_t entry = kUnlistedFault;  ///< its position in the resolved `faults`
+  bool has_suspects = false;             ///< Only the run shows which of the Scenario::suspects it affects.
 };
 
 /// The agents at one end of links: those of the ranges and those that live on hosts of these names (`*` for any text).

@@ -45,4 +45,5 @@ set_tests_properties("cli: resolved_scenarios" "cli: late_crash" "cli: shipped_k
                      "cli: expectations" "cli: catalogue" "cli: resolved_scenarios, in full" "cli: late_crash, in full"
                      "cli: editions, in full" "cli: copy_law" "cli: copy_law, in full"
                      "cli: shipped_kinds, in full" "cli: catalogue, in full"
+                     "cli: hidden_violations" "cli: hidden_violations, in full"
                      PROPERTIES FIXTURES_REQUIRED baseline)

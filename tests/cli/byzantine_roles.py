@@ -63,7 +63,7 @@ class Role:
         if behaviour == "ignore_context":
             large = group("large", 1, "consensus_client", workload={"requests": 1, "payload": "2kB"})
             content["agents"] = [{**first, "pbft": {"context": CONTEXT}}, *others, large]
-            content["faults"] = [{"behaviour": "delay", "agents": "large", "by": "1ms"}]  # its invalid request need not complete
+            content["faults"] = [{"behaviour": "replay", "agents": "large"}]  # its invalid request need not complete
         if behaviour == "nak_storm":  # a reliable layer replaces the NAKs
             content["agents"] = [{**first, "stack": first["stack"][1:]}]
         if behaviour == "forged_dependency":  # only retransmissions give the receivers different versions

@@ -33,6 +33,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/work/run_end.hpp"
+#include "observe/lossy_agents.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bidding_shortened.hpp"
 #include "words/auction/messages.hpp"
@@ -42,6 +43,11 @@
 
 namespace conclave {
 namespace {
+
+/// True if the auctioneer can cheat or drop a payment at some time of the run. Its earlier contracts then matter too.
+bool may_cheat(const Roster& roster, AgentId auctioneer) {
+  return roster.is_attacker_at(auctioneer, kNever) || is_lossy_agent(roster, auctioneer);
+}
 
 /// A payment that differs from its award.
 struct WrongPayment {
@@ -67,7 +73,7 @@ class SentPayments {
   }
 
   void observe(const Event& event) {
-    if (!event.record || roster_.truthful(event.agent)) return;
+    if (!event.record || !may_cheat(roster_, event.agent)) return;
     if (event.kind == EventKind::sent) return on_sent(event);
     if (event.kind != EventKind::emitted) return;
     if (const auto* awarded = event.record->as<TaskAwarded>(); awarded && roster_.truthful(awarded->bidder))
@@ -242,7 +248,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
     if (event.kind == EventKind::delivered) return on_delivered(event);
     if (faults_.observe(event)) return;
     const std::optional<AuctionName> over = open_.observe(event);
-    if (over && roster_.truthful(event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);
+    if (over && !may_cheat(roster_, event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);
     const auto ended = [&](const auto& task) { closed_.insert({event.agent, task.auction}); };
     // A task can be withdrawn before its bids are considered.
     if (const auto* closed = event.record->as<TaskClosed>(); !closed || !closed->withdrawn)
@@ -321,7 +327,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
     if (auction.awarded.empty() && !closed_.contains(name)) return;  // bidding was not over
     const AuctionReplay replay(auction.for_replay());
     const bool in_rounds = replay.mechanism().in_rounds();
-    if (in_rounds && roster_.truthful(name.first)) return;
+    if (in_rounds && !may_cheat(roster_, name.first)) return;
     violation_.judging(name);
     judge_considered(name, auction, in_rounds);
     if (!in_rounds) judge_payments(name, auction, replay);
@@ -369,7 +375,7 @@ class AuctionTrust final : public Checker, public TimeDemand {
   /// The bid may have come through other agents, or in a form that the checker cannot open.
   void on_taken(const Event& event, const BidTaken& taken) {
     const AuctionName name{event.agent, taken.auction};
-    if (placed_.contains({name.first, name.second, taken.bidder}))
+    if (placed_.contains({name.first, name.second, taken.bidder}) && roster_.truthful(taken.bidder))
       arrived_[name].try_emplace(taken.bidder, Arrival{.in = event}).first->second.taken = true;
   }
 

@@ -35,7 +35,8 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
   std::uint64_t done = 0, reallocated = 0;
   for (const auto& [number, task] : group.tasks) {
     for (const auto& [first, second] : rival_wins(task, group, roster, faults))
-      if (roster.truthful(first.agent) && roster.truthful(second.agent))
+      if (const Time at = std::max(first.time, second.time);
+          !roster.is_attacker_at(first.agent, at) && !roster.is_attacker_at(second.agent, at))
         violation.note(fmt::format("{} and {} have both agreed on task {}", roster.name(first.agent),
                                    roster.name(second.agent), number),
                        {{first.agent, second.agent}, {{"task", number}}, {first, second}});
@@ -47,7 +48,7 @@ std::string judge_bundle_stream(const BundleStreamLog::GroupLog& group, const Ro
   }
   const Time undisturbed = undisturbed_since(group, faults, end);
   const auto keeps = [&](const BundleStreamLog::Win& win) {
-    return !roster.truthful(win.won.agent) ||
+    return !roster.cooperative(win.won.agent) ||
            (still_holds(win, faults, end.at) && (!group.rules->reallocates || !faults.down(win.won.agent, end.at)));
   };
   for (const auto& [number, task] : group.tasks) {

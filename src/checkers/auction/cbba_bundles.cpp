@@ -57,7 +57,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
       return;
     }
     if (faults_.observe(event) || streams_.observe(event)) return;
-    if (!roster_.truthful(event.agent)) {
+    if (roster_.is_attacker(event.agent)) {
       // What a liar takes is its own affair, but nobody else need want it.
       if (const auto* agreed = event.record->as<BundleAgreed>())
         elsewhere_.insert(agreed->tasks.begin(), agreed->tasks.end());
@@ -75,6 +75,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
 
   Verdict conclude(const RunEnd& end) override {
     end_ = end.at;
+    std::erase_if(members_, [&](const auto& each) { return !each.second.agreed && roster_.is_attacker(each.first); });
     std::string story = judge(members_);
     for (const auto& [first, group] : streams_.groups())
       story += (story.empty() ? "" : "; ") +
@@ -108,7 +109,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
       places += member.begun->capacity;
       if (!member.agreed) {
         all_agreed = false;
-        if (!faults_.down(id, end_))
+        if (faults_.live(id, end_))
           violation_.note(fmt::format("{} has not agreed on a bundle", roster_.name(id)), {{id}, {}, {member.said}},
                           kUnfinishedWork);
         continue;
@@ -140,7 +141,7 @@ class CbbaBundles final : public Checker, public TcpStalls {
     for (const auto& [id, member] : members) agreed = std::max(agreed, member.said.time);
     for (const AgentId id : roster_.group_of(members.begin()->first).agents)
       if (const auto cut = cut_off_.find(id); (cut != cut_off_.end() && cut->second < agreed) ||
-                                              (roster_.truthful(id) && faults_.was_down(id, {kStartOfRun, agreed})))
+                                              (!roster_.is_attacker(id) && faults_.was_down(id, {kStartOfRun, agreed})))
         return true;
     // In a complete graph, tables are broadcasts, which leave no dropped copies out of range.
     const auto& begun = members.begin()->second.begun;

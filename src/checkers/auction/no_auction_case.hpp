@@ -16,7 +16,7 @@ class NoAuctionCase {
     for (const Group& group : facts.roster.groups()) {
       if (served_by(group) != kAuctionedWork && !sells_work(facts.estimate, group)) continue;
       for (const AgentId id : group.agents)
-        if (byzantine_.empty() && !facts.roster.truthful(id)) byzantine_ = facts.roster.name(id);
+        if (byzantine_.empty() && facts.roster.is_attacker_at(id, kNever)) byzantine_ = facts.roster.name(id);
     }
   }
 

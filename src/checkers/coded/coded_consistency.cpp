@@ -44,7 +44,7 @@ class CodedConsistency final : public Checker {
   Verdict conclude(const RunEnd&) override {
     // Where messages take no time, a delivery can precede the dispersal in the same instant.
     for (const auto& [digest, root] : roots_)
-      if (roster_.truthful(root.origin) && !root.dispersed)
+      if (roster_.truthful_at(root.origin, root.first.time) && !root.dispersed)
         violation_.note(
             fmt::format("integrity: {} {} for the root {}, which {} never signed", roster_.name(root.first.agent),
                         result_text(root.payload), digest.text(), roster_.name(root.origin)),

@@ -56,7 +56,7 @@ class ReplicaCatchUp final : public Checker, public TimeDemand, public IdleRunRe
   }
 
   void observe(const Event& event) override {
-    if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
+    if (timeline_.observe(event) || !roster_.cooperative(event.agent)) return;
     LogPosition& position = replicas_[index(event.agent)].position;
     if (const auto* decided = event.record->as<Decided>()) {
       position.decide(decided->sequence);

@@ -70,7 +70,7 @@ class Deadlock final : public Checker {
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
     if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
-    if (!roster_.truthful(event.agent)) return;
+    if (!roster_.cooperative(event.agent)) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
       asked_++;
@@ -87,6 +87,7 @@ class Deadlock final : public Checker {
   }
 
   Verdict conclude(const RunEnd& end) override {
+    std::erase_if(open_, [&](const Open::value_type& request) { return is_excused(request, end.at); });
     if (!open_.empty() && !end.interrupted && !ended_by_agent_ && end.at < stop_at_ && stop_at_ != Time(kNoStopAt))
       return {false,      fmt::format("nothing was left to do at {:.6f} s: {}", seconds(end.at), open_text()),
               asked_,     oldest(),
@@ -135,7 +136,7 @@ class Deadlock final : public Checker {
       (std::max(issued.time, heal_at_) + quiet_ < end ? counts.held : counts.undecided)++;
     if (counts.undecided == 0 || counts.held > completed_ || !requests_) return counts;
     counts.decided_at = std::max({last_, heal_at_, first_open()->second.time}) + quiet_;
-    if (const auto stop = service_stop(requests_->account(), end)) counts.unserved_since = stop->since;
+    if (const auto stop = service_stop(requests_->account().owed(), end)) counts.unserved_since = stop->since;
     return counts;
   }
 
@@ -145,6 +146,11 @@ class Deadlock final : public Checker {
       if (!backs_off_) stalled_since_ = now;
     }
     open_.insert(request);
+  }
+
+  /// True if the client was excused before the present silence became too long.
+  bool is_excused(const Open::value_type& request, Time now) const {
+    return !roster_.cooperative_at(request.first.first, std::min(now, std::max(last_, heal_at_) + quiet_));
   }
 
   void restart_backoff(Time now) {
@@ -175,6 +181,7 @@ class Deadlock final : public Checker {
   /// Something happens: how long has nothing? `limited` is false for a silence that is allowed at any length.
   void note(Time now, bool limited = true) {
     const Time since = std::max(last_, heal_at_);
+    while (!open_.empty() && is_excused(*open_.begin(), now)) open_.erase(open_.begin());
     last_ = now;
     if (open_.empty() || now <= since) return;
     const Duration silence = now - since;

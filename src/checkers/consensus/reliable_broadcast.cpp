@@ -128,8 +128,8 @@ class ReliableBroadcast final : public Checker {
                .state = WorkState::completed});
   }
 
-  /// When the agent must have delivered a broadcast; kNever if it may have missed messages while it was down. The bound
-  /// counts from `turn` at the earliest.
+  /// When the agent must have delivered a broadcast; kNever if it is excused by then, or may have missed messages while
+  /// it was down. The bound counts from `turn` at the earliest.
   Time due_of(AgentId id, Time begun, Time turn) const {
     DeadlineClock bound(std::max(begun, turn), within_);
     for (const Downtime& downtime : timeline_.downtimes(id)) {
@@ -137,7 +137,7 @@ class ReliableBroadcast final : public Checker {
       if (downtime.cause != Downtime::Cause::pause) return kNever;
       bound.interrupt(downtime.window);
     }
-    return bound.due();
+    return roster_.cooperative_at(id, bound.due()) ? bound.due() : kNever;
   }
 
   void on_delivered(const Event& event, const BroadcastDelivered& delivered) {
@@ -154,7 +154,7 @@ class ReliableBroadcast final : public Checker {
            fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
                        seconds(event.time)));
     if (!broadcast.first) broadcast.first = Said{delivered.digest, event};
-    const bool steady = timeline_.downtimes(event.agent).empty();
+    const bool steady = timeline_.downtimes(event.agent).empty() && roster_.cooperative(event.agent);
     if (steady) broadcast.last = event.time;
     if (!steady || !roster_.planned_faults(event.agent).empty()) broadcast.delivered_at[event.agent] = event.time;
     if (forgotten) broadcast.repeated.add(group.rank(event.agent), group.count);
@@ -168,7 +168,7 @@ class ReliableBroadcast final : public Checker {
 
   // Judged at the end: where messages take no time, a delivery can stand before its broadcast in the same instant.
   void judge(const Name& name, const Broadcast& broadcast, Time end) {
-    if (roster_.truthful(name.origin) && broadcast.first &&
+    if (broadcast.first && roster_.truthful_at(name.origin, broadcast.first->at.time) &&
         (!broadcast.started || broadcast.started->digest != broadcast.first->digest))
       fail(name, "forged",
            fmt::format("integrity: {} delivered {} as {} at {:.6f} s, which its origin never broadcast",
@@ -177,10 +177,11 @@ class ReliableBroadcast final : public Checker {
     EventPlace begun = (broadcast.started ? *broadcast.started : *broadcast.first).at;
     const Time offered = broadcast.started ? offers_->offered(name.origin, name.number, begun.time) : begun.time;
     if (!timeline_.was_down(name.origin, {offered, begun.time})) begun.time = offered;
-    judge_liveness(name, broadcast, begun, end);
+    if (broadcast.first || roster_.cooperative_at(name.origin, begun.time)) judge_liveness(name, broadcast, begun, end);
   }
 
   void judge_unstarted(const WorkUnit& unit, Time end) {
+    if (!roster_.cooperative_at(unit.owner, unit.offered)) return;
     Time due = tally_.deadline(unit, within_);
     if (older_) due = older_->deadline(unit, due, within_, timeline_);
     if (tally_.add(unit, due, end) != Timeliness::overdue) return;
@@ -206,7 +207,6 @@ class ReliableBroadcast final : public Checker {
     std::optional<Time> pending;  // the latest deadline that lies after the end
     Time late = broadcast.last > due ? broadcast.last : kStartOfRun;
     for (const AgentId id : group) {
-      if (!roster_.truthful(id)) continue;
       const Time own_due = std::max(due, due_of(id, begun.time, turn));
       const auto delivered = broadcast.delivered_at.find(id);
       if (delivered != broadcast.delivered_at.end() && delivered->second > own_due &&

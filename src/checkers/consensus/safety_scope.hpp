@@ -2,6 +2,7 @@
 //
 // These are the truthful agents, and those that only lose or delay messages. No protocol can tell such a fault from one
 // of the network. These agents can be the only ones to execute a request, so a checker must not skip their events.
+// A run's own roster already takes them for truthful. The planned roster, which a user's checker can pass on, does not.
 #pragma once
 
 #include <algorithm>
@@ -27,9 +28,9 @@ class SafetyScope {
     return index(id) < agents_ && (roster_.fault_class(id) != FaultClass::byzantine || only_omits_[index(id)]);
   }
 
-  /// True if the agent is Byzantine and may do more than drop or delay messages.
+  /// True if the agent is or becomes Byzantine, and may do more than drop or delay messages.
   static bool may_forge(const Roster& roster, AgentId id) {
-    if (roster.truthful(id)) return false;
+    if (roster.byzantine_since(id) == kNever) return false;
     const auto faults = roster.planned_faults(id);
     return std::ranges::any_of(faults, lies) || std::ranges::none_of(faults, omits);
   }
@@ -39,9 +40,7 @@ class SafetyScope {
   static bool omits(const PlannedFault& fault) {
     return traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits;
   }
-  static bool lies(const PlannedFault& fault) {
-    return fault_class_of(fault.behaviour) == FaultClass::byzantine && !omits(fault);
-  }
+  static bool lies(const PlannedFault& fault) { return standing_under(fault.behaviour) == Standing::byzantine; }
 
   const Roster& roster_;
   std::uint32_t agents_;

@@ -164,7 +164,7 @@ class CausalOrder final : public DeliveryChecker {
 
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
-    if (!copy || copy->received) return;
+    if (!copy || copy->received || !judges(message.author)) return;
     const std::uint32_t position = std::exchange(*copy, {0, true}).stamp;
     received_++;
     Stamp& stamp = stamps_[position];

@@ -97,7 +97,7 @@ class Conservation final : public DeliveryChecker {
     for (const SlowCopy& slow : slow_) note_if_late(slow);
     Totals totals;
     work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
-      if (judges(message.author) && judges(to)) count(message, to, copy, end.at, totals);
+      if (is_judged(message, to, copy, end.at)) count(message, to, copy, end.at, totals);
     });
     check_backlog(end.at);
     tally_.look_for_stop([this](Time at, const WorkAccount::Visit& visit) { each_owed(at, visit); }, end.at);
@@ -158,7 +158,7 @@ class Conservation final : public DeliveryChecker {
   void check_backlog(Time end) {
     AgentId reported = kNobody;
     work_->each_unsubmitted(end, [&](const WorkUnit& request) {
-      if (!judges(request.owner)) return;
+      if (!is_owed(request.owner, request.owner, request.offered)) return;
       const Time due = after_older_work(request, tally_.deadline(request, within_));
       if (tally_.add(request, due, end) != Timeliness::overdue || request.owner == reported) return;
       reported = request.owner;
@@ -178,7 +178,7 @@ class Conservation final : public DeliveryChecker {
   bool has_connected_pair(Time end) const {
     bool found = false;
     work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
-      found = found || (copy.received && to != message.author && judges(message.author) && judges(to) &&
+      found = found || (copy.received && to != message.author && is_owed(message.author, to, end) &&
                         !cuts_->separates(message.author, to, instant_before(end)));
     });
     return found;
@@ -205,10 +205,16 @@ class Conservation final : public DeliveryChecker {
         copy, excuses_ ? tally_.deadline(copy, within_, copy.peer) : std::max(copy.offered, heal_at_) + within_);
   }
 
+  /// False if its sender or receiver was excused before it had ended or was overdue.
+  bool is_judged(const MessageName& message, AgentId to, const MessageWork::Copy& copy, Time end) {
+    if (is_owed(message.author, to, copy.is_open() ? end : copy.submitted + copy.took)) return true;
+    return is_owed(message.author, to, copy.submitted) && deadline(work_->resumed_unit_of(message, to, copy)) != kNever;
+  }
+
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
   void check_time(const Event& event, const MessageName& message, AgentId to, std::string_view how) {
     const std::optional<MessageWork::Copy>& before = work_->before();
-    if (!before || !before->is_open() || !judges(message.author) || !judges(to)) return;
+    if (!before || !before->is_open() || !is_owed(message.author, to, before->submitted)) return;
     if (event.time <= work_->unit_of(message, to, *before).offered + within_) return;
     const SlowCopy slow{message, to, *before, how, event};
     after_older_work_ || cuts_ ? slow_.push_back(slow) : note_if_late(slow);  // older copies can still arrive
@@ -263,7 +269,7 @@ class Conservation final : public DeliveryChecker {
 
   /// The copies that show whether the layers still deliver.
   void each_owed(Time end, const WorkAccount::Visit& visit) const {
-    work_->account().each_listed(end, [&](const WorkUnit& copy) {
+    work_->account().owed().each_listed(end, [&](const WorkUnit& copy) {
       if (!judges(copy.owner) || (copy.peer != kNobody && !judges(copy.peer))) return;
       const bool is_excused =
           copy.state == WorkState::open && (work_->timeline().down(copy.peer, end) ||

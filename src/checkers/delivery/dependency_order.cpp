@@ -70,13 +70,13 @@ class DependencyOrder final : public DeliveryChecker {
 
   void on_received(const Event& event, const MessageName& message) {
     Copy* copy = book_.find(message, event.agent);
-    if (!copy || copy->received || copy->exempt) return;
+    if (!copy || copy->received || copy->exempt || !judges(message.author)) return;
     copy->received = true;
     received_++;
     const auto required = required_.find(message);
     if (required == required_.end()) return;
     for (const MessageName& before : required->second.messages) {
-      const Copy* needed = book_.find(before, event.agent);
+      const Copy* needed = judges(before.author) ? book_.find(before, event.agent) : nullptr;
       if (needed && needed->given_up && !needed->received && !needed->exempt) check_gap(event, message, before);
       if (!needed || needed->given_up || needed->exempt) continue;
       (needed->received ? met_ : unmet_)++;

@@ -129,7 +129,7 @@ void OrderChecker::on_submitted(AgentId author, const MessageSubmitted& message)
 
 std::optional<std::uint32_t> OrderChecker::open_lane(const MessageName& message) const {
   const auto& copy = ledger_->before();
-  if (!copy || copy->received || !judged_author(message.author, copy->is_byzantine)) return std::nullopt;
+  if (!copy || copy->received || !judges(message.author)) return std::nullopt;
   const Lane lane = lanes_.get(message.author, message.life, message.number - 1).value_or(Lane());
   return lane.is_exempt ? std::nullopt : std::optional(lane.id);
 }

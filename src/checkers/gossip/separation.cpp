@@ -70,7 +70,7 @@ class PathSearch {
         found_(roster.size()) {
     std::vector<std::pair<AgentId, Time>> holders{{publication.published->agent, publication.published->time}};
     for (const CoverageLedger::Receipt& receipt : publication.receipts)
-      if (receipt.time < period.until && roster.truthful(receipt.agent))
+      if (receipt.time < period.until && !roster.is_attacker(receipt.agent))
         holders.emplace_back(receipt.agent, receipt.time);
     for (const auto& [holder, since] : holders) found_[index(holder)] = true;
     if (!overlay_) {
@@ -88,7 +88,7 @@ class PathSearch {
   bool found(AgentId id) const { return found_[index(id)]; }
 
  private:
-  bool relays(const Roster& roster, AgentId id) const { return through_byzantine_ || roster.truthful(id); }
+  bool relays(const Roster& roster, AgentId id) const { return through_byzantine_ || !roster.is_attacker(id); }
 
   void search_from(const Roster& roster, AgentId holder, TimeWindow period) {
     if (!stays_up(holder, period)) return;

@@ -94,9 +94,9 @@ class Prediction final : public Checker {
     const bool fault = faults_.observe(event);
     calls_.observe(event);
     if (fault) return;
-    if (const auto* said = event.record->as<PerformancePredicted>(); said && !roster_.truthful(event.agent))
+    if (const auto* said = event.record->as<PerformancePredicted>(); said && !roster_.cooperative(event.agent))
       known_.insert(said->job);
-    if (!roster_.truthful(event.agent) || violation_) return;
+    if (!roster_.cooperative(event.agent) || violation_) return;
     unforeseen_.observe(event);
     if (const auto* abandoned = event.record->as<JobAbandoned>()) abandoned_.insert(abandoned->job);
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
@@ -121,11 +121,7 @@ class Prediction final : public Checker {
 
  private:
   CaseCounts cases(Time end) const {
-    const auto owed = [this](Time at, const WorkAccount::Visit& visit) {
-      jobs_->account().each_listed(at, [&](const WorkUnit& job) {
-        if (roster_.truthful(job.owner)) visit(job);
-      });
-    };
+    const auto owed = [this](Time at, const WorkAccount::Visit& visit) { jobs_->account().each_promised(at, visit); };
     return {.held = finished_,
             .undecided = jobs_->account().count(end).open(),
             .unserved_since = workers_.any(end) ? kNever : tally_.unserved_since(owed, end)};

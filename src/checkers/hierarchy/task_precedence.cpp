@@ -149,7 +149,9 @@ class TaskPrecedence final : public Checker {
   };
 
   bool is_byzantine(AgentId id) const { return index(id) < roster_.size() && !roster_.truthful(id); }
-  void note_manager(AgentId id) { has_byzantine_manager_ = has_byzantine_manager_ || is_byzantine(id); }
+  void note_manager(AgentId id) {
+    byzantine_manager_since_ = std::min(byzantine_manager_since_, roster_.byzantine_since(id));
+  }
 
   static void on_task(const Event&, const TaskCreated&, GraphProgress::Task& task) { task.is_created = true; }
   static void on_task(const Event&, const TaskFinished&, GraphProgress::Task& task) { task.is_finished = true; }
@@ -173,7 +175,8 @@ class TaskPrecedence final : public Checker {
   void judge_starts() {
     for (const TaskStart& start : std::exchange(starts_, {})) {
       const std::optional<std::uint32_t> missing = jobs_.at(start.job).missing_before(start.task);
-      if (!missing || has_byzantine_manager_) {
+      if (!missing || byzantine_manager_since_ <= start.place.time ||
+          roster_.byzantine_since(owner_of_job(start.job)) <= start.place.time) {
         (missing ? cases_.excused : cases_.held)++;
         continue;
       }
@@ -187,7 +190,7 @@ class TaskPrecedence final : public Checker {
   const Roster& roster_;
   std::map<std::uint64_t, GraphProgress> jobs_;  ///< The open jobs that have dependencies.
   std::vector<TaskStart> starts_;                ///< The starts of the latest instant.
-  bool has_byzantine_manager_ = false;
+  Time byzantine_manager_since_ = kNever;
   CaseCounts cases_;
   Violation violation_;
 };

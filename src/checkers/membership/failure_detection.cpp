@@ -99,7 +99,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   void on_down(const Event& event, Time since) override {
     judge_pairs_of(event.agent, since);
     for (const auto& [member, crash] : crashes_) note_if_detected(member, event.agent, false, event.time);
-    if (!roster().truthful(event.agent)) return;
+    if (!roster().cooperative(event.agent)) return;
     crashes_.emplace(event.agent, Crash{event, since});
     crashes_seen_++;
     note_if_detected(event.agent, event.agent, false, since);

@@ -101,7 +101,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
       if (is_live(member)) {
         live++;
         observed_from = recovered_at(member);
-      } else if (roster().truthful(member)) {
+      } else if (roster().cooperative(member)) {
         observed_until = std::max(observed_until, down_since(member));
       }
     }

@@ -53,9 +53,7 @@ class ModelProgress final : public Checker {
 
   Verdict conclude(const RunEnd& end) override {
     const auto requests = [this](Time at, const WorkAccount::Visit& visit) {
-      work_->requests().each_listed(at, [&](const WorkUnit& request) {
-        if (roster_.truthful(request.owner)) visit(request);
-      });
+      work_->requests().each_promised(at, visit);
     };
     if (options_.after_older_work == true) older_.emplace(requests, end.at);
     requests(end.at, [&](const WorkUnit& request) { judge(request, end.at); });

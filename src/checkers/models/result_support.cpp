@@ -64,7 +64,8 @@ class ResultSupport final : public Checker {
  public:
   ResultSupport(const NoOptions&, const RunFacts& facts) : roster_(facts.roster), estimate_(facts.estimate) {
     for (const AgentId id : AgentRange{agent(0), roster_.size()})
-      all_honest_ = all_honest_ && !(SafetyScope::may_forge(roster_, id) && may_review(roster_.group_of(id)));
+      if (SafetyScope::may_forge(roster_, id) && may_review(roster_.group_of(id)))
+        all_honest_until_ = std::min(all_honest_until_, roster_.byzantine_since(id));
   }
 
   bool reads_record(const RecordType& kind) const override {
@@ -161,15 +162,16 @@ class ResultSupport final : public Checker {
         violation_.note(roster_, event, "accepted an answer that is not the result of an honest tally");
     }
     if (!result.reviewed) return;
-    (all_honest_ ? reviewed_ : unchecked_)++;
+    const bool all_honest = event.time < all_honest_until_;
+    (all_honest ? reviewed_ : unchecked_)++;
     const auto approved = [&](const TaskAnswer& part) { return part.answer == kNoAnswer || approved_.contains(part); };
-    if (all_honest_ && !(approved({result.task, result.answer}) && std::ranges::all_of(result.parts, approved)))
+    if (all_honest && !(approved({result.task, result.answer}) && std::ranges::all_of(result.parts, approved)))
       violation_.note(roster_, event, "accepted a result with an answer that no review has accepted");
   }
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  bool all_honest_ = true;
+  Time all_honest_until_ = kNever;
   std::map<AgentId, std::optional<VoteRule>> rules_;
   std::map<std::pair<AgentId, TaskKey>, Poll> polls_;
   std::set<TaskAnswer> approved_;

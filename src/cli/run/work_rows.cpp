@@ -48,7 +48,7 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
   if (!is_shown(gap)) return;
   row.cells.push_back(gap_text(gap, from));
   // The length of such a gap depends on the end of the run, which can be long after its last event.
-  if (work.open() > 0 && from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
+  if (work.open() > work.excused && from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
     row.remarks.emplace_back("the gap lasted until the run stopped waiting for the open work");
   const Duration later = duration_at(timing, "later_gap_ns");
   const bool is_measured = report.performance.is_null() || report.performance.value("kind", "") == work.kind;
@@ -57,17 +57,32 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
                           gap_text(later, duration_at(timing, "later_gap_from_ns")));
 }
 
+/// Every running system has units in flight, so only the full summary names them without another reason.
+void add_left_out_remarks(const nlohmann::ordered_json& left_out, const WorkCount& work, bool full, WorkRow& row) {
+  if (work.not_counted == 0 && !full) return;
+  std::vector<std::string> parts;
+  for (const auto& [key, reason] : {std::pair("byzantine", "of Byzantine agents"),
+                                    {"down", "whose sender or receiver was down"},
+                                    {"in_flight", "in flight at the end"}})
+    if (const auto count = left_out.at(key).get<std::uint64_t>(); count > 0)
+      parts.push_back(fmt::format("{} {}", count, reason));
+  row.remarks.push_back("not counted: " + join_text(parts, ", "));
+}
+
 WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
   WorkRow row{kind_in_words(work.kind), {fmt::format("{} of {}", work.completed, work.offered)}};
   for (const auto& [count, how] : {std::pair(work.failed, "failed"),
                                    {work.cancelled, "cancelled"},
                                    {work.expired, "expired"},
                                    {work.refused, "refused"},
-                                   {work.open(), "open"}})
+                                   {work.open(), "open"},
+                                   {work.excused, "excused by their agents' own omissions"}})
     if (count > 0) row.remarks.push_back(fmt::format("{} {}", count, how));
   if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
     row.remarks.push_back(counted(left->second, "request") + " never offered");
   if (!report.work_timing.contains(work.kind)) return row;
+  if (const auto& whole_run = report.work_timing.at(work.kind); whole_run.contains("left_out"))
+    add_left_out_remarks(whole_run.at("left_out"), work, full, row);
   const auto& steps = report.scenario.over_time;
   const bool is_steady = !full && steps && steps->after > Duration::zero() && report.over_time.contains(work.kind);
   const auto& timing = (is_steady ? report.over_time : report.work_timing).at(work.kind);

@@ -22,6 +22,7 @@ std::vector<ResultKeys> performance_keys() {
       {"joules_per_unit", "energy of the hosts that have wattages, per completed unit"},
       {"offered completed", "units that were offered after the warm-up, and those of them that completed"},
       {"failed", "units that were offered after the warm-up, and were given up, rejected or lost"},
+      {"not_counted", "units after the warm-up that `offered` leaves out, because an agent was Byzantine or down"},
       {"longest_gap_ns", "the longest time in which work waited and none completed"},
       {"saturated", "whether the backlog kept growing"},
       {"kind$", "the measured kind of work, which `measure` selects"},
@@ -39,6 +40,7 @@ std::vector<ResultKeys> work_timing_keys() {
       {"later_gap_ns later_gap_from_ns", "the longest such gap in service after the first completion, and its start"},
       {"active_until_ns", "the later end of the period and of the last unit"},
       {"saturated backlog_growth_per_s bottleneck$", "whether the backlog kept growing, how fast, and why"},
+      {"left_out{byzantine down in_flight}", "units that `work` leaves out, by their reason; absent if there are none"},
       {"definition$", "what a unit is"},
   };
 }
@@ -63,6 +65,7 @@ std::vector<ResultKeys> network_keys() {
       {"messages_sent", "messages sent; a broadcast to n receivers counts n times"},
       {"messages_to_self", "those of `messages_sent` that an agent addressed to itself, if any; they use no link"},
       {"messages_delivered", "messages delivered"},
+      {"messages_to_crashed", "those of `messages_delivered` that reached a crashed agent; absent if 0"},
       {"messages_duplicated", "duplicates made by link faults"},
       {"messages_dropped", "messages dropped, for any reason"},
       {"messages_dropped_by_reason{host_off}", "messages dropped because a host was down"},
@@ -170,7 +173,9 @@ std::vector<ResultKeys> common_result_keys() {
   };
   add("performance{", performance_keys());
   add("work{KIND{", {{"offered completed failed open", "units of one kind of work"},
-                     {"cancelled expired refused", "units that were ended on purpose; absent if there are none"}});
+                     {"cancelled expired refused", "units that were ended on purpose; absent if there are none"},
+                     {"not_counted", "units left out because an agent was Byzantine or down; absent if 0"},
+                     {"excused", "failed or open units that their own agents' omissions explain; absent if 0"}});
   add("work_timing{KIND{", work_timing_keys());
   add("over_time{KIND{", time_series_keys());
   add("metrics{", network_keys());

@@ -10,7 +10,6 @@
 #include "observe/fault_recorder.hpp"
 #include "run/judge/advisers.hpp"
 #include "run/judge/checker_set.hpp"
-#include "run/judge/fault_coverage.hpp"
 #include "run/judge/idle_declarations.hpp"
 #include "run/judge/settled_end.hpp"
 #include "scenario/python/python_files.hpp"
@@ -66,6 +65,11 @@ std::vector<std::string> state_changes_of(const Checker& checker) {
   return changes ? *changes : std::vector<std::string>();
 }
 
+Scenario& with_stop_at(Scenario& variant, Duration stop_at) {
+  variant.stop_at = stop_at;
+  return variant;
+}
+
 }  // namespace
 
 bool Failure::same_as(const Failure& other) const {
@@ -74,23 +78,19 @@ bool Failure::same_as(const Failure& other) const {
 }
 
 CheckedExecution::CheckedExecution(const Run& run, Scenario& variant, const Scenario& timed)
-    : run_(run), variant_(variant), timed_(timed) {
-  variant_.stop_at = timed.stop_at;
-  if (!variant.suspects.empty()) changing_ = variant.roster;
-}
+    : run_(run), variant_(with_stop_at(variant, timed.stop_at)), timed_(timed), scope_(variant_) {}
 
 Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCondition& stop,
                                 std::optional<std::uint32_t> wanted) {
   if (stop()) throw ExecutionStopped();
   RunOptions options{.observers = std::move(observers)};
-  std::optional<FaultCoverage> triggers;
-  if (changing_) options.observers.insert(options.observers.begin(), &triggers.emplace(variant_, *changing_));
-  FaultRecorder recorder(roster());
+  FaultRecorder recorder(scope_.roster());
   options.observers.insert(options.observers.begin(), &recorder);
+  scope_.subscribe(options.observers);
   const RunFacts facts{
-      roster(),        variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
+      scope_.roster(), variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate(), &recorder};
-  CheckerSet checkers(timed_, facts);
+  CheckerSet checkers(timed_, facts, scope_.planned_roster());
   checkers.subscribe(options.observers);
   std::optional<WarningSources> sources;
   if (advises_) sources.emplace(timed_, options.observers);
@@ -112,6 +112,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   StepWatch::begin_execution();
   RunEnd end = run_.rehearse(variant_, options);
   if (stopped) throw ExecutionStopped();
+  scope_.finish(end.at);
   Judgement judgement;
   judgement.stop_at = variant_.stop_at;
   if (end.interrupted) judgement.cut_at = end.at;

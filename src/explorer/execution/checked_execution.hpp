@@ -12,6 +12,7 @@
 #include "core/reporting.hpp"
 #include "engine/run.hpp"
 #include "explorer/execution/search_scenario.hpp"
+#include "run/judge/agent_scope.hpp"
 #include "run/results/verdicts/run_verdict.hpp"
 
 namespace conclave {
@@ -50,8 +51,8 @@ class CheckedExecution {
   /// `timed`. Borrows all arguments.
   CheckedExecution(const Run& run, Scenario& variant, const Scenario& timed);
 
-  /// The roster for observers. As in a timed run, a suspect is faulty from the moment that its fault triggers.
-  const Roster& roster() const { return changing_ ? *changing_ : variant_.roster; }
+  /// The roster for the observers that guide a search. A suspect is faulty from the moment that its fault triggers.
+  const Roster& roster() const { return scope_.planned_roster(); }
   /// Ends the execution early (run/judge/settled_end.hpp) once `quiet` has passed since `heal_at`, the faults of
   /// `timed` and the last emitted event. Work that is still open then fails its check. Has no effect unless all
   /// components have the trait `idle_when_silent`.
@@ -70,7 +71,7 @@ class CheckedExecution {
   const Run& run_;
   Scenario& variant_;
   const Scenario& timed_;
-  std::optional<Roster> changing_;
+  AgentScope scope_;
   std::optional<Duration> quiet_;
   bool ends_early_ = false;
   bool advises_ = false;

@@ -75,7 +75,7 @@ std::vector<std::pair<EventPlace, EventPlace>> rival_wins(const BundleStreamLog:
     const bool replaces = (!group.rules->quorum || earlier.agent == win.won.agent) &&
                           faults.was_down(earlier.agent, {earlier.time, win.won.time});
     if (!replaces) rivals.emplace_back(earlier, win.won);
-    if (replaces || !roster.truthful(earlier.agent)) earlier = win.won;
+    if (replaces || roster.is_attacker(earlier.agent)) earlier = win.won;
   }
   return rivals;
 }

@@ -1,4 +1,4 @@
-// When the broadcasts of honest origins were offered, and which of them never started.
+// When broadcasts were offered, and which of them no honest origin has started.
 #pragma once
 
 #include <cstdint>
@@ -28,7 +28,8 @@ class BroadcastOffers final : public Observer {
     if (!is_origin(event.agent)) return;
     offers_.observe(event);
     const auto* started = event.kind == EventKind::emitted ? event.record->as<BroadcastStarted>() : nullptr;
-    if (started && offers_.has(event.agent, started->number)) served_.add(event.agent, started->number);
+    if (started && roster_.truthful(event.agent) && offers_.has(event.agent, started->number))
+      served_.add(event.agent, started->number);
   }
 
   const FaultTimeline& timeline() const { return timeline_; }
@@ -49,7 +50,7 @@ class BroadcastOffers final : public Observer {
     if (origins_.empty()) return false;
     const AgentRange group = roster_.group_of(id).agents;
     const auto known = origins_.find(group.first);
-    return known != origins_.end() && group.rank(id) < known->second && roster_.truthful(id);
+    return known != origins_.end() && group.rank(id) < known->second;
   }
 
   const Roster& roster_;

@@ -27,7 +27,7 @@ class RequestWork final : public Observer {
   void observe(const Event& event) override;
 
   const WorkAccount& account() const { return account_; }
-  /// The account's units, none of which is marked as in flight.
+  /// The requests whose client was cooperative at their offer. None of them is marked as in flight.
   void each(Time end, const WorkAccount::Visit& visit) const;
   /// In the order of time.
   const PackedTable<Completed>& completed() const { return completed_; }
@@ -46,6 +46,7 @@ class RequestWork final : public Observer {
   /// See WorkKind::loops_run_until.
   Time loops_run_until(Time end) const;
   bool submits(AgentId id) const;
+  void note_byzantine_request(const Event& event);
   void each_completed(const WorkAccount::Visit& visit) const;
   void each_open(Time end, const WorkAccount::Visit& visit) const;
 
@@ -58,6 +59,8 @@ class RequestWork final : public Observer {
   std::set<AgentId> submitting_groups_;
   std::map<AgentId, Loop> loops_;  ///< The closed loops without a declared period, by the first agent of their group.
   PackedTable<Completed> completed_;
+  /// When Byzantine clients issued the requests that no schedule of offers shows.
+  std::map<RequestLedger::Name, Time> of_byzantine_clients_;
   Duration worst_{};
   WorkAccount account_;
 };

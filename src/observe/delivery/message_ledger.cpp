@@ -15,7 +15,7 @@ bool MessageLedger::reads_record(const RecordType& kind) const {
 void MessageLedger::observe(const Event& event) {
   const Record& record = *event.record;
   if (const auto* submitted = record.as<MessageSubmitted>()) {
-    const Copy copy{.submitted = event.time, .event = event.number, .is_byzantine = !roster_.truthful(event.agent)};
+    const Copy copy{.submitted = event.time, .event = event.number};
     has_entered_ = book_.submit(event.agent, *submitted, copy);
   } else if (const auto* received = record.as<MessageReceived>()) {
     on_received(event, *received);

@@ -24,8 +24,7 @@ class MessageLedger final : public Observer {
     std::uint64_t given_up : 1 = 0;
     std::uint64_t accepted : 1 = 0;  ///< Its sender has it on disk.
     std::uint64_t confirmed : 1 = 0;
-    std::uint64_t is_byzantine : 1 = 0;  ///< Its author was Byzantine at the submission.
-    std::uint64_t incarnation : 59 = 0;  ///< This is the receiver's incarnation() at the latest receipt.
+    std::uint64_t incarnation : 60 = 0;  ///< This is the receiver's incarnation() at the latest receipt.
 
     bool is_open() const { return !received && !given_up; }
   };

@@ -39,6 +39,8 @@ class MessageWork final : public Observer {
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const { offers_.each_unsubmitted(end, visit); }
 
  private:
+  bool is_lost_in_downtime(const MessageName& message, AgentId to, const Copy& copy, Time end) const;
+  void list_lost(Time end, const WorkAccount::Visit& visit) const;
   void list_units(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;

@@ -24,7 +24,8 @@ void CoverageLedger::observe(const Event& event) {
 std::vector<const CoverageLedger::Publications::value_type*> CoverageLedger::truthful_publications() const {
   std::vector<const Publications::value_type*> all;
   for (const auto& entry : publications_)
-    if (entry.second.published && roster_.truthful(entry.first.origin)) all.push_back(&entry);
+    if (entry.second.published && !roster_.is_attacker_at(entry.first.origin, entry.second.published->time))
+      all.push_back(&entry);
   std::ranges::stable_sort(all, {}, [](const auto* entry) { return entry->second.published->time; });
   return all;
 }
@@ -35,12 +36,13 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
   const Publication& publication = entry.second;
   const AgentRange audience = publication.audience;
   std::vector<bool> awaited(audience.count);
-  each_gossip_receiver(roster_, id.origin, audience, [&](AgentId to) { awaited[audience.rank(to)] = true; });
+  each_gossip_addressee(roster_, id.origin, audience, [&](AgentId to) { awaited[audience.rank(to)] = true; });
   Coverage result;
   for (const Receipt& receipt : publication.receipts) {
     if (receipt.time > deadline) break;
     if (!audience.contains(receipt.agent) || !awaited[audience.rank(receipt.agent)]) continue;
     awaited[audience.rank(receipt.agent)] = false;
+    if (roster_.is_attacker_at(receipt.agent, receipt.time)) continue;
     if (receipt.time > live_during.from && timeline_.was_down(receipt.agent, {live_during.from, receipt.time})) {
       result.down++;
       result.caught_up++;
@@ -49,7 +51,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
     }
   }
   for (const AgentId to : audience) {
-    if (!awaited[audience.rank(to)]) continue;
+    if (!awaited[audience.rank(to)] || roster_.is_attacker_at(to, live_during.until)) continue;
     if (timeline_.was_down(to, live_during)) {
       result.down++;
       result.missed_while_down.push_back(to);
@@ -63,7 +65,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
 bool CoverageLedger::lost_with_origin(const Publications::value_type& entry, TimeWindow during) const {
   return timeline_.was_down(entry.first.origin, during) &&
          std::ranges::none_of(entry.second.receipts, [&](const Receipt& one) {
-           return one.time < during.until && roster_.truthful(one.agent);
+           return one.time < during.until && !roster_.is_attacker_at(one.agent, one.time);
          });
 }
 

@@ -1,6 +1,6 @@
 // Records which agent received which publication and when, for the coverage checker and the outcome.
 //
-// The receivers of a publication are the truthful members in its audience, except its origin. A receiver counts as
+// The receivers of a publication are the members of its audience, except its origin and attackers. A receiver counts as
 // live if it stayed up from the publication until its receipt, or until a horizon if it has not received it by then.
 #pragma once
 
@@ -54,7 +54,8 @@ class CoverageLedger {
   void observe(const Event& event);
 
   const FaultTimeline& timeline() const { return timeline_; }
-  /// The publications of truthful origins, in the order of time.
+  const Publications& publications() const { return publications_; }
+  /// The publications whose origins were no attackers at that time, in the order of time.
   std::vector<const Publications::value_type*> truthful_publications() const;
   /// Receipts after `deadline` do not count. A receiver without one is live if it was up during all of `live_during`,
   /// and one with a receipt if it was up from the start of that window.
@@ -68,14 +69,22 @@ class CoverageLedger {
   Publications publications_;
 };
 
-/// Calls visit(id) for each receiver of a publication by `origin`, in ascending order.
+/// Calls visit(id) for each agent to which a publication by `origin` is addressed, in ascending order.
 template <class Visit>
-void each_gossip_receiver(const Roster& roster, AgentId origin, AgentRange audience, Visit&& visit) {
+void each_gossip_addressee(const Roster& roster, AgentId origin, AgentRange audience, Visit&& visit) {
   const Overlay* overlay = overlay_of(roster, origin);
   const std::vector<AgentRange> own{roster.group_of(origin).agents};
   for (const AgentRange group : overlay ? overlay->groups() : own)
     for (const AgentId id : group)
-      if (id != origin && audience.contains(id) && roster.truthful(id)) visit(id);
+      if (id != origin && audience.contains(id)) visit(id);
+}
+
+/// The same without the attackers.
+template <class Visit>
+void each_gossip_receiver(const Roster& roster, AgentId origin, AgentRange audience, Visit&& visit) {
+  each_gossip_addressee(roster, origin, audience, [&](AgentId id) {
+    if (!roster.is_attacker(id)) visit(id);
+  });
 }
 
 }  // namespace conclave

@@ -31,7 +31,6 @@ std::map<AgentId, std::vector<WorkUnit>> PublicationWork::due_messages(Time end)
     if (!plan) continue;
     const std::uint64_t planned = end > kStartOfRun ? plan->due_by(end - Duration(1)) : 0;
     for (const AgentId id : group.agents) {
-      if (!roster_.truthful(id)) continue;
       std::vector<WorkUnit> due;
       offers_.each_unserved(id, {}, 1, end, [&](const WorkUnit& unit) { due.push_back(unit); });
       const auto first = plan->first_message(group.agents.rank(id), group.agents.count);
@@ -48,7 +47,8 @@ std::map<AgentId, std::vector<WorkUnit>> PublicationWork::due_messages(Time end)
   return all;
 }
 
-// An origin publishes its due messages in their order, except those that were due while it was down.
+// An origin publishes its due messages in their order, except those that were due while it was down. An
+// attacker's messages count as unpublished.
 void PublicationWork::each(Time end, const std::function<void(const Entry&, Time)>& published,
                            const WorkAccount::Visit& unpublished) const {
   const std::map<AgentId, std::vector<WorkUnit>> due = due_messages(end);
@@ -67,6 +67,11 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
   }
   for (const auto& [origin, units] : due)
     for (std::size_t next = used[origin]; next < units.size(); next++) unpublished(units[next]);
+  if (roster_.standings().empty()) return;
+  for (const auto& [id, publication] : receipts_.publications())
+    if (const auto& place = publication.published;
+        place && !due.contains(id.origin) && roster_.is_attacker_at(id.origin, place->time))
+      unpublished({.owner = place->agent, .number = id.sequence, .offered = place->time});
 }
 
 }  // namespace conclave

@@ -54,7 +54,7 @@ class MembershipModel {
   /// Requires is_member(), as do all that follow.
   const Cluster& cluster_of(AgentId id) const { return clusters_[members_[index(id)].cluster]; }
   bool is_down(AgentId id) const { return members_[index(id)].down; }
-  bool is_live(AgentId id) const { return !is_down(id) && roster_.truthful(id); }
+  bool is_live(AgentId id) const { return !is_down(id) && roster_.cooperative(id); }
   Time up_since(AgentId id) const { return members_[index(id)].up_since; }
   /// The start of the latest downtime.
   Time down_since(AgentId id) const { return members_[index(id)].down_since; }

@@ -55,7 +55,7 @@ class CodedOutcome final : public Outcome {
                    repaired_ += delivered.repaired;
                  },
                  [&](const CodedRejected&) { rejections_++; },
-                 [&](const CodedDispersed&) { byzantine_ += !roster_.truthful(event.agent); },
+                 [&](const CodedDispersed&) { byzantine_ += roster_.is_attacker(event.agent); },
                  [&](const CodedLimitReached& reached) { limits_[reached.limit]++; }});
   }
 

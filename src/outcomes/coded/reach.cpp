@@ -22,7 +22,8 @@ void CodedReach::observe(const Event& event) {
     const auto found = spreading_.find(delivered->root);
     if (found == spreading_.end()) return void(early_.emplace(delivered->root, event.agent));
     reach(*found->second, event.agent, event.time);
-  } else if (const auto* dispersed = event.record->as<CodedDispersed>(); dispersed && roster_.truthful(event.agent)) {
+  } else if (const auto* dispersed = event.record->as<CodedDispersed>();
+             dispersed && !roster_.is_attacker(event.agent)) {
     BroadcastReach& broadcast = broadcasts_.emplace_back(BroadcastReach{event.record, event.time});
     spreading_.emplace(dispersed->root, &broadcast);
     reach(broadcast, event.agent, event.time);

@@ -34,7 +34,8 @@ class BroadcastOutcome final : public Outcome {
         account_({.name = "broadcasts",
                   .definition = "a broadcast of an honest origin, completed at its last delivery once every honest "
                                 "agent has delivered it or is excused",
-                  .declared = declared_period(facts, kBroadcastsWork)},
+                  .declared = declared_period(facts, kBroadcastsWork),
+                  .parties = WorkParties::owner},
                  timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {}
 
   EventKinds interests() const override { return OfferLog::kInterests; }
@@ -50,6 +51,7 @@ class BroadcastOutcome final : public Outcome {
     if (const auto* started = event.record->as<BroadcastStarted>()) {
       broadcasts_[{event.agent, started->number}].started = event.time;
     } else if (const auto* delivered = event.record->as<BroadcastDelivered>()) {
+      if (roster_.is_attacker(event.agent)) return;
       Broadcast& broadcast = broadcasts_[{delivered->origin, delivered->number}];
       const AgentRange group = roster_.group_of(event.agent).agents;
       deliveries_++;
@@ -134,6 +136,9 @@ class BroadcastOutcome final : public Outcome {
                     .offered = offers_->offered(origin, number, *broadcast.started),
                     .started = *broadcast.started};
       if (is_complete(broadcast)) unit.end(broadcast.last, true);
+      const AgentRange group = roster_.group_of(origin).agents;
+      const auto is_owed = [&, &known = broadcast](AgentId id) { return roster_.cooperative(id) && lacks(id, known); };
+      unit.lacks_only_excused = unit.state == WorkState::open && std::none_of(group.begin(), group.end(), is_owed);
       visit(unit);
     }
     offers_->each_unstarted(end, visit);
@@ -154,7 +159,7 @@ class BroadcastOutcome final : public Outcome {
 
   /// True if the agent should deliver the broadcast and has not.
   bool lacks(AgentId id, const Broadcast& broadcast) const {
-    if (!roster_.truthful(id) || broadcast.delivered.contains(roster_.group_of(id).agents.rank(id))) return false;
+    if (roster_.is_attacker(id) || broadcast.delivered.contains(roster_.group_of(id).agents.rank(id))) return false;
     return (roster_.honest(id) && !stays_off(id)) || !crashed_during(id, {broadcast.begun(), kNever});
   }
 

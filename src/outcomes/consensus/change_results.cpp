@@ -75,7 +75,7 @@ class ConfigurationBounds final : public WarningSource {
         const ConfigurationPeriod members{number, group.plan->stake(2 * number), {}};
         const std::uint64_t tolerated = group.plan->tolerated(members.stake);
         const std::uint64_t byzantine =
-            weight_in(group, members, [&](AgentId id) { return !facts.roster.truthful(id); });
+            weight_in(group, members, [&](AgentId id) { return facts.roster.is_attacker(id); });
         if (byzantine <= tolerated) continue;
         found.warn(
             "configuration_bound",

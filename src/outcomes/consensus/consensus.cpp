@@ -109,7 +109,7 @@ class ConsensusOutcome final : public StreamedOutcome {
       if (const auto ordering = requests_.complete({event.agent, completed->request}))
         retries_.add(event.agent, {ordering->from, event.time}, ordering->until);
       timers_.set_open(!requests_.open().empty(), event.time);
-    } else if (roster_.truthful(event.agent)) {
+    } else if (!roster_.is_attacker(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
     }

@@ -113,7 +113,7 @@ bool ConsensusDiagnosis::returned_with_state(const Group& group, const Stake& st
     for (const Downtime& downtime : timeline_.downtimes(id)) {
       if (group.plan && stake.weight(group.agents.rank(id)) == 0) continue;
       const bool kept = downtime.window.until != kNever && !downtime.state_lost;
-      if (downtime.window.contains(at) && roster_.truthful(id) && !kept &&
+      if (downtime.window.contains(at) && !roster_.is_attacker(id) && !kept &&
           !disk_recoveries_.contains({id, downtime.window.until}))
         return false;
     }
@@ -127,7 +127,7 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
   std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // of the weight that is down
   for (const AgentId id : group.agents) {
     const std::uint64_t weight = stake.weight(group.agents.rank(id));
-    if (!roster_.truthful(id)) {
+    if (roster_.is_attacker(id)) {
       byzantine += weight;
       continue;
     }

@@ -29,7 +29,7 @@ nlohmann::ordered_json stake_of_group(const Group& group, const ConfigurationPer
     out[name + "_share"] = static_cast<double>(weight) / static_cast<double>(stake.total());
   };
   add("faulty", [&](AgentId id) { return !roster.honest(id); });
-  add("byzantine", [&](AgentId id) { return !roster.truthful(id); });
+  add("byzantine", [&](AgentId id) { return roster.is_attacker(id); });
   add("accused", [&](AgentId id) { return accused.contains(id); });
   nlohmann::ordered_json weights = nlohmann::ordered_json::array();
   const std::size_t listed = std::min<std::size_t>(stake.members(), detail.entries_most("weights", kWeightsListed));

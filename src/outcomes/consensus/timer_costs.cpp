@@ -86,7 +86,7 @@ void TimerCosts::observe(const Event& event) {
 }
 
 TimerCosts::GroupCosts* TimerCosts::costs_of(AgentId id) {
-  if (!roster_.truthful(id)) return nullptr;
+  if (roster_.is_attacker(id)) return nullptr;
   const auto after = groups_.upper_bound(id);
   if (after == groups_.begin() || !std::prev(after)->second.group->agents.contains(id)) return nullptr;
   return &std::prev(after)->second;

@@ -82,7 +82,7 @@ bool DeliveryCauses::is_unreachable(AgentId sender, AgentId receiver, Time at) c
 }
 
 void DeliveryCauses::given_up(AgentId author, const MessageSettled& settled) {
-  if (!roster_->truthful(author)) return;
+  if (roster_->is_attacker(author)) return;
   if (dependants_.erase({author, settled.token}) > 0)
     given_up_.try_emplace({author, settled.life, settled.number, settled.to}, kFollowsDeadLetter);
   const auto reason = reasons_.find({author, settled.to, settled.state});
@@ -102,10 +102,10 @@ bool DeliveryCauses::reads_record(const RecordType& kind) {
 }
 
 void DeliveryCauses::observe(const Event& event) {
-  if (!roster_->truthful(event.agent)) return;
+  if (roster_->is_attacker(event.agent)) return;
   const Record& record = *event.record;
   if (const auto* again = record.as<Retransmitted>()) {
-    if (!roster_->truthful(again->to) || is_unreachable(event.agent, again->to, event.time)) return;
+    if (roster_->is_attacker(again->to) || is_unreachable(event.agent, again->to, event.time)) return;
     Agent& sender = agents_[index(event.agent)];
     sender.retransmissions++;
     sender.highest_token = std::max(sender.highest_token, again->token);
@@ -130,7 +130,7 @@ void DeliveryCauses::observe(const Event& event) {
     on_gap(event.agent, *gap);
   } else if (record.as<ViewEntered>()) {
     agents_[index(event.agent)].elects = true;
-  } else if (const auto* refused = record.as<DeliveryRefused>(); refused && roster_->truthful(refused->from)) {
+  } else if (const auto* refused = record.as<DeliveryRefused>(); refused && !roster_->is_attacker(refused->from)) {
     refused_[refused->reason]++;
   }
 }

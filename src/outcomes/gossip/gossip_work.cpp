@@ -20,7 +20,9 @@ GossipWork::GossipWork(const RunFacts& facts, const PublicationWork& source, Spr
       messages_({.name = "gossip_messages",
                  .definition = "a message of an honest origin, started when it is published and completed when all "
                                "its live receivers have it; it has failed if it stalled before",
-                 .declared = declared_period(facts, kGossipWork)},
+                 .declared = declared_period(facts, kGossipWork),
+                 .parties = WorkParties::owner,
+                 .left_out_from = Standing::withholding},
                 source.timeline(), [this](Time end, const WorkAccount::Visit& visit) { list_messages(end, visit); }),
       receipts_({.name = "gossip_receipts",
                  .definition = "a published message for one live receiver, completed at its first receipt; it fails "
@@ -46,6 +48,7 @@ WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
     unit.end(published + spreading, true);
     return unit;
   }
+  unit.lacks_only_excused = message.lacks_only_excused;
   Time failed = published + spreading + std::max(spreading, kStalledAfter);
   if (message.lost_with_origin)
     for (const Downtime& downtime : ledger_.timeline().downtimes(id.origin))

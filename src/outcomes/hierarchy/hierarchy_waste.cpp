@@ -68,7 +68,7 @@ void HierarchyWaste::observe(const Event& event) {
           on_job_finished,
           on_bounded,
           [&](const PerformancePredicted& said) { on_predicted(event, said.job, said.upper > Duration()); },
-          [&](const MemberAccused& said) { accusations_++, false_accusations_ += roster_.truthful(said.accused); },
+          [&](const MemberAccused& said) { accusations_++, false_accusations_ += !roster_.is_attacker(said.accused); },
           [&](const FallbackExecuted&) { fallbacks_++; },
           [&](const Reorganised&) { void_bounds("the organisation changed during the job"); },
       });
@@ -80,7 +80,8 @@ void HierarchyWaste::follow_profiles(const Event& event) {
       *event.record,
       Overload{
           [&](const FaultInjected& fault) {
-            if (fault.message == "hierarchy_profile" && !roster_.truthful(event.agent)) falsifiers_.insert(event.agent);
+            if (fault.message == "hierarchy_profile" && roster_.is_attacker(event.agent))
+              falsifiers_.insert(event.agent);
           },
           [&](const AssignmentCertified& problem) { std::ranges::for_each(problem.agents, on_registered); },
           [&](const RoleAssigned& role) { on_registered(role.holder); },

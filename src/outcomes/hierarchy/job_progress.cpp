@@ -218,11 +218,11 @@ void JobProgress::note_organisation_event(const Event& event) {
   } else if (const auto* joined = record.as<MemberJoined>()) {
     placed_[event.agent] = designed_ = true;
     if (joined->manager == kNobody) root_ = event.agent, electing_since_.reset();
-    if (joined->manager == kNobody && !roster_.truthful(root_)) byzantine_root_ = root_;
+    if (joined->manager == kNobody && roster_.is_attacker(root_)) byzantine_root_ = root_;
   } else if (const auto* suspected = record.as<Suspected>()) {
     suspicions_++;
     const TimeWindow silence{event.time - suspected->silence, event.time};
-    live_suspects_ += roster_.truthful(suspected->suspect) && !timeline().was_down(suspected->suspect, silence) &&
+    live_suspects_ += !roster_.is_attacker(suspected->suspect) && !timeline().was_down(suspected->suspect, silence) &&
                       !(connectivity_ && connectivity_->separates(event.agent, suspected->suspect, silence));
   } else if (const auto* role = record.as<RoleUnassigned>()) {
     if (role->fallback == "report") vacancies_[role->role] = role->reason;

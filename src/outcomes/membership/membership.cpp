@@ -252,10 +252,11 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     rejoins_.erase(member);
     pending_.forget(member);
     stop_awaiting(member, event.time);
-    if (!roster().truthful(member)) return;
+    if (!is_heard(member)) return;
     Detection detection{failures_.size(), AwaitedMembers(cluster_of(member).agents)};
     for (const AgentId observer : cluster_of(member).agents)
-      if (observer != member && is_live(observer) && !lists_dead(observer, member)) detection.uninformed.add(observer);
+      if (observer != member && is_live(observer) && is_heard(observer) && !lists_dead(observer, member))
+        detection.uninformed.add(observer);
     failures_.push_back({member, since});
     latest_failure_[member] = detection.failure;
     if (!detection.uninformed.empty())
@@ -263,6 +264,9 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     else if (listed_by_live_member(member))  // all still list it as dead
       failures_.back().all_informed = Duration::zero();
   }
+
+  /// Reports by or about an excused member are ignored, so a unit that waited for one would never end.
+  bool is_heard(AgentId id) const { return roster().excused_since(id) == kNever; }
 
   bool listed_by_live_member(AgentId member) const {
     const AgentRange group = cluster_of(member).agents;
@@ -290,8 +294,8 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     detections_.erase(member);
     Rejoin rejoin{now, AwaitedMembers(cluster_of(member).agents)};
     for (const AgentId observer : cluster_of(member).agents)
-      if (is_live(observer) && lists_dead(observer, member)) rejoin.mistaken.add(observer);
-    if (!rejoin.mistaken.empty()) rejoins_.emplace(member, std::move(rejoin));
+      if (is_live(observer) && is_heard(observer) && lists_dead(observer, member)) rejoin.mistaken.add(observer);
+    if (!rejoin.mistaken.empty() && is_heard(member)) rejoins_.emplace(member, std::move(rejoin));
   }
 
   void on_suspected(const Event& event, const MemberSuspected& suspected) override {

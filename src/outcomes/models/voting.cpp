@@ -31,7 +31,8 @@ class VotingOutcome final : public Outcome {
         account_({.name = "polls",
                   .definition = "the vote on one task of an honest requester. It is completed when it has a result, or "
                                 "when the voters disagree; it fails if votes or the replicas' reports are missing",
-                  .declared = declared_period(facts, kPollsWork)},
+                  .declared = declared_period(facts, kPollsWork),
+                  .parties = WorkParties::owner},
                  timeline_, [this](Time end, const WorkAccount::Visit& visit) { list_units(end, visit); }) {
     for (const Group& group : roster_.groups())
       if (served_by(group) == kPollsWork) requesters_.push_back(group.agents);
@@ -133,8 +134,7 @@ class VotingOutcome final : public Outcome {
   };
 
   bool is_requester(AgentId id) const {
-    return roster_.truthful(id) &&
-           std::ranges::any_of(requesters_, [&](AgentRange group) { return group.contains(id); });
+    return std::ranges::any_of(requesters_, [&](AgentRange group) { return group.contains(id); });
   }
   std::uint64_t ended(std::string_view reason) const {
     const auto found = ends_.find(reason);
@@ -180,8 +180,7 @@ class VotingOutcome final : public Outcome {
       visit(unit);
     }
     for (const AgentRange group : requesters_)
-      for (const AgentId id : group)
-        if (roster_.truthful(id)) offers_.each_unserved(id, served_, 1, end, visit);
+      for (const AgentId id : group) offers_.each_unserved(id, served_, 1, end, visit);
   }
 
   const Roster& roster_;

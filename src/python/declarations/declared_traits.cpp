@@ -60,6 +60,7 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
              .checker = {.property = static_cast<PropertyKind>(choice("checks")),
                          .searched = flag("searched"),
                          .search_options = kept("search_options")}};
+  traits_.covers = static_cast<CoveredAgents>(choice("covers"));
   traits_.loses_memory = flag("loses_memory");
   if (!declared["idle_when_silent"].is_none()) traits_.idle_when_silent = flag("idle_when_silent");
   traits_.instance = {.joins = declared["joins"].as<std::string>() == "nothing" ? kept("joins") : option("joins"),

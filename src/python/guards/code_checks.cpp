@@ -16,6 +16,7 @@
 #include "core/units.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/lossy_agents.hpp"
 #include "python/context.hpp"
 #include "python/cpython/native.hpp"
 #include "python/guards/failures.hpp"
@@ -48,7 +49,7 @@ class CodeAdvisories : public IdleRunReader {
     const auto is_isolation = [](const Impairment& each) { return each.kind == BenignFault::isolation; };
     for (std::size_t i = 0; i < facts.roster.size(); i++)
       if (!faults.live(agent(i), facts.stop_at) || faults.lost_inputs(agent(i), {kStartOfRun, kNever}) ||
-          std::ranges::any_of(faults.impairments(agent(i)), is_isolation))
+          std::ranges::any_of(faults.impairments(agent(i)), is_isolation) || is_lossy_agent(facts.roster, agent(i)))
         return true;
     return has_dropped_;
   }
@@ -246,13 +247,17 @@ void declare_code_checks() {
        .family = "any",
        .summary = "no Python code causes a warning, such as for a deadlock or a missing `await`",
        .about = "`conclave explore --strict` adds this check to a scenario with `python`. A case is an agent.",
-       .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
+       .traits = {.checker = {.property = PropertyKind::safety},
+                  .idle_when_silent = true,
+                  .covers = CoveredAgents::while_honest}});
   declare_code_check<MainCheck>(
       {.name = kMainCheck,
        .family = "any",
        .summary = "`main` of every live Python agent returns before the run ends",
        .about = "A case is the `main` of an agent. One that has not returned is excused if its agent is not live.",
-       .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
+       .traits = {.checker = {.property = PropertyKind::liveness},
+                  .idle_when_silent = true,
+                  .covers = CoveredAgents::while_honest}});
 }
 
 void withdraw_code_checks() {

@@ -177,7 +177,7 @@ void declare_exception_check(Library& library) {
                            .family = "any",
                            .summary = "no Python code raises an exception that it does not handle",
                            .about = "Every scenario with `python` has this check. A case is an agent.",
-                           .traits = {.idle_when_silent = true}};
+                           .traits = {.idle_when_silent = true, .covers = CoveredAgents::while_honest}};
   CheckerCatalog::declare(info, NoOptions::params(), [&library](const Value& written, Diagnostics& diagnostics) {
     NoOptions::params().read(written, nullptr, diagnostics);
     return CheckerCatalog::Chosen{

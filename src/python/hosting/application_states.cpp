@@ -88,7 +88,7 @@ class ApplicationStateCheck final : public Checker {
                         {.undecided = processes.size()});
     CaseCounts cases;
     cases.excused = std::erase_if(processes, [&](const FinalProcess& each) {
-      return each.state == ProcessState::down || !facts_.roster.truthful(each.agent);
+      return each.state == ProcessState::down || !facts_.roster.cooperative(each.agent);
     });
     const std::size_t judged = processes.size();
     if (judged == 0)
@@ -173,7 +173,7 @@ class ApplicationNotes final : public FinalAdvisories {
     for (const FinalProcess& each : processes) {
       const std::string& group = facts.roster.group_of(each.agent).name;
       if (each.state != ProcessState::running || each.listens || !each.expected.empty() ||
-          !facts.roster.truthful(each.agent) || !groups.insert(group).second)
+          !facts.roster.cooperative(each.agent) || !groups.insert(group).second)
         continue;
       found.note(kUnfinishedApplication,
                  fmt::format("{} listens on no port and has not exited; it waits {}; set `expected_final_state` to "
@@ -209,11 +209,12 @@ void declare_application_observers() {
        .family = "any",
        .summary = "each application ends the run in its `expected_final_state`",
        .about = "Every scenario with that option has this check. A case is an agent that is not down at the end.",
-       .traits = {.checker = {.property = PropertyKind::liveness}}});
+       .traits = {.checker = {.property = PropertyKind::liveness}, .covers = CoveredAgents::while_honest}});
   has_declared_applications_outcome = declare_without_options<OutcomeCatalog, ApplicationsOutcome>(
       {.name = kApplicationsOutcome,
        .family = "any",
-       .summary = "how many processes of each group have exited, are running, have failed or are down"});
+       .summary = "how many processes of each group have exited, are running, have failed or are down",
+       .traits = {.covers = CoveredAgents::while_honest}});
 }
 
 void withdraw_application_observers() {

@@ -30,7 +30,7 @@ class HostedObserver : public Base {
 
   void observe(const Event& event) override {
     if (FaultTimeline::kInterests.contains(event.kind)) faults_.observe(event);
-    if (event.kind != EventKind::emitted || !sees(event.agent)) return;
+    if (event.kind != EventKind::emitted || !sees(event.agent, event.time)) return;
     const Object& handler = instance_.entry().handler(*event.type);
     if (!handler) return;
     handled_++;
@@ -39,7 +39,7 @@ class HostedObserver : public Base {
   }
 
  protected:
-  bool sees(AgentId id) const { return sees_byzantine_ || roster_.truthful(id); }
+  bool sees(AgentId id, Time at) const { return sees_byzantine_ || roster_.truthful_at(id, at); }
 
   template <class Work>
   bool call(Time now, const Event* event, const Work& work) const {
@@ -62,7 +62,10 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   HostedChecker(const ConfigurationPtr& configuration, const RunFacts& facts)
       : HostedObserver(configuration, facts),
         StateWatcher(configuration->component.has_flag("invariants")),
-        has_invariants_(configuration->component.has_flag("invariants")) {}
+        has_invariants_(configuration->component.has_flag("invariants")) {
+    for (const AgentId id : AgentRange{agent(0), has_invariants_ ? roster_.size() : 0})
+      if (!sees(id, kNever)) attacks_.emplace(roster_.byzantine_since(id), id);
+  }
 
   EventKinds interests() const override { return has_invariants_ ? EventKinds::all() : HostedObserver::interests(); }
 
@@ -70,12 +73,15 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   void observe(const Event& event) override {
     HostedObserver::observe(event);
     if (changes_.empty()) return;
+    for (; !attacks_.empty() && attacks_.begin()->first <= event.time; attacks_.erase(attacks_.begin()))
+      call(event.time, &event, [&](const Object&) { states_.call<"forget">(attacks_.begin()->second); });
     const auto due = [&](auto change) {
       return change != changes_.end() && change->first == event.agent && change->second <= event.time;
     };
     for (auto change = changes_.lower_bound({event.agent, kStartOfRun}); due(change); change = changes_.erase(change)) {
       handled_++;
-      call(event.time, &event, [&](const Object&) { states_.call<"apply_change">(event.agent, sees(event.agent)); });
+      call(event.time, &event,
+           [&](const Object&) { states_.call<"apply_change">(event.agent, sees(event.agent, event.time)); });
     }
   }
 
@@ -157,6 +163,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   bool has_failed_ = false;
   Object states_;                                    ///< a `WatchedStates`, from the first step of an agent on
   std::multiset<std::pair<AgentId, Time>> changes_;  ///< of states, which the invariants have not seen yet
+  std::set<std::pair<Time, AgentId>> attacks_;       ///< The invariants lose these agents at these times.
 };
 
 class HostedOutcome final : public HostedObserver<Outcome>, private FinalCall {

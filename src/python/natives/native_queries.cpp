@@ -188,6 +188,8 @@ const bool registered =
     add_native<0>("in_run", [](Arguments) { return ContextScope::current() && ContextScope::current()->component; }) &&
     add_native<1>("group", [](Arguments given) { return group_named(as<std::string>(given[0])); }) &&
     add_native<1>("name", [](Arguments given) { return current_roster().name(existing_agent(given[0])); }) &&
+    add_native<1>("cooperative",
+                  [](Arguments given) { return current_observer().roster->cooperative(existing_agent(given[0])); }) &&
     add_native<1>("truthful",
                   [](Arguments given) { return current_observer().roster->truthful(existing_agent(given[0])); }) &&
     add_native<1>(

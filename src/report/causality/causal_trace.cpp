@@ -108,8 +108,8 @@ CausalTrace::CausalTrace(const TraceReader& header, CausalEvents events)
     if (words.is_string()) phrases_[kind] = words.get<std::string>();
   // The header does not list agents that a fault chooses during the run, or that restart with their state.
   for (const AgentId id : AgentRange{agent(0), roster_.size()})
-    if (roster_.honest(id) || header.suspects().contains(id))
-      for (const std::string& behaviour : events_.behaviours[index(id)]) roster_.mark(id, fault_class_of(behaviour));
+    if (roster_.honest(id) || (roster_.truthful(id) && header.suspects().contains(id)))
+      for (const std::string& behaviour : events_.behaviours[index(id)]) roster_.mark(id, shown_fault_class(behaviour));
 }
 
 std::string_view CausalTrace::text(const CausalTraceRow& row) const {

@@ -98,7 +98,7 @@ std::string lie_of(const CausalTrace& trace, std::uint32_t agent, std::size_t un
     const CausalTraceRow& row = trace.rows()[i];
     if (row.agent != agent || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
     const std::string_view behaviour = LineFields::find_text(trace.text(row), "behaviour");
-    if (fault_class_of(behaviour) == FaultClass::byzantine) return std::string(behaviour);
+    if (standing_under(behaviour) != Standing::cooperative) return std::string(behaviour);
   }
   return {};
 }

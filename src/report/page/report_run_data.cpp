@@ -164,7 +164,7 @@ Columns::Stream line_of_file(const fs::path& file) {
 /// `byzantine` is null if the trace does not tell.
 Json roster_json(const CausalTrace& trace) {
   const Roster& roster = trace.roster();
-  Json groups = Json::array(), faulty = Json::array(), byzantine = Json::array();
+  Json groups = Json::array(), faulty = Json::array(), byzantine = Json::array(), since = Json::array();
   for (const Group& group : roster.groups()) {
     groups.push_back({{"name", group.name}, {"first", index(group.agents.first)}, {"count", group.agents.count}});
     const std::string_view protocol = group.agents.count > 0 ? trace.protocol_of(group.agents.first) : "";
@@ -174,9 +174,14 @@ Json roster_json(const CausalTrace& trace) {
   for (const AgentId id : AgentRange{agent(0), roster.size()}) {
     if (!roster.honest(id)) faulty.push_back(index(id));
     if (!roster.truthful(id)) byzantine.push_back(index(id));
+    if (!roster.truthful(id) && roster.truthful_at(id, kStartOfRun))
+      since.push_back(Json::array({index(id), nanoseconds(roster.byzantine_since(id))}));
   }
   if (!trace.has_fault_classes()) byzantine = nullptr;
-  return {{"groups", std::move(groups)}, {"faulty", std::move(faulty)}, {"byzantine", std::move(byzantine)}};
+  return {{"groups", std::move(groups)},
+          {"faulty", std::move(faulty)},
+          {"byzantine", std::move(byzantine)},
+          {"byzantine_since", std::move(since)}};
 }
 
 /// The run must have a trace.

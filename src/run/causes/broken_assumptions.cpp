@@ -15,6 +15,7 @@
 #include "core/text/assumption_text.hpp"
 #include "core/text/wording.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/lossy_agents.hpp"
 #include "scenario/groups/instances.hpp"
 #include "scenario/groups/stack_components.hpp"
 
@@ -112,7 +113,7 @@ class StackAssumptions {
       case Assumed::live_members:
         return members_that([&](AgentId id) { return faults_.lost_inputs(id, whole_run()); }, "went down");
       case Assumed::honest_members:
-        return members_that([&](AgentId id) { return !roster_.truthful(id); }, "had a Byzantine behaviour");
+        return members_that([&](AgentId id) { return roster_.is_attacker(id); }, "had a Byzantine behaviour");
       case Assumed::temporary_cuts: return lasting_cut();
       case Assumed::connected_majority: break;
     }
@@ -131,15 +132,16 @@ class StackAssumptions {
     std::uint64_t lost = 0;
     for (const DropReason reason : {DropReason::loss, DropReason::partition, DropReason::link_off, DropReason::range})
       lost += result_.metrics.messages_dropped[static_cast<std::size_t>(reason)];
-    if (lost == 0) return {};
-    const std::string fact = "the network lost " + counted(lost, "message");
-    return can_retransmission_help ? fact + "; " + reliable_layer_remedy() : fact;
+    const std::string fact =
+        lost > 0 ? "the network lost " + counted(lost, "message")
+                 : members_that([&](AgentId id) { return is_lossy_agent(roster_, id); }, "omitted messages");
+    return can_retransmission_help && !fact.empty() ? fact + "; " + reliable_layer_remedy() : fact;
   }
 
   std::string coordinator_fault(std::uint32_t rank) const {
     const AgentId id = agent(index(group_.agents.first) + rank);
     if (!group_.agents.contains(id)) return {};
-    const std::string_view fault = !roster_.truthful(id)                  ? "is Byzantine"
+    const std::string_view fault = roster_.is_attacker(id)                ? "is Byzantine"
                                    : faults_.was_down(id, last_instant()) ? "was down at the end"
                                    : faults_.lost_state(id, whole_run())  ? "lost its state"
                                    : connectivity_.separates_any(id, group_.agents, last_instant())
@@ -162,23 +164,19 @@ class StackAssumptions {
   const SettingScope settings_;
 };
 
-/// Nothing if the group has an honest agent. Attackers often have a group of their own, so that is mentioned only if a
-/// check is untested or a link rule would do the same.
-std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& group, bool has_untested_check) {
+/// Nothing unless all agents of the group are attackers.
+std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& group) {
   const AgentRange agents = group.agents;
-  if (std::any_of(agents.begin(), agents.end(), [&](AgentId id) { return roster.truthful(id); })) return {};
-  for (const PlannedFault& fault : roster.planned_faults(agents.first)) {
-    const std::string_view rule = traits_of(BehaviourKind::kName, fault.behaviour).fault.link_rule;
-    if (fault_class_of(fault.behaviour) != FaultClass::byzantine || (rule.empty() && !has_untested_check)) continue;
-    std::string words = fmt::format(
-        "every agent of `{}` counts as Byzantine (`{}`), so its work is not counted and "
-        "checks can lack cases",
-        group.name, fault.behaviour);
-    if (!rule.empty())
-      words += fmt::format("; under `link: {}` with `senders: {}` the agents stay honest", rule, group.name);
-    return Advisory("byzantine_group", words, {{"group", group.name}, {"behaviour", fault.behaviour}});
-  }
-  return {};
+  if (!std::all_of(agents.begin(), agents.end(), [&](AgentId id) { return roster.is_attacker(id); })) return {};
+  const std::span<const PlannedFault> faults = roster.planned_faults(agents.first);
+  const auto worst = std::ranges::max_element(faults, {}, [](const PlannedFault& fault) {
+    return std::pair(standing_under(fault.behaviour), fault_class_of(fault.behaviour));
+  });
+  if (worst == faults.end()) return {};
+  return Advisory("byzantine_group",
+                  fmt::format("every agent of `{}` counts as Byzantine (`{}`), so checks can lack cases", group.name,
+                              worst->behaviour),
+                  {{"group", group.name}, {"behaviour", worst->behaviour}});
 }
 
 /// The groups that can have caused a failure: those of the instances whose check failed, and those that they use.
@@ -245,7 +243,10 @@ void name_broken_assumptions(const RunFacts& facts, Report& report) {
     const Group& group = facts.roster.groups()[i];
     if (group.agents.count == 0) continue;
     const bool may_lack_cases = is_untested && suspects.contains(i);
-    const std::optional<Advisory> note = byzantine_group_note(facts.roster, group, may_lack_cases);
+    // Attackers often have a group of their own, so such a group is mentioned only if it was honest at first.
+    const bool was_honest = !facts.roster.is_attacker_at(group.agents.first, kStartOfRun);
+    const std::optional<Advisory> note =
+        may_lack_cases || (was_honest && report.passed()) ? byzantine_group_note(facts.roster, group) : std::nullopt;
     if (note) may_lack_cases ? causes.push_back(note->text) : report.notes.push_back(*note);
     if (!suspects.contains(i) || note) continue;
     const StackAssumptions assumptions(facts, report, i);

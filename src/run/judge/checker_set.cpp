@@ -100,8 +100,8 @@ bool has_family(const Scenario& scenario, std::string_view family) {
          });
 }
 
-CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts)
-    : scenario_(&scenario), instances_(std::make_shared<RunInstances>(InstanceFinder(scenario), facts)) {
+CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts, const Roster& planned)
+    : scenario_(&scenario), instances_(std::make_shared<RunInstances>(InstanceFinder(scenario), facts, planned)) {
   const LivenessBounds bounds(scenario, facts.estimate);
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     names_.push_back(scenario.checks[i].name);
@@ -110,7 +110,7 @@ CheckerSet::CheckerSet(const Scenario& scenario, const RunFacts& facts)
 }
 
 CheckerSet::CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts)
-    : instances_(std::make_shared<RunInstances>(InstanceFinder(facts.roster, facts.estimate), facts)) {
+    : instances_(std::make_shared<RunInstances>(InstanceFinder(facts.roster, facts.estimate), facts, facts.roster)) {
   for (const CheckerCatalog::Chosen& check : checks) {
     names_.push_back(check.name);
     checkers_.push_back(make_checker(check, *instances_));

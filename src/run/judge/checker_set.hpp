@@ -59,7 +59,9 @@ bool has_family(const Scenario& scenario, std::string_view family);
 class CheckerSet {
  public:
   /// The scenario's checks. Borrows the scenario, and what `facts` refers to.
-  CheckerSet(const Scenario& scenario, const RunFacts& facts);
+  CheckerSet(const Scenario& scenario, const RunFacts& facts) : CheckerSet(scenario, facts, facts.roster) {}
+  /// The same for a driver with an AgentScope, whose two rosters are `facts.roster` and `planned`.
+  CheckerSet(const Scenario& scenario, const RunFacts& facts, const Roster& planned);
   /// Checks without a scenario, for drivers that test single steps or the checkers themselves. A vacuous check counts
   /// as expected.
   CheckerSet(std::span<const CheckerCatalog::Chosen> checks, const RunFacts& facts);

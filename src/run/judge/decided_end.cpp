@@ -70,7 +70,7 @@ std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
 
   WorkSurvey survey{.last_end = planned_until_, .last_completion = planned_until_};
   for (const WorkAccount* account : accounts_())
-    if (account->kind().role != WorkRole::auxiliary) add_to_survey(*account, now, survey);
+    if (account->kind().role != WorkRole::auxiliary) add_to_survey(account->owed(), now, survey);
   const Time end = end_after(survey, now, pending);
   if (end <= now) return std::nullopt;
   if (forecast_reader_) forecast_reader_->note_forecast({planned_until_, end});
@@ -132,7 +132,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
       return;
     }
     if (!is_planned && (unit.in_flight || unit.offered > planned_until_ + bound_)) return;
-    Time due = work_deadline(unit, bound_, heal_at_, faults_, unit.peer);
+    Time due = deadline_after_downtimes(unit, bound_, heal_at_, faults_, unit.peer);
     if (due == kNever) due = kStartOfRun;  // another agent may still complete it
     survey.due = std::max(survey.due.value_or(due), due);
     survey.open++;

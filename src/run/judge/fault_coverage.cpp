@@ -103,8 +103,8 @@ Advisory never_began_warning(std::string_view option, std::string_view what, Tim
           {{"option", option}, {"due_ns", due}, {"end_ns", end}}};
 }
 
-FaultCoverage::FaultCoverage(const Scenario& scenario, Roster& roster)
-    : scenario_(scenario), roster_(roster), first_reports_(scenario.fault_wholes.size()) {
+FaultCoverage::FaultCoverage(const Scenario& scenario)
+    : scenario_(scenario), first_reports_(scenario.fault_wholes.size()) {
   if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
 }
 
@@ -142,9 +142,7 @@ void FaultCoverage::observe(const Event& event) {
         sent_phases_.emplace(phase);
     return;
   }
-  const auto* injected = event.record->as<FaultInjected>();
-  if (!injected) return;
-  if (scenario_.suspects.contains(event.agent)) roster_.mark(event.agent, fault_class_of(injected->behaviour));
+  if (!event.record->as<FaultInjected>()) return;
   for (const std::size_t entry : event.faults) first_reports_.at(entry).try_emplace(event.agent, event.time);
 }
 
@@ -226,6 +224,8 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   const auto earlier = std::span(scenario_.faults).first(whole.position);
   if (fault.leader_only && !result.leaders_found.at(std::ranges::count_if(earlier, &BehaviourFault::leader_only)))
     why = "there was no leader at " + rounded(fault.behaviour.window.from - kStartOfRun);
+  if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
+    why += "; its agents still count as Byzantine";
   if (const Time due = whole.first.window.from; due > result.end.at) why = due_after_end(due, result.end.at);
   const std::string& selection = whole.name.empty() ? fault.written : whole.name;
   const std::string finding = slows_beyond(fault.behaviour, result.end.at)

@@ -45,7 +45,7 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
                         const Roster& roster, Time end, Verdict& verdict) {
   const FaultTimeline& faults = all.faults();
   const WorkAccount account({}, faults, [&](Time at, const WorkAccount::Visit& visit) {
-    all.each_listed(at, [&](const WorkUnit& unit) {
+    all.owed().each_listed(at, [&](const WorkUnit& unit) {
       if (unit.owner == kNobody || owed.groups.size() == roster.groups().size()) return visit(unit);
       if (std::ranges::binary_search(owed.groups, position_of_agents_group(roster, unit.owner))) visit(unit);
     });

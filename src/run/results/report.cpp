@@ -7,6 +7,7 @@
 
 #include "core/text/json.hpp"
 #include "core/units.hpp"
+#include "run/judge/agent_scope.hpp"
 #include "run/judge/streamed_run.hpp"
 #include "run/results/figure_values.hpp"
 #include "run/results/files/kept_outputs.hpp"
@@ -192,6 +193,13 @@ std::string trace_header(const Scenario& scenario, const RunPlan& plan) {
               {"network", plan.network},      {"simgrid", plan.simgrid_version}, {"executor", plan.executor},
               {"hosts", plan.hosts}};
   for (const AgentId id : scenario.suspects) header["suspects"].push_back(index(id));
+  if (!scenario.roster.standings().empty()) {
+    const AgentScope scope(scenario);
+    Json& attackers = header["byzantine_since"] = Json::array();
+    for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
+      if (const Time since = scope.roster().standings().since(id, Standing::withholding); since != kNever)
+        attackers.push_back(Json::array({index(id), nanoseconds(since)}));
+  }
   // A report of the run's folder does not import the Python files.
   if (!scenario.phrases.empty()) header["phrases"] = scenario.phrases;
   if (!scenario.fault_wholes.empty()) header["fault_sources"] = true;

@@ -174,6 +174,7 @@ void assign_fault(const std::vector<AgentRange>& chosen, const std::optional<Mom
       if (stays_honest(fault.behaviour, id, draft.scenario)) continue;
       if (may_be_found) {
         draft.scenario.suspects.insert(id);
+        fault.has_suspects = true;
       } else {
         roster.mark(id, fault_class);
       }

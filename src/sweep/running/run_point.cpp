@@ -142,6 +142,18 @@ std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, 
   return resolved_key(campaign.plan.provenance, scenario.resolved, hashes + given_options(scenario));
 }
 
+/// A run states this beside its counts. A sweep shows only metrics, whose points can then describe different agents.
+std::optional<Advisory> not_counted_note(const SortedJson& work) {
+  for (const auto& [kind, counts] : work.items())
+    if (const auto left_out = counts.value("not_counted", std::uint64_t{0}); left_out > 0)
+      return Advisory("not_counted",
+                      fmt::format("the metrics leave out {} of {} `{}`, whose agents were Byzantine or down, so points "
+                                  "with other faults count other agents",
+                                  left_out, left_out + counts.value("offered", std::uint64_t{0}), kind),
+                      {{"work", kind}, {"not_counted", left_out}});
+  return std::nullopt;
+}
+
 /// `used` gets the files that programs have read.
 RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, const InputRecord& files,
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
@@ -168,6 +180,10 @@ RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, co
         {{"file", path}});
     add_advisory(verdict.advisories, AdvisoryLevel::warning, warning);
     advisories.emplace_back(advisories_json({warning}, {}).front());
+  }
+  if (const std::optional<Advisory> note = not_counted_note(results.at("work"))) {
+    add_advisory(verdict.advisories, AdvisoryLevel::note, *note);
+    advisories.emplace_back(advisories_json({}, {*note}).front());
   }
   for (SortedJson& advisory : advisories) advisory["text"] = table_line(advisory.at("text"));
   if (!advisories.empty()) figures.advisories = json_line(advisories);

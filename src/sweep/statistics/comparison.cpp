@@ -63,6 +63,8 @@ class CaveatMarks {
       found += use('I', "incomplete: a run has failed, dropped or overdue work, which its latency omits");
     if (estimate.values < caveats.with_results || !complete)
       found += use('M', "missing: some runs are not done, or lack the metric");
+    if (caveats.partly_counted > 0)
+      found += use('N', "not counted: a run leaves out work of agents that were Byzantine or down");
     if (caveats.is_saturated())
       found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
     if (!found.empty()) found.insert(0, " ");

@@ -93,6 +93,7 @@ void PointCaveats::add(const RunVerdict& verdict) {
   incomplete += verdict.has_advisory(AdvisoryLevel::warning, "incomplete_work") ||
                 verdict.has_advisory(AdvisoryLevel::note, "dropped_work");
   session_limited += verdict.has_advisory(AdvisoryLevel::note, "session_limit");
+  partly_counted += verdict.has_advisory(AdvisoryLevel::note, "not_counted");
 }
 
 void PointStatistics::present(const SweepPlan& plan) {

@@ -50,6 +50,7 @@ struct PointCaveats {
   std::size_t saturated = 0;
   std::size_t incomplete = 0;  ///< some work failed, was dropped or is overdue
   std::size_t session_limited = 0;
+  std::size_t partly_counted = 0;  ///< The metrics leave out work of Byzantine or crashed agents.
 
   void add(const RunVerdict& verdict);
   bool is_saturated() const { return saturated > 0 && 2 * saturated >= with_results; }

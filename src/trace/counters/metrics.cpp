@@ -54,6 +54,7 @@ void Metrics::merge(const Metrics& other) {
   computations += other.computations;
   transfers += other.transfers;
   messages_to_self += other.messages_to_self;
+  messages_to_crashed += other.messages_to_crashed;
   sent_by_kind.merge(other.sent_by_kind);
   latency.merge(other.latency);
   if (other.tcp) (tcp ? *tcp : tcp.emplace()).merge(*other.tcp);
@@ -92,6 +93,7 @@ nlohmann::ordered_json Metrics::value() const {
                                 {"links", list(links)}};
   all["period"] = {
       {"from_ns", nanoseconds(period.from)}, {"until_ns", nanoseconds(period.until)}, {"estimated", period_estimated}};
+  if (messages_to_crashed > 0) all["messages_to_crashed"] = messages_to_crashed;
   if (messages_to_self > 0) all["messages_to_self"] = messages_to_self;
   if (!energy.empty()) all["energy"] = {{"joules", total_joules(energy)}, {"hosts", list(energy)}};
   if (tcp) all["tcp"] = tcp->value();

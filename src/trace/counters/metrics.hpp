@@ -67,6 +67,8 @@ struct Metrics {
   std::uint64_t computations = 0;
   std::uint64_t transfers = 0;
   std::uint64_t messages_to_self = 0;  ///< those of `messages_sent` that an agent addressed to itself
+  /// The number of delivered messages that found their receiver crashed.
+  std::uint64_t messages_to_crashed = 0;
   KindCounts sent_by_kind;
   DurationHistogram latency;  ///< from leaving the sender's protocol to being taken up by the receiver's
   /// Only with `network.transport: tcp`.

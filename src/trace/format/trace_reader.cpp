@@ -47,6 +47,19 @@ void TraceReader::read_stake(const std::vector<std::uint64_t>& weights) {
   roster_.set_stake(roster_.groups().size() - 1, std::make_shared<const Stake>(weights));
 }
 
+void TraceReader::read_attackers(const nlohmann::json& attackers) {
+  for (const nlohmann::json& attacker : attackers) {
+    const auto number = attacker.at(0).get<std::uint64_t>();
+    if (number >= roster_.size()) lines_.fail("a faulty agent is of no group");
+    roster_.plan_standing(agent(number), Standing::byzantine, Time(Duration(attacker.at(1).get<std::int64_t>())));
+  }
+  roster_.advance(kNever);
+}
+
+FaultClass shown_fault_class(std::string_view behaviour) {
+  return standing_under(behaviour) == Standing::cooperative ? FaultClass::benign : FaultClass::byzantine;
+}
+
 void TraceReader::read_header() {
   if (!header_.is_object() || !header_.contains("conclave") || !header_.contains("format"))
     lines_.fail("not the header of a trace");
@@ -66,7 +79,10 @@ void TraceReader::read_header() {
     }
   };
   mark(header_.at("faulty"), FaultClass::benign);
-  mark(header_.at(header_.contains("byzantine") ? "byzantine" : "faulty"), FaultClass::byzantine);
+  if (header_.contains("byzantine_since"))
+    read_attackers(header_.at("byzantine_since"));
+  else
+    mark(header_.at(header_.contains("byzantine") ? "byzantine" : "faulty"), FaultClass::byzantine);
   for (const nlohmann::json& suspect : header_.value("suspects", nlohmann::json::array()))
     suspects_.insert(agent(suspect.get<std::uint32_t>()));
 }
@@ -89,7 +105,7 @@ bool TraceReader::next(TraceEvent& event) {
   last_ = position;
   first_ = false;
   if (event.subject == FaultInjected::kName && suspects_.contains(event.agent))
-    roster_.mark(event.agent, fault_class_of(LineFields::find_text(LineFields::find(line, "record"), "behaviour")));
+    roster_.mark(event.agent, shown_fault_class(LineFields::find_text(LineFields::find(line, "record"), "behaviour")));
   return true;
 }
 

@@ -16,6 +16,9 @@ namespace conclave {
 /// trace.
 std::filesystem::path find_trace(const std::filesystem::path& run_folder);
 
+/// How a report shows an agent at which this behaviour has acted. Every attacker is shown as Byzantine.
+FaultClass shown_fault_class(std::string_view behaviour);
+
 /// How much of an event a reader provides.
 enum class TraceDetail {
   fields,  ///< with `fields`
@@ -43,6 +46,7 @@ class TraceReader {
 
  private:
   void read_header();
+  void read_attackers(const nlohmann::json& attackers);
   /// Of the latest group.
   void read_stake(const std::vector<std::uint64_t>& weights);
 

@@ -39,22 +39,20 @@ class SkippedEvents(ShortScenario):
     def test_replicas_that_omit_are_as_safe_as_lossy_links(self):
         for protocol in "pbft", "hotstuff", "raft":
             result = self.simulate(served(protocol), {"behaviour": "omit", "agents": "peer", "sends": "2%"})
-            self.assertEqual(1, kinds(result).count("byzantine_group"))
+            self.assertNotIn("byzantine_group", kinds(result))
 
     def test_the_root_is_not_blamed_for_the_job_of_a_late_owner(self):
         result = self.simulate(served("hierarchy_member", "job_owner", 3, {"requests": 1}),
                                {"behaviour": "delay", "agents": "user[1]", "by": "5ms"})
         self.assertNotIn("byzantine_group", kinds(result))
 
-    def test_a_byzantine_group_is_offered_the_link_fault(self):
+    def test_a_byzantine_group_is_named(self):
         agents = peers("exactly_once traffic")
-        causes = self.causes(agents, {"behaviour": "delay", "agents": "peer", "by": "4ms"})
-        self.assertEqual(1, causes.count("Byzantine"))
-        self.assertIn("`link: slow` with `senders: peer`", causes)
-        self.simulate(agents, {"link": "slow", "senders": "peer", "by": "4ms"}, strict=True)
+        self.assertEqual(1, self.causes(agents, {"behaviour": "replay", "agents": "peer"}).count("Byzantine"))
+        self.simulate(agents, {"behaviour": "delay", "agents": "peer", "by": "4ms"}, strict=True)
 
     def test_uncounted_work_is_not_said_to_wait(self):
-        result = self.simulate(served("pbft"), {"behaviour": "delay", "agents": "user", "by": "2ms"}, code=CHECK_FAILED)
+        result = self.simulate(served("pbft"), {"behaviour": "replay", "agents": "user"}, code=CHECK_FAILED)
         self.assertIn("no requests were counted", str(result["checks"]))
         self.assertNotIn("waiting work", str(result["checks"]))
 

@@ -145,6 +145,11 @@ class WatchedStates:
             each.calls += 1
             each.wrapped(self._checker, each.states)
 
+    def forget(self, agent: int) -> None:
+        """The agent has become Byzantine, so its last state says nothing about what it does."""
+        for each in self.invariants:
+            each.states.pop(agent, None)
+
     def unused(self) -> list[type]:
         """The watched classes of which no agent has taken a step."""
         return [each.component for each in self.invariants if not each.watches]

@@ -20,14 +20,26 @@ _LAZY = (types.GeneratorType, types.CoroutineType, map, filter)
 _FUNCTIONS = (types.FunctionType, types.MethodType, types.BuiltinMethodType)
 
 
+def _with_scope(traits: Traits | None, byzantine: bool, cls: type) -> Traits:
+    """Only invariants cover more agents by default. A handler or conclude() may await an event that a faulty agent never emits."""
+    own = traits or Traits()
+    if own.covers:
+        return own
+    if byzantine:
+        return own._replace(covers="benign_only")  # it gets all events anyway
+    if getattr(cls, "conclude", None) is Checker.conclude and invariants_of(cls) and not _registry.handlers_of(cls):
+        return own._replace(covers="while_honest")
+    return own
+
+
 def checker(name: str, *, family: str = "any", byzantine: bool = False,
             traits: Traits | None = None) -> Callable[[ClassT], ClassT]:
     """Registers a subclass of Checker for use in `checks`. With `byzantine=True` it also sees events of Byzantine agents."""
-    declare = functools.partial(_registry.component, "checker", Checker, name, family, traits, byzantine=byzantine)
-    declare()  # rejects wrong arguments, also if the decorator has no parentheses
+    declare = functools.partial(_registry.component, "checker", Checker, name, family, byzantine=byzantine)
+    declare(traits)  # rejects wrong arguments, also if the decorator has no parentheses
 
     def declare_with_invariants(cls: ClassT) -> ClassT:
-        declare(invariants=bool(invariants_of(cls)))(cls)
+        declare(_with_scope(traits, byzantine, cls), invariants=bool(invariants_of(cls)))(cls)
         return cls
     return declare_with_invariants
 
@@ -39,14 +51,14 @@ def outcome(name: str, *, family: str = "any", byzantine: bool = False,
 
     `figures` names the results that runs, tests, sweeps and reports compare, each with the direction that is better.
     """
-    declare = functools.partial(_registry.component, "outcome", Outcome, name, family, traits, byzantine=byzantine)
-    declare()  # rejects wrong arguments, also if the decorator has no parentheses
+    declare = functools.partial(_registry.component, "outcome", Outcome, name, family, byzantine=byzantine)
+    declare(traits)  # rejects wrong arguments, also if the decorator has no parentheses
     main = {} if figures is None else figures
     if not isinstance(main, Mapping) or not all(key and isinstance(key, str) and main[key] in ("lower", "higher") for key in main):
         raise ValueError(f'figures={figures!r}: expected "lower" or "higher" for each key, as in {{"stale_reads": "lower"}}')
 
     def declare_with_figures(cls: ClassT) -> ClassT:
-        declare()(cls)
+        declare(_with_scope(traits, byzantine, cls))(cls)
         setattr(cls, "_conclave_figures", dict(main))
         return cls
     return declare_with_figures
@@ -58,6 +70,10 @@ class Observer(Component):
     def is_truthful(self, agent: int) -> bool:
         """False for a Byzantine agent."""
         return bool(native.truthful(agent))
+
+    def is_cooperative(self, agent: int) -> bool:
+        """False for a Byzantine agent, and for one whose own omissions excuse it from liveness properties."""
+        return bool(native.cooperative(agent))
 
     def is_down(self, agent: int) -> bool:
         """True while the agent is crashed or paused, or its host is off."""

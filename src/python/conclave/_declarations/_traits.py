@@ -9,6 +9,7 @@ _CHOICES: dict[str, tuple[str | None, ...]] = {
     "votes": ("all_to_all", "through_leader", "to_leader"),
     "role": (None, "deduplication", "reliability", "order", "total_order", "dissemination"),
     "checks": (None, "safety", "durability", "liveness"),
+    "covers": (None, "while_honest", "benign_only"),
 }
 
 
@@ -59,6 +60,7 @@ class Traits(NamedTuple):
     timers: Sequence[str] = ()
     intervals: Sequence[str] = ()
     off_if: str = ""
+    covers: Literal["while_honest", "benign_only"] | None = None
 
     def _check(self) -> None:
         for name, value in self._asdict().items():

@@ -28,7 +28,7 @@ function dagsOf(trace) {
   trace.eachSaid(RECORDS, (row, said) => {
     const { blocks } = trace.subjectOf(row) === RECORDS[0] ? cell(trace.agent[row], said.round) : {};
     if (blocks && !blocks.has(said.digest)) blocks.set(said.digest, { ...said, time: trace.time[row] });
-    if (blocks || trace.faultOf(trace.agent[row]) === "Byzantine") return;
+    if (blocks || trace.byzantine?.has(trace.agent[row])) return;
     if (said.leader === undefined) cell(said.author, said.round).seenTwice = true;
     else cell(said.leader, said.round).decisions.add(`${said.committed ? "committed" : "skipped"} ${said.direct ? "directly" : "indirectly"}`);
   });

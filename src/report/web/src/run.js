@@ -55,10 +55,11 @@ function checksOf(checks) {
   ], checks, "checks"));
 }
 
-function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 0, messages_delivered: delivered, messages_dropped: dropped }) {
+function messageCounts({ messages_sent: sent, messages_duplicated: duplicated = 0, messages_delivered: delivered, messages_dropped: dropped,
+  messages_to_crashed: crashed }) {
   const flying = sent + duplicated - delivered - dropped;
-  return `${count(sent)} sent${duplicated ? ` and ${count(duplicated)} duplicated` : ""}: ${count(delivered)} delivered, ${count(dropped)} dropped` +
-    (flying > 0 ? `, ${count(flying)} in flight` : "");
+  return `${count(sent)} sent${duplicated ? ` and ${count(duplicated)} duplicated` : ""}: ${count(delivered)} delivered` +
+    `${crashed ? ` (${count(crashed)} to crashed agents)` : ""}, ${count(dropped)} dropped` + (flying > 0 ? `, ${count(flying)} in flight` : "");
 }
 
 function numbers(metrics, verdict) {

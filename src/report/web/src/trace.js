@@ -35,6 +35,7 @@ export class Trace {
     this.faulty = new Set(about.roster.faulty);
     /** Null for an older trace, which does not tell Byzantine from benignly faulty agents. */
     this.byzantine = about.roster.byzantine && new Set(about.roster.byzantine);
+    this.byzantineSince = new Map(about.roster.byzantine_since);
     /** The work that a liveness failure is about, or null. */
     this.stuck = about.story.stuck;
     this.leaders = new Set(about.leaders);
@@ -79,10 +80,11 @@ export class Trace {
     return Math.max(Math.min(1.05 * last, this.end), 1);
   }
 
-  /** "Byzantine", "benign fault", "faulty" if the trace does not tell which, or "" for a correct agent. */
+  /** "Byzantine" with any later start, "benign fault", "faulty" if the trace does not tell which, or "" for a correct agent. */
   faultOf(agent) {
     if (!this.faulty.has(agent)) return "";
     if (!this.byzantine) return "faulty";
+    if (this.byzantineSince.has(agent)) return `Byzantine from ${duration(this.byzantineSince.get(agent))}`;
     return this.byzantine.has(agent) ? "Byzantine" : BENIGN;
   }
 

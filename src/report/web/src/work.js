@@ -70,8 +70,8 @@ function latencyBreakdown({ work_timing: timings }) {
 /** The columns of the console. The CSV file also has each count and the period of measurement. */
 function workTable(about) {
   const rows = Object.entries(about.verdict.work ?? {}).map(([kind, counts]) => ({ kind, ...counts, timing: timingOf(about, kind) }));
-  const others = ["failed", "cancelled", "expired", "refused", "open"];
-  const remark = (row, name) => row[name] > 0 && h("div", { class: name === "failed" || name === "open" ? "bad" : "quiet" }, `${row[name]} ${name}`);
+  const others = ["failed", "cancelled", "expired", "refused", "open", "excused", "not_counted"];
+  const remark = (row, name) => row[name] > 0 && h("div", { class: name === "failed" || name === "open" ? "bad" : "quiet" }, `${row[name]} ${inWords(name)}`);
   const measure = (name, read, unit = "ns") => {
     const value = (row) => row.timing && read(row.timing);
     return { name, unit, value, order: (row) => value(row) ?? -1, show: (row) => (value(row) == null ? "–" : figureText({ unit }, value(row))) };

@@ -22,7 +22,7 @@ TimeWindow period_of_work(std::span<const WorkAccount* const> accounts, Time end
   TimeWindow period{kNever, kStartOfRun};
   for (const WorkAccount* account : accounts) {
     if (account->kind().role != WorkRole::workload) continue;
-    account->each(end, [&](const WorkUnit& unit) {
+    account->owed().each(end, [&](const WorkUnit& unit) {
       period.from = std::min(period.from, unit.offered);
       period.until = std::max(period.until, std::min(end_of_resource_use(unit, account->faults(), end), whole.until));
     });

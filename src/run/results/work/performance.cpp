@@ -97,6 +97,7 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
                         {"offered", offered},
                         {"completed", completed},
                         {"failed", failed},
+                        {"not_counted", (warm_up ? account.left_out(end, after) : entry->left_out).not_counted()},
                         {"completed_share", per_unit(completed, offered)},
                         {"completed_per_s", timing.at(warm_up ? "done_per_s" : "completed_per_s")},
                         {"latency_ns", timing.at("latency_ns")},

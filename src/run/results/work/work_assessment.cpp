@@ -157,15 +157,17 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
                            const Report& report, const std::function<ResourceUse()>& find_busiest) {
   WorkAssessment found;
   found.timing = ledger.timing_value();
-  const auto require_done = [&](const WorkCount& work, const std::optional<ServiceStop>& stop) {
-    const bool is_overdue = stop || ledger.has_overdue(work);
-    if (work.failed > 0 || is_overdue) found.incomplete.push_back(incomplete_warning(work, stop));
+  const auto require_done = [&](const WorkCount& work, const WorkCount& owed, const std::optional<ServiceStop>& stop) {
+    const bool is_overdue = stop || ledger.has_overdue(owed);
+    if (owed.failed > 0 || is_overdue) found.incomplete.push_back(incomplete_warning(work, stop));
     found.has_overdue = found.has_overdue || is_overdue;
   };
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     const WorkKind& kind = entry.account->kind();
     if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
-    if (kind.role == WorkRole::workload) require_done(entry.count, entry.stop);
+    WorkCount owed = entry.count.excused == 0 ? entry.count : entry.account->owed().count(ledger.end());
+    owed.kind = entry.name;
+    if (kind.role == WorkRole::workload) require_done(entry.count, owed, entry.stop);
     if (entry.backlog.saturated != true) continue;
     Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
                                     measured_limit(*entry.account, outcomes, end, report.result.metrics), report);
@@ -176,7 +178,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
   for (const Outcome* outcome : outcomes)
     for (const WorkCount& work : outcome->work(end)) {
       if (work.offered == 0) continue;
-      require_done(work, std::nullopt);
+      require_done(work, work, std::nullopt);
       // An outcome's own count replaces that of a tracker for the same kind.
       std::erase_if(found.counts, [&](const WorkCount& known) { return known.kind == work.kind; });
       found.counts.push_back(work);

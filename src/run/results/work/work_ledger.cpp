@@ -20,28 +20,32 @@ void WorkLedger::add(const WorkAccount& account, Scope scope) {
   WorkCount count = account.count(end_);
   const WorkKind& kind = account.kind();
   const bool auxiliary = kind.role == WorkRole::auxiliary;
-  if (count.offered == 0 && (auxiliary || !kind.declared || kind.declared->from >= end_)) return;
+  const LeftOutWork left_out = auxiliary ? LeftOutWork() : account.left_out(end_);
+  const WorkAccount& owed = account.owed();
+  count.not_counted = left_out.not_counted();
+  if (!auxiliary && &owed != &account) count.excused = count.offered - owed.count(end_).offered;
+  if (count.offered + count.not_counted == 0 && (auxiliary || !kind.declared || kind.declared->from >= end_)) return;
   const auto taken = [&](const Entry& entry) {
     return entry.name == count.kind || (!count.kind.empty() && entry.account->kind().alias == count.kind);
   };
   if (scope == Scope::undeclared && std::ranges::any_of(entries_, taken)) return;  // a protocol counts it already
   while (std::ranges::any_of(entries_, taken)) count.kind.insert(0, "user_");
-  const bool may_stop = kind.role == WorkRole::workload && scope != Scope::divided && count.completed < count.offered;
-  entries_.push_back({count.kind, &account, count,
-                      auxiliary ? BacklogTrend() : backlog_trend(account, end_, resources_),
-                      may_stop ? service_stop(account, end_) : std::nullopt, scope});
+  const bool may_stop =
+      kind.role == WorkRole::workload && scope != Scope::divided && count.completed + count.excused < count.offered;
+  entries_.push_back({count.kind, &account, count, auxiliary ? BacklogTrend() : backlog_trend(owed, end_, resources_),
+                      may_stop ? service_stop(owed, end_) : std::nullopt, scope, left_out});
 }
 
 bool WorkLedger::has_overdue(const WorkCount& work) const {
   return work.open() > 0 && std::ranges::none_of(entries_, [&](const Entry& entry) {
-           return entry.name == work.kind && entry.count.open() == work.open() && entry.backlog.only_in_flight &&
-                  !entry.stop;
+           return entry.name == work.kind && entry.account->owed().count(end_).open() == work.open() &&
+                  entry.backlog.only_in_flight && !entry.stop;
          });
 }
 
 nlohmann::ordered_json WorkLedger::timing_value() const {
   auto out = nlohmann::ordered_json::object();
-  for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
+  for (const auto& [name, account, count, backlog, stop, scope, left_out] : entries_) {
     if (account->kind().role == WorkRole::auxiliary) continue;
     const TimeWindow period = account->period(horizon_);
     const std::uint64_t completed = account->completed_in(period, end_);
@@ -59,21 +63,24 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
                  {"saturated", backlog.saturated ? nlohmann::ordered_json(*backlog.saturated) : nullptr},
                  {"backlog_growth_per_s", backlog.growth_per_s},
                  {"bottleneck", nullptr}};
-    out[name].update(service_gaps_value(*account, end_));
+    out[name].update(service_gaps_value(account->owed(), end_));
+    if (left_out.not_counted() + left_out.in_flight > 0)
+      out[name]["left_out"] = {
+          {"byzantine", left_out.byzantine}, {"down", left_out.down}, {"in_flight", left_out.in_flight}};
   }
   return out;
 }
 
 nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) const {
   auto out = nlohmann::ordered_json::object();
-  for (const auto& [name, account, count, backlog, stop, scope] : entries_) {
+  for (const auto& [name, account, count, backlog, stop, scope, left_out] : entries_) {
     const Time until = count.open() > 0 ? end_ : horizon_;
     const std::optional<TimeWindow>& declared = account->kind().declared;
     // A workload without an end of its own lasts until `stop_at`, which therefore cuts it off.
     const bool is_finished = count.open() == 0 && (!declared || declared->until < cut_off_at_);
     nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until, is_finished);
     if (account->kind().role != WorkRole::auxiliary)
-      series.update(service_gaps_value(*account, end_, Time(steps.after)));
+      series.update(service_gaps_value(account->owed(), end_, Time(steps.after)));
     out[name] = series;
     if (account->kind().alias.empty()) continue;
     series["same_as"] = name;
@@ -86,7 +93,7 @@ std::vector<TimeWindow> WorkLedger::open_periods() const {
   std::vector<TimeWindow> units, merged;
   for (const Entry& entry : entries_)
     if (entry.account->kind().role != WorkRole::auxiliary)
-      entry.account->each(end_, [&](const WorkUnit& unit) { units.push_back({unit.offered, unit.ended}); });
+      entry.account->owed().each(end_, [&](const WorkUnit& unit) { units.push_back({unit.offered, unit.ended}); });
   std::ranges::sort(units, {}, &TimeWindow::from);
   for (const TimeWindow& open : units) {
     if (!merged.empty() && open.from <= merged.back().until)

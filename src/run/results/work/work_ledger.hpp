@@ -32,6 +32,7 @@ class WorkLedger {
     BacklogTrend backlog;  ///< not examined for auxiliary kinds
     std::optional<ServiceStop> stop;
     Scope scope;
+    LeftOutWork left_out{};  ///< It is not examined for auxiliary kinds.
   };
 
   /// Requires the report's result.

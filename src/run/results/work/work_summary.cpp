@@ -203,6 +203,8 @@ nlohmann::ordered_json work_value(std::span<const WorkCount> work) {
   for (const WorkCount& count : work) {
     nlohmann::ordered_json& own = value[count.kind] = {
         {"offered", count.offered}, {"completed", count.completed}, {"failed", count.failed}, {"open", count.open()}};
+    if (count.not_counted > 0) own["not_counted"] = count.not_counted;
+    if (count.excused > 0) own["excused"] = count.excused;
     if (count.stopped() == 0) continue;
     own["cancelled"] = count.cancelled;
     own["expired"] = count.expired;

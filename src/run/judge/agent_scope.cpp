@@ -1,0 +1,136 @@
+#include "run/judge/agent_scope.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/faults/fault_events.hpp"
+#include "core/setting_scope.hpp"
+#include "core/text/wording.hpp"
+#include "scenario/groups/stack_components.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// True if a lost message can break a promise of the group's stack, because no layer retransmits it.
+bool stack_needs_reliable_links(const Scenario& scenario, std::size_t group) {
+  const SettingScope settings(scenario.resolved.find("agents")->items.at(group));
+  for (const StackComponent& component : stack_components(scenario.groups.at(group))) {
+    const Traits& traits = component.info->traits;
+    if (traits.stack.role == StackRole::reliability) return false;
+    if (traits.stack.role == StackRole::dissemination || traits.delivery.retransmissions == Retransmissions::none)
+      return true;
+    if (traits.links != LinkAssumption::lossy &&
+        SettingScope(*component.options, nullptr, &settings).holds(traits.links_if))
+      return true;
+  }
+  return false;
+}
+
+/// The standing that a fault gives the agents of one group.
+Standing standing_in_group(const BehaviourFault& fault, const Group& group, const Scenario& scenario) {
+  const BehaviourCatalog::Chosen& behaviour = fault.behaviour;
+  const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
+  const Standing standing = standing_under(behaviour.name);
+  if (standing != Standing::cooperative || !traits.only_omits || !traits.loses_messages) return standing;
+  if (behaviour.window.until >= Time(scenario.stop_at) && !traits.loses_all_if.empty() &&
+      SettingScope(behaviour.options).holds(traits.loses_all_if))
+    return Standing::withholding;
+  const auto has_behaviour = [&](AgentId id) {
+    return std::ranges::count(scenario.roster.planned_faults(id), behaviour.name, &PlannedFault::behaviour) > 0;
+  };
+  if (!fault.has_suspects && std::all_of(group.agents.begin(), group.agents.end(), has_behaviour))
+    return Standing::cooperative;
+  const bool outlasts_healing = scenario.heal_at > Duration::zero() && behaviour.window.until > Time(scenario.heal_at);
+  const auto position = static_cast<std::size_t>(&group - scenario.roster.groups().data());
+  return outlasts_healing || stack_needs_reliable_links(scenario, position) ? Standing::excused : Standing::cooperative;
+}
+
+}  // namespace
+
+AgentScope::AgentScope(const Scenario& scenario) : scenario_(scenario) {
+  if (!scenario.suspects.empty()) with_suspects_ = scenario.roster;
+  const auto is_benign = [](const BehaviourFault& fault) {
+    return fault_class_of(fault.behaviour.name) == FaultClass::benign;
+  };
+  if (!std::ranges::all_of(scenario.faults, is_benign)) plan(observed_.emplace(scenario.roster));
+}
+
+void AgentScope::plan(Roster& observed) {
+  const Roster& planned = scenario_.roster;
+  observed.clear_faults();
+  for (const AgentId id : AgentRange{agent(0), planned.size()}) {
+    observed.mark(id, std::min(planned.fault_class(id), FaultClass::benign));
+    for (const PlannedFault& fault : planned.planned_faults(id)) observed.plan_fault(id, fault);
+  }
+  for (const BehaviourFault& fault : scenario_.faults) {
+    const Time from = fault.behaviour.window.from;
+    if (from > Time(scenario_.stop_at)) continue;
+    const Group* group = nullptr;
+    Standing standing = Standing::cooperative;
+    for (const AgentId id : fault.agents) {
+      if (!group || !group->agents.contains(id)) {
+        group = &planned.group_of(id);
+        standing = standing_in_group(fault, *group, scenario_);
+      }
+      if (standing == Standing::cooperative) continue;
+      if (fault.has_suspects && scenario_.suspects.contains(id)) {
+        possible_.emplace(id, PossibleFault{fault.behaviour.name, from, standing});
+      } else {
+        observed.plan_standing(id, standing, from);
+        has_later_start_ = has_later_start_ || from > kStartOfRun;
+      }
+    }
+  }
+  observed.advance(kStartOfRun);
+}
+
+void AgentScope::subscribe(std::vector<Observer*>& observers) {
+  if (observed_ || with_suspects_) observers.insert(observers.begin(), this);
+}
+
+// Deliveries and timers are left out, because they are no actions of the agent, and observing them is expensive.
+EventKinds AgentScope::interests() const {
+  if (!has_later_start_) return {EventKind::emitted};
+  return {EventKind::emitted, EventKind::sent, EventKind::requested, EventKind::stopped, EventKind::restarted};
+}
+
+bool AgentScope::reads_record(const RecordType& kind) const {
+  return has_later_start_ || is_kind_among<FaultInjected>(kind);
+}
+
+void AgentScope::observe(const Event& event) {
+  const auto* report = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
+  if (report && with_suspects_ && scenario_.suspects.contains(event.agent)) {
+    with_suspects_->mark(event.agent, fault_class_of(report->behaviour));
+    if (observed_) observed_->mark(event.agent, FaultClass::benign);
+  }
+  if (!observed_) return;
+  if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent)) {
+    observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
+    for (auto [next, last] = possible_.equal_range(event.agent); next != last; ++next)
+      if (const PossibleFault& fault = next->second; fault.behaviour == report->behaviour && fault.from <= event.time)
+        observed_->plan_standing(event.agent, fault.standing, event.time);
+  }
+  observed_->advance(event.time);
+}
+
+void AgentScope::finish(Time end) {
+  if (observed_) observed_->advance(end);
+}
+
+std::optional<Advisory> AgentScope::narrower_scope_note(const ComponentInfo& component) const {
+  if (!observed_ || component.built_in || component.traits.covers != CoveredAgents::undeclared) return std::nullopt;
+  std::uint64_t unseen = 0;
+  for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
+    unseen += !scenario_.roster.truthful(id) && observed_->truthful_at(id, kStartOfRun);
+  if (unseen == 0) return std::nullopt;
+  return Advisory("uncovered_agents",
+                  fmt::format("`{}` takes {} for Byzantine that only lost or delayed messages, or attacked later; set "
+                              "its trait `covers` to `while_honest` to include such agents",
+                              component.name, counted(unseen, "agent")),
+                  {{"component", component.name}, {"agents", unseen}});
+}
+
+}  // namespace conclave

@@ -1,0 +1,49 @@
+#include <doctest/doctest.h>
+
+#include "core/faults/standings.hpp"
+#include "core/roster.hpp"
+
+namespace conclave {
+namespace {
+
+constexpr Time kFirstAttack{std::chrono::seconds(1)}, kSecondAttack{std::chrono::seconds(2)};
+
+TEST_CASE("standings: a standing begins at its time, includes the milder ones and never improves") {
+  Standings standings;
+  standings.plan(agent(1), Standing::cooperative, kStartOfRun);
+  CHECK(standings.empty());
+  standings.plan(agent(1), Standing::byzantine, kSecondAttack);
+  standings.plan(agent(1), Standing::withholding, kFirstAttack);
+  standings.plan(agent(1), Standing::excused, kSecondAttack);
+  CHECK(standings.at(agent(1), kFirstAttack - Duration(1)) == Standing::cooperative);
+  CHECK(standings.at(agent(1), kFirstAttack) == Standing::withholding);
+  CHECK(standings.at(agent(1), kSecondAttack) == Standing::byzantine);
+  CHECK(standings.since(agent(1), Standing::excused) == kFirstAttack);
+  for (const AgentId other : {agent(0), agent(2), kNobody}) CHECK(standings.at(other, kNever) == Standing::cooperative);
+}
+
+TEST_CASE("standings: a roster and its parts take an agent for Byzantine once its time has come") {
+  Roster roster;
+  roster.add("peer", 2, "traffic");
+  const std::size_t first_group = 0;
+  const Roster part = roster.part({&first_group, 1});
+  roster.plan_standing(agent(0), Standing::byzantine, kSecondAttack);
+  roster.plan_standing(agent(1), Standing::withholding, kFirstAttack);
+  roster.advance(kFirstAttack);
+  CHECK(part.cooperative(agent(0)));
+  CHECK(part.truthful(agent(0)));
+  CHECK(part.is_attacker(agent(1)));
+  roster.advance(kSecondAttack);
+  CHECK_FALSE(part.truthful(agent(0)));
+  CHECK(part.truthful_at(agent(0), kFirstAttack));
+  CHECK(part.truthful(agent(1)));
+}
+
+TEST_CASE("standings: a behaviour's traits give its standing, and an unknown one is Byzantine") {
+  for (const char* name : {"crash", "omit", "delay"}) CHECK(standing_under(name) == Standing::cooperative);
+  CHECK(standing_under("silent") == Standing::withholding);
+  for (const char* name : {"replay", "unknown"}) CHECK(standing_under(name) == Standing::byzantine);
+}
+
+}  // namespace
+}  // namespace conclave
