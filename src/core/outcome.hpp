@@ -27,7 +27,7 @@ struct WorkCount {
   std::uint64_t refused = 0;    ///< by an admission limit
   /// Units that `offered` leaves out, because one of their agents was Byzantine or down.
   std::uint64_t not_counted = 0;
-  /// Failed or open units that the omissions of their own agents explain.
+  /// Failed or open units of agents that withheld messages.
   std::uint64_t excused = 0;
 
   /// Ended on purpose without a result, which is no failure.

@@ -63,6 +63,8 @@ class Roster {
   }
   /// Gives the agent at least this standing from `since` on, which may be in the future. Call advance() afterwards.
   void plan_standing(AgentId id, Standing standing, Time since) { standings_.plan(id, standing, since); }
+  /// See Standings::extend_excuse().
+  void extend_excuse(AgentId id, Time last) { standings_.extend_excuse(id, last); }
   /// Sets the time to which truthful(), cooperative() and is_attacker() refer. It never goes back.
   void advance(Time now);
 
@@ -94,6 +96,8 @@ class Roster {
   Time byzantine_since(AgentId id) const { return whole().standings_.since(id, Standing::byzantine); }
   /// When the agent stops being cooperative; kNever if it does not, as far as is known by now.
   Time excused_since(AgentId id) const { return whole().standings_.since(id, Standing::excused); }
+  /// See Standings::excuses(). A checker of single units of work asks this instead of cooperative().
+  bool excuses(AgentId id, TimeWindow open) const { return whole().standings_.excuses(id, open); }
   const Standings& standings() const { return whole().standings_; }
   /// Requires a valid id.
   FaultClass fault_class(AgentId id) const { return whole().faulty_[index(id)]; }

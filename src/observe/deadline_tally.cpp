@@ -102,7 +102,7 @@ void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
 Time DeadlineTally::unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout) const {
   const auto has_absent_owner = [&](const WorkUnit& unit) {
     return unit.state == WorkState::open &&
-           (faults_->down(unit.owner, end) || roster_->excused_since(unit.owner) <= end);
+           (faults_->down(unit.owner, end) || roster_->excuses(unit.owner, {unit.offered, end}));
   };
   const ServiceFacts facts{has_absent_owner, last_fault(end), fails_by_timeout};
   const auto stop = service_stop(WorkAccount({}, *faults_, units), end, facts);

@@ -129,8 +129,8 @@ ROLES = [
          tolerated="below_specification false_name no_show overclaim ring shade_bids shill slow_roll snipe whitewash "
                    "withdraw_bids"),
     Role("auctioneer", market("second_price"), "auctioneer[0]", "bidder[0]", inapplicable="forge_signature",
-         detected="corrupt_bytes fake_second_price omit second_self selective_deadline twins", beyond="equivocate silent withhold"),
-    Role("auctioneer under `committed`", COMMITTED, "auctioneer[0]", "bidder[0]", detected="omit renege replay second_self twins",
+         detected="corrupt_bytes fake_second_price second_self selective_deadline twins", beyond="equivocate silent withhold"),
+    Role("auctioneer under `committed`", COMMITTED, "auctioneer[0]", "bidder[0]", detected="renege replay second_self twins",
          beyond=f"{FALSIFYING} equivocate silent withhold"),
     Role("CBBA agent", CBBA, "robot[1]", "robot[0]", tolerated="phantom_winner", beyond="forge_signature stale_stamp"),
     Role("worker", HIERARCHY, "member[5]", "member[4]", **WORKER),

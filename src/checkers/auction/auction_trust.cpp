@@ -33,7 +33,6 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/work/run_end.hpp"
-#include "observe/lossy_agents.hpp"
 #include "words/auction/amounts.hpp"
 #include "words/auction/bidding_shortened.hpp"
 #include "words/auction/messages.hpp"
@@ -44,9 +43,9 @@
 namespace conclave {
 namespace {
 
-/// True if the auctioneer can cheat or drop a payment at some time of the run. Its earlier contracts then matter too.
+/// True if the auctioneer can cheat at some time of the run. Its earlier contracts then matter too.
 bool may_cheat(const Roster& roster, AgentId auctioneer) {
-  return roster.is_attacker_at(auctioneer, kNever) || is_lossy_agent(roster, auctioneer);
+  return roster.is_attacker_at(auctioneer, kNever);
 }
 
 /// A payment that differs from its award.
@@ -246,6 +245,10 @@ class AuctionTrust final : public Checker, public TimeDemand {
     sent_.observe(event);
     if (event.kind == EventKind::sent) return on_sent(event);
     if (event.kind == EventKind::delivered) return on_delivered(event);
+    if (const auto* fault = event.record ? event.record->as<FaultInjected>() : nullptr;
+        fault && !roster_.is_attacker(event.agent) &&
+        traits_of(BehaviourKind::kName, fault->behaviour).fault.loses_messages)
+      on_withheld(event.agent, fault->peer);
     if (faults_.observe(event)) return;
     const std::optional<AuctionName> over = open_.observe(event);
     if (over && !may_cheat(roster_, event.agent)) ended_.emplace(open_.find(*over)->opened->deadline, *over);

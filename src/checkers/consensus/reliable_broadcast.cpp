@@ -137,7 +137,7 @@ class ReliableBroadcast final : public Checker {
       if (downtime.cause != Downtime::Cause::pause) return kNever;
       bound.interrupt(downtime.window);
     }
-    return roster_.cooperative_at(id, bound.due()) ? bound.due() : kNever;
+    return roster_.excuses(id, {begun, bound.due()}) ? kNever : bound.due();
   }
 
   void on_delivered(const Event& event, const BroadcastDelivered& delivered) {
@@ -177,11 +177,12 @@ class ReliableBroadcast final : public Checker {
     EventPlace begun = (broadcast.started ? *broadcast.started : *broadcast.first).at;
     const Time offered = broadcast.started ? offers_->offered(name.origin, name.number, begun.time) : begun.time;
     if (!timeline_.was_down(name.origin, {offered, begun.time})) begun.time = offered;
-    if (broadcast.first || roster_.cooperative_at(name.origin, begun.time)) judge_liveness(name, broadcast, begun, end);
+    if (broadcast.first || !roster_.is_attacker_at(name.origin, begun.time))
+      judge_liveness(name, broadcast, begun, end);
   }
 
   void judge_unstarted(const WorkUnit& unit, Time end) {
-    if (!roster_.cooperative_at(unit.owner, unit.offered)) return;
+    if (roster_.is_attacker_at(unit.owner, unit.offered)) return;
     Time due = tally_.deadline(unit, within_);
     if (older_) due = older_->deadline(unit, due, within_, timeline_);
     if (tally_.add(unit, due, end) != Timeliness::overdue) return;

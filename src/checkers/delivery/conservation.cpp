@@ -158,7 +158,7 @@ class Conservation final : public DeliveryChecker {
   void check_backlog(Time end) {
     AgentId reported = kNobody;
     work_->each_unsubmitted(end, [&](const WorkUnit& request) {
-      if (!is_owed(request.owner, request.owner, request.offered)) return;
+      if (!is_owed(request.owner, request.owner, {request.offered, request.offered})) return;
       const Time due = after_older_work(request, tally_.deadline(request, within_));
       if (tally_.add(request, due, end) != Timeliness::overdue || request.owner == reported) return;
       reported = request.owner;
@@ -178,7 +178,7 @@ class Conservation final : public DeliveryChecker {
   bool has_connected_pair(Time end) const {
     bool found = false;
     work_->book().each([&](const MessageName& message, AgentId to, const MessageWork::Copy& copy) {
-      found = found || (copy.received && to != message.author && is_owed(message.author, to, end) &&
+      found = found || (copy.received && to != message.author && is_owed(message.author, to, {end, end}) &&
                         !cuts_->separates(message.author, to, instant_before(end)));
     });
     return found;
@@ -205,16 +205,18 @@ class Conservation final : public DeliveryChecker {
         copy, excuses_ ? tally_.deadline(copy, within_, copy.peer) : std::max(copy.offered, heal_at_) + within_);
   }
 
-  /// False if its sender or receiver was excused before it had ended or was overdue.
+  /// False if its sender or receiver was excused before it had ended or was overdue, unless a link dropped it.
   bool is_judged(const MessageName& message, AgentId to, const MessageWork::Copy& copy, Time end) {
-    if (is_owed(message.author, to, copy.is_open() ? end : copy.submitted + copy.took)) return true;
-    return is_owed(message.author, to, copy.submitted) && deadline(work_->resumed_unit_of(message, to, copy)) != kNever;
+    if (is_owed(message.author, to, {copy.submitted, copy.is_open() ? end : copy.submitted + copy.took})) return true;
+    if (copy.is_open() && judges(message.author) && judges(to) && dropped_.is_lost(message, to, end)) return true;
+    return is_owed(message.author, to, {copy.submitted, copy.submitted}) &&
+           deadline(work_->resumed_unit_of(message, to, copy)) != kNever;
   }
 
   /// The copy is received or given up in this event. Only the first of the two must meet the deadline.
   void check_time(const Event& event, const MessageName& message, AgentId to, std::string_view how) {
     const std::optional<MessageWork::Copy>& before = work_->before();
-    if (!before || !before->is_open() || !is_owed(message.author, to, before->submitted)) return;
+    if (!before || !before->is_open() || !is_owed(message.author, to, {before->submitted, before->submitted})) return;
     if (event.time <= work_->unit_of(message, to, *before).offered + within_) return;
     const SlowCopy slow{message, to, *before, how, event};
     after_older_work_ || cuts_ ? slow_.push_back(slow) : note_if_late(slow);  // older copies can still arrive
@@ -272,8 +274,9 @@ class Conservation final : public DeliveryChecker {
     work_->account().owed().each_listed(end, [&](const WorkUnit& copy) {
       if (!judges(copy.owner) || (copy.peer != kNobody && !judges(copy.peer))) return;
       const bool is_excused =
-          copy.state == WorkState::open && (work_->timeline().down(copy.peer, end) ||
-                                            held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
+          copy.state == WorkState::open &&
+          (work_->timeline().down(copy.peer, end) || (excuses_ && roster().excuses(copy.peer, {copy.offered, end})) ||
+           held_for_ever_.contains({{copy.owner, copy.part, copy.number}, copy.peer}));
       if (!is_excused && !stays_cut_off(copy)) visit(copy);
     });
   }
@@ -291,6 +294,8 @@ class Conservation final : public DeliveryChecker {
     totals.submitted++;
     const bool is_prompt = mark.received && copy.ended <= copy.offered + within_;  // nearly all
     Time due = is_prompt ? copy.offered + within_ : deadline(work_->resumed_unit_of(message, to, mark));
+    if (due == kNever && mark.is_open() && dropped_.is_lost(message, to, end))  // No agent has omitted it.
+      due = deadline_after_downtimes(copy, within_, heal_at_, work_->timeline(), to);
     if (due == kNever && mark.is_open() && has_left_for_good(copy))
       due = deadline({.peer = to, .offered = copy.offered});
     if (mark.received && losses_.is_lost(message, to)) {

@@ -95,7 +95,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
       receipts_[event.agent].add(copy.mapped().time, event.time, transit_to(event.agent));
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       submitted->to.each(event.agent, [&](AgentId to) {
-        if (is_owed(event.agent, to, event.time))
+        if (is_owed(event.agent, to, {event.time, event.time}))
           missing_.try_emplace({{event.agent, submitted->life, submitted->number}, to}, event);
       });
     }
@@ -103,7 +103,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
 
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [copy, submission] : missing_)
-      if (submission.time >= recovered_at_ && is_owed(copy.first.author, copy.second, end.at))
+      if (submission.time >= recovered_at_ && is_owed(copy.first.author, copy.second, {submission.time, end.at}))
         judge_missing(copy.first, copy.second, submission, end);
     if (unrecovered_ && cases_.violated == 0) return without_evidence();
     const std::uint64_t judged = cases_.held + cases_.violated;

@@ -86,7 +86,7 @@ class SenderBelief final : public DeliveryChecker, public TimeDemand, public Own
     book_.each([&](const MessageName& message, AgentId to, const Copy& copy) {
       in_vain += copy.given_up && copy.received != kNever;
       if (copy.told == kNever || copy.given_up || copy.received <= copy.told + within_) return;
-      if (is_awaited(copy, to) && !is_owed(message.author, to, copy.told + within_)) return;
+      if (is_awaited(copy, to) && !is_owed(message.author, to, {kStartOfRun, copy.told + within_})) return;
       if (is_awaited(copy, to) && copy.told + within_ > end.at) return void(undecided_++);
       fail(fmt::format("{} was told at {:.6f} s that {} to {} is delivered, which had not been received by {:.6f} s",
                        roster().name(message.author), seconds(copy.told), text(message), roster().name(to),

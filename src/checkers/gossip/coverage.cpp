@@ -212,7 +212,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   /// Only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
-    if (!roster_.cooperative_at(message.owner, message.offered)) return;
+    if (roster_.is_attacker_at(message.owner, message.offered)) return;
     Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
     if (older_) due = older_->deadline(message, due, options_.within, ledger_.timeline());
     const bool may_skip = work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty();
@@ -227,7 +227,6 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
-    if (!roster_.cooperative_at(entry.first.origin, published)) return;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
     const Time received = entry.second.receipts.empty() ? kNever : entry.second.receipts.back().time;
     const Time turn = older_ ? older_->served_until(offered, received) : kStartOfRun;
@@ -239,10 +238,9 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const Spreading spreading = spreading_of(entry, start);
     const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
     if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
-    if (!roster_.cooperative_at(origin, period.until)) return tally_.add_excused();
     CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
     for (std::vector<AgentId>* missed : {&coverage.missed, &coverage.missed_while_down})
-      std::erase_if(*missed, [&](AgentId id) { return !roster_.cooperative_at(id, due); });
+      std::erase_if(*missed, [&](AgentId id) { return roster_.excuses(id, {published, due}); });
     // A copy that was dropped before `heal_at` does not excuse a peer from catching up.
     const auto* blocked = published < heal_at_ ? nullptr : &activity_.of(entry.first).blocked;
     Excuses excuses = find_excuses(roster_, {entry.second, coverage, due, end.at, activity_.has_timers()},
@@ -251,6 +249,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const std::size_t live = coverage.reached.size() + excuses.missed.size();
 
     const bool holds = coverage.reached.size() >= required(live);
+    if (!holds && roster_.excuses(origin, {published, period.until})) return tally_.add_excused();
     // A copy to a crashed peer leaves no event, so it looks like one in transit.
     const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&
                          (!spreading.in_transit || coverage.down > 0);

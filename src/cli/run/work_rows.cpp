@@ -76,7 +76,7 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
                                    {work.expired, "expired"},
                                    {work.refused, "refused"},
                                    {work.open(), "open"},
-                                   {work.excused, "excused by their agents' own omissions"}})
+                                   {work.excused, "excused, because their agents withheld messages"}})
     if (count > 0) row.remarks.push_back(fmt::format("{} {}", count, how));
   if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
     row.remarks.push_back(counted(left->second, "request") + " never offered");

@@ -18,10 +18,16 @@ void Standings::plan(AgentId id, Standing standing, Time from) {
   CONCLAVE_ASSERT(id != kNobody);
   if (standing == Standing::cooperative || from >= since(id, standing)) return;
   if (index(id) >= starts_.size()) starts_.resize(index(id) + 1, {kNever, kNever, kNever});
+  excused_until_.resize(starts_.size(), kStartOfRun);
   auto& starts = starts_[index(id)];
   for (std::size_t i = 0; i < static_cast<std::size_t>(standing); i++) starts[i] = std::min(starts[i], from);
   CONCLAVE_ASSERT(std::ranges::is_sorted(starts));
   if (standing == Standing::byzantine) next_byzantine_ = std::min(next_byzantine_, from);
+}
+
+void Standings::extend_excuse(AgentId id, Time last) {
+  CONCLAVE_ASSERT(since(id, Standing::excused) <= last);
+  excused_until_.at(index(id)) = std::max(excused_until_.at(index(id)), last);
 }
 
 std::vector<AgentId> Standings::advance(Time now) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/ids.hpp"
+#include "core/options/time_window.hpp"
 #include "core/time.hpp"
 
 namespace conclave {
@@ -27,6 +28,8 @@ class Standings {
  public:
   /// Gives the agent at least this standing from `from` on.
   void plan(AgentId id, Standing standing, Time from);
+  /// Excuses the work that began by `last`, which may be kNever. Requires a plan that excuses the agent.
+  void extend_excuse(AgentId id, Time last);
   /// Returns all agents that are Byzantine by `now`, or nothing if none has become so since the last call.
   std::vector<AgentId> advance(Time now);
 
@@ -45,10 +48,16 @@ class Standings {
     for (const Time start : starts_[index(id)]) reached += start <= time && start != kNever;
     return static_cast<Standing>(reached);
   }
+  /// True if the agent's behaviour can explain why work that was open in this period, ends included, is not done.
+  bool excuses(AgentId id, TimeWindow open) const {
+    const Standing standing = at(id, open.until);
+    return standing == Standing::excused ? open.from <= excused_until_[index(id)] : standing != Standing::cooperative;
+  }
 
  private:
   /// For each agent, the starts of the three standings after `cooperative`. They never descend.
   std::vector<std::array<Time, 3>> starts_;
+  std::vector<Time> excused_until_;  ///< It has the same size as `starts_`.
   Time now_ = kStartOfRun;
   Time next_byzantine_ = kNever;
 };

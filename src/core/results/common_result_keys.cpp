@@ -175,7 +175,7 @@ std::vector<ResultKeys> common_result_keys() {
   add("work{KIND{", {{"offered completed failed open", "units of one kind of work"},
                      {"cancelled expired refused", "units that were ended on purpose; absent if there are none"},
                      {"not_counted", "units left out because an agent was Byzantine or down; absent if 0"},
-                     {"excused", "failed or open units that their own agents' omissions explain; absent if 0"}});
+                     {"excused", "failed or open units of agents that withheld messages; absent if 0"}});
   add("work_timing{KIND{", work_timing_keys());
   add("over_time{KIND{", time_series_keys());
   add("metrics{", network_keys());

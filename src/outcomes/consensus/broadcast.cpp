@@ -136,9 +136,6 @@ class BroadcastOutcome final : public Outcome {
                     .offered = offers_->offered(origin, number, *broadcast.started),
                     .started = *broadcast.started};
       if (is_complete(broadcast)) unit.end(broadcast.last, true);
-      const AgentRange group = roster_.group_of(origin).agents;
-      const auto is_owed = [&, &known = broadcast](AgentId id) { return roster_.cooperative(id) && lacks(id, known); };
-      unit.lacks_only_excused = unit.state == WorkState::open && std::none_of(group.begin(), group.end(), is_owed);
       visit(unit);
     }
     offers_->each_unstarted(end, visit);

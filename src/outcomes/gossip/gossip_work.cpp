@@ -48,7 +48,6 @@ WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
     unit.end(published + spreading, true);
     return unit;
   }
-  unit.lacks_only_excused = message.lacks_only_excused;
   Time failed = published + spreading + std::max(spreading, kStalledAfter);
   if (message.lost_with_origin)
     for (const Downtime& downtime : ledger_.timeline().downtimes(id.origin))

@@ -37,8 +37,6 @@ void GossipSpread::add(const CoverageLedger& ledger, const PublicationWork::Entr
                         .live = found.live(),
                         .reached = found.reached.size(),
                         .lost_with_origin = ledger.lost_with_origin(entry, spreading)};
-  const auto is_owed = [&](AgentId id) { return ledger.timeline().roster().cooperative_at(id, spreading.until); };
-  message.lacks_only_excused = !found.missed.empty() && std::ranges::none_of(found.missed, is_owed);
   const auto longest_path = static_cast<std::uint32_t>(entry.second.receipts.size());
   for (const CoverageLedger::Receipt& receipt : found.reached) {
     const std::uint32_t hops = std::clamp(receipt.hops, 1u, longest_path);  // a relay can falsify the count

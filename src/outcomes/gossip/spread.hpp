@@ -21,7 +21,6 @@ struct MessageSpread {
   std::uint64_t reached = 0;
   std::uint32_t hops_most = 0;
   bool lost_with_origin = false;
-  bool lacks_only_excused = false;  ///< See WorkUnit::lacks_only_excused.
   /// From the offer, by position in kCoverageMarks; nothing for a coverage that was never reached.
   std::array<std::optional<Duration>, kCoverageMarks.size()> time_to{};
   std::optional<Duration> last_receipt{};  ///< from the publication

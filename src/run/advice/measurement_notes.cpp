@@ -73,7 +73,10 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
 
 /// A fault that never triggered has a warning instead.
 std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const std::vector<TriggeredFault>& faults) {
-  if (faults.empty()) return {};
+  const auto has_other_work = [](const WorkLedger::Entry& entry) {
+    return entry.left_out.byzantine + entry.count.excused > 0;
+  };
+  if (faults.empty() || std::ranges::any_of(ledger.entries(), has_other_work)) return {};
   Time last = kStartOfRun;
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.account->kind().role != WorkRole::auxiliary)

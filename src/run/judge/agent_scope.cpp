@@ -13,8 +13,13 @@ namespace conclave {
 
 namespace {
 
+std::size_t position_in_scenario(const Scenario& scenario, const Group& group) {
+  return static_cast<std::size_t>(&group - scenario.roster.groups().data());
+}
+
 /// True if a lost message can break a promise of the group's stack, because no layer retransmits it.
-bool stack_needs_reliable_links(const Scenario& scenario, std::size_t group) {
+bool stack_needs_reliable_links(const Scenario& scenario, const Group& agents) {
+  const std::size_t group = position_in_scenario(scenario, agents);
   const SettingScope settings(scenario.resolved.find("agents")->items.at(group));
   for (const StackComponent& component : stack_components(scenario.groups.at(group))) {
     const Traits& traits = component.info->traits;
@@ -26,6 +31,17 @@ bool stack_needs_reliable_links(const Scenario& scenario, std::size_t group) {
       return true;
   }
   return false;
+}
+
+/// False if the group's stack neither repairs a lost message nor lets others wait for it.
+bool loss_affects_later_work(const Scenario& scenario, const Group& group) {
+  const auto may_hold_back = [](const StackComponent& component) {
+    const StackRole role = component.info->traits.stack.role;
+    return role == StackRole::order || role == StackRole::total_order || !component.info->built_in;
+  };
+  return !stack_needs_reliable_links(scenario, group) ||
+         std::ranges::any_of(stack_components(scenario.groups.at(position_in_scenario(scenario, group))),
+                             may_hold_back);
 }
 
 /// The standing that a fault gives the agents of one group.
@@ -43,8 +59,7 @@ Standing standing_in_group(const BehaviourFault& fault, const Group& group, cons
   if (!fault.has_suspects && std::all_of(group.agents.begin(), group.agents.end(), has_behaviour))
     return Standing::cooperative;
   const bool outlasts_healing = scenario.heal_at > Duration::zero() && behaviour.window.until > Time(scenario.heal_at);
-  const auto position = static_cast<std::size_t>(&group - scenario.roster.groups().data());
-  return outlasts_healing || stack_needs_reliable_links(scenario, position) ? Standing::excused : Standing::cooperative;
+  return outlasts_healing || stack_needs_reliable_links(scenario, group) ? Standing::excused : Standing::cooperative;
 }
 
 }  // namespace
@@ -69,16 +84,19 @@ void AgentScope::plan(Roster& observed) {
     if (from > Time(scenario_.stop_at)) continue;
     const Group* group = nullptr;
     Standing standing = Standing::cooperative;
+    bool affects_later_work = true;
     for (const AgentId id : fault.agents) {
       if (!group || !group->agents.contains(id)) {
         group = &planned.group_of(id);
         standing = standing_in_group(fault, *group, scenario_);
+        affects_later_work = standing != Standing::excused || loss_affects_later_work(scenario_, *group);
       }
       if (standing == Standing::cooperative) continue;
-      if (fault.has_suspects && scenario_.suspects.contains(id)) {
-        possible_.emplace(id, PossibleFault{fault.behaviour.name, from, standing});
+      if (!affects_later_work || (fault.has_suspects && scenario_.suspects.contains(id))) {
+        possible_.emplace(id, PossibleFault{fault.behaviour.name, from, standing, affects_later_work});
       } else {
         observed.plan_standing(id, standing, from);
+        if (standing == Standing::excused) observed.extend_excuse(id, kNever);
         has_later_start_ = has_later_start_ || from > kStartOfRun;
       }
     }
@@ -109,9 +127,12 @@ void AgentScope::observe(const Event& event) {
   if (!observed_) return;
   if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent)) {
     observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
-    for (auto [next, last] = possible_.equal_range(event.agent); next != last; ++next)
-      if (const PossibleFault& fault = next->second; fault.behaviour == report->behaviour && fault.from <= event.time)
-        observed_->plan_standing(event.agent, fault.standing, event.time);
+    for (auto [next, last] = possible_.equal_range(event.agent); next != last; ++next) {
+      const PossibleFault& fault = next->second;
+      if (fault.behaviour != report->behaviour || fault.from > event.time) continue;
+      observed_->plan_standing(event.agent, fault.standing, event.time);
+      observed_->extend_excuse(event.agent, fault.affects_later_work ? kNever : event.time);
+    }
   }
   observed_->advance(event.time);
 }

@@ -7,6 +7,7 @@
 //     that is earlier. One that selects its agent during the run begins at its first report.
 //   - A behaviour that acts like a link rule leaves its agent cooperative. If it loses messages, the agent is excused
 //     when its stack needs reliable links or the losses outlast `heal_at`, unless its whole group loses messages.
+//     Where a loss cannot hold up later messages, the excuse covers only the time from its first loss to its last.
 //   - Any other behaviour that only drops or delays messages withholds them, and so does an endless, total loss.
 //   - All remaining behaviours make their agent Byzantine.
 #pragma once
@@ -47,11 +48,12 @@ class AgentScope final : public Observer {
   std::optional<Advisory> narrower_scope_note(const ComponentInfo& component) const;
 
  private:
-  /// A behaviour that may come to affect a suspect.
+  /// A behaviour that changes its agent's standing only when it reports an effect.
   struct PossibleFault {
     std::string_view behaviour;
     Time from;
     Standing standing;
+    bool affects_later_work;
   };
 
   void plan(Roster& observed);

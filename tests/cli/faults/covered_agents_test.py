@@ -92,10 +92,20 @@ class LossyAgents(ScopeTest):
 
     def test_without_retransmissions_only_the_lossy_agents_are_excused(self):
         lossy, check = "behaviour: omit, agents: 'peer[0]', sends: 50%", "checks: [conservation]"
-        work = self.passes(PLAIN_PEERS, lossy, more=check)["work"]["messages"]
-        self.assertEqual((500, work["open"]), (work["offered"], work["excused"]))
-        for faults in ([lossy, "link: loss, probability: 50%, senders: 'peer[1]'"], [lossy.replace("[0]", "")]):
+        report = self.run_json(self.scenario(PLAIN_PEERS, lossy, more=check))
+        self.assertRegex(report["warnings"][0], r"only 4\d\d of 500 messages")
+        for faults in ([lossy, "link: loss, probability: 50%, senders: 'peer[0]'"], [lossy.replace("[0]", "")]):
             self.assertEqual(["conservation"], violated(self.fails(PLAIN_PEERS, *faults, more=check)))
+
+    def test_losses_that_have_ended_excuse_no_later_broadcast(self):
+        peers = "  - { group: peer, count: 4, stack: [bracha], workload: { requests: 10, every: 200ms } }\n"
+        lossy = "behaviour: omit, agents: 'peer[0]', sends: 100%, until: 10ms"
+        self.run_json(self.scenario(peers, lossy))
+        report = self.fails(peers, lossy, "link: loss, probability: 100%, receivers: 'peer[0]', from: 1s")
+        self.assertEqual(["reliable_broadcast"], violated(report))
+
+    def test_a_lossy_auctioneer_does_not_cheat(self):
+        self.run_json(self.scenario(MARKET, "behaviour: omit, agents: seller, sends: 20%, receives: 20%"))
 
     def test_the_requests_of_a_silent_client_count_and_are_excused(self):
         for fault in ("silent", "omit, sends: 100%"):

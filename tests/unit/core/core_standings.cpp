@@ -22,6 +22,17 @@ TEST_CASE("standings: a standing begins at its time, includes the milder ones an
   for (const AgentId other : {agent(0), agent(2), kNobody}) CHECK(standings.at(other, kNever) == Standing::cooperative);
 }
 
+TEST_CASE("standings: a loss excuses only the work that was open then, and an attack all later work") {
+  Standings standings;
+  standings.plan(agent(0), Standing::excused, kFirstAttack);
+  standings.extend_excuse(agent(0), kFirstAttack);
+  CHECK(standings.excuses(agent(0), {kStartOfRun, kFirstAttack}));
+  CHECK_FALSE(standings.excuses(agent(0), {kStartOfRun, kFirstAttack - Duration(1)}));
+  CHECK_FALSE(standings.excuses(agent(0), {kSecondAttack, kNever}));
+  standings.plan(agent(0), Standing::withholding, kSecondAttack);
+  CHECK(standings.excuses(agent(0), {kSecondAttack, kNever}));
+}
+
 TEST_CASE("standings: a roster and its parts take an agent for Byzantine once its time has come") {
   Roster roster;
   roster.add("peer", 2, "traffic");
