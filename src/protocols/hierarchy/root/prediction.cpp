@@ -9,10 +9,10 @@
 #include <tuple>
 
 #include "core/estimate.hpp"
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
-#include "protocols/hierarchy/root/forecast_parts.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {

@@ -6,15 +6,14 @@
 
 #include "core/assert.hpp"
 #include "core/clock.hpp"
+#include "protocols/hierarchy/forecast/forecaster.hpp"
 #include "protocols/hierarchy/job_script.hpp"
 #include "protocols/hierarchy/role_switching.hpp"
 #include "protocols/hierarchy/root/bounds.hpp"
-#include "protocols/hierarchy/root/expected_tasks.hpp"
 #include "protocols/hierarchy/root/owner_check.hpp"
 #include "protocols/hierarchy/root/role_balance.hpp"
-#include "protocols/hierarchy/root/stream_forecast.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
-#include "protocols/hierarchy/root/tree_simulation.hpp"
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/policy_events.hpp"
 #include "words/hierarchy/task_events.hpp"
@@ -25,8 +24,6 @@ namespace {
 
 /// Whoever wants a certain structure is told of a quicker one in groups up to this size.
 constexpr std::size_t kComparedMost = 500;
-/// Skill of those who do what nobody is for; no role has this bit.
-constexpr std::uint32_t kAnything = 1u << 31;
 
 /// False for a job that has lost the rest of its script, because it was rebuilt from its bytes.
 bool has_whole_script(const HierarchyJob& job) {
@@ -40,27 +37,45 @@ bool has_whole_script(const HierarchyJob& job) {
   return announced == job.later.size();
 }
 
-/// True if `fallback: manager` leaves all tasks of vacant roles to the root. A constrained task goes to any worker.
-bool root_does_fallback(const HierarchyJob& job, const std::vector<OrgNode>& nodes) {
-  return std::ranges::all_of(nodes, [](const OrgNode& node) { return node.parent == 0; }) &&
-         std::ranges::none_of(job.tasks, [](const JobTask& task) { return details_of(task).constrained(); });
-}
-
 }  // namespace
+
+struct RootOffice::SharedState {
+  PlanningRules rules;
+  JobTable jobs;
+  Profiles profiles{};
+  Incumbency incumbency{};
+};
 
 RootOffice::RootOffice(PlanningRules rules, PredictionFacts facts, std::uint32_t retries, Scheduler* scheduler,
                        std::optional<JobOrder> order)
-    : rules_(std::move(rules)),
+    : shared_(std::make_unique<SharedState>(SharedState{std::move(rules), JobTable(kJobsMax, facts.direct_data)})),
+      rules_(shared_->rules),
+      jobs_(shared_->jobs),
+      profiles_(shared_->profiles),
+      incumbency_(shared_->incumbency),
       facts_(facts),
       retries_(retries),
       scheduler_(scheduler),
       timetable_(std::make_unique<Timetable>(order)),
       owner_check_(std::make_unique<OwnerCheck>()),
-      stream_(std::make_unique<StreamForecast>()),
+      forecaster_(std::make_unique<Forecaster>(Forecaster::Context{rules_, profiles_, jobs_, *timetable_}, facts)),
+      coverage_(rules_, profiles_, incumbency_),
       structure_(rules_.structure) {}
 
 RootOffice::RootOffice(RootOffice&&) noexcept = default;
 RootOffice::~RootOffice() = default;
+
+void RootOffice::set_network(const MemberNetwork& network) {
+  forecaster_->set_network(network);
+}
+
+void RootOffice::allow_plan_previews() {
+  forecaster_->allow_plan_previews(scheduler_);
+}
+
+Duration RootOffice::price_of(std::size_t members) const {
+  return forecaster_->handover_time(members);
+}
 
 void RootOffice::note_profile(AgentId agent, Profile profile) {
   declared_[agent] = profile;
@@ -87,19 +102,15 @@ bool RootOffice::note_job(AgentId owner, const HierarchyJobPtr& job) {
     return details.origin == TaskOrigin::written && details.creator == kNoTask && details.previous == kNoTask;
   };
   if (!has_whole_script(*job) || !std::ranges::all_of(job->tasks, is_written)) return false;
-  if (!well_formed(job->tasks) || closed(job->job) || jobs_.size() >= kJobsMax) return false;
-  latest_job_ = job;
-  rules_.jobs_overlap |= jobs_.size() > jobs_.count(job->job);
-  return jobs_.try_emplace(job->job, Offer{owner, job, offers_++}).second;
+  if (!well_formed(job->tasks) || closed(job->job) || !jobs_.has_room()) return false;
+  rules_.jobs_overlap |= jobs_.size() > jobs_.open().count(job->job);
+  return jobs_.offer(owner, job);
 }
 
 void RootOffice::note_closed(const ReportPtr& report) {
   const std::uint64_t job = report->job;
-  jobs_.erase(job);
-  if (closed_.insert_or_assign(job, report).second) closed_order_.push_back(job);
-  if (closed_.size() > kJobsMax) closed_.erase(closed_order_.front()), closed_order_.pop_front();
-  ledgers_.erase(job), timetable_->forget(job);
-  analysed_.erase(job);
+  jobs_.close(report);
+  timetable_->forget(job);
   worker_losses_.forget_job(job);
   results_.forget_job(job);
 }
@@ -114,16 +125,16 @@ void RootOffice::end_without_result(Epoch epoch, AgentId owner, std::uint64_t jo
 }
 
 bool RootOffice::tell_again(AgentId owner, std::uint64_t job, Epoch epoch, Outbox& out) const {
-  const auto known = closed_.find(job);
-  if (known == closed_.end()) return false;
-  HierarchyReport again = *known->second;
+  const HierarchyReport* known = jobs_.report(job);
+  if (!known) return false;
+  HierarchyReport again = *known;
   again.epoch = epoch;
   out.send(owner, share(std::move(again)));
   return true;
 }
 
 bool RootOffice::closed(std::uint64_t job) const {
-  return closed_.contains(job) || owner_check_->ended(job);
+  return jobs_.report(job) || owner_check_->ended(job);
 }
 
 void RootOffice::doubt_jobs(Duration patience) {
@@ -131,9 +142,9 @@ void RootOffice::doubt_jobs(Duration patience) {
 }
 
 void RootOffice::ask_owners(const View& view, Epoch epoch, Outbox& out) {
-  if (ledgers_.size() >= jobs_.size()) return;
+  if (!jobs_.has_waiting()) return;
   std::map<AgentId, std::uint64_t> latest;
-  for (const auto& [id, offer] : jobs_) latest[offer.owner] = id;
+  for (const auto& [id, offer] : jobs_.open()) latest[offer.owner] = id;
   for (const auto& [owner, id] : latest) owner_check_->ask(view, epoch, owner, id, out);
 }
 
@@ -141,117 +152,22 @@ void RootOffice::note_open_jobs(const View& view, Epoch epoch, AgentId owner, co
                                 Team& team, Outbox& out) {
   if (answer.epoch.term != epoch.term || !owner_check_->note_answer(owner, answer)) return;
   for (const std::uint64_t job : answer.open) tell_again(owner, job, epoch, out);
-  for (auto job = jobs_.begin(); job != jobs_.end();) {
-    if (ledgers_.contains(job->first) || !owner_check_->ended(job->first)) {
-      ++job;
-      continue;
-    }
-    team.forget(view, job->first);
-    analysed_.erase(job->first);
-    job = jobs_.erase(job);
+  for (const Offer* offer : jobs_.waiting()) {
+    const std::uint64_t job = offer->job->job;
+    if (!owner_check_->ended(job)) continue;
+    team.forget(view, job);
+    jobs_.drop(job);
   }
 }
 
 bool RootOffice::needs_no_worker(TaskName name) const {
-  const auto ledger = ledgers_.find(name.job);
-  return ledger != ledgers_.end() && !results_.needs_worker(ledger->second, name);
-}
-
-/// Whether a task may still be executed. `ledger` is null if its job has not begun. A result that stays at its worker
-/// can be lost, and is then computed again.
-bool RootOffice::needs_role(const TaskLedger* ledger, std::uint32_t task) const {
-  if (!ledger || !ledger->settled(task)) return true;
-  return travels_directly(ledger->job().tasks[task].bytes, facts_.direct_data) && !ledger->successors_of(task).empty();
-}
-
-/// Of the remaining tasks, as bits.
-std::uint32_t RootOffice::needed_kinds() const {
-  std::uint32_t kinds = 0;
-  for (const auto& [id, offer] : jobs_) {
-    const TaskLedger* ledger = ledgers_.contains(id) ? &ledgers_.at(id) : nullptr;
-    std::uint32_t number = 0;
-    for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
-      for (const JobTask& task : *tasks)
-        if (needs_role(ledger, number++) && task.kind < rules_.roles.size()) kinds |= 1u << task.kind;
-  }
-  return kinds;
-}
-
-std::uint32_t RootOffice::kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed) const {
-  for (const OrgNode& node : nodes) needed &= ~node.skills;
-  std::uint32_t kinds = 0;
-  for (std::size_t kind = 0; kind < rules_.roles.size(); kind++)
-    if ((needed >> kind & 1) && may_hold(profiles_.at(nodes[0].holder), rules_.roles, kind)) kinds |= 1u << kind;
-  return kinds;
-}
-
-/// The work for which roles are designed, as one graph. It includes the tasks that jobs will create. Between jobs it is
-/// the latest job. The work that `progress` shows as done is left out.
-std::vector<JobTask> RootOffice::remaining_tasks(const TaskProgress& progress) const {
-  if (!latest_job_) return {JobTask{.kind = kNoSkill}};
-  std::vector<JobTask> all;
-  for (const auto& [id, offer] : jobs_) append_remaining(*offer.job, progress, all);
-  return all.empty() ? ExpectedJob(*latest_job_).job.tasks : all;
-}
-
-/// Appends one open job's part of remaining_tasks(), and returns the numbers of these tasks.
-std::vector<std::uint32_t> RootOffice::append_remaining(const HierarchyJob& job, const TaskProgress& progress,
-                                                        std::vector<JobTask>& tasks) const {
-  const TaskLedger* ledger = ledgers_.contains(job.job) ? &ledgers_.at(job.job) : nullptr;
-  const auto is_remaining = [&](std::uint32_t number) { return needs_role(ledger, number); };
-  std::size_t position = tasks.size();
-  std::vector<std::uint32_t> numbers = append_expected_tasks(job, ledger, is_remaining, tasks);
-  for (const std::uint32_t number : numbers) {
-    JobTask& task = tasks[position++];
-    if (ledger && ledger->settled(number)) task.flops = 0;
-    if (const auto given = progress.find({job.job, number}); given != progress.end())
-      task.flops = static_cast<std::uint64_t>(static_cast<double>(task.flops) * given->second.share_left);
-  }
-  return numbers;
-}
-
-/// Of `job.tasks`, as a first job. A root that leads badly takes longer for each message.
-PerformancePredicted RootOffice::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                        const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                                        const PredictionQueue& queue, Forecasting forecasting) const {
-  PredictionFacts facts = facts_;
-  facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
-  std::uint32_t needed = 0;
-  for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
-  std::uint32_t own = kinds_left_to_root(nodes, needed), vacant = needed & ~own;
-  for (const OrgNode& node : nodes) vacant &= ~node.skills;
-  if (rules_.fallback == Fallback::manager && root_does_fallback(job, nodes)) own |= std::exchange(vacant, 0);
-  std::vector<OrgNode> with_working_root;
-  if (own != 0) {
-    with_working_root = nodes;
-    with_working_root[0].skills |= own;
-    rate(with_working_root);
-  }
-  const std::vector<OrgNode>& working = own == 0 ? nodes : with_working_root;
-  PerformancePredicted predicted = predict(epoch, job.job, job.tasks, working, facts, plan, urgencies, queue);
-  if (forecasting == Forecasting::refined)
-    refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
-  predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
-  return predicted;
-}
-
-/// Like expect(), but with the tasks that the job will add. The lists in the arguments follow the script's numbers.
-PerformancePredicted RootOffice::expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                                              PredictionQueue queue) const {
-  if (job.later.empty()) return expect(epoch, job, nodes, plan, urgencies, queue);
-  const ExpectedJob whole(job);
-  queue.follows = whole.renumbered(queue.follows);
-  return expect(epoch, whole.job, nodes, whole.reordered(plan, kNobody), whole.reordered(urgencies, Duration()), queue);
-}
-
-Duration RootOffice::makespan_alone(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const {
-  return expect_whole({}, job, nodes, preview_plan(job, nodes, in_teams), {}, {.at_team_leaders = in_teams}).makespan;
+  const TaskLedger* ledger = jobs_.ledger(name.job);
+  return ledger && !results_.needs_worker(*ledger, name);
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
 JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
-  const std::vector<JobTask> tasks = remaining_tasks();
+  const std::vector<JobTask> tasks = jobs_.remaining_tasks();
   const Profiles staff = staff_.keeps_spares() ? staff_.without_spares(profiles_) : Profiles();
   const Profiles& members = staff_.keeps_spares() ? staff : profiles_;
   const auto plan_as = [&](StructureKind structure) {
@@ -261,13 +177,13 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   };
   const auto makespan_of = [&](JobPlan plan) {
     rate(plan.nodes);
-    const HierarchyJob& job = jobs_.empty() ? *latest_job_ : *jobs_.begin()->second.job;
-    const Duration makespan = makespan_alone(job, plan.nodes, has_teams(plan.structure));
+    const HierarchyJob& job = jobs_.first_or_latest();
+    const Duration makespan = forecaster_->makespan_alone(job, plan.nodes, has_teams(plan.structure));
     return makespan.count() > 0 ? makespan : kLongestDuration;  // nobody works
   };
   const bool open = rules_.structure == StructureKind::best;
   JobPlan wanted = plan_as(open ? StructureKind::tree : rules_.structure);
-  if (!latest_job_ || (!open && members.size() > kComparedMost)) return wanted;
+  if (!can_plan() || (!open && members.size() > kComparedMost)) return wanted;
   const Duration expected = makespan_of(wanted);
   std::pair quickest(expected, wanted.structure);
   for (const auto& [structure, text] : Choices<StructureKind>::kNames)
@@ -284,8 +200,8 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
 }
 
 std::vector<OrgNode> RootOffice::found(const View& view, Epoch epoch, Outbox& out) {
-  for (const auto& [id, offer] : jobs_)
-    if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
+  for (const auto& [id, offer] : jobs_.open())
+    if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
   JobPlan plan = choose_plan(view.self, epoch);
   structure_ = plan.structure;
   far_ = std::move(plan.far);
@@ -303,7 +219,7 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   std::map<std::uint32_t, std::pair<AgentId, bool>> held;  // by position: who it was, and whether it worked
   for (const OrgNode& node : before) held[node.position] = {node.holder, node.skills != 0};
   const bool planned = std::exchange(planned_, false);  // then the plan has said it
-  put_to_work(nodes);
+  coverage_.put_to_work(nodes);
   rate(nodes);
   done_.clear(), timetable_->drop_schedules();
   done_since_ = view.now;
@@ -322,17 +238,6 @@ void RootOffice::appoint(const View& view, Epoch epoch, std::vector<OrgNode>& no
   cover(epoch, nodes, planned, out);
 }
 
-void RootOffice::put_to_work(std::vector<OrgNode>& nodes) const {
-  const std::vector<std::uint32_t> reports = reports_of(nodes);
-  for (std::size_t i = 0; i < nodes.size(); i++) {
-    if (reports[i] > 0) nodes[i].skills = 0;
-    if (reports[i] > 0 || nodes[i].skills != 0) continue;
-    const std::uint32_t skills = skills_for(nodes[i].holder);
-    nodes[i].skills = skills == 0 ? kAnything : skills;
-    nodes[i].appointment = nullptr;
-  }
-}
-
 bool RootOffice::near(AgentId agent, AgentId manager) const {
   const auto site = [&](AgentId id) {
     const auto profile = profiles_.find(id);
@@ -344,21 +249,16 @@ bool RootOffice::near(AgentId agent, AgentId manager) const {
 
 /// Works out which kinds of tasks nobody is for, and says of which that is new, unless a plan has said it.
 void RootOffice::cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out) {
-  std::uint32_t covered = 0;
-  for (const OrgNode& node : nodes) covered |= node.skills;
-  needed_ = needed_kinds();
-  const std::uint32_t uncovered = needed_ & ~covered;
-  own_kinds_ = kinds_left_to_root(nodes, needed_);
+  const std::uint32_t vacated = coverage_.update(nodes, jobs_.needed_kinds(rules_.roles.size()));
   for (std::size_t kind = 0; !said && kind < rules_.roles.size(); kind++) {
-    if (!((uncovered & ~uncovered_) >> kind & 1)) continue;
+    if (!(vacated >> kind & 1)) continue;
     out.emit(RoleUnassigned{.epoch = epoch,
                             .role = rules_.roles[kind].skill,
                             .count = 1,
                             .criticality = rules_.roles[kind].criticality,
                             .reason = "nobody in the organisation holds it",
-                            .fallback = std::string(own_kinds_ >> kind & 1 ? kRootFallback : name(rules_.fallback))});
+                            .fallback = std::string(own_kinds() >> kind & 1 ? kRootFallback : name(rules_.fallback))});
   }
-  uncovered_ = uncovered;
 }
 
 /// Of one who has moved: its abilities count as they did when the plan was made.
@@ -388,65 +288,20 @@ void RootOffice::say_role(Epoch epoch, const OrgNode& node, Outbox& out) const {
     }
 }
 
-std::uint32_t RootOffice::skills_for(AgentId agent, std::uint32_t full) const {
-  const Profile& profile = profiles_.at(agent);
-  std::vector<std::uint32_t> left = profile.capacity;
-  std::uint32_t skills = 0, roles = 0;
-  // Between jobs anything may be wanted next, and with `switch_roles` a later job does not lead to a new design.
-  const std::uint32_t needed = needed_ == 0 || rules_.switch_roles ? ~0u : needed_;
-  // What nobody works at comes first, then what it did before, so that the designed mix of roles returns with it.
-  const auto before = incumbency_.skills.find(agent);
-  for (const std::uint32_t preferred : {uncovered_, before == incumbency_.skills.end() ? 0 : before->second, ~0u})
-    for (std::uint32_t kind = 0; kind < rules_.roles.size() && roles < profile.roles_max; kind++) {
-      const RoleSection& role = rules_.roles[kind];
-      const bool wanted = (preferred & needed & ~full & ~skills) >> kind & 1;
-      if (!wanted || profile.abilities[kind + 1] < role.least || (excluded_by(rules_.roles, kind) & skills)) continue;
-      bool fits = true;
-      for (std::size_t k = 0; k < role.demand.size(); k++) fits = fits && left[k] >= role.demand[k];
-      if (!fits) continue;
-      for (std::size_t k = 0; k < role.demand.size(); k++) left[k] -= role.demand[k];
-      skills |= 1u << kind, roles++;
-    }
-  return skills;
-}
-
 void RootOffice::rate(std::vector<OrgNode>& nodes) const {
-  if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
-  std::map<std::uint32_t, std::uint64_t> sharing;  // by machine: those who work
-  for (const OrgNode& node : nodes)
-    if (node.skills != 0) sharing[profiles_.at(node.holder).machine.number]++;
-  for (OrgNode& node : nodes) {
-    const Profile& profile = profiles_.at(node.holder);
-    const Machine& machine = profile.machine;
-    node.link = machine.link;
-    if (node.skills == 0) continue;
-    const std::uint64_t workers =
-        machine.number == 0 ? 1 : std::max<std::uint64_t>(machine.cores, sharing[machine.number]);
-    const std::uint64_t cores = machine.number == 0 ? 1 : machine.cores;
-    node.speed = machine.speed == 0 ? facts_.speed.flops : std::max<std::uint64_t>(1, machine.speed / workers * cores);
-    node.machine = machine.number;
-    node.memory = machine.memory;
-    node.cores = facts_.all_cores ? std::clamp(machine.cores, 1u, kCoresMax) : 1;
-    if (node.cores > 1 && machine.speed > 0)  // all who share the machine use all of its cores
-      node.speed = std::max<std::uint64_t>(1, machine.speed / (machine.number == 0 ? 1 : sharing[machine.number]));
-    node.paces.clear();
-    for (std::size_t kind = 0; kind < rules_.roles.size(); kind++)
-      node.paces.push_back(std::clamp(profile.abilities[kind + 1] * 1000 / rules_.roles[kind].needs, 10u, 1000u));
-    if (std::all_of(node.paces.begin(), node.paces.end(), [](std::uint32_t pace) { return pace == 1000; }))
-      node.paces.clear();
-  }
+  rate_workers(nodes, profiles_, rules_, facts_);
 }
 
 /// Expected with the organisation as it is against a new one, both for the first job that has not begun.
 std::optional<RootOffice::Change> RootOffice::better_design(const View& view, const std::vector<OrgNode>& nodes,
                                                             Probability margin) const {
-  if (!ledgers_.empty() || jobs_.empty()) return std::nullopt;
+  if (jobs_.begun() > 0 || jobs_.empty()) return std::nullopt;
   JobPlan plan = choose_plan(view.self, {});
   std::vector<OrgNode> now = nodes;
   rate(now), rate(plan.nodes);
-  const HierarchyJob& job = *jobs_.begin()->second.job;
-  const Duration as_is = makespan_alone(job, now, in_teams());
-  const Duration anew = makespan_alone(job, plan.nodes, has_teams(plan.structure));
+  const HierarchyJob& job = jobs_.first_or_latest();
+  const Duration as_is = forecaster_->makespan_alone(job, now, in_teams());
+  const Duration anew = forecaster_->makespan_alone(job, plan.nodes, has_teams(plan.structure));
   const Change change{as_is - anew, price_of(plan.nodes.size())};
   const auto least = Duration(static_cast<std::int64_t>(static_cast<double>(as_is.count()) * margin.value()));
   return change.gain > change.price + least ? std::optional(change) : std::nullopt;
@@ -455,8 +310,8 @@ std::optional<RootOffice::Change> RootOffice::better_design(const View& view, co
 std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const std::vector<OrgNode>& nodes,
                                                            Probability margin) const {
   if (rules_.switch_roles) return std::nullopt;
-  if (rules_.roles.size() < 2 || jobs_.size() < 2 || ledgers_.size() >= jobs_.size()) return std::nullopt;
-  const std::vector<JobTask> tasks = remaining_tasks();
+  if (rules_.roles.size() < 2 || jobs_.size() < 2 || !jobs_.has_waiting()) return std::nullopt;
+  const std::vector<JobTask> tasks = jobs_.remaining_tasks();
   const auto times_of = [&](std::vector<OrgNode> design) {
     rate(design);
     return role_times(tasks, design, rules_.roles.size());
@@ -474,7 +329,7 @@ std::optional<RootOffice::Change> RootOffice::better_roles(AgentId root, const s
 std::optional<RootOffice::Change> RootOffice::better_division(AgentId root, const std::vector<OrgNode>& nodes,
                                                               Probability margin) const {
   if (rules_.switch_roles || rules_.roles.size() < 2 || jobs_.empty()) return std::nullopt;
-  const std::vector<JobTask> tasks = remaining_tasks();
+  const std::vector<JobTask> tasks = jobs_.remaining_tasks();
   const RoleTimes as_is = role_times(tasks, nodes, rules_.roles.size());
   const Duration price = price_of(nodes.size());
   const Duration longest = work_time(std::ranges::max_element(tasks, {}, &JobTask::flops)->flops,
@@ -509,39 +364,39 @@ void RootOffice::reopen(const View& view, const std::vector<OrgNode>& nodes, std
 }
 
 void RootOffice::forget_progress() {
-  ledgers_.clear(), timetable_->clear();
-  for (auto& [id, offer] : jobs_) offer.early.clear();
-  failures_.clear(), worker_losses_.clear();
+  jobs_.forget_progress();
+  timetable_->clear();
+  worker_losses_.clear();
   results_.clear();
   finished_.clear();
 }
 
 void RootOffice::begin_jobs(const View& view, Epoch epoch, const std::vector<OrgNode>& nodes, Team& team, Outbox& out) {
   cover(epoch, nodes, false, out);
-  std::map<std::uint64_t, Offer*> waiting;  // by arrival
-  for (auto& [id, offer] : jobs_)
-    if (!ledgers_.contains(id) && owner_check_->passed(view.roster, offer.owner)) waiting[offer.arrival] = &offer;
+  std::map<std::uint64_t, const Offer*> waiting;  // by arrival
+  for (const Offer* offer : jobs_.waiting())
+    if (owner_check_->passed(view.roster, offer->owner)) waiting[offer->arrival] = offer;
   std::vector<OrgNode> now;  // the nodes, with what has been seen of their holders since they were placed
   if (!waiting.empty()) rate(now = nodes);
   for (const auto& [arrival, offer] : waiting) {
-    const bool full = job_limit_ && ledgers_.size() >= *job_limit_;
+    const bool full = job_limit_ && jobs_.begun() >= *job_limit_;
     full ? end_without_result(epoch, offer->owner, offer->job->job, true, out)
          : begin_job(view, epoch, *offer, now, team, out);
   }
-  for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, ledgers_.at(id), team, out);
+  for (const std::uint64_t id : timetable_->holding_back()) release(view, epoch, *jobs_.ledger(id), team, out);
 }
 
-void RootOffice::begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
-                           Outbox& out) {
+void RootOffice::begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes,
+                           Team& team, Outbox& out) {
   const std::uint64_t id = offer.job->job;
   const TaskProgress progress = team.progress(view.now);
   JobSchedule plan = open_ledger(view, offer, nodes, progress);
-  TaskLedger& ledger = ledgers_.at(id);
-  if (analysed_.insert(id).second) out.emit(analyse(id, offer.job->tasks));
+  TaskLedger& ledger = *jobs_.ledger(id);
+  if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
   out.emit(schedule(epoch, ledger, nodes, progress, std::move(plan)));
   out.emit(JobStarted{.epoch = epoch, .job = id});
   release(view, epoch, ledger, team, out);
-  for (const auto& [task, result] : std::exchange(offer.early, {})) {
+  for (const auto& [task, result] : jobs_.take_early_results(id)) {
     team.withdraw(result.name);
     settle(view, epoch, result, team, out);
   }
@@ -555,7 +410,7 @@ void RootOffice::release(const View& view, Epoch epoch, TaskLedger& ledger, Team
   };
   for (auto ready = take_ready(); !ready.empty(); ready = take_ready())
     for (const std::uint32_t task : ready) {
-      if (!uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
+      if (!coverage_.is_uncovered(ledger.job().tasks[task].kind) || rules_.fallback != Fallback::report) {
         enqueue(view, epoch, ledger, task, team, out);
         continue;
       }
@@ -577,9 +432,9 @@ void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<Agen
                                    const LostTasks& running, Team& team, Outbox& out) {
   const WorkerLosses::Loss loss{manager_and_worker.first, manager_and_worker.second, running.incident};
   for (const TaskName name : running.names) {
-    const auto known = ledgers_.find(name.job);
-    if (!worker_losses_.has_limit() || known == ledgers_.end()) continue;
-    TaskLedger& ledger = known->second;
+    TaskLedger* const known = jobs_.ledger(name.job);
+    if (!worker_losses_.has_limit() || !known) continue;
+    TaskLedger& ledger = *known;
     if (!ledger.exists(name.task) || ledger.settled(name.task)) continue;
     const WorkerLosses::Count count = worker_losses_.count(name, loss);
     if (count == WorkerLosses::Count::known_loss) continue;
@@ -592,20 +447,6 @@ void RootOffice::count_lost_worker(const View& view, Epoch epoch, std::pair<Agen
     say_settled(epoch, ledger, ledger.settle(name.task, false, 0, kWorkerLossLimitReached), out);
     release(view, epoch, ledger, team, out);
   }
-}
-
-/// Of a task's result: the bytes that come up to the root. With direct data, the root needs only what it forwards to
-/// successors with their orders, and the results of tasks that have none.
-std::uint64_t RootOffice::result_bytes(const TaskLedger& ledger, std::uint32_t task) const {
-  const std::vector<JobTask>& tasks = ledger.job().tasks;
-  if (!travels_directly(tasks[task].bytes, facts_.direct_data) || ledger.successors_of(task).empty())
-    return tasks[task].bytes;
-  std::uint64_t forwarded = 0;
-  for (const std::uint32_t later : ledger.successors_of(task))
-    for (std::size_t i = 0; i < tasks[later].takes.size(); i++)
-      if (tasks[later].after[i] == task && tasks[later].takes[i] <= kBulkBytes)
-        forwarded = std::max(forwarded, tasks[later].takes[i]);
-  return forwarded;
 }
 
 /// A task for which no holder of its role has the cores or the memory may go to any worker that has them.
@@ -629,9 +470,9 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
   order.name = {ledger.job().job, task};
   order.task = ledger.job().tasks[task];
   order.urgency = static_cast<std::uint64_t>(ledger.urgency_of(task).count());
-  order.oldest = jobs_.begin()->first;
+  order.oldest = jobs_.open().begin()->first;
   const bool for_manager = rules_.fallback == Fallback::manager && !details_of(order.task).constrained();
-  if (uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
+  if (coverage_.is_uncovered(order.task.kind)) order.kind = for_manager ? OrderKind::by_manager : OrderKind::by_anyone;
   order.only = timetable_->worker(order.name);
   order.binding_plan = order.only != kNobody && !timetable_->is_optional(order.name.job);
   order.stated_order = timetable_->stated_order(order.name.job);
@@ -644,10 +485,10 @@ OrderPtr RootOffice::order_of(Epoch epoch, const TaskLedger& ledger, std::uint32
     if (!details->calls || details->origin != TaskOrigin::failed) order.only = ledger.worker_of(details->previous);
   }
   if (details_of(order.task).calls) order.task.details->calls = ledger.calls_of(task);
-  if (failures_.contains(order.name)) order.only = kNobody;
+  if (jobs_.has_failed(order.name)) order.only = kNobody;
   order.task.skill.clear();  // of use to who plans
   order.task.takes = ledger.input_bytes(task);
-  order.task.bytes = result_bytes(ledger, task);
+  order.task.bytes = jobs_.result_bytes(ledger, task);
   return share(std::move(order));
 }
 
@@ -676,19 +517,15 @@ void RootOffice::say_settled(Epoch epoch, const TaskLedger& ledger, const std::v
 }
 
 void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& result, Team& team, Outbox& out) {
-  const auto known = ledgers_.find(result.name.job);
-  if (known == ledgers_.end()) {
-    if (const auto offer = jobs_.find(result.name.job); offer != jobs_.end() && result.completed)
-      offer->second.early.try_emplace(result.name.task, result);
-    return;
-  }
-  TaskLedger& ledger = known->second;
+  TaskLedger* const known = jobs_.ledger(result.name.job);
+  if (!known) return jobs_.keep_early_result(result);
+  TaskLedger& ledger = *known;
   if (facts_.direct_data) note_holder(epoch, ledger, result, team, out);
   if (ledger.settled(result.name.task) || (!result.completed && !ledger.exists(result.name.task))) return;
   const std::uint32_t kind = ledger.job().tasks[result.name.task].kind;
-  const bool nobody = uncovered(kind) && rules_.fallback == Fallback::report;
+  const bool nobody = coverage_.is_uncovered(kind) && rules_.fallback == Fallback::report;
   // What was given back untried is nobody's failure.
-  if (!result.completed && !nobody && (!result.tried || failures_[result.name]++ < retries_)) {
+  if (!result.completed && !nobody && (!result.tried || jobs_.count_failure(result.name) < retries_)) {
     enqueue(view, epoch, ledger, result.name.task, team, out);
     return;
   }
@@ -708,9 +545,9 @@ void RootOffice::settle(const View& view, Epoch epoch, const HierarchyResult& re
 }
 
 void RootOffice::note_effort(const HierarchyResult& effort, Outbox& out) {
-  const auto known = ledgers_.find(effort.name.job);
-  if (known == ledgers_.end() || effort.name.task >= known->second.job().tasks.size()) return;
-  observe(effort, known->second.job().tasks[effort.name.task], out);
+  TaskLedger* const known = jobs_.ledger(effort.name.job);
+  if (!known || effort.name.task >= known->job().tasks.size()) return;
+  observe(effort, known->job().tasks[effort.name.task], out);
 }
 
 void RootOffice::observe(const HierarchyResult& result, const JobTask& task, Outbox& out) {
@@ -748,46 +585,23 @@ void RootOffice::close(const View& view, Epoch epoch, const TaskLedger& ledger, 
 // provided that the new design has fewer vacancies. `fallback` applies only to what is still vacant then. The same
 // holds if no worker has the cores or the memory for a task.
 
-std::vector<std::uint32_t> RootOffice::holders_by_role(const std::vector<OrgNode>& nodes) const {
-  std::vector<std::uint32_t> holders(rules_.roles.size());
-  for (const OrgNode& node : nodes)
-    for (std::size_t kind = 0; kind < holders.size(); kind++) holders[kind] += assigned_roles(node) >> kind & 1;
-  return holders;
-}
-
-/// Among the roles in `needed`: the number without a holder, and the holders that are missing to reach `fewest`.
-std::pair<std::uint32_t, std::uint32_t> RootOffice::vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const {
-  put_to_work(nodes);
-  if (rules_.switch_roles) permit_roles(nodes, profiles_, rules_.roles);
-  std::uint32_t covered = 0;
-  for (const OrgNode& node : nodes) covered |= node.skills;
-  const std::vector<std::uint32_t> holders = holders_by_role(nodes);
-  std::pair<std::uint32_t, std::uint32_t> vacant;
-  for (std::size_t kind = 0; kind < holders.size(); kind++) {
-    if (!(needed >> kind & 1)) continue;
-    vacant.first += (covered >> kind & 1) == 0;
-    vacant.second += std::max(holders[kind], rules_.roles[kind].fewest) - holders[kind];
-  }
-  return vacant;
-}
-
 bool RootOffice::can_refill(AgentId root, const std::vector<OrgNode>& nodes) const {
   if (planned_ || profiles_.size() < 2) return false;
-  const std::uint32_t needed = needed_kinds();
+  const std::uint32_t needed = jobs_.needed_kinds(rules_.roles.size());
   const auto shortfall = [&](std::vector<OrgNode> design) {
-    put_to_work(design);
+    coverage_.put_to_work(design);
     std::size_t unmet = 0;
-    for (const auto& [id, offer] : jobs_)
+    for (const auto& [id, offer] : jobs_.open())
       for (const auto* tasks : {&offer.job->tasks, &offer.job->later})
         unmet += unmet_needs(*tasks, design, profiles_, rules_).size();
-    return std::pair(vacancies(std::move(design), needed), unmet);
+    return std::pair(coverage_.vacancies(std::move(design), needed), unmet);
   };
   const auto now = shortfall(nodes);
   return now != decltype(now)() && shortfall(choose_plan(root, {}).nodes) < now;
 }
 
 std::uint32_t RootOffice::full_roles(const std::vector<OrgNode>& nodes) const {
-  const std::vector<std::uint32_t> holders = holders_by_role(nodes);
+  const std::vector<std::uint32_t> holders = holders_by_role(nodes, rules_);
   std::uint32_t full = 0;
   for (std::size_t kind = 0; kind < holders.size(); kind++)
     if (rules_.roles[kind].most > 0 && holders[kind] >= rules_.roles[kind].most) full |= 1u << kind;

@@ -3,11 +3,14 @@
 //
 // Its parts in detail/ own their state:
 //
-//   MemberNetwork       the links and latencies with which jobs are predicted
+//   JobTable            the open jobs with their ledgers, and the reports of closed ones
+//   RoleCoverage        the roles that the jobs need and no worker holds
 //   ObservedAbilities   the abilities that results have shown to be less than claimed
 //   ResultDirectory     which worker holds which result, under `data: direct`
 //   WorkerLosses        the workers that each task has lost, for `worker_loss_limit`
 //   Staff               the members that designs may use, for `staffing: fewest`
+//
+// All predictions come from its Forecaster (forecast/forecaster.hpp).
 #pragma once
 
 #include <algorithm>
@@ -22,9 +25,11 @@
 
 #include "core/protocol.hpp"
 #include "protocols/hierarchy/data_messages.hpp"
+#include "protocols/hierarchy/root/detail/job_table.hpp"
 #include "protocols/hierarchy/root/detail/member_network.hpp"
 #include "protocols/hierarchy/root/detail/observed_abilities.hpp"
 #include "protocols/hierarchy/root/detail/result_directory.hpp"
+#include "protocols/hierarchy/root/detail/role_coverage.hpp"
 #include "protocols/hierarchy/root/detail/staff.hpp"
 #include "protocols/hierarchy/root/detail/worker_losses.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
@@ -38,8 +43,8 @@ namespace conclave {
 /// Jobs that an elector remembers at most; an owner whose job is not taken offers it again.
 inline constexpr std::size_t kJobsMax = 1000;
 
+class Forecaster;
 class OwnerCheck;
-class StreamForecast;
 class Timetable;
 struct HierarchyOpenJobs;
 
@@ -65,9 +70,9 @@ class RootOffice {
   /// Jobs that would begin beyond this number of open ones are refused.
   void limit_jobs(std::optional<std::uint32_t> most) { job_limit_ = most; }
   /// Without this call, predictions assume an even network.
-  void set_network(const MemberNetwork& network) { network_ = network; }
+  void set_network(const MemberNetwork& network);
   /// The scheduler is `adaptive`. It has no state, so forecasts may ask it for the plans of other organisations.
-  void allow_plan_previews() { previews_plans_ = true; }
+  void allow_plan_previews();
   /// Among equal spares, `staffing: fewest` takes these members last.
   void hold_in_reserve(AgentRange members) { staff_.set_reserve(members); }
   struct Policy {
@@ -104,7 +109,7 @@ class RootOffice {
   bool has_jobs() const { return !jobs_.empty(); }
   std::size_t open_jobs() const { return jobs_.size(); }
   /// Between jobs it plans for the latest one.
-  bool can_plan() const { return latest_job_ != nullptr; }
+  bool can_plan() const { return jobs_.has_had_offer(); }
   std::uint32_t ability_to_lead(AgentId agent) const { return profiles_.at(agent).abilities[kLead]; }
 
   /// An organisation for the jobs that are there. Before the first job, it gives all roles equal shares.
@@ -114,7 +119,7 @@ class RootOffice {
   void appoint(const View& view, Epoch epoch, std::vector<OrgNode>& nodes, const std::vector<OrgNode>& before,
                Outbox& out);
   /// The kinds of tasks that an agent without a place may work at, as bits. None is among `full`.
-  std::uint32_t skills_for(AgentId agent, std::uint32_t full = 0) const;
+  std::uint32_t skills_for(AgentId agent, std::uint32_t full = 0) const { return coverage_.skills_for(agent, full); }
   /// The roles that have their maximum number of holders, as bits.
   std::uint32_t full_roles(const std::vector<OrgNode>& nodes) const;
   /// True if a new design would fill a role that the open jobs need and that is vacant in these nodes.
@@ -142,9 +147,7 @@ class RootOffice {
   }
   /// What a hand-over to another design costs: a charter and an answer for everybody, sent one after the other, and a
   /// round trip down and up the levels.
-  Duration price_of(std::size_t members) const {
-    return (facts_.message * 2) * static_cast<std::int64_t>(members) + facts_.latency * 4;
-  }
+  Duration price_of(std::size_t members) const;
   /// From now on designs are trees of that span.
   void narrow(std::uint32_t span) {
     rules_.structure = StructureKind::tree;
@@ -169,7 +172,7 @@ class RootOffice {
   /// Agents that have been seen since the last call to lack the least ability for what they work at.
   std::vector<AgentId> take_unfit() { return abilities_.take_unfit(); }
   /// The kinds of tasks that the root executes itself, because no worker holds their role and it is able; as bits.
-  std::uint32_t own_kinds() const { return own_kinds_; }
+  std::uint32_t own_kinds() const { return coverage_.own_kinds(); }
   /// Tasks of each worker since the organisation last changed.
   const std::map<AgentId, std::uint32_t>& done() const { return done_; }
   Time done_since() const { return done_since_; }
@@ -177,55 +180,17 @@ class RootOffice {
   std::vector<ReportPtr> take_finished() { return std::exchange(finished_, {}); }
 
  private:
-  struct Offer {
-    AgentId owner;
-    HierarchyJobPtr job;
-    std::uint64_t arrival = 0;  ///< the number of offers before it
-    std::map<std::uint32_t, HierarchyResult> early{};  ///< by task: results that came before its owner's answer
-  };
-  void begin_job(const View& view, Epoch epoch, Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
+  using Offer = JobTable::Entry;
+  using TaskProgress = JobTable::TaskProgress;
+  void begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
                  Outbox& out);
-  using TaskProgress = std::map<TaskName, Team::Progress>;
-  std::vector<JobTask> remaining_tasks(const TaskProgress& progress = {}) const;
-  std::vector<std::uint32_t> append_remaining(const HierarchyJob& job, const TaskProgress& progress,
-                                              std::vector<JobTask>& tasks) const;
-  bool needs_role(const TaskLedger* ledger, std::uint32_t task) const;
   JobPlan choose_plan(AgentId root, Epoch epoch) const;
-  /// A `plain` forecast knows one latency and one bandwidth, as a scheduler does.
-  enum class Forecasting { plain, refined };
-  PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                              const std::vector<AgentId>& plan = {}, const std::vector<Duration>& urgencies = {},
-                              const PredictionQueue& queue = {}, Forecasting forecasting = Forecasting::refined) const;
-  PerformancePredicted expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                    const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                                    PredictionQueue queue) const;
-  Duration makespan_alone(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const;
-  std::uint32_t needed_kinds() const;
-  std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed) const;
-  std::uint64_t result_bytes(const TaskLedger& ledger, std::uint32_t task) const;
 
   // root_office_scheduling.cpp
-  using TaskFilter = std::function<bool(const TaskLedger&, std::uint32_t)>;
-  using Precedence = std::tuple<std::uint32_t, std::uint64_t, Duration>;  ///< a higher one goes first
-  Precedence precedence(const TaskLedger& ledger, std::uint32_t task) const;
-  Precedence least_precedence(const TaskLedger& ledger) const;
-  std::map<AgentId, Duration> backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
-                                      const TaskFilter& counts) const;
   JobSchedule open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
                           const TaskProgress& progress);
   PerformancePredicted schedule(Epoch epoch, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
                                 const TaskProgress& progress, JobSchedule plan);
-  std::vector<AgentId> preview_plan(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const;
-  Duration blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const;
-  void add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger, const std::vector<OrgNode>& nodes,
-                    const TaskProgress& progress, const TaskFilter& is_ahead) const;
-
-  // root_office_staffing.cpp
-  class StaffForecast;
-
-  // Vacant roles.
-  std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes) const;
-  std::pair<std::uint32_t, std::uint32_t> vacancies(std::vector<OrgNode> nodes, std::uint32_t needed) const;
 
   // root_office_data.cpp
   void note_holder(Epoch epoch, const TaskLedger& ledger, const HierarchyResult& result, Team& team, Outbox& out);
@@ -233,10 +198,7 @@ class RootOffice {
   void resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out);
 
   void say_role(Epoch epoch, const OrgNode& node, Outbox& out) const;
-  /// Notes how fast each will be at what: by what it can do and by its machine, which it may share with others that
-  /// work.
   void rate(std::vector<OrgNode>& nodes) const;
-  void put_to_work(std::vector<OrgNode>& nodes) const;
   void cover(Epoch epoch, const std::vector<OrgNode>& nodes, bool said, Outbox& out);
   void release(const View& view, Epoch epoch, TaskLedger& ledger, Team& team, Outbox& out);
   void abandon_if_failed(Epoch epoch, TaskLedger& ledger, Outbox& out);
@@ -247,45 +209,37 @@ class RootOffice {
   void say_settled(Epoch epoch, const TaskLedger& ledger, const std::vector<TaskLedger::Settled>& settled,
                    Outbox& out);
 
-  PlanningRules rules_;
+  /// The parts borrow these four, which therefore keep their addresses when the office moves.
+  struct SharedState;
+  std::unique_ptr<SharedState> shared_;
+  PlanningRules& rules_;
+  JobTable& jobs_;
+  Profiles& profiles_;
+  Incumbency& incumbency_;
+
   const PredictionFacts facts_;
-  MemberNetwork network_;
   const std::uint32_t retries_;
   Scheduler* const scheduler_;
-  std::unique_ptr<Timetable> timetable_;  ///< of the jobs in `ledgers_`
+  std::unique_ptr<Timetable> timetable_;  ///< of the begun jobs
   std::unique_ptr<OwnerCheck> owner_check_;
-  std::unique_ptr<StreamForecast> stream_;
+  std::unique_ptr<Forecaster> forecaster_;
+  RoleCoverage coverage_;
   bool limits_throughput_ = false;  ///< as in the JobPlan of the last design
   std::optional<std::uint32_t> job_limit_;
   bool stops_failed_jobs_ = false;
-  bool previews_plans_ = false;
   Staff staff_;
-  std::uint64_t offers_ = 0;
-  HierarchyJobPtr latest_job_;
   StructureKind structure_;      ///< as designed last
   std::set<std::uint32_t> far_;  ///< likewise: sites that have managers of their own
-  Profiles profiles_;
-  Profiles declared_;  ///< of all that have ever registered, as they claimed
-  Incumbency incumbency_;
-  std::map<std::uint64_t, Offer> jobs_;          ///< not over
-  std::map<std::uint64_t, ReportPtr> closed_;    ///< the last kJobsMax
-  std::map<std::uint64_t, TaskLedger> ledgers_;  ///< of those that this root has begun
-  std::deque<std::uint64_t> closed_order_;       ///< of `closed_`, oldest first
+  Profiles declared_;            ///< of all that have ever registered, as they claimed
   std::vector<ReportPtr> finished_;
-  std::set<std::uint64_t> analysed_;
   bool planned_ = false;  ///< a plan has been made and not enacted
   void observe(const HierarchyResult& result, const JobTask& task, Outbox& out);
   ObservedAbilities abilities_;
   std::map<AgentId, std::uint32_t> done_;
   Time done_since_;
-  std::map<TaskName, std::uint32_t> failures_;
   WorkerLosses worker_losses_;
   ResultDirectory results_;
   std::uint32_t span_ = 0;
-  bool uncovered(std::uint32_t kind) const { return kind < 32 && ((uncovered_ & ~own_kinds_) >> kind & 1); }
-  std::uint32_t uncovered_ = 0;  ///< kinds of tasks that nobody is for, as bits
-  std::uint32_t own_kinds_ = 0;  ///< of those, the ones that the root executes
-  std::uint32_t needed_ = 0;     ///< kinds of tasks that the jobs have, as bits
 };
 
 }  // namespace conclave

@@ -13,12 +13,12 @@ void RootOffice::forget_result(AgentId holder, TaskName result) {
 
 void RootOffice::locate(const View& view, Epoch epoch, AgentId worker, const HierarchyLocate& wanted, Team& team,
                         Outbox& out) {
-  const auto known = ledgers_.find(wanted.name.job);
-  if (known == ledgers_.end()) return;
-  const bool is_parked = results_.locate(known->second, profiles_, worker, wanted, out);
+  const TaskLedger* ledger = jobs_.ledger(wanted.name.job);
+  if (!ledger) return;
+  const bool is_parked = results_.locate(*ledger, profiles_, worker, wanted, out);
   if (!is_parked) return;
   team.recall(view, wanted.name, out, epoch);
-  resume_parked(epoch, known->second, team, out);
+  resume_parked(epoch, *ledger, team, out);
 }
 
 void RootOffice::resume_parked(Epoch epoch, const TaskLedger& ledger, Team& team, Outbox& out) {

@@ -20,8 +20,10 @@
 
 #include "core/assert.hpp"
 #include "core/clock.hpp"
+#include "protocols/hierarchy/forecast/forecaster.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/expected_tasks.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
 #include "protocols/hierarchy/root/root_office.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
 #include "words/hierarchy/policy_events.hpp"
@@ -124,52 +126,61 @@ class SpareOrder {
   std::vector<AgentId> spares_;  ///< These are not in `order_` yet.
 };
 
-}  // namespace
-
-/// Applies the office's planning and prediction to other sets of members. It changes nothing in the office.
-class RootOffice::StaffForecast final : public Staff::Forecast {
+/// Applies the root's planning and prediction to other sets of members.
+class StaffForecast final : public Staff::Forecast {
  public:
   using Trial = Staff::Trial;
+  struct Context {
+    const PlanningRules& rules;
+    const PredictionFacts& facts;
+    const Profiles& profiles;
+    const Incumbency& incumbency;
+    const JobTable& jobs;
+    const RoleCoverage& coverage;
+    const Forecaster& forecaster;
+    AgentRange reserve;
+    JobOrder job_order;
+  };
 
   /// Requires an open job. The first of `staff` is the root.
-  StaffForecast(const RootOffice& office, const View& view, const std::vector<AgentId>& staff, const Team& team)
-      : office_(office),
+  StaffForecast(const Context& context, const View& view, const std::vector<AgentId>& staff, const Team& team)
+      : context_(context),
         root_(view.self),
-        tasks_(office.remaining_tasks()),
-        order_(staff, office.staff_.reserve(), office.profiles_, tasks_, office.rules_, office.facts_.speed) {
+        tasks_(context.jobs.remaining_tasks()),
+        order_(staff, context.reserve, context.profiles, tasks_, context.rules, context.facts.speed) {
     const auto deadline_of = [](const auto& job) { return job.second.job->deadline.value_or(kNever); };
-    const auto last = std::ranges::max_element(office.jobs_, {}, deadline_of);
+    const auto last = std::ranges::max_element(context.jobs.open(), {}, deadline_of);
     last_job_ = last->first;
     // The root handles the present input and the last result, and then its report travels.
-    const Duration margin = 2 * office.facts_.limits.handling + office.facts_.latency;
+    const Duration margin = 2 * context.facts.limits.handling + context.facts.latency;
     const auto time_until = [&](Time due) { return due == kNever ? Duration() : due - true_time(view) - margin; };
     time_left_ = time_until(deadline_of(*last));
-    const TaskProgress progress = team.progress(view.now);
-    for (const auto& job : office.jobs_) {
-      const auto& [id, offer] = job;
-      office.append_remaining(*offer.job, progress, work_.tasks);
+    const JobTable::TaskProgress progress = team.progress(view.now);
+    for (const auto& job : context.jobs.open()) {
+      const JobTable::Entry& offer = job.second;
+      context.jobs.append_remaining(offer, progress, work_.tasks);
       arrivals_.resize(work_.tasks.size(), static_cast<std::int64_t>(offer.arrival));
       tails_.resize(work_.tasks.size(), time_left_ - time_until(deadline_of(job)));
-      (office.ledgers_.contains(id) ? begun_jobs_ : new_jobs_).push_back(static_cast<std::int64_t>(offer.arrival));
+      (offer.ledger ? begun_jobs_ : new_jobs_).push_back(static_cast<std::int64_t>(offer.arrival));
     }
     if (work_.tasks.empty()) work_.tasks = tasks_;  // without open tasks, the latest job stands in
     arrivals_.resize(tasks_.size()), tails_.resize(tasks_.size());
   }
 
   std::uint64_t last_job() const { return last_job_; }
-  std::size_t available() const override { return office_.profiles_.size(); }
+  std::size_t available() const override { return context_.profiles.size(); }
   AgentId member_at(std::size_t position) override { return order_.at(position); }
 
   /// A new design has a `delay`, which passes before the work can go on.
   Trial try_nodes(std::vector<OrgNode> nodes, bool in_teams, std::optional<Duration> delay) {
-    office_.put_to_work(nodes);
-    office_.rate(nodes);
+    context_.coverage.put_to_work(nodes);
+    rate_workers(nodes, context_.profiles, context_.rules, context_.facts);
     // A team works through its own queue, which a redesign leaves uneven, so any job may be the last to end.
-    const bool keeps_order = !(in_teams && delay) && office_.timetable_->order(false) == JobOrder::arrival;
+    const bool keeps_order = !(in_teams && delay) && context_.job_order == JobOrder::arrival;
     const std::vector<Duration> urgencies = urgencies_in(nodes, keeps_order);
     PredictionQueue queue{.at_team_leaders = in_teams, .has_deadline = true};
     const std::vector<AgentId> plan = plan_in(nodes, in_teams);
-    const auto forecast = [&] { return office_.expect({}, work_, nodes, plan, urgencies, queue).makespan; };
+    const auto forecast = [&] { return context_.forecaster.expect({}, work_, nodes, plan, urgencies, queue).makespan; };
     const Duration makespan = forecast();
     queue.tails = tails_;
     for (std::size_t task = 0; task < tasks_.size(); task++)
@@ -192,7 +203,7 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
     find_hopeless(begun_jobs_, tolerated, hopeless);
     const bool is_overload = hopeless.size() > tolerated;
     ignored_jobs_ = std::move(hopeless);
-    if (!is_overload && (has_staff || ignored_jobs_.size() < office_.jobs_.size())) return;
+    if (!is_overload && (has_staff || ignored_jobs_.size() < context_.jobs.size())) return;
     ignored_jobs_.clear();
     std::ranges::fill(tails_, Duration());
     time_left_ = makespan_of_all + makespan_of_all / kMakespanResolution;
@@ -210,7 +221,7 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
       needed = std::max(needed, flops / seconds(std::max(time, Duration(1))));
     }
     std::size_t size = 1;
-    for (double power = order_.host_power(root_); power < needed && size < office_.profiles_.size(); size++)
+    for (double power = order_.host_power(root_); power < needed && size < context_.profiles.size(); size++)
       power += order_.host_power(order_.at(size));
     return size;
   }
@@ -218,13 +229,13 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   /// With `structure: best`, the quickest structure counts.
   Trial try_size(std::size_t size) override {
     Profiles members;
-    for (std::size_t i = 0; i < size; i++) members.insert(*office_.profiles_.find(order_.at(i)));
-    const StructureKind wanted = office_.rules_.structure;
+    for (std::size_t i = 0; i < size; i++) members.insert(*context_.profiles.find(order_.at(i)));
+    const StructureKind wanted = context_.rules.structure;
     Trial best;
     for (const auto& [structure, text] : Choices<StructureKind>::kNames) {
       if (wanted == StructureKind::best ? structure >= StructureKind::best : structure != wanted) continue;
       const std::vector<OrgNode> nodes = design_for(members, structure);
-      const Duration delay = office_.price_of(size) + forming_time(nodes);
+      const Duration delay = context_.forecaster.handover_time(size) + forming_time(nodes);
       if (const Trial trial = try_nodes(nodes, has_teams(structure), delay); trial.makespan < best.makespan)
         best = trial;
     }
@@ -254,16 +265,16 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
 
   /// The planned worker of each task, or nothing. A second job would end an optional plan.
   std::vector<AgentId> plan_in(const std::vector<OrgNode>& nodes, bool in_teams) const {
-    if (office_.jobs_.size() > 1) return {};
-    const HierarchyJob& job = *office_.jobs_.begin()->second.job;
-    const std::vector<AgentId> plan = office_.preview_plan(job, nodes, in_teams);
+    if (context_.jobs.size() > 1) return {};
+    const HierarchyJob& job = context_.jobs.first_or_latest();
+    const std::vector<AgentId> plan = context_.forecaster.preview_plan(job, nodes, in_teams);
     return plan.empty() ? plan : ExpectedJob(job).reordered(plan, kNobody);
   }
 
   /// Running tasks keep their workers, so they go first. Unless the jobs keep the order of their arrival, the one with
   /// the earliest deadline goes last.
   std::vector<Duration> urgencies_in(const std::vector<OrgNode>& nodes, bool keeps_order) const {
-    std::vector<Duration> urgencies = upward_ranks(work_.tasks, nodes, office_.facts_);
+    std::vector<Duration> urgencies = upward_ranks(work_.tasks, nodes, context_.facts);
     const auto precedence = [&](std::size_t task) {
       return std::tuple(work_.tasks[task].flops < tasks_[task].flops, details_of(tasks_[task]).priority,
                         keeps_order ? -arrivals_[task] : -tails_[task].count(), urgencies[task]);
@@ -276,25 +287,25 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   }
 
   std::vector<OrgNode> design_for(const Profiles& members, StructureKind structure) const {
-    PlanningRules rules = office_.rules_;
+    PlanningRules rules = context_.rules;
     rules.structure = structure;
-    return make_plan(root_, {}, members, tasks_, rules, office_.incumbency_).nodes;
+    return make_plan(root_, {}, members, tasks_, rules, context_.incumbency).nodes;
   }
 
   /// Charters go down the levels, and each manager handles the answers of all its subordinates.
   Duration forming_time(const std::vector<OrgNode>& nodes) const {
     std::vector<std::int64_t> inputs(nodes.size(), 1);
     for (std::size_t i = 1; i < nodes.size(); i++) inputs[nodes[i].parent]++;
-    const Duration level = 2 * office_.facts_.latency + office_.facts_.limits.handling * std::ranges::max(inputs);
+    const Duration level = 2 * context_.facts.latency + context_.facts.limits.handling * std::ranges::max(inputs);
     Duration time{};
     for (std::size_t at = nodes.size() - 1; at != 0; at = nodes[at].parent) time += level;
     return time;
   }
 
   Shortfall shortfall_of(const std::vector<OrgNode>& nodes) const {
-    const auto is_in_reserve = [&](const OrgNode& node) { return office_.staff_.reserve().contains(node.holder); };
-    return {office_.vacancies(nodes, office_.needed_kinds()),
-            unmet_needs(tasks_, nodes, office_.profiles_, office_.rules_).size(),
+    const auto is_in_reserve = [&](const OrgNode& node) { return context_.reserve.contains(node.holder); };
+    return {context_.coverage.vacancies(nodes, context_.jobs.needed_kinds(context_.rules.roles.size())),
+            unmet_needs(tasks_, nodes, context_.profiles, context_.rules).size(),
             std::ranges::all_of(nodes, is_in_reserve)};
   }
 
@@ -302,11 +313,11 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   bool leaves_no_avoidable_vacancy(const std::vector<OrgNode>& nodes) {
     const Shortfall own = shortfall_of(nodes);
     if (own == Shortfall()) return true;
-    if (!unavoidable_) unavoidable_ = shortfall_of(design_for(office_.profiles_, StructureKind::flat));
+    if (!unavoidable_) unavoidable_ = shortfall_of(design_for(context_.profiles, StructureKind::flat));
     return own <= *unavoidable_;
   }
 
-  const RootOffice& office_;
+  const Context context_;
   const AgentId root_;
   const std::vector<JobTask> tasks_;
   SpareOrder order_;
@@ -324,6 +335,8 @@ class RootOffice::StaffForecast final : public Staff::Forecast {
   std::optional<Shortfall> unavoidable_;
 };
 
+}  // namespace
+
 bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& nodes, const Team& team, Outbox& out) {
   if (!staff_.keeps_spares()) return false;
   CONCLAVE_ASSERT(nodes.empty() || nodes[0].holder == view.self);
@@ -331,7 +344,10 @@ bool RootOffice::choose_staff(const View& view, const std::vector<OrgNode>& node
   for (std::size_t i = 1; i < nodes.size(); i++) present.push_back(nodes[i].holder);
   staff_.reset(present);
   if (jobs_.empty() || nodes.size() >= profiles_.size()) return false;
-  StaffForecast forecast(*this, view, present, team);
+  const JobOrder order = timetable_->order(false);
+  StaffForecast forecast(
+      {rules_, facts_, profiles_, incumbency_, jobs_, coverage_, *forecaster_, staff_.reserve(), order}, view, present,
+      team);
   if (!nodes.empty() && forecast.try_nodes(nodes, in_teams(), {}).meets_deadlines) return false;
   Staff::Trial trial = staff_.grow(forecast, nodes.size() + 1);
   if (!trial.meets_deadlines) {

@@ -1,4 +1,4 @@
-#include "protocols/hierarchy/root/stream_forecast.hpp"
+#include "protocols/hierarchy/forecast/stream_forecast.hpp"
 
 #include <algorithm>
 #include <set>
@@ -290,16 +290,15 @@ void StreamForecast::note_arrival(Time now, const TaskLedger& ledger, const Time
 std::optional<Duration> StreamForecast::delay(const StreamState& state) const {
   std::size_t cores = 0;
   for (const OrgNode& node : state.nodes) cores += node.skills != 0 ? node.cores : 0;
-  if (state.ledgers.size() > kOpenJobsPerCoreMax * cores || waits_only_once(recent_.back(), recent_))
-    return std::nullopt;
+  if (state.jobs.begun() > kOpenJobsPerCoreMax * cores || waits_only_once(recent_.back(), recent_)) return std::nullopt;
   ExpectedJobs expected = expected_jobs(recent_);
-  if (state.ledgers.size() == 1 && expected.empty()) return std::nullopt;
+  if (state.jobs.begun() == 1 && expected.empty()) return std::nullopt;
   const HierarchyJob& job = *recent_.back().job;
   DispatchSimulation alone(state, job), shared(state, job);
-  alone.add_open(state.ledgers.at(job.job));
+  alone.add_open(*state.jobs.ledger(job.job));
   const std::optional<Duration> least = alone.run({});
-  if (!least || (state.ledgers.size() == 1 && Time(*least) <= expected.begin()->first)) return std::nullopt;
-  for (const auto& [id, ledger] : state.ledgers) shared.add_open(ledger);
+  if (!least || (state.jobs.begun() == 1 && Time(*least) <= expected.begin()->first)) return std::nullopt;
+  for (const TaskLedger* ledger : state.jobs.ledgers()) shared.add_open(*ledger);
   const std::optional<Duration> makespan = shared.run(std::move(expected));
   return makespan ? std::optional(std::max(Duration(), *makespan - *least)) : std::nullopt;
 }

@@ -1,4 +1,4 @@
-#include "protocols/hierarchy/root/tree_simulation.hpp"
+#include "protocols/hierarchy/forecast/tree_simulation.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -10,11 +10,11 @@
 #include <set>
 #include <utility>
 
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
+#include "protocols/hierarchy/forecast/simulated_manager.hpp"
+#include "protocols/hierarchy/forecast/simulated_network.hpp"
 #include "protocols/hierarchy/heft.hpp"
-#include "protocols/hierarchy/root/forecast_parts.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
-#include "protocols/hierarchy/root/simulated_manager.hpp"
-#include "protocols/hierarchy/root/simulated_network.hpp"
 
 namespace conclave {
 
@@ -409,21 +409,10 @@ class TreeSimulation {
 
 }  // namespace
 
-void refine_by_simulation(PerformancePredicted& predicted, const TreeProblem& problem) {
-  // A difference below this share, 5%, is within the error of either forecast.
-  constexpr std::int64_t kSimulationResolution = 20;
-  const std::vector<OrgNode>& nodes = problem.nodes;
-  const auto is_written = [](const JobTask& task) { return details_of(task).origin == TaskOrigin::written; };
-  if (problem.network.is_even(nodes) && std::ranges::all_of(problem.tasks, is_written)) return;
-  if (std::none_of(nodes.begin() + 1, nodes.end(), [](const OrgNode& node) { return node.skills != 0; })) return;
-  const std::optional<Duration> simulated = TreeSimulation(problem).run();
-  if (!simulated || *simulated == Duration()) return;
-  const Duration difference = *simulated - predicted.makespan;
-  const bool risks_deadline = problem.queue.has_deadline && difference > Duration();
-  if (!risks_deadline && std::chrono::abs(difference) <= predicted.makespan / kSimulationResolution) return;
-  set_makespan(predicted, *simulated);
-  predicted.lower = std::min(predicted.lower, predicted.makespan);
-  if (predicted.upper > Duration()) predicted.upper = std::max(predicted.upper, predicted.makespan);
+std::optional<Duration> simulate_tree(const TreeProblem& problem) {
+  const auto works = [](const OrgNode& node) { return node.skills != 0; };
+  if (std::none_of(problem.nodes.begin() + 1, problem.nodes.end(), works)) return std::nullopt;
+  return TreeSimulation(problem).run();
 }
 
 }  // namespace conclave

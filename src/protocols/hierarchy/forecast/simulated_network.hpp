@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "core/time.hpp"
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
 #include "protocols/hierarchy/root/detail/member_network.hpp"
-#include "protocols/hierarchy/root/forecast_parts.hpp"
 
 namespace conclave {
 

@@ -1,4 +1,4 @@
-#include "protocols/hierarchy/root/simulated_manager.hpp"
+#include "protocols/hierarchy/forecast/simulated_manager.hpp"
 
 #include <algorithm>
 #include <bit>

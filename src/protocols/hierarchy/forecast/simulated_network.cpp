@@ -1,4 +1,4 @@
-#include "protocols/hierarchy/root/simulated_network.hpp"
+#include "protocols/hierarchy/forecast/simulated_network.hpp"
 
 #include <algorithm>
 #include <utility>

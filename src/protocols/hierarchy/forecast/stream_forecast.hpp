@@ -11,6 +11,7 @@
 #include <optional>
 #include <vector>
 
+#include "protocols/hierarchy/root/detail/job_table.hpp"
 #include "protocols/hierarchy/root/ledger.hpp"
 #include "protocols/hierarchy/root/prediction.hpp"
 #include "protocols/hierarchy/root/timetable.hpp"
@@ -20,7 +21,7 @@ namespace conclave {
 
 /// The root's state when a job begins.
 struct StreamState {
-  const std::map<std::uint64_t, TaskLedger>& ledgers;
+  const JobTable& jobs;
   const Timetable& timetable;
   const std::map<TaskName, Team::Progress>& progress;
   /// The organisation, with the speeds of its workers.

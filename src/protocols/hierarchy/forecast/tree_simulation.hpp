@@ -5,6 +5,7 @@
 // The simulation leaves out speculative copies, the tasks that managers reclaim, and traffic on links between sites.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "core/time.hpp"
@@ -26,7 +27,7 @@ struct TreeProblem {
   const PredictionQueue& queue;
 };
 
-/// Corrects the result of predict() by a simulation, unless the network is even and all tasks are written ones.
-void refine_by_simulation(PerformancePredicted& predicted, const TreeProblem& problem);
+/// Returns the makespan, or nothing if the root has no workers or a task fits none.
+std::optional<Duration> simulate_tree(const TreeProblem& problem);
 
 }  // namespace conclave

@@ -1,0 +1,154 @@
+#include "protocols/hierarchy/forecast/forecaster.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <utility>
+
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
+#include "protocols/hierarchy/heft.hpp"
+#include "protocols/hierarchy/root/expected_tasks.hpp"
+#include "protocols/hierarchy/root/role_rules.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// A simulation counts only if it changes a makespan by more than 1 / kSimulationResolution.
+constexpr std::int64_t kSimulationResolution = 20;
+
+/// True if `fallback: manager` leaves all tasks of vacant roles to the root. A constrained task goes to any worker.
+bool root_does_fallback(const HierarchyJob& job, const std::vector<OrgNode>& nodes) {
+  return std::ranges::all_of(nodes, [](const OrgNode& node) { return node.parent == 0; }) &&
+         std::ranges::none_of(job.tasks, [](const JobTask& task) { return details_of(task).constrained(); });
+}
+
+void refine_by_simulation(PerformancePredicted& predicted, const TreeProblem& problem) {
+  const auto is_written = [](const JobTask& task) { return details_of(task).origin == TaskOrigin::written; };
+  if (problem.network.is_even(problem.nodes) && std::ranges::all_of(problem.tasks, is_written)) return;
+  const std::optional<Duration> simulated = simulate_tree(problem);
+  if (!simulated || *simulated == Duration()) return;
+  const Duration difference = *simulated - predicted.makespan;
+  const bool risks_deadline = problem.queue.has_deadline && difference > Duration();
+  if (!risks_deadline && std::chrono::abs(difference) <= predicted.makespan / kSimulationResolution) return;
+  set_makespan(predicted, *simulated);
+  predicted.lower = std::min(predicted.lower, predicted.makespan);
+  if (predicted.upper > Duration()) predicted.upper = std::max(predicted.upper, predicted.makespan);
+}
+
+}  // namespace
+
+Forecaster::Forecaster(const Context& context, const PredictionFacts& facts)
+    : rules_(context.rules),
+      profiles_(context.profiles),
+      jobs_(context.jobs),
+      timetable_(context.timetable),
+      facts_(facts) {}
+
+PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                        const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                        const PredictionQueue& queue) const {
+  return expect(epoch, job, nodes, plan, urgencies, queue, Forecasting::refined);
+}
+
+/// A root that leads badly takes longer for each message.
+PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                        const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                        const PredictionQueue& queue, Forecasting forecasting) const {
+  PredictionFacts facts = facts_;
+  facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
+  std::uint32_t needed = 0;
+  for (const JobTask& task : job.tasks) needed |= task.kind < rules_.roles.size() ? 1u << task.kind : 0;
+  std::uint32_t own = kinds_left_to_root(nodes, needed, profiles_, rules_), vacant = needed & ~own;
+  for (const OrgNode& node : nodes) vacant &= ~node.skills;
+  if (rules_.fallback == Fallback::manager && root_does_fallback(job, nodes)) own |= std::exchange(vacant, 0);
+  std::vector<OrgNode> with_working_root;
+  if (own != 0) {
+    with_working_root = nodes;
+    with_working_root[0].skills |= own;
+    rate_workers(with_working_root, profiles_, rules_, facts_);
+  }
+  const std::vector<OrgNode>& working = own == 0 ? nodes : with_working_root;
+  PerformancePredicted predicted = predict(epoch, job.job, job.tasks, working, facts, plan, urgencies, queue);
+  if (forecasting == Forecasting::refined)
+    refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
+  predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
+  return predicted;
+}
+
+/// Like expect(), but with the tasks that the job will add. The lists in the arguments follow the script's numbers.
+PerformancePredicted Forecaster::expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
+                                              PredictionQueue queue) const {
+  if (job.later.empty()) return expect(epoch, job, nodes, plan, urgencies, queue);
+  const ExpectedJob whole(job);
+  queue.follows = whole.renumbered(queue.follows);
+  return expect(epoch, whole.job, nodes, whole.reordered(plan, kNobody), whole.reordered(urgencies, Duration()), queue);
+}
+
+Duration Forecaster::makespan_alone(const HierarchyJob& job, const std::vector<OrgNode>& nodes, bool in_teams) const {
+  return expect_whole({}, job, nodes, preview_plan(job, nodes, in_teams), {}, {.at_team_leaders = in_teams}).makespan;
+}
+
+std::vector<AgentId> Forecaster::preview_plan(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                              bool in_teams) const {
+  if (!previewed_scheduler_ || rules_.switch_roles || jobs_.begun() > 0 || network_.is_even(nodes)) return {};
+  const SchedulingProblem problem = scheduling_problem(job.tasks, nodes, facts_);
+  if (problem.workers.empty()) return {};
+  const std::vector<AgentId> planned = previewed_scheduler_->plan(problem).workers;
+  const auto makespan = [&](const std::vector<AgentId>& workers) {
+    return expect({}, job, nodes, workers, {}, {.at_team_leaders = in_teams}, Forecasting::plain).makespan;
+  };
+  return !planned.empty() && makespan(planned) < makespan({}) ? planned : std::vector<AgentId>();
+}
+
+Duration Forecaster::handover_time(std::size_t members) const {
+  return (facts_.message * 2) * static_cast<std::int64_t>(members) + facts_.latency * 4;
+}
+
+void Forecaster::note_arrival(Time now, const TaskLedger& ledger, JobOrder order, const JobSchedule& plan) {
+  stream_.note_arrival(now, ledger, timetable_, order, plan);
+}
+
+/// A scheduler plans the written tasks with one latency and one bandwidth, so its schedule is judged in the same terms.
+Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedule& plan) const {
+  const HierarchyJob& job = *start.ledger.offered();
+  PredictionQueue queue{.follows = worker_order(plan, job.tasks),
+                        .stated_order = timetable_.stated_order(job.job),
+                        .at_team_leaders = start.in_teams};
+  if (jobs_.begun() > 1) queue.backlog = backlog(start.nodes, start.progress, tasks_ahead_of(start.ledger));
+  const auto plain = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
+    return expect(start.epoch, job, start.nodes, workers, start.ledger.urgencies(), waits, Forecasting::plain);
+  };
+  const PerformancePredicted planned = plain(plan.workers, queue);
+  if (!plan.workers.empty() && plan.only_if_faster) {
+    const PerformancePredicted online = plain({}, {.backlog = queue.backlog, .at_team_leaders = start.in_teams});
+    if (online.makespan <= planned.makespan) return {online, std::move(queue), {}};
+  }
+  return {planned, std::move(queue), plan.workers};
+}
+
+/// The lower bound stays that of the written tasks.
+PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const {
+  const HierarchyJob& job = *start.ledger.offered();
+  const auto refined = [&] {
+    PerformancePredicted whole =
+        expect_whole(start.epoch, job, start.nodes, draft.workers, start.ledger.urgencies(), draft.queue);
+    if (!job.later.empty()) whole.lower = std::min(draft.predicted.lower, whole.makespan);
+    return whole;
+  };
+  PerformancePredicted predicted = job.later.empty() && network_.is_even(start.nodes) ? draft.predicted : refined();
+  add_queueing(predicted, start.ledger, start.nodes, start.progress);
+  if (const std::optional<Duration> delay = stream_.delay({jobs_, timetable_, start.progress, start.nodes, facts_})) {
+    draft.queue.backlog.clear();
+    PerformancePredicted simulated = refined();
+    if (*delay > Duration()) set_makespan(simulated, simulated.makespan + *delay);
+    add_queueing(simulated, start.ledger, start.nodes, start.progress);
+    const double difference = seconds(std::chrono::abs(simulated.makespan - predicted.makespan));
+    if (difference > 1.0 / kSimulationResolution * seconds(predicted.makespan)) predicted = simulated;
+  }
+  if (jobs_.begun() > 1) predicted.upper = {};  // the bound is for a job that has the workers to itself
+  return predicted;
+}
+
+}  // namespace conclave

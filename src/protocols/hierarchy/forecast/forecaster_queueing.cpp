@@ -1,0 +1,176 @@
+// The time for which a job waits behind the tasks of other jobs.
+
+#include <algorithm>
+
+#include "protocols/hierarchy/forecast/forecast_parts.hpp"
+#include "protocols/hierarchy/forecast/forecaster.hpp"
+#include "protocols/hierarchy/root/expected_tasks.hpp"
+#include "protocols/hierarchy/team/workforce.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::uint32_t lowest_priority(const HierarchyJob& job) {
+  std::uint32_t lowest = UINT32_MAX;
+  for (const JobTask& task : job.tasks) lowest = std::min(lowest, details_of(task).priority);
+  return lowest;
+}
+
+/// For how long tasks keep each worker busy.
+class BacklogEstimate {
+ public:
+  explicit BacklogEstimate(const std::vector<OrgNode>& nodes) : nodes_(nodes) {
+    for (const OrgNode& node : nodes) {
+      if (node.skills == 0) continue;
+      workforce_.add(node.holder, {0, node.skills, node.speed, node.paces}, Time(), node.cores, node.memory);
+      fastest_ = std::max(fastest_, static_cast<double>(node.speed));
+    }
+  }
+
+  void add_time(AgentId worker, Duration time) { core_seconds_[worker] += seconds(time); }
+  /// `worker` is kNobody if the task will be assigned online. `chain_flops` is the longest chain that it waits for.
+  void add_task(const JobTask& task, AgentId worker, double chain_flops) {
+    if (workforce_.has(worker)) {
+      const Workforce::Work work{task.flops, task.kind, true, &details_of(task)};
+      return add_time(worker, workforce_.time_on(worker, work) * details_of(task).cores);
+    }
+    unassigned_[task.kind] += static_cast<double>(task.flops);
+    chain_flops_ = std::max(chain_flops_, chain_flops);
+  }
+
+  /// The holders of a role share its unassigned work. While that waits for predecessors, they are free for other jobs.
+  std::map<AgentId, Duration> by_worker() const {
+    std::map<AgentId, double> shared;
+    for (const auto& [kind, flops] : unassigned_) {
+      double speed = 0;
+      std::vector<AgentId> holders;
+      for (const OrgNode& node : nodes_) {
+        if (kind < 32 ? !(node.skills >> kind & 1) : node.skills == 0) continue;
+        speed += static_cast<double>(workforce_.kind(node.holder).speed_at(kind)) * node.cores;
+        holders.push_back(node.holder);
+      }
+      for (const AgentId holder : holders) shared[holder] += flops / std::max(speed, 1.0);
+    }
+    std::map<AgentId, Duration> all;
+    for (const OrgNode& node : nodes_) {
+      const auto own = core_seconds_.find(node.holder);
+      const double time = (own == core_seconds_.end() ? 0 : own->second / node.cores) +
+                          std::max(0.0, shared[node.holder] - chain_flops_ / fastest_);
+      all[node.holder] = Duration(static_cast<std::int64_t>(std::min(time * 1e9, 1e18)));
+    }
+    return all;
+  }
+
+ private:
+  const std::vector<OrgNode>& nodes_;
+  Workforce workforce_;
+  double fastest_ = 1;
+  std::map<AgentId, double> core_seconds_;
+  std::map<std::uint32_t, double> unassigned_;  ///< flops, by kind
+  double chain_flops_ = 0;
+};
+
+}  // namespace
+
+Forecaster::Precedence Forecaster::precedence(const TaskLedger& ledger, std::uint32_t task) const {
+  return {details_of(ledger.job().tasks[task]).priority, ~timetable_.turn({ledger.job().job, task}),
+          ledger.urgency_of(task)};
+}
+
+Forecaster::Precedence Forecaster::least_precedence(const TaskLedger& ledger) const {
+  Precedence least = precedence(ledger, 0);
+  for (std::uint32_t task = 1; task < ledger.offered()->tasks.size(); task++)
+    least = std::min(least, precedence(ledger, task));
+  return least;
+}
+
+/// A job ends with its least urgent task, so it waits for all open tasks of other jobs that go before that one.
+Forecaster::TaskFilter Forecaster::tasks_ahead_of(const TaskLedger& ledger) const {
+  return [this, &ledger, least = least_precedence(ledger)](const TaskLedger& other, std::uint32_t task) {
+    return &other != &ledger && precedence(other, task) >= least;
+  };
+}
+
+/// By worker: the time for the open tasks that `counts` selects.
+std::map<AgentId, Duration> Forecaster::backlog(const std::vector<OrgNode>& nodes, const TaskProgress& progress,
+                                                const TaskFilter& counts) const {
+  BacklogEstimate estimate(nodes);
+  std::vector<double> chain;  // by task: the flops of the longest open chain that ends with it
+  for (const TaskLedger* ledger : jobs_.ledgers()) {
+    const std::uint64_t id = ledger->job().job;
+    const std::vector<JobTask>& tasks = ledger->job().tasks;
+    chain.assign(tasks.size(), 0);
+    for (std::uint32_t task = 0; task < tasks.size(); task++) {
+      if (!ledger->exists(task) || ledger->settled(task) || !counts(*ledger, task)) continue;
+      for (const std::uint32_t before : tasks[task].after) chain[task] = std::max(chain[task], chain[before]);
+      const auto given = progress.find({id, task});
+      given == progress.end() ? estimate.add_task(tasks[task], timetable_.worker({id, task}), chain[task])
+                              : estimate.add_time(given->second.worker, given->second.left);
+      chain[task] += static_cast<double>(tasks[task].flops);
+    }
+  }
+  return estimate.by_worker();
+}
+
+std::map<AgentId, Duration> Forecaster::backlog_before(const HierarchyJob& job, const std::vector<OrgNode>& nodes,
+                                                       const TaskProgress& progress) const {
+  const std::uint32_t priority = lowest_priority(job);
+  return backlog(nodes, progress, [&](const TaskLedger& other, std::uint32_t task) {
+    return details_of(other.job().tasks[task]).priority >= priority;
+  });
+}
+
+/// A job that overtakes others at the managers still waits at the workers, if these others keep all of them busy. With
+/// a higher priority it waits for half a task or half a slice. If only its scheduler has put it before tasks that are
+/// larger than itself, it waits for the rest of a window too.
+Duration Forecaster::blocking_time(const TaskLedger& ledger, const std::vector<OrgNode>& nodes) const {
+  double own_flops = 0, speed = 0, cores = 0, overtaken = 0, waits = 0;
+  const std::uint32_t priority = lowest_priority(*ledger.offered());
+  for (const JobTask& task : ledger.offered()->tasks) own_flops += static_cast<double>(task.flops);
+  for (const OrgNode& node : nodes)
+    if (node.skills != 0) cores += node.cores, speed += static_cast<double>(node.speed) * node.cores;
+  const Precedence least = least_precedence(ledger);
+  for (const TaskLedger* other : jobs_.ledgers())
+    for (std::uint32_t number = 0; speed > 0 && number < other->job().tasks.size(); number++) {
+      const JobTask& task = other->job().tasks[number];
+      const TaskDetails& details = details_of(task);
+      if (!other->exists(number) || other->settled(number) || details.priority > priority) continue;
+      const double time = static_cast<double>(task.flops) * cores / speed;
+      if (details.priority < priority) {
+        const bool sliced = details.time_slice > Duration();
+        overtaken += details.cores, waits += (sliced ? std::min(time, seconds(details.time_slice)) : time) / 2;
+      } else if (precedence(*other, number) < least && static_cast<double>(task.flops) > own_flops) {
+        overtaken += details.cores, waits += time * (facts_.limits.window - 0.5);
+      }
+    }
+  if (overtaken == 0 || overtaken < cores) return {};
+  return Duration(static_cast<std::int64_t>(std::min(waits / overtaken * 1e9, 1e18)));
+}
+
+/// The forecast knows the backlog of the workers. The tasks that are ahead also need the root's link and processor.
+void Forecaster::add_queueing(PerformancePredicted& predicted, const TaskLedger& ledger,
+                              const std::vector<OrgNode>& nodes, const TaskProgress& progress) const {
+  const TaskFilter is_ahead = tasks_ahead_of(ledger);
+  TaskTotals ahead, own;
+  for (const TaskLedger* other : jobs_.ledgers()) {
+    const std::vector<bool> is_contingent = contingent_tasks(*other->offered(), other);
+    for (std::uint32_t task = 0; task < other->job().tasks.size(); task++) {
+      if (is_contingent[task] || other->settled(task) || (other != &ledger && !is_ahead(*other, task))) continue;
+      const JobTask& open = other->job().tasks[task];
+      const auto given = progress.find({other->job().job, task});
+      const double flops = static_cast<double>(open.flops) * (given == progress.end() ? 1 : given->second.share_left);
+      (other == &ledger ? own : ahead)
+          .add(open.kind, static_cast<std::uint64_t>(flops), jobs_.result_bytes(*other, task));
+    }
+  }
+  PredictionFacts facts = facts_;
+  if (!network_.is_even(nodes))
+    facts.bandwidth = network_.link_of(profiles_.at(nodes[0].holder).machine, facts.bandwidth).download;
+  const Duration alone = predicted.makespan;
+  const Duration queued =
+      std::max(alone, ahead.tasks == 0 ? alone : time_behind(own, ahead, nodes, facts)) + blocking_time(ledger, nodes);
+  if (queued > alone) set_makespan(predicted, queued);
+}
+
+}  // namespace conclave

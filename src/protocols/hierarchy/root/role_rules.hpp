@@ -1,0 +1,23 @@
+// What the members' profiles and roles imply for an organisation. Every holder of a node must have a profile.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "protocols/hierarchy/root/planning.hpp"
+#include "protocols/hierarchy/root/prediction.hpp"
+
+namespace conclave {
+
+/// Sets each worker's speed and paces from its abilities and its machine, which it may share with other workers.
+void rate_workers(std::vector<OrgNode>& nodes, const Profiles& profiles, const PlanningRules& rules,
+                  const PredictionFacts& facts);
+
+/// The kinds of tasks among `needed` whose role no node holds and the root may hold, as bits.
+std::uint32_t kinds_left_to_root(const std::vector<OrgNode>& nodes, std::uint32_t needed, const Profiles& profiles,
+                                 const PlanningRules& rules);
+
+/// The number of workers to which each role is assigned.
+std::vector<std::uint32_t> holders_by_role(const std::vector<OrgNode>& nodes, const PlanningRules& rules);
+
+}  // namespace conclave
