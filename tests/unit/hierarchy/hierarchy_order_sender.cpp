@@ -20,7 +20,7 @@ struct SendingManager {
   void assign(std::uint32_t task, std::uint32_t to, const std::vector<std::uint32_t>& after) {
     const JobTask work{.after = after, .takes = std::vector<std::uint64_t>(after.size(), kInputBytes)};
     const OrderPtr order = share(HierarchyDelegate{.name = {1, task}, .task = work});
-    assignments[agent(to)][order->name] = {.order = order};
+    assignments[agent(to)].assign({.order = order});
     sender.add(agent(to), order);
   }
 
@@ -40,7 +40,7 @@ struct SendingManager {
   }
 
   OrderSender sender{OrderSender::Rules{.bandwidth = Bandwidth{8'000'000}}};
-  std::map<AgentId, TaskAssignments> assignments;
+  std::map<AgentId, BranchAssignments> assignments;
 };
 
 }  // namespace

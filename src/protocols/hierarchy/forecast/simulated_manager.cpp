@@ -64,18 +64,13 @@ Workforce::Choice SimulatedManager::soonest(Time now, Workforce::Work work, cons
   for (;;) {
     const Workforce::Choice choice = workforce_.soonest(work, near, arrivals.elsewhere, arrival);
     for (const std::uint32_t branch : std::exchange(found_full, {})) workforce_.mark_full(branch, work.room);
-    if (choice.worker == kNobody || choice.free >= now) return choice;
-    const WorkerLoad& load = loads_[choice.worker];
-    if (load.tasks < workforce_.cores(choice.worker)) return choice;
-    // The worker is late, and is assumed to need as long again.
-    workforce_.set_free(choice.worker, now + std::max(now - load.due, Duration(1)));
+    if (!loads_.postpone_if_late(workforce_, now, choice)) return choice;
   }
 }
 
 /// Prefers a branch with an idle core to a team without one, as Team::or_idle() does.
 Workforce::Choice SimulatedManager::or_idle(const Workforce::Work& work, const Arrivals& arrivals,
                                             const Workforce::Choice& best) const {
-  constexpr std::int64_t kIdleTolerance = 8;
   const auto is_idle = [&](std::uint32_t branch) {
     const Room room = room_in(branch, work);
     return room.given < room.cores;
@@ -88,7 +83,7 @@ Workforce::Choice SimulatedManager::or_idle(const Workforce::Work& work, const A
   const auto arrival = [&](std::uint32_t branch) { return arrival_in(arrivals, branch); };
   const Workforce::Choice other = workforce_.soonest(work, idle, kFarFuture, arrival);
   const bool is_as_good =
-      other.worker != kNobody && arrival(other.branch) + other.takes <= best.done + best.takes / kIdleTolerance;
+      other.worker != kNobody && arrival(other.branch) + other.takes <= best.done + tolerated_delay(best.takes);
   return is_as_good ? other : best;
 }
 
@@ -112,7 +107,7 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
   while (!cursors.empty()) {
     const auto cursor = std::ranges::min_element(cursors, {}, [](const Cursor& each) { return each.next->first; });
     const SimulatedOrder& order = *cursor->next->second;
-    const std::size_t passed_most = kPassedTasksMax + (order.only == kNobody ? 0 : loads_.size());
+    const std::size_t passed_most = kPassedTasksMax + (order.only == kNobody ? 0 : loads_.workers_seen());
     if (cursor->passed >= passed_most || !anybody_has_room(order.work)) {
       cursors.erase(cursor);
       continue;
@@ -129,10 +124,7 @@ void SimulatedManager::dispatch(Time now, const Callbacks& callbacks) {
     }
     if (cursor->next == cursor->queue->end()) cursors.erase(cursor);
   }
-  for (auto each = reserved.rbegin(); each != reserved.rend(); ++each) {
-    workforce_.release(each->worker, each->done, now, each->slots);
-    workforce_.set_free(each->worker, each->free);
-  }
+  cancel_provisional_bookings(workforce_, now, reserved);
 }
 
 void SimulatedManager::count(const Workforce::Work& work, std::uint32_t branch, std::int64_t sign) {
@@ -149,21 +141,13 @@ void SimulatedManager::count(const Workforce::Work& work, std::uint32_t branch, 
 void SimulatedManager::note_given(const SimulatedOrder& order, const Workforce::Choice& choice) {
   waiting_count_--;
   count(order.work, choice.branch, 1);
-  WorkerLoad& load = loads_[choice.worker];
-  load.tasks++;
-  load.backlog += choice.takes;
-  load.due = workforce_.book(choice.worker, choice.done, choice.slots);
+  loads_.book(workforce_, {choice.worker, choice.takes, choice.done, choice.slots});
 }
 
 void SimulatedManager::note_result(Time now, const SimulatedOrder& order, const Workforce::Choice& choice) {
   count(order.work, choice.branch, -1);
   workforce_.unmark(choice.branch);
-  WorkerLoad& load = loads_.at(choice.worker);
-  load.tasks--;
-  load.backlog -= choice.takes;
-  const bool has_one_core = workforce_.cores(choice.worker) == 1;
-  load.due = has_one_core ? now + load.backlog : workforce_.release(choice.worker, choice.done, now, choice.slots);
-  workforce_.set_free(choice.worker, load.due);
+  loads_.release(workforce_, now, {choice.worker, choice.takes, choice.done, choice.slots});
 }
 
 bool SimulatedManager::may_borrow(const SimulatedOrder& order) const {

@@ -12,6 +12,7 @@
 
 #include "core/time.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/detail/worker_loads.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 
 namespace conclave {
@@ -73,12 +74,6 @@ class SimulatedManager {
     std::map<std::uint32_t, Room> roles{};
     std::uint32_t workers = 0;
   };
-  /// The tasks that the manager expects a worker to have.
-  struct WorkerLoad {
-    std::uint32_t tasks = 0;
-    Duration backlog{};
-    Time due{};
-  };
   /// The progress of one dispatch() through the queue of one kind.
   struct Cursor {
     Queue* queue;
@@ -102,7 +97,7 @@ class SimulatedManager {
   /// The sums over all branches.
   Room all_;
   std::map<std::uint32_t, Room> roles_;
-  std::map<AgentId, WorkerLoad> loads_;
+  WorkerLoads loads_;
   /// By the kind of task.
   std::map<std::uint32_t, Queue> waiting_;
   std::size_t waiting_count_ = 0;

@@ -23,18 +23,6 @@ OrderPtr avoiding_electors(HierarchyDelegate order) {
   return share(std::move(order));
 }
 
-/// Moves what a manager has learnt about a branch that a reorganisation leaves unchanged.
-template <class Report>
-void keep_branch_history(Report& old, Report& renewed) {
-  renewed.had = old.had, renewed.over = old.over;
-  renewed.other_work_seen = old.other_work_seen;
-  renewed.recalled = std::move(old.recalled);
-  renewed.joined = old.joined;
-  renewed.members_joined = old.members_joined;
-  renewed.inherited = std::move(old.inherited);
-  renewed.running = std::move(old.running);
-}
-
 }  // namespace
 
 void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std::set<AgentId>& kept) {
@@ -70,32 +58,18 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
       }
       continue;
     }
-    if (checks_silence_ && !kept.contains(agent)) silence_of(old)->excuse(view.now);
-    still->second.silence = std::move(old.silence);
-    still->second.missed = std::move(old.missed);
-    still->second.overdue = std::move(old.overdue);
+    Report& report = still->second;
+    std::swap<SubordinateRecord>(report, old);
+    report.given.carry_over();
     // Time begins anew only in a branch that has changed. Otherwise frequent revisions would hide lost and late tasks.
-    const auto restart_time = [&, unchanged = kept.contains(agent)](TaskAssignment& task) {
-      if (unchanged) return;
-      task.since = std::max(task.since, view.now), task.ended_work_at_start = {};
-      still->second.had += task.takes;
-    };
-    for (auto& [name, late] : still->second.overdue) restart_time(late);
-    if (kept.contains(agent)) keep_branch_history(old, still->second);
-    for (auto& [name, given] : old.given) {
-      count_given(still->second, *given.order, true);
-      Load& load = loads_[given.worker];
-      load.tasks++, load.backlog += given.takes;
-      if (workforce_.cores(given.worker) > 1) {
-        load.due = workforce_.book(given.worker, given.due, given.slots);
-      } else {
-        workforce_.set_free(given.worker, load.due = view.now + load.backlog);
-      }
-      restart_time(given);
-      if (!kept.contains(agent)) given.ended_bytes_at_start = deadlines_.ended_bytes();
-      given.plan_outdated = true;
-      still->second.given.emplace(name, std::move(given));
+    if (kept.contains(agent)) {
+      std::swap<BranchHistory>(report, old);
+    } else {
+      report.given.restart_deadlines(view.now, deadlines_.ended_bytes(), report.overdue);
+      if (checks_silence_) silence_of(report)->excuse(view.now);
     }
+    for (const auto& [name, given] : report.given)
+      loads_.rebook(workforce_, view.now, {given.worker, given.takes, given.due, given.slots});
   }
   // A static schedule has no work for workers that have come since, and the managers below cannot tell how old it is.
   if (workers_ > workers_before) queue_.drop_plans_of_jobs(held_);
@@ -236,22 +210,13 @@ void Team::enqueue(const OrderPtr& ready) {
     adoptable_.emplace_back(holder.mapped(), order);
 }
 
-void Team::count_given(Report& report, const HierarchyDelegate& order, bool more) {
-  const std::uint32_t cores = details_of(order.task).cores;
-  const auto count = [&](auto& given) { more ? given += cores : given -= cores; };
-  count(report.given_cores);
-  if (!more) workforce_.unmark(index(report.agent));
-  if (priority_of(order) > 0) count(report.given_by_priority[{priority_of(order), order.task.kind}]);
-  if (order.task.kind < kKinds) count(counted(report.given_by_kind, order.task.kind));
-}
-
 std::vector<TaskName> Team::running_tasks(AgentId worker, Time given_by) const {
   const Report& report = reports_.at(worker);
   if (report.members > 1) return {};
   // The tasks that it has from another manager, or has kept too long, came before those that it is given now.
   const auto is_older = [&](TaskName name) { return !report.given.contains(name) && !report.overdue.contains(name); };
   const std::int64_t older = std::ssize(report.overdue) + std::ranges::count_if(report.inherited, is_older);
-  return report.running.among(report.given, std::int64_t{workforce_.cores(worker)} - older, given_by);
+  return report.running.among(report.given.tasks(), std::int64_t{workforce_.cores(worker)} - older, given_by);
 }
 
 void Team::keep_from_electors(TaskName name) {
@@ -267,7 +232,7 @@ std::vector<TaskName> Team::take_back(const View& view, AgentId agent, std::uint
   std::vector<TaskName> names;
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return names;
-  TaskAssignments& all = known->second.given;
+  BranchAssignments& all = known->second.given;
   for (auto given = all.begin(); given != all.end();) {
     const TaskAssignment lost = given->second;
     names.push_back(given->first);

@@ -13,9 +13,11 @@
 // What is late, and what another would have done much sooner, is given out a second time when nothing waits; the first
 // result counts. What is done is not late, however long its result travels.
 //
-// Team keeps the subordinates and their assignments, and chooses workers. Its parts in detail/ own the rest:
+// Team keeps the subordinates and chooses workers. Its parts in detail/ own the rest:
 //
 //   TaskQueue            the waiting tasks and their order
+//   BranchAssignments    the tasks of one subordinate, and the cores that they need
+//   WorkerLoads          the tasks that each worker is expected to have
 //   DeadlineModel        the estimates from which deadlines follow
 //   OrderSender          when orders leave, and which data go with them
 //   RunningTasks         which of its tasks a worker is running
@@ -45,11 +47,13 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
+#include "protocols/hierarchy/team/detail/branch_assignments.hpp"
 #include "protocols/hierarchy/team/detail/deadline_model.hpp"
 #include "protocols/hierarchy/team/detail/order_sender.hpp"
 #include "protocols/hierarchy/team/detail/running_tasks.hpp"
 #include "protocols/hierarchy/team/detail/task_assignment.hpp"
 #include "protocols/hierarchy/team/detail/task_queue.hpp"
+#include "protocols/hierarchy/team/detail/worker_loads.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
 #include "words/hierarchy/scheduler.hpp"
@@ -245,60 +249,53 @@ class Team {
   Team(const Rules& rules, OrderSender sender)
       : rules_(rules), sender_(std::move(sender)), deadlines_(rules.bandwidth) {}
 
-  struct Report {
+  /// The part of a Report that lasts while the subordinate stays.
+  struct SubordinateRecord {
+    std::set<TaskName> missed;               ///< that it has kept too long
+    std::shared_ptr<BranchSilence> silence;  ///< see silence_of()
+    TaskAssignments overdue;                 ///< that it still has, although they wait for others or are done
+    BranchAssignments given;
+  };
+  /// The part that lasts while its branch is unchanged.
+  struct BranchHistory {
+    RunningTasks running;
+    std::set<TaskName> recalled;      ///< that it has been told to drop, and may still list
+    std::vector<TaskName> inherited;  ///< that it has by the order of somebody else
+    Time other_work_seen{};           ///< when it last had a task that is not given, overdue or recalled
+    std::uint32_t members_joined = 0;
+    bool joined = false;
+  };
+  /// Its own fields begin anew at each reorganisation.
+  struct Report : SubordinateRecord, BranchHistory {
     // Every heartbeat reads these, so they are adjacent.
     AgentId agent = kNobody;
-    bool joined = false;
     bool several_roles = false;              ///< of one of its workers
     std::uint32_t members = 0;               ///< below it and itself, as planned
     std::uint32_t workers = 0;               ///< likewise
     std::uint32_t idle_beats = 0;            ///< heartbeats in a row at which it had an idle worker
     std::uint32_t load_age = 0;              ///< heartbeats since it has stated its load
-    std::shared_ptr<BranchSilence> silence;  ///< see silence_of()
-    Time other_work_seen{};                  ///< when it last had a task that is not given, overdue or recalled
     double speed_ratio = 1;                  ///< of its fastest worker to its slowest
-    TaskAssignments given;
-    TaskAssignments overdue;            ///< that it still has, although they wait for others or are done
-    std::set<TaskName> recalled;        ///< that it has been told to drop, and may still list
-    std::vector<TaskName> inherited;    ///< that it has by the order of somebody else
-    std::vector<TaskName> borrowed;     ///< that it has, although this manager has given them to another report
-    std::uint64_t given_cores = 0;
+    std::vector<TaskName> borrowed;          ///< that it has, although this manager has given them to another report
     std::int64_t hidden_cores = 0;  ///< by which its load exceeds what it was given (load.hpp)
     std::vector<std::int64_t> hidden_by_kind;
-    std::vector<std::uint32_t> by_kind;        ///< workers for each kind of task
-    std::vector<std::uint32_t> given_by_kind;  ///< in cores
+    std::vector<std::uint32_t> by_kind;  ///< workers for each kind of task
 
-    std::uint64_t link = 0;  ///< bits a second; 0 if unknown
-    /// In cores, by priority and kind, for priorities above 0.
-    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> given_by_priority;
-    std::set<TaskName> missed;                   ///< that it has kept too long
+    std::uint64_t link = 0;                      ///< bits a second; 0 if unknown
     std::set<TaskName> returned;                 ///< on request, since it last had no task
     std::map<TaskName, std::uint32_t> obsolete;  ///< of `inherited`: heartbeats that have listed them since
-    Duration had{};                              ///< work that it has been given so far
-    Duration over{};                             ///< of that, what it has no more
-    std::uint32_t members_joined = 0;
-    Time newest_settled{};  ///< the latest `since` of the tasks that it has reported
-    RunningTasks running;
+    Time newest_settled{};                       ///< the latest `since` of the tasks that it has reported
 
     DeadlineModel::Branch branch() const { return {.is_team = members > 1, .speed_ratio = speed_ratio}; }
     bool hides_load() const { return hidden_cores != 0 || !hidden_by_kind.empty(); }
     std::int64_t free_cores() const {
-      return std::int64_t{workers} - static_cast<std::int64_t>(given_cores) - hidden_cores;
+      return std::int64_t{workers} - static_cast<std::int64_t>(given.cores()) - hidden_cores;
     }
     std::int64_t free_cores(std::uint32_t kind) const {
       const std::int64_t hidden = kind < hidden_by_kind.size() ? hidden_by_kind[kind] : 0;
-      return std::int64_t{count_at(by_kind, kind)} - count_at(given_by_kind, kind) - hidden;
+      return std::int64_t{count_at(by_kind, kind)} - static_cast<std::int64_t>(given.cores_of_kind(kind)) - hidden;
     }
     bool accepts_tasks() const { return joined && overdue.size() < std::max(1u, workers); }
     bool accepts(TaskName name) const { return accepts_tasks() && !missed.contains(name); }
-  };
-  /// What a worker is expected to be busy with.
-  struct Load {
-    std::uint32_t tasks = 0;
-    Duration backlog{};
-    Time due;             ///< when it should be done with all of it
-    Duration expected{};  ///< of what it has done since its speed was last corrected
-    Duration taken{};
   };
   /// Bounds the provisional bookings with which dispatch() finds out whether a slow worker should get a task. A pass
   /// may book kRounds tasks for each worker. Deeper passes use up credit, of which every pass earns a little.
@@ -339,7 +336,6 @@ class Team {
                      std::size_t bookings);
   Workforce::Choice or_holder(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best);
   bool give_in_role(const View& view, TaskQueue::Position next, AgentId worker);
-  void cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings);
   Workforce::Choice soonest_overtaking(const View& view, const HierarchyDelegate& order);
   Workforce::Work work_of(const HierarchyDelegate& order) const;
   /// True if a manager has no free choice of the task's worker.
@@ -360,7 +356,6 @@ class Team {
   TaskAssignments::iterator take(const View& view, Report& report, TaskAssignments::iterator given);
   /// It waits for another, unless somebody has done it or is at it.
   void wait_again(const TaskAssignment& given);
-  void unload(const View& view, const TaskAssignment& given);
   void learn(AgentId worker, const HierarchyDelegate& order, Duration taken);
   void call_off_copies(const View& view, TaskName name, Epoch epoch, Outbox& out);
   bool waits_at_worker(const Report& report, const TaskAssignment& given) const;
@@ -372,7 +367,6 @@ class Team {
   static Duration work_around(const Report& report, const TaskAssignment& given);
   std::size_t overdue_copies(const HierarchyDelegate& order) const;
   Time sizes_known_until(const View& view) const;
-  void count_given(Report& report, const HierarchyDelegate& order, bool more);
   Workforce::Choice soonest_in(const View& view, const HierarchyDelegate& order,
                                const std::vector<std::uint32_t>& branches) const;
 
@@ -399,7 +393,7 @@ class Team {
   Workforce workforce_;
   std::shared_ptr<ExpectedRoles> expected_roles_;  ///< null unless a worker may switch roles
   AgentId last_with_room_ = kNobody;               ///< the report that anybody_has_room() asks first
-  std::map<AgentId, Load> loads_;
+  WorkerLoads loads_;
   std::set<AgentId> misjudged_;  ///< workers who are not as fast as was said: what is planned for them is void
   TaskQueue queue_;
   PlanningBudget budget_;

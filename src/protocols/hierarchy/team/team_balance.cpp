@@ -32,9 +32,6 @@ constexpr std::uint32_t kIdleBeatsUntilReclaim = 2;
 /// A reported load expires after this many heartbeats, in case the message that ended it was lost.
 constexpr std::uint32_t kLoadBeatsMax = 3;
 
-/// A later end of a task counts as equally good if the difference is at most 1 / kTolerance of the task's time.
-constexpr std::int64_t kTolerance = 8;
-
 bool needs_role(const HierarchyDelegate& order) {
   return order.kind == OrderKind::by_role && order.task.kind != kNoSkill;
 }
@@ -92,7 +89,7 @@ void Team::add_load(HierarchyLoad& load) const {
   for (const auto& [rank, order] : queue_) load.add(order->task);
   for (const auto& [agent, report] : reports_) {
     load.cores += static_cast<std::uint64_t>(std::max<std::int64_t>(0, report.workers - report.free_cores()));
-    load.by_kind.resize(std::max({load.by_kind.size(), report.given_by_kind.size(), report.hidden_by_kind.size()}));
+    load.by_kind.resize(std::max({load.by_kind.size(), report.given.kinds(), report.hidden_by_kind.size()}));
     for (std::uint32_t kind = 0; kind < load.by_kind.size(); kind++)
       load.by_kind[kind] += static_cast<std::uint32_t>(
           std::max<std::int64_t>(0, count_at(report.by_kind, kind) - report.free_cores(kind)));
@@ -169,14 +166,14 @@ Workforce::Choice Team::or_idle(const View& view, const HierarchyDelegate& order
   if (worker == kNobody) return best;
   const Time arrival = sender_.arrival_time(view.now, order, agent(workforce_.kind(worker).branch));
   const Workforce::Choice idle = workforce_.of(worker, work_of(order), arrival);
-  return arrival + idle.takes <= best.done + best.takes / kTolerance && has_room_for(idle, order) ? idle : best;
+  return arrival + idle.takes <= best.done + tolerated_delay(best.takes) && has_room_for(idle, order) ? idle : best;
 }
 
 /// True if ending at `done` is about as good as leaving the task where it is. There it needs at least its whole
 /// execution time and, if it is late, as long again as it is late.
 bool Team::ends_no_later(const View& view, const TaskAssignment& given, Time done) const {
   const Duration left = std::max(std::chrono::abs(given.due - view.now), rules_.latency + given.takes);
-  return done - view.now <= left + given.takes / kTolerance;
+  return done - view.now <= left + tolerated_delay(given.takes);
 }
 
 /// The tasks assigned to this subordinate, and those that it has borrowed from another, ordered by name.

@@ -34,7 +34,7 @@ constexpr std::uint32_t kCopiesPerTeam = 4;
 Duration Team::work_around(const Report& report, const TaskAssignment& given) {
   const bool by_role = given.order->kind == OrderKind::by_role && given.order->task.kind != kNoSkill;
   const std::uint32_t able = by_role ? count_at(report.by_kind, given.order->task.kind) : report.workers;
-  return std::max(given.takes, (report.had - given.ended_work_at_start) / std::max<std::int64_t>(1, able));
+  return std::max(given.takes, report.given.work_since(given) / std::max<std::int64_t>(1, able));
 }
 
 bool Team::has_overtaken_transfer(Time now, AgentId worker) const {
@@ -131,7 +131,7 @@ std::optional<TaskName> Team::check_silence(const View& view, AgentId agent, Dur
   Report& report = known->second;
   BranchSilence& silence = *silence_of(report);
   bool busy = false;
-  for (const TaskAssignments* tasks : {&report.given, &report.overdue})
+  for (const TaskAssignments* tasks : {&report.given.tasks(), &std::as_const(report.overdue)})
     for (const auto& [name, given] : *tasks) {
       if (!report.joined || !given.is_delivered()) continue;
       silence.note_busy(view.now, name, deadlines_.data_allowance(given, report.branch()));

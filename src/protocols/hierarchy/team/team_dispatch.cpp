@@ -26,13 +26,7 @@ bool Team::has_room(const Report& report, const HierarchyDelegate& order) const 
   const std::uint32_t kind = order.task.kind;
   const bool any_worker = order.kind != OrderKind::by_role || kind == kNoSkill ||
                           (expected_roles_ && count_at(report.by_kind, kind) == report.workers);
-  std::uint64_t given = any_worker ? report.given_cores : count_at(report.given_by_kind, kind);
-  if (priority_of(order) > 0) {
-    given = 0;
-    const auto& counts = report.given_by_priority;
-    for (auto each = counts.lower_bound({priority_of(order), 0}); each != counts.end(); ++each)
-      if (any_worker || each->first.second == kind) given += each->second;
-  }
+  const std::uint64_t given = report.given.cores_from(priority_of(order), any_worker ? kNoSkill : kind);
   const std::uint64_t cores = any_worker ? report.workers : count_at(report.by_kind, kind);
   // With a window of 1 no task queues in the branch, so a task with several cores needs all of them free.
   if (rules_.window == 1) return given + std::max(1u, details_of(order.task).cores) <= cores;
@@ -103,11 +97,7 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   for (;;) {
     const Workforce::Choice choice = workforce_.soonest(work, near, there, arrival);
     for (const std::uint32_t branch : std::exchange(found_full, {})) workforce_.mark_full(branch, work.room);
-    if (choice.worker == kNobody || choice.free >= view.now) return choice;
-    const Load& load = loads_[choice.worker];
-    if (load.tasks < workforce_.cores(choice.worker)) return choice;
-    // The worker should be free by now but is not. Assume that it needs as long again as it is already late.
-    workforce_.set_free(choice.worker, view.now + std::max(view.now - load.due, Duration(1)));
+    if (!loads_.postpone_if_late(workforce_, view.now, choice)) return choice;
   }
 }
 
@@ -174,7 +164,7 @@ Workforce::Choice Team::ask_scheduler(const View& view, const HierarchyDelegate&
     if (!report.accepts(order.name) || !has_room(report, order)) continue;
     const Workforce::Choice choice = workforce_.of(worker, work, sender_.arrival_time(view.now, order, branch));
     choices.push_back(choice);
-    candidates.push_back({worker, loads_[worker].tasks, choice.done - choice.takes, choice.done});
+    candidates.push_back({worker, loads_.tasks(worker), choice.done - choice.takes, choice.done});
   }
   if (candidates.empty()) return {};
   const ReadyTask task{order.name.job, order.name.task, order.task.flops, order.task.kind, order.urgency, view.now};
@@ -205,14 +195,6 @@ bool Team::plans_further(const View& view, const HierarchyDelegate& order, const
   if (follows_plan(order)) return true;
   const Workforce::Choice with_room = soonest(view, order, kNobody, true);
   return with_room.worker != kNobody && (with_room.done - best.done) / PlanningBudget::kRounds <= best.takes;
-}
-
-void Team::cancel_bookings(Time now, const std::vector<Workforce::Choice>& bookings) {
-  for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
-    workforce_.release(each->worker, each->done, now, each->slots);
-    workforce_.set_free(each->worker, each->free);
-  }
-  budget_.end_pass(bookings.size(), workers_);
 }
 
 std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out) {
@@ -268,7 +250,8 @@ std::vector<OrderPtr> Team::dispatch(const View& view, Epoch epoch, Outbox& out)
   }
   pass.finish();
   send_waiting(view, epoch, out);
-  cancel_bookings(view.now, reserved);
+  cancel_provisional_bookings(workforce_, view.now, reserved);
+  budget_.end_pass(reserved.size(), workers_);
   return own;
 }
 
@@ -312,7 +295,7 @@ void Team::dispatch_again(const View& view, Epoch epoch, Outbox& out) {
     const Workforce::Choice choice = soonest(view, *order, holder, false);
     if (choice.worker == kNobody || (choice.done - view.now) * 5 > left * 4) continue;
     const bool under_way = given.due - given.takes <= view.now;  // a running task is copied only to an idle core
-    if (under_way && loads_[choice.worker].tasks >= workforce_.cores(choice.worker)) continue;
+    if (under_way && loads_.tasks(choice.worker) >= workforce_.cores(choice.worker)) continue;
     const AgentId to = agent(choice.branch);
     if (!has_room(reports_.at(to), *order) || reports_.at(to).given.contains(name)) continue;
     if (reports_.at(to).hides_load() && free_cores(reports_.at(to), *order) <= 0) continue;
@@ -326,27 +309,23 @@ void Team::give(const View& view, AgentId agent, const OrderPtr& order, const Wo
   Report& report = reports_.at(agent);
   TaskAssignment assignment{.order = order,
                             .since = view.now,
-                            .ended_work_at_start = report.over,
                             .ended_bytes_at_start = deadlines_.ended_bytes(),
                             .worker = choice.worker,
                             .takes = choice.takes,
                             .due = choice.done,
                             .slots = choice.slots};
   deadlines_.note_assigned(assignment);
-  report.given.emplace(order->name, std::move(assignment));
-  count_given(report, *order, true);
-  report.had += choice.takes;
+  report.given.assign(std::move(assignment));
   lowest_priority_ = std::min(lowest_priority_, priority_of(*order));
   highest_priority_ = std::max(highest_priority_, priority_of(*order));
   given_++;
   sender_.add(agent, order);
   if (choice.worker == kNobody) return;
   if (expected_roles_) expected_roles_->note_task(choice.worker, role_bit(*order), choice.done);
-  Load& load = loads_[choice.worker];
   // A task that overtakes others ends early, and delays them.
   const Time busy =
       workforce_.cores(choice.worker) > 1 ? choice.done : std::max(choice.done, choice.free + choice.takes);
-  load.tasks++, load.backlog += choice.takes, load.due = workforce_.book(choice.worker, busy, choice.slots);
+  loads_.book(workforce_, {choice.worker, choice.takes, busy, choice.slots});
 }
 
 }  // namespace conclave

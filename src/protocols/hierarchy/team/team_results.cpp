@@ -10,10 +10,6 @@ namespace conclave {
 
 namespace {
 
-/// A worker's estimated speed is corrected if its actual and expected times differ by more than a factor of kHalvesOff
-/// / 2.
-constexpr std::int64_t kHalvesOff = 3;
-
 /// One or two heartbeats may list a finished task because they crossed its result.
 constexpr std::uint32_t kBeatsUntilRecall = 3;
 
@@ -111,7 +107,7 @@ void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& 
   for (auto& [agent, report] : reports_) {
     HierarchyRecall recall;
     recall.epoch = epoch;
-    for (const TaskAssignments* tasks : {&report.given, &report.overdue})
+    for (const TaskAssignments* tasks : {&report.given.tasks(), &std::as_const(report.overdue)})
       for (auto each = tasks->lower_bound({job, 0}); each != tasks->end() && each->first.job == job; ++each)
         recall.names.push_back(each->first);
     if (recall.names.empty()) continue;
@@ -142,28 +138,18 @@ void Team::recall_obsolete(AgentId agent, const std::function<bool(TaskName)>& o
 
 TaskAssignments::iterator Team::take(const View& view, Report& report, TaskAssignments::iterator given) {
   CONCLAVE_ASSERT(given_ >= report.given.size());  // the total counts the tasks of every subordinate
-  count_given(report, *given->second.order, false);
-  report.over += given->second.takes;
+  const TaskAssignment& ended = given->second;
+  workforce_.unmark(index(report.agent));
   given_--;
-  deadlines_.note_ended(given->second);
-  unload(view, given->second);
+  deadlines_.note_ended(ended);
+  loads_.release(workforce_, view.now, {ended.worker, ended.takes, ended.due, ended.slots});
   sender_.note_assignment_ended(report.agent, given->first);
   if (report.given.size() == 1) report.returned.clear();
-  return report.given.erase(given);
+  return report.given.remove(given);
 }
 
 void Team::wait_again(const TaskAssignment& given) {
   if (!given.redundant && doubled_.erase(given.order->name) == 0) queue_.add(given.order);
-}
-
-void Team::unload(const View& view, const TaskAssignment& given) {
-  const auto known = loads_.find(given.worker);
-  if (known == loads_.end() || known->second.tasks == 0) return;
-  Load& load = known->second;
-  load.tasks--, load.backlog -= given.takes;
-  const bool several = workforce_.cores(given.worker) > 1;
-  load.due = several ? workforce_.release(given.worker, given.due, view.now, given.slots) : view.now + load.backlog;
-  workforce_.set_free(given.worker, load.due);
 }
 
 /// Corrects a worker's estimated speed from the time `taken` on a task, which it may not have finished. Some copy has a
@@ -171,16 +157,9 @@ void Team::unload(const View& view, const TaskAssignment& given) {
 void Team::learn(AgentId worker, const HierarchyDelegate& order, Duration taken) {
   const TaskDetails& details = details_of(order.task);
   if (order.kind != OrderKind::by_role || !workforce_.has(worker) || !details.follows_speed()) return;
-  const Workforce::Kind& kind = workforce_.kind(worker);
-  Load& load = loads_[worker];
-  load.expected += work_time(order.task.actual_flops, kind.speed_at(order.task.kind)) / std::max(1u, details.cores);
-  load.taken += taken;
-  const bool slower = load.taken * 2 > load.expected * kHalvesOff, faster = load.expected * 2 > load.taken * kHalvesOff;
-  if ((!slower && !faster) || load.taken.count() == 0) return;
-  const double share = static_cast<double>(load.expected.count()) / static_cast<double>(load.taken.count());
-  workforce_.set_speed(worker, static_cast<std::uint64_t>(static_cast<double>(kind.speed) * share) + 1);
-  load.expected = load.taken = {};
-  misjudged_.insert(worker);
+  const std::uint64_t speed = workforce_.kind(worker).speed_at(order.task.kind);
+  const Duration expected = work_time(order.task.actual_flops, speed) / std::max(1u, details.cores);
+  if (loads_.correct_speed(workforce_, worker, expected, taken)) misjudged_.insert(worker);
 }
 
 }  // namespace conclave

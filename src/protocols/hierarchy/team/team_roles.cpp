@@ -31,11 +31,11 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
     return best;
   const Workforce::Work work = work_of(order);
   const auto is_idle = [&](const Workforce::Choice& choice) {
-    return loads_[choice.worker].tasks < workforce_.cores(choice.worker) &&
+    return loads_.tasks(choice.worker) < workforce_.cores(choice.worker) &&
            free_cores(reports_.at(agent(choice.branch)), order) > 0;
   };
   // A worker with several cores must end its tasks before it can change, so `best` may be later than it seems.
-  const bool drains = workforce_.cores(best.worker) > 1 && loads_[best.worker].tasks > 0;
+  const bool drains = workforce_.cores(best.worker) > 1 && loads_.tasks(best.worker) > 0;
   const bool at_once = !drains && free_cores(reports_.at(agent(best.branch)), order) > 0;
   const bool keeps_turn = !queue_.empty() && is_stated_before(order, queue_.last());
   const bool has_backlog = !at_once && !keeps_turn && 2 * (given_ + queue_.size()) > 3 * workers_;
@@ -48,7 +48,7 @@ Workforce::Choice Team::or_holder(const View& view, const HierarchyDelegate& ord
     const Report& report = reports_.at(agent(workforce_.kind(worker).branch));
     if (!report.accepts(order.name) || (!may_wait && !has_room(report, order))) continue;
     Time start = sender_.arrival_time(view.now, order, report.agent);
-    if (!holds && loads_[worker].tasks > 0) start = std::max(start, expected.busy_until);
+    if (!holds && loads_.tasks(worker) > 0) start = std::max(start, expected.busy_until);
     const Workforce::Choice choice = workforce_.of(worker, work, start);
     if (!at_once || is_idle(choice)) Workforce::keep_better(holds ? holder : other, choice);
     if (holder.done <= best.done) return holder;

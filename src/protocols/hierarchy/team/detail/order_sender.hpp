@@ -15,7 +15,7 @@
 #include "core/protocol.hpp"
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
-#include "protocols/hierarchy/team/detail/task_assignment.hpp"
+#include "protocols/hierarchy/team/detail/branch_assignments.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 
 namespace conclave {
@@ -39,7 +39,7 @@ class OrderSender {
     /// The bandwidth of its link in bits per second, or 0 if that is unknown.
     std::uint64_t link = 0;
     /// Its assignments, which are borrowed. Null if the agent is no subordinate any more.
-    TaskAssignments* assignments = nullptr;
+    BranchAssignments* assignments = nullptr;
   };
 
   explicit OrderSender(const Rules& rules) : rules_(rules) {}

@@ -1,0 +1,75 @@
+#include "protocols/hierarchy/team/detail/worker_loads.hpp"
+
+#include <algorithm>
+
+#include "core/assert.hpp"
+
+namespace conclave {
+
+void cancel_provisional_bookings(Workforce& workforce, Time now, const std::vector<Workforce::Choice>& bookings) {
+  for (auto each = bookings.rbegin(); each != bookings.rend(); ++each) {
+    workforce.release(each->worker, each->done, now, each->slots);
+    workforce.set_free(each->worker, each->free);
+  }
+}
+
+WorkerLoads::Load& WorkerLoads::add(const Booking& booking) {
+  Load& load = loads_[booking.worker];
+  load.tasks++;
+  load.backlog += booking.takes;
+  return load;
+}
+
+void WorkerLoads::book(Workforce& workforce, const Booking& booking) {
+  add(booking).due = workforce.book(booking.worker, booking.end, booking.slots);
+}
+
+void WorkerLoads::rebook(Workforce& workforce, Time now, const Booking& booking) {
+  if (booking.worker == kNobody) return;
+  if (workforce.cores(booking.worker) > 1) return book(workforce, booking);
+  Load& load = add(booking);
+  load.due = now + load.backlog;
+  workforce.set_free(booking.worker, load.due);
+}
+
+void WorkerLoads::release(Workforce& workforce, Time now, const Booking& booking) {
+  if (booking.worker == kNobody) return;
+  Load& load = loads_[booking.worker];
+  CONCLAVE_ASSERT(load.tasks > 0);
+  load.tasks--;
+  load.backlog -= booking.takes;
+  CONCLAVE_ASSERT(load.tasks > 0 || load.backlog == Duration());
+  const bool has_several_cores = workforce.cores(booking.worker) > 1;
+  load.due =
+      has_several_cores ? workforce.release(booking.worker, booking.end, now, booking.slots) : now + load.backlog;
+  workforce.set_free(booking.worker, load.due);
+}
+
+bool WorkerLoads::postpone_if_late(Workforce& workforce, Time now, const Workforce::Choice& choice) {
+  if (choice.worker == kNobody || choice.free >= now) return false;
+  const Load& load = loads_[choice.worker];
+  if (load.tasks < workforce.cores(choice.worker)) return false;
+  workforce.set_free(choice.worker, now + std::max(now - load.due, Duration(1)));
+  return true;
+}
+
+bool WorkerLoads::correct_speed(Workforce& workforce, AgentId worker, Duration expected, Duration taken) {
+  Load& load = loads_[worker];
+  load.expected += expected;
+  load.taken += taken;
+  const auto far_exceeds = [](Duration time, Duration other) { return time * 2 > other * 3; };
+  const bool is_wrong = far_exceeds(load.taken, load.expected) || far_exceeds(load.expected, load.taken);
+  if (!is_wrong || load.taken == Duration()) return false;
+  const double share = static_cast<double>(load.expected.count()) / static_cast<double>(load.taken.count());
+  const auto speed = static_cast<double>(workforce.kind(worker).speed);
+  workforce.set_speed(worker, static_cast<std::uint64_t>(speed * share) + 1);
+  load.expected = load.taken = {};
+  return true;
+}
+
+std::uint32_t WorkerLoads::tasks(AgentId worker) const {
+  const auto load = loads_.find(worker);
+  return load == loads_.end() ? 0 : load->second.tasks;
+}
+
+}  // namespace conclave
