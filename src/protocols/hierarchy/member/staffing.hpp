@@ -82,6 +82,7 @@ class Staffing {
     newcomers_.clear();
     waiting_.clear();
     removals_.clear();
+    declined_.clear();  // another root may give these members places
   }
 
  private:

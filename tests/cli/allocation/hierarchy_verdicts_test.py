@@ -1,0 +1,19 @@
+"""A sound hierarchy passes under faults, and its results blame nothing that was in order."""
+
+import unittest
+
+from allocation_support import AllocationTest, short_hierarchy
+
+
+class HierarchyVerdicts(AllocationTest):
+    def test_a_root_that_leads_again_announces_its_spares_again(self) -> None:
+        crashes = [{"behaviour": "crash_recover", "agents": "member[leader]", "at": at, "lasts": "1500ms"}
+                   for at in ("2s", "5s", "8s")]
+        document = short_hierarchy(6, {"staffing": "fewest"}, {"tasks": 2, "work": "100Mf"}, {"requests": 20, "every": "1s"},
+                                   faults=crashes)
+        document["agents"][1]["job_owner"]["deadline"] = "5s"
+        self.assertEqual(20, self.run_document(document)["outcome"]["hierarchy"]["deadlines"]["met"])
+
+
+if __name__ == "__main__":
+    unittest.main()
