@@ -2,6 +2,7 @@
 
 import unittest
 
+import sizes
 from allocation_support import AllocationTest, short_hierarchy
 
 
@@ -13,6 +14,17 @@ class HierarchyVerdicts(AllocationTest):
                                    faults=crashes)
         document["agents"][1]["job_owner"]["deadline"] = "5s"
         self.assertEqual(20, self.run_document(document)["outcome"]["hierarchy"]["deadlines"]["met"])
+
+    @sizes.only_in_full
+    def test_a_dismissal_by_a_corrupted_notice_is_reported(self) -> None:
+        faults = [{"link": "loss", "probability": "1%"}, {"link": "reorder", "probability": "10%", "spread": "20ms"},
+                  {"behaviour": "corrupt_bytes", "agents": "member", "count": "10%"}]
+        for count in 300, 1000:
+            with self.subTest(count):
+                job = {"tasks": count, "layers": 2, "work": "1Gf"}
+                document = short_hierarchy(count, {}, job, {"requests": 2, "every": "5s"}, faults=faults,
+                                           platform={"star": {"latency": "10ms", "bandwidth": "1Gbps"}})
+                self.assertTrue(self.run_document(document)["outcome"]["hierarchy"]["accusations"])
 
 
 if __name__ == "__main__":

@@ -55,5 +55,12 @@ TEST_CASE_FIXTURE(ReorganisingRoot, "reorganiser: a root that resigns drops its 
   CHECK(!reorganiser.has_removals());
 }
 
+TEST_CASE("staffing: a pending removal keeps the reason that has dismissed the member") {
+  Staffing staffing(1s);
+  for (const LossReason reason : {LossReason::silent, LossReason::slow, LossReason::silent})
+    staffing.add_removal(agent(5), reason);
+  CHECK(staffing.take_removals().at(agent(5)) == LossReason::slow);
+}
+
 }  // namespace
 }  // namespace conclave

@@ -41,10 +41,12 @@ class Staffing {
   bool was_placed(AgentId member) const { return once_placed_.contains(member); }
   void note_placed(AgentId member) { once_placed_.insert(member); }
 
-  /// Removals are collected for one reorganisation. Returns true for the first of them.
+  /// Removals are collected for one reorganisation. Returns true for the first of them. Any other reason replaces
+  /// `silent`, because it dismisses the member, and the reorganisation must report that.
   bool add_removal(AgentId member, LossReason reason) {
     const bool first = removals_.empty();
-    removals_.emplace(member, reason);
+    LossReason& pending = removals_.try_emplace(member, reason).first->second;
+    if (pending == LossReason::silent) pending = reason;
     return first;
   }
   void cancel_removal(AgentId member) { removals_.erase(member); }
