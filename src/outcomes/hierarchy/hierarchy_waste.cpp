@@ -46,6 +46,7 @@ void HierarchyWaste::observe(const Event& event) {
     bounded_.erase(finished.job);
     Job& job = jobs_.at(finished.job);
     job.makespan = event.time - job.began;
+    job.has_failed_tasks = finished.failed > 0;
     job.was_undisturbed = !faults_ && job.jobs_begun == jobs_.size();
   };
   if (const auto* stopped = event.record->as<JobStopped>()) {
@@ -57,7 +58,9 @@ void HierarchyWaste::observe(const Event& event) {
   if (event.record->as<FallbackExecuted>() && ignores_fallback_) void_bounds("managers did the tasks of a vacant role");
   const auto on_bounded = [&](const MakespanBounded& bound) {
     const auto job = jobs_.find(bound.job);
-    if (job != jobs_.end() && !job->second.lower && !has_false_profile_ && !has_layer(event.agent, kAuctionedWork))
+    // The bound covers only the completed tasks, while the makespan includes those that ran and failed.
+    if (job == jobs_.end() || job->second.has_failed_tasks) return;
+    if (!job->second.lower && !has_false_profile_ && !has_layer(event.agent, kAuctionedWork))
       job->second.lower = bound.lower;
   };
   dispatch<TaskStarted, PerformancePredicted, JobFinished, MakespanBounded, MemberAccused, FallbackExecuted,

@@ -45,6 +45,7 @@ class HierarchyWaste {
     /// The number of jobs that had begun with it. It is 0 if another job was open then.
     std::size_t jobs_begun = 0;
     bool was_undisturbed = false;
+    bool has_failed_tasks = false;
   };
   struct Comparison {
     std::uint64_t job = 0;

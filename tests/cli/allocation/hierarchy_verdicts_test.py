@@ -26,6 +26,13 @@ class HierarchyVerdicts(AllocationTest):
                                            platform={"star": {"latency": "10ms", "bandwidth": "1Gbps"}})
                 self.assertTrue(self.run_document(document)["outcome"]["hierarchy"]["accusations"])
 
+    def test_a_job_with_failed_tasks_has_no_minimum(self) -> None:
+        for attempts, has_minimum in (1, False), (20, True):
+            job = {"tasks": 12, "work": "100Mf", "fails": "50%", "attempts": attempts}
+            outcome = self.run_document(short_hierarchy(5, {}, job, {"requests": 1}))["outcome"]["hierarchy"]
+            self.assertEqual(has_minimum, "lower_bound_ns" in outcome["jobs"][0]["measured"])
+            self.assertEqual(has_minimum, "makespan_lower_bound_ns" in outcome["waste"])
+
 
 if __name__ == "__main__":
     unittest.main()

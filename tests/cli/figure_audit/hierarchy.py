@@ -142,7 +142,7 @@ def jobs(run):
             entry["predicted"] = {key: predicted[job][key] for key in ("makespan", "lower", "messages", "load_mean", "load_max")}
         if job in finished:
             entry["measured"] = {"makespan_ns": finished[job].t - begun[job].t}
-        if job in bounds:
+        if job in bounds and not finished[job].failed:
             entry["measured"]["lower_bound_ns"] = bounds[job].lower
         yield entry
 
