@@ -393,7 +393,8 @@ void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::strin
                                  rounded(*electing_since_ - kStartOfRun)));
   for (const Group& group : roster_.groups()) {
     const std::optional<Electorate> electors = Electorate::of(group, estimate_);
-    if (!electors) continue;
+    // An owner has the option `electors` too, but it counts the members that get its jobs.
+    if (!electors || estimate_.options(group.name, group.protocol)->find("job")) continue;
     const TimeWindow gap = electors->longest_shortage(timeline(), end.at);
     if (gap.until - gap.from > std::chrono::seconds(1))
       causes.push_back(fmt::format(

@@ -1,5 +1,6 @@
 """A sound hierarchy passes under faults, and its results blame nothing that was in order."""
 
+import json
 import unittest
 
 import sizes
@@ -32,6 +33,13 @@ class HierarchyVerdicts(AllocationTest):
             outcome = self.run_document(short_hierarchy(5, {}, job, {"requests": 1}))["outcome"]["hierarchy"]
             self.assertEqual(has_minimum, "lower_bound_ns" in outcome["jobs"][0]["measured"])
             self.assertEqual(has_minimum, "makespan_lower_bound_ns" in outcome["waste"])
+
+    def test_only_members_count_as_electors(self) -> None:
+        crashes = [{"behaviour": "crash_recover", "agents": agents, "at": "2500ms", "lasts": "3s", "state": "lost"}
+                   for agents in ("owner", "member")]
+        document = short_hierarchy(5, {}, {"tasks": 4, "work": "1Gf"}, {"requests": 8, "every": "2s"}, faults=crashes)
+        report = json.dumps(self.run_document(document))
+        self.assertEqual([True, False], [f"too few electors of `{group}`" in report for group in ("member", "owner")])
 
 
 if __name__ == "__main__":
