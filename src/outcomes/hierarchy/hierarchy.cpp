@@ -34,6 +34,7 @@
 #include "words/hierarchy/bound_events.hpp"
 #include "words/hierarchy/cores_note.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
+#include "words/hierarchy/estimate_note.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/move_note.hpp"
 #include "words/hierarchy/role_events.hpp"
@@ -224,6 +225,7 @@ class HierarchyOutcome final : public Outcome,
     executions_.annotated(at, note);
     if (const auto* own = note.as<CoresNote>()) cores_[own->member] = own->cores;
     if (const auto* move = note.as<TaskMoveNote>()) moved_.emplace(move->job, move->task);
+    if (const auto* task = note.as<OverestimateNote>()) overestimated_jobs_.insert(task->job);
   }
   void computed(Time at, const Record& note, Duration core_time) override { executions_.computed(at, note, core_time); }
   void borrow_computations(const Outcome& totals) override {
@@ -355,6 +357,7 @@ class HierarchyOutcome final : public Outcome,
                       .member_options = job.root_options,
                       .is_sold = job.sold,
                       .has_moved_tasks = moved != whole_->moved_.end() && moved->first == id,
+                      .has_overestimated_tasks = whole_->overestimated_jobs_.contains(id),
                       .undisturbed_makespan = waste_.was_undisturbed(id) ? job.makespan : std::nullopt});
   }
 
@@ -786,6 +789,7 @@ class HierarchyOutcome final : public Outcome,
   Time warm_up_end_ = kStartOfRun;
   std::map<AgentId, std::uint32_t> cores_;
   std::set<std::pair<std::uint64_t, std::uint32_t>> moved_;  ///< jobs and tasks
+  std::set<std::uint64_t> overestimated_jobs_;
   JobProgress progress_;
   TaskExecutions executions_;
   HierarchyWaste waste_;

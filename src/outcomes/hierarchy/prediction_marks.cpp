@@ -70,7 +70,8 @@ std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJ
   const auto known = deviations_.find(job.predicted.job);
   const Deviations seen = known == deviations_.end() ? Deviations() : known->second;
   std::vector<PredictionMark> marks;
-  if (seen.has_inexact_estimates) marks.push_back({"for exact estimates", "each task takes its estimated work"});
+  if (seen.has_inexact_estimates || job.has_overestimated_tasks)
+    marks.push_back({"for exact estimates", "each task takes its estimated work"});
   if (job.member_options && is_given(*job.member_options, "caller"))
     marks.push_back({"for average calls",
                      "each call takes its mean time on the group's model without waiting, and no answer is rejected"});

@@ -32,6 +32,7 @@ class PredictionMarks {
     const Value* member_options = nullptr;
     bool is_sold = false;
     bool has_moved_tasks = false;
+    bool has_overestimated_tasks = false;
     /// Empty if the job has not ended, or if a fault or another job may explain its makespan.
     std::optional<Duration> undisturbed_makespan{};
   };

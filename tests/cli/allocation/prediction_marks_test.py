@@ -30,6 +30,12 @@ class PredictionMarks(AllocationTest):
             with self.subTest(work=work, crypto=crypto):
                 self.assertEqual([is_marked] * 2, self.marks("signatures", work, crypto=crypto))
 
+    def test_a_wrong_estimate_is_marked_in_either_direction(self) -> None:
+        for actual_work in "100Mf", "2Gf":
+            document = short_hierarchy(2, {}, {"graph": [{"work": "1Gf", "actual_work": actual_work}]}, {"requests": 1})
+            predicted = self.run_document(document)["outcome"]["hierarchy"]["jobs"][0]["predicted"]
+            self.assertIn("each task takes its estimated work", predicted["assumes"])
+
 
 if __name__ == "__main__":
     unittest.main()

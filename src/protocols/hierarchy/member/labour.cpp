@@ -11,6 +11,7 @@
 #include "protocols/models/caller/model_caller.hpp"
 #include "words/auction/messages.hpp"
 #include "words/execution_note.hpp"
+#include "words/hierarchy/estimate_note.hpp"
 #include "words/hierarchy/stop_events.hpp"
 #include "words/hierarchy/task_events.hpp"
 
@@ -208,7 +209,10 @@ void Labour::say_finished(const HierarchyDelegate& order, const HierarchyResult&
   const TaskDetails& details = details_of(order.task);
   if (const AttemptEnd end = details.end_with(result.calls); result.completed && end != AttemptEnd::succeeded)
     out.emit(AttemptFailed{.job = job, .task = task, .attempt = details.attempt, .cause = std::string(text_of(end))});
-  if (!result.completed || !details.varies || order.task.actual_flops <= order.task.flops) return;
+  if (!result.completed || !details.varies) return;
+  if (order.task.actual_flops < order.task.flops)
+    out.emit(WorkControl{.action = WorkControl::Action::annotate, .note = share(OverestimateNote{.job = job})});
+  if (order.task.actual_flops <= order.task.flops) return;
   const double share = 1 - static_cast<double>(order.task.flops) / static_cast<double>(order.task.actual_flops);
   const Duration excess(static_cast<std::int64_t>(static_cast<double>(took.count()) * share));
   out.emit(EstimateExceeded{.job = job, .task = task, .excess = excess});
