@@ -55,12 +55,12 @@ class Heft {
     const auto able = [&](const Core& core) { return problem_.qualified(task, core.worker); };
     const bool anybody = std::none_of(cores_.begin(), cores_.end(), able);
     Core* best = &cores_.front();
-    Duration begins{}, done = kLongestDuration;
+    Duration begins{}, done = Duration::max();
     if (!anybody && (problem_.tasks[task].cores > 1 || problem_.tasks[task].memory > 0)) return place_wide(task);
     for (Core& core : cores_) {
       if (!anybody && !able(core)) continue;
       const Duration takes = problem_.duration(task, core.worker);
-      const Duration start = gap(core, ready(task, core.worker), takes);
+      const Duration start = std::min(kPlanningHorizon, gap(core, ready(task, core.worker), takes));
       if (start + takes < done) best = &core, begins = start, done = start + takes;
     }
     best->busy.emplace(begins, done);
@@ -85,13 +85,14 @@ class Heft {
     TaskDetails needs;
     needs.cores = problem_.tasks[task].cores, needs.memory = problem_.tasks[task].memory;
     std::span<Core* const> best;
-    Duration begins{}, done = kLongestDuration;
+    Duration begins{}, done = Duration::max();
     for (std::size_t worker = 0; worker < problem_.workers.size(); worker++) {
       if (!problem_.qualified(task, worker)) continue;
       const std::vector<Core*>& all = cores_by_end(worker);
       const std::size_t slots = needs.slots(problem_.workers[worker].cores, problem_.workers[worker].memory);
       const std::span<Core* const> own(all.data(), std::min(all.size(), slots));
-      const Duration start = std::max(ready(task, worker), end_of(own.back())), takes = problem_.duration(task, worker);
+      const Duration start = std::min(kPlanningHorizon, std::max(ready(task, worker), end_of(own.back())));
+      const Duration takes = problem_.duration(task, worker);
       if (best.empty() || start + takes < done) best = own, begins = start, done = start + takes;
     }
     for (Core* core : best) core->busy.emplace(begins, done);
@@ -181,7 +182,7 @@ std::vector<Duration> upward_ranks(const SchedulingProblem& problem, std::uint64
   std::vector<Duration> rank(problem.tasks.size());
   for (std::size_t i = rank.size(); i-- > 0;) {
     const SchedulingTask& task = problem.tasks[i];
-    rank[i] += mean_time(task, mean);
+    rank[i] = std::min(kPlanningHorizon, rank[i] + mean_time(task, mean));
     for (std::size_t k = 0; k < task.after.size(); k++) {
       Duration& before = rank[task.after[k]];
       before = std::max(before, rank[i] + problem.communication(task.takes[k]));

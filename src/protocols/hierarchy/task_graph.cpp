@@ -255,6 +255,8 @@ bool well_formed(const std::vector<JobTask>& tasks) {
   if (tasks.empty() || tasks.size() > kTasksMax) return false;
   for (std::size_t i = 0; i < tasks.size(); i++) {
     if (tasks[i].flops > kTaskFlopsMax || tasks[i].actual_flops > kTaskFlopsMax) return false;
+    const auto is_bounded = [](const WorkerTime& each) { return each.time >= Duration() && each.time <= kTaskTimeMax; };
+    if (tasks[i].bytes > kResultBytesMax || !std::ranges::all_of(details_of(tasks[i]).times, is_bounded)) return false;
     if (const std::uint32_t cores = details_of(tasks[i]).cores; cores == 0 || cores > kCoresMax) return false;
     if (!tasks[i].takes.empty() && tasks[i].takes.size() != tasks[i].after.size()) return false;
     const auto earlier = [i](std::uint32_t before) { return before < i; };

@@ -111,7 +111,8 @@ std::uint64_t bytes_taken(const std::vector<JobTask>& tasks, std::size_t task, s
 /// Of all of them, where `takes` says it.
 std::uint64_t bytes_taken(const JobTask& task);
 
-/// False where a predecessor does not come before its task: such a graph could have a cycle.
+/// False where a predecessor does not come before its task: such a graph could have a cycle. Also false if a task's
+/// work, result, cores or times exceed the limits of a written job.
 bool well_formed(const std::vector<JobTask>& tasks);
 
 /// Requires a well-formed graph. `job` goes into the record. Its work and span saturate at UINT64_MAX.

@@ -27,7 +27,8 @@ Duration SchedulingProblem::duration(std::size_t task, std::size_t worker) const
 
 Duration SchedulingProblem::communication(std::uint64_t bytes) const {
   const double bits = static_cast<double>(bytes) * 8;
-  const Duration transfer(static_cast<std::int64_t>(bits * 1e9 / static_cast<double>(bandwidth.bits_per_second)));
+  const double time_ns = bits * 1e9 / static_cast<double>(bandwidth.bits_per_second);
+  const Duration transfer(static_cast<std::int64_t>(std::min(time_ns, static_cast<double>(kLongestDuration.count()))));
   return transfer * (direct_data ? 1 : 2) + (latency + message_cost) * 2;
 }
 

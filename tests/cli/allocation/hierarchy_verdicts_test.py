@@ -41,6 +41,23 @@ class HierarchyVerdicts(AllocationTest):
         report = json.dumps(self.run_document(document))
         self.assertEqual([True, False], [f"too few electors of `{group}`" in report for group in ("member", "owner")])
 
+    def test_a_corrupted_job_gets_a_verdict(self) -> None:
+        for seed, members, options, job, bits in ((35, 5, {}, {"tasks": 8, "layers": 2}, {}),
+                                                  (4, 4, {"scheduler": "heft"}, {"tasks": 24, "layers": 4}, {"bits": 2})):
+            with self.subTest(options):
+                self.assert_verdict(short_hierarchy(members, options, job, {"requests": 25}, seed=seed, stop_at="4s",
+                                                    faults=[{"behaviour": "corrupt_bytes", "agents": "owner", **bits}]))
+
+    def test_a_job_of_centuries_gets_a_verdict(self) -> None:
+        for scheduler in "adaptive", "heft":
+            with self.subTest(scheduler):
+                job = {"tasks": 8, "layers": 8, "work": "1000000000Gf"}
+                self.assert_verdict(short_hierarchy(4, {"scheduler": scheduler}, job, {"requests": 1}, stop_at="1s"))
+
+    def assert_verdict(self, document: dict[str, object]) -> None:
+        result = self.conclave("run", self.write("a.yaml", json.dumps(document)), "--no-trace", "--cause-runs=0")
+        self.assertIn(result.returncode, (0, 1), result.stderr)
+
 
 if __name__ == "__main__":
     unittest.main()

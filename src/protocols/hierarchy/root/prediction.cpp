@@ -205,7 +205,7 @@ class Forecast {
     for (const std::uint32_t before : tasks_[task].after) holders_[before].insert(chosen.branch);
     holders_[task].insert(chosen.branch);
     const Duration pause = handling_.pause(chosen.takes, workforce_.cores(chosen.worker), !alone);
-    workforce_.book(chosen.worker, chosen.done + pause, chosen.slots);
+    workforce_.book(chosen.worker, std::min(Time(kPlanningHorizon), chosen.done + pause), chosen.slots);
     // The way up includes the handling of the last piece, but a root without workers has none.
     chosen.done += alone ? pause : pause - handling_.per_input();
     shortest_task_ = std::min(shortest_task_, chosen.takes);
@@ -244,9 +244,10 @@ class Forecast {
   /// Somebody who works at such tasks, or anybody if there is none.
   Workforce::Choice choose(std::uint32_t task, Duration at) const {
     const auto arrival_of = [&](std::uint32_t depth, std::uint64_t bytes) {
-      if (travels_directly(bytes, facts_.direct_data)) return Time() + at + trip(depth + 3, 0) + transfer(bytes);
+      if (travels_directly(bytes, facts_.direct_data))
+        return Time() + std::min(kPlanningHorizon, at + trip(depth + 3, 0) + transfer(bytes));
       const Duration leaves = bytes > kBulkBytes ? std::max(link_out_free_, at) + transfer(bytes) : at;
-      return Time() + leaves + trip(depth, bytes);
+      return Time() + std::min(kPlanningHorizon, leaves + trip(depth, bytes));
     };
     const auto arrival = [&](std::uint32_t branch) { return arrival_of(depths_.at(branch), bytes_to(task, branch)); };
     const JobTask& job = tasks_[task];

@@ -18,7 +18,8 @@ Duration work_time(std::uint64_t flops, std::uint64_t speed) {
 
 Duration transfer_time(std::uint64_t bytes, Bandwidth bandwidth) {
   const double bits = static_cast<double>(bytes) * 8;
-  return Duration(static_cast<std::int64_t>(bits * 1e9 / static_cast<double>(bandwidth.bits_per_second)));
+  const double time_ns = bits * 1e9 / static_cast<double>(bandwidth.bits_per_second);
+  return Duration(static_cast<std::int64_t>(std::min(time_ns, static_cast<double>(kLongestDuration.count()))));
 }
 
 std::optional<Workforce::Slot> Workforce::Heaps::first(const Kind& kind) const {

@@ -20,10 +20,14 @@
 
 namespace conclave {
 
+/// Schedules and forecasts let nothing begin later than this, about 32 years. A task takes at most as long, so it ends
+/// before kFarFuture, which stands for no worker.
+inline constexpr Duration kPlanningHorizon{1'000'000'000'000'000'000};
+
 /// The time for `flops` operations at `speed` operations per second.
 Duration work_time(std::uint64_t flops, std::uint64_t speed);
 
-/// The time to transfer `bytes` over an idle link.
+/// The time to transfer `bytes` over an idle link, and at most kLongestDuration.
 Duration transfer_time(std::uint64_t bytes, Bandwidth bandwidth);
 
 class Workforce {
