@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "protocols/hierarchy/forecast/forecaster.hpp"
+#include "protocols/hierarchy/team/detail/branch_routes.hpp"
 
 namespace conclave {
 
@@ -54,6 +55,22 @@ TEST_CASE("member network: unequal latencies or links make a network uneven") {
   CHECK(MemberNetwork().is_even(tree.nodes));
   tree.nodes[2].link = 500;
   CHECK_FALSE(MemberNetwork().is_even(tree.nodes));
+}
+
+TEST_CASE("branch routes: an uneven network adds both directions of every hop, and an even one only the first hop") {
+  ForecastTree tree;
+  BranchRoutes routes(70ms, Bandwidth{8'000'000});
+  const BranchRoutes::Bytes bytes{.ahead = 4000, .input = 1000, .result = 2000};
+  routes.reset({}, tree.nodes);
+  CHECK(routes.delay(agent(2), bytes) == 70ms + 4ms + 1ms);
+  tree.nodes[2].link = 4'000'000;
+  routes.reset(tree.network, tree.nodes);
+  CHECK(routes.delay(agent(2), bytes) == 200ms + 4ms + 6ms);
+  CHECK(routes.least_delay(bytes) == 20ms + 4ms + 3ms);
+  tree.nodes[1].skills = 0;
+  tree.nodes[2].parent = 1;
+  routes.reset(tree.network, tree.nodes);
+  CHECK(routes.delay(agent(1), {}) == 220ms);
 }
 
 TEST_CASE("tree simulation: each order and result takes the latency of its own route") {

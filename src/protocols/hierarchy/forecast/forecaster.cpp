@@ -45,16 +45,10 @@ Forecaster::Forecaster(const Context& context, const PredictionFacts& facts)
       timetable_(context.timetable),
       facts_(facts) {}
 
-PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                                        const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                                        const PredictionQueue& queue) const {
-  return expect(epoch, job, nodes, plan, urgencies, queue, Forecasting::refined);
-}
-
 /// A root that leads badly takes longer for each message.
 PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                         const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                                        const PredictionQueue& queue, Forecasting forecasting) const {
+                                        const PredictionQueue& queue) const {
   PredictionFacts facts = facts_;
   facts.message += lead_delay(profiles_.at(nodes[0].holder).abilities[kLead], rules_.lead_needs, facts_.message);
   std::uint32_t needed = 0;
@@ -70,8 +64,7 @@ PerformancePredicted Forecaster::expect(Epoch epoch, const HierarchyJob& job, co
   }
   const std::vector<OrgNode>& working = own == 0 ? nodes : with_working_root;
   PerformancePredicted predicted = predict(epoch, job.job, job.tasks, working, facts, plan, urgencies, queue);
-  if (forecasting == Forecasting::refined)
-    refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
+  refine_by_simulation(predicted, {job.tasks, working, profiles_, facts_, network_, plan, urgencies, queue});
   predicted.ignores_fallback = vacant != 0 && rules_.fallback != Fallback::generalist;
   return predicted;
 }
@@ -97,7 +90,7 @@ std::vector<AgentId> Forecaster::preview_plan(const HierarchyJob& job, const std
   if (problem.workers.empty()) return {};
   const std::vector<AgentId> planned = previewed_scheduler_->plan(problem).workers;
   const auto makespan = [&](const std::vector<AgentId>& workers) {
-    return expect({}, job, nodes, workers, {}, {.at_team_leaders = in_teams}, Forecasting::plain).makespan;
+    return expect({}, job, nodes, workers, {}, {.at_team_leaders = in_teams}).makespan;
   };
   return !planned.empty() && makespan(planned) < makespan({}) ? planned : std::vector<AgentId>();
 }
@@ -110,19 +103,19 @@ void Forecaster::note_arrival(Time now, const TaskLedger& ledger, JobOrder order
   stream_.note_arrival(now, ledger, timetable_, order, plan);
 }
 
-/// A scheduler plans the written tasks with one latency and one bandwidth, so its schedule is judged in the same terms.
+/// A scheduler plans only the written tasks, so its schedule is judged by these.
 Forecaster::Draft Forecaster::judge_schedule(const Start& start, const JobSchedule& plan) const {
   const HierarchyJob& job = *start.ledger.offered();
   PredictionQueue queue{.follows = worker_order(plan, job.tasks),
                         .stated_order = timetable_.stated_order(job.job),
                         .at_team_leaders = start.in_teams};
   if (jobs_.begun() > 1) queue.backlog = backlog(start.nodes, start.progress, tasks_ahead_of(start.ledger));
-  const auto plain = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
-    return expect(start.epoch, job, start.nodes, workers, start.ledger.urgencies(), waits, Forecasting::plain);
+  const auto written = [&](const std::vector<AgentId>& workers, const PredictionQueue& waits) {
+    return expect(start.epoch, job, start.nodes, workers, start.ledger.urgencies(), waits);
   };
-  const PerformancePredicted planned = plain(plan.workers, queue);
+  const PerformancePredicted planned = written(plan.workers, queue);
   if (!plan.workers.empty() && plan.only_if_faster) {
-    const PerformancePredicted online = plain({}, {.backlog = queue.backlog, .at_team_leaders = start.in_teams});
+    const PerformancePredicted online = written({}, {.backlog = queue.backlog, .at_team_leaders = start.in_teams});
     if (online.makespan <= planned.makespan) return {online, std::move(queue), {}};
   }
   return {planned, std::move(queue), plan.workers};
@@ -137,7 +130,7 @@ PerformancePredicted Forecaster::complete(const Start& start, Draft draft) const
     if (!job.later.empty()) whole.lower = std::min(draft.predicted.lower, whole.makespan);
     return whole;
   };
-  PerformancePredicted predicted = job.later.empty() && network_.is_even(start.nodes) ? draft.predicted : refined();
+  PerformancePredicted predicted = job.later.empty() ? draft.predicted : refined();
   add_queueing(predicted, start.ledger, start.nodes, start.progress);
   if (const std::optional<Duration> delay = stream_.delay({jobs_, timetable_, start.progress, start.nodes, facts_})) {
     draft.queue.backlog.clear();

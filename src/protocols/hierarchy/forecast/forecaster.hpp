@@ -39,6 +39,7 @@ class Forecaster {
 
   /// Without this call, the network is even.
   void set_network(const MemberNetwork& network) { network_ = network; }
+  const MemberNetwork& network() const { return network_; }
   /// Borrows a scheduler that has no state, so that forecasts may ask it for the plans of other organisations.
   void allow_plan_previews(Scheduler* scheduler) { previewed_scheduler_ = scheduler; }
 
@@ -71,7 +72,7 @@ class Forecaster {
     bool in_teams = false;
   };
   struct Draft {
-    /// The prediction for the written tasks, by the list schedule alone.
+    /// The prediction for the written tasks.
     PerformancePredicted predicted;
     PredictionQueue queue;
     /// The workers of the static schedule. Empty if there is none, or if it is optional and no faster.
@@ -82,15 +83,10 @@ class Forecaster {
   PerformancePredicted complete(const Start& start, Draft draft) const;
 
  private:
-  /// A `plain` forecast knows one latency and one bandwidth, as a scheduler does.
-  enum class Forecasting { plain, refined };
   using TaskFilter = std::function<bool(const TaskLedger&, std::uint32_t)>;
   /// A task with a higher precedence goes first.
   using Precedence = std::tuple<std::uint32_t, std::uint64_t, Duration>;
 
-  PerformancePredicted expect(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
-                              const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
-                              const PredictionQueue& queue, Forecasting forecasting) const;
   PerformancePredicted expect_whole(Epoch epoch, const HierarchyJob& job, const std::vector<OrgNode>& nodes,
                                     const std::vector<AgentId>& plan, const std::vector<Duration>& urgencies,
                                     PredictionQueue queue) const;

@@ -13,11 +13,6 @@ namespace {
 /// The tasks of one kind that a manager passes over in one dispatch because their workers have no room.
 constexpr std::size_t kPassedTasksMax = 64;
 
-Time arrival_in(const SimulatedManager::Arrivals& arrivals, std::uint32_t branch) {
-  const auto near = arrivals.near.find(branch);
-  return near == arrivals.near.end() ? arrivals.elsewhere : near->second;
-}
-
 }  // namespace
 
 void SimulatedManager::add_worker(std::uint32_t branch, const OrgNode& worker, Time free) {
@@ -52,17 +47,15 @@ bool SimulatedManager::anybody_has_room(const Workforce::Work& work) const {
 }
 
 Workforce::Choice SimulatedManager::soonest(Time now, Workforce::Work work, const Arrivals& arrivals, bool needs_room) {
-  std::vector<std::uint32_t> near, found_full;
-  near.reserve(arrivals.near.size());
-  for (const auto& [branch, time] : arrivals.near) near.push_back(branch);
+  std::vector<std::uint32_t> found_full;
   if (needs_room) work.room = work.by_role ? work.kind + 2 : 1;
   const auto arrival = [&](std::uint32_t branch) {
-    if (!needs_room || has_room(room_in(branch, work))) return arrival_in(arrivals, branch);
+    if (!needs_room || has_room(room_in(branch, work))) return arrivals.in(branch);
     found_full.push_back(branch);
     return kFarFuture;
   };
   for (;;) {
-    const Workforce::Choice choice = workforce_.soonest(work, near, arrivals.elsewhere, arrival);
+    const Workforce::Choice choice = workforce_.soonest(work, arrivals.near, arrivals.elsewhere, arrival);
     for (const std::uint32_t branch : std::exchange(found_full, {})) workforce_.mark_full(branch, work.room);
     if (!loads_.postpone_if_late(workforce_, now, choice)) return choice;
   }
@@ -80,17 +73,16 @@ Workforce::Choice SimulatedManager::or_idle(const Workforce::Work& work, const A
   for (const auto& [branch, own] : branches_)
     if (is_idle(branch)) idle.push_back(branch);
   if (idle.empty()) return best;
-  const auto arrival = [&](std::uint32_t branch) { return arrival_in(arrivals, branch); };
-  const Workforce::Choice other = workforce_.soonest(work, idle, kFarFuture, arrival);
+  const Workforce::Choice other = workforce_.soonest(work, idle, kFarFuture, arrivals.in);
   const bool is_as_good =
-      other.worker != kNobody && arrival(other.branch) + other.takes <= best.done + tolerated_delay(best.takes);
+      other.worker != kNobody && arrivals.in(other.branch) + other.takes <= best.done + tolerated_delay(best.takes);
   return is_as_good ? other : best;
 }
 
 /// The chosen worker's branch may have no room yet.
 Workforce::Choice SimulatedManager::choose(Time now, const SimulatedOrder& order, const Arrivals& arrivals) {
   if (workforce_.can(order.only, order.work))
-    return workforce_.of(order.only, order.work, arrival_in(arrivals, workforce_.kind(order.only).branch));
+    return workforce_.of(order.only, order.work, arrivals.in(workforce_.kind(order.only).branch));
   Workforce::Choice best = soonest(now, order.work, arrivals, false);
   if (best.worker == kNobody) return best;
   best = or_idle(order.work, arrivals, best);

@@ -1,5 +1,5 @@
-// One manager's choice of workers in a TreeSimulation. Like Team, it goes by estimates that know one latency and one
-// bandwidth, and gives each branch a window of tasks. Branches are named by their head's index in the organisation.
+// One manager's choice of workers in a TreeSimulation. Like Team, it goes by the estimates of BranchRoutes,
+// and gives each branch a window of tasks. Branches are named by their head's index in the organisation.
 #pragma once
 
 #include <cstddef>
@@ -33,9 +33,11 @@ class SimulatedManager {
  public:
   /// When the manager expects a task to arrive in a branch.
   struct Arrivals {
+    std::function<Time(std::uint32_t branch)> in;
+    /// Only the branches of `near` can be reached before this time.
     Time elsewhere;
-    /// The branches that have some of the task's inputs, with their earlier times.
-    std::map<std::uint32_t, Time> near{};
+    /// The branches that have some of the task's inputs.
+    std::vector<std::uint32_t> near{};
   };
   struct Callbacks {
     std::function<Arrivals(std::uint32_t task)> arrivals;

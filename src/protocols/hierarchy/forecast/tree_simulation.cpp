@@ -15,6 +15,7 @@
 #include "protocols/hierarchy/forecast/simulated_network.hpp"
 #include "protocols/hierarchy/heft.hpp"
 #include "protocols/hierarchy/root/organisation.hpp"
+#include "protocols/hierarchy/team/detail/branch_routes.hpp"
 
 namespace conclave {
 
@@ -31,6 +32,7 @@ class TreeSimulation {
         network_(problem.network, problem.facts.bandwidth),
         states_(tasks_.size()) {
     add_members();
+    add_routes();
     add_tasks();
   }
 
@@ -102,6 +104,20 @@ class TreeSimulation {
     }
   }
 
+  /// Each manager knows the nodes of its own branch.
+  void add_routes() {
+    std::map<AgentId, std::uint32_t> members;
+    for (const auto& [member, manager] : managers_) members[nodes_[member].holder] = member;
+    for (std::deque<std::vector<OrgNode>> open{nodes_}; !open.empty(); open.pop_front()) {
+      const auto known = members.find(open.front()[0].holder);
+      if (known == members.end()) continue;
+      BranchRoutes routes(problem_.facts.latency, network_.upload(known->second));
+      routes.reset(problem_.network, open.front());
+      routes_.emplace(known->second, std::move(routes));
+      for (std::vector<OrgNode>& branch : branches(open.front())) open.push_back(std::move(branch));
+    }
+  }
+
   void add_worker(std::uint32_t member) {
     const OrgNode& node = nodes_[member];
     const auto backlog = problem_.queue.backlog.find(node.holder);
@@ -135,6 +151,10 @@ class TreeSimulation {
 
   AgentId planned_worker(std::uint32_t task) const { return problem_.plan.empty() ? kNobody : problem_.plan[task]; }
   bool is_direct(std::uint64_t bytes) const { return travels_directly(bytes, problem_.facts.direct_data); }
+  /// The bytes of a result that come up to the root.
+  std::uint64_t result_bytes(std::uint32_t task) const {
+    return is_direct(tasks_[task].bytes) && states_[task].has_reader ? 0 : tasks_[task].bytes;
+  }
 
   // The root.
 
@@ -200,9 +220,9 @@ class TreeSimulation {
   /// Estimates as OrderSender::arrival_time() does.
   SimulatedManager::Arrivals expected_arrivals(std::uint32_t member, std::uint32_t task) const {
     const Manager& manager = managers_.at(member);
-    const auto arrival = [&](std::uint64_t bytes) {
-      const std::uint64_t ahead = bytes > kBulkBytes ? manager.unsent_bytes : 0;
-      return network_.now() + problem_.facts.latency + transfer_time(ahead + bytes, network_.upload(member));
+    const BranchRoutes& routes = routes_.at(member);
+    const auto traffic = [ahead = manager.unsent_bytes, result = result_bytes(task)](std::uint64_t input) {
+      return BranchRoutes::Bytes{input > kBulkBytes ? ahead : 0, input, result};
     };
     const std::uint64_t all = lacking(manager, task, member, true);
     std::map<std::uint32_t, std::uint64_t> held;  // bytes, by branch
@@ -210,8 +230,12 @@ class TreeSimulation {
       if (const auto copies = manager.copies.find(tasks_[task].after[i]); copies != manager.copies.end())
         for (const auto& [branch, copy] : copies->second)
           if (copy.has_arrived) held[branch] += bytes_taken(tasks_, task, i);
-    SimulatedManager::Arrivals arrivals{arrival(all)};
-    for (const auto& [branch, bytes] : held) arrivals.near.emplace(branch, arrival(all - bytes));
+    SimulatedManager::Arrivals arrivals{{}, network_.now() + routes.least_delay(traffic(all))};
+    for (const auto& [branch, bytes] : held) arrivals.near.push_back(branch);
+    arrivals.in = [this, &routes, traffic, all, held = std::move(held)](std::uint32_t branch) {
+      const auto own = held.find(branch);
+      return network_.now() + routes.delay(nodes_[branch].holder, traffic(own == held.end() ? all : all - own->second));
+    };
     return arrivals;
   }
 
@@ -287,8 +311,7 @@ class TreeSimulation {
     if (state.hops.empty()) return settle(task);
     const Hop hop = state.hops.back();
     state.hops.pop_back();
-    const std::uint64_t bytes = is_direct(tasks_[task].bytes) && state.has_reader ? 0 : tasks_[task].bytes;
-    network_.send(member, hop.from, bytes, [this, member, task, hop] {
+    network_.send(member, hop.from, result_bytes(task), [this, member, task, hop] {
       Manager& manager = managers_.at(hop.from);
       if (hop.choice.worker != kNobody) {
         manager.team.note_result(network_.now(), states_[task].order, hop.choice);
@@ -393,6 +416,7 @@ class TreeSimulation {
   SimulatedNetwork network_;
   std::vector<TaskState> states_;
   std::map<std::uint32_t, Manager> managers_;
+  std::map<std::uint32_t, BranchRoutes> routes_;
   /// The managers that exchange work, in ascending order.
   std::vector<std::uint32_t> leaders_;
   /// The leaders that had waiting tasks, and those that had idle cores, when they last exchanged work.

@@ -30,8 +30,8 @@ std::uint32_t usable_cores(const MemberOptions& options, const Profile& profile)
   return options.all_cores ? std::min(profile.machine.cores, kCoresMax) : 1;
 }
 
-Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler,
-                       AgentRange electors) {
+Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
+                       const NetworkEstimate& network) {
   // With a task timeout, redundant copies are not recalled, so the timeout exposes a member that only claims to work.
   return {.window = options.window,
           .latency = options.latency,
@@ -43,7 +43,8 @@ Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Sch
           .own_memory = profile.machine.memory,
           .rebalance = options.rebalance.value_or(true),
           .speculate_after = options.speculate_after,
-          .electors = electors};
+          .electors = electors,
+          .network = &network};
 }
 
 }  // namespace
@@ -55,7 +56,7 @@ TaskFlow::TaskFlow(const Context& context, Scheduler& scheduler, const Deploymen
       leadership_(context.leadership),
       place_(context.place),
       member_(member),
-      team_(team_rules(options_, profile_, scheduler, leadership_.electors()), kOrderSent),
+      team_(team_rules(options_, profile_, scheduler, leadership_.electors(), deployment.estimate), kOrderSent),
       exchange_(options_.data == DataPath::direct),
       caller_(make_caller(options_, deployment)),
       labour_(labour_profile(profile_, deployment), needs_of(options_), usable_cores(options_, profile_),

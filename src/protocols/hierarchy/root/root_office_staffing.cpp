@@ -33,12 +33,14 @@ namespace conclave {
 namespace {
 
 /// Orders the spares. The next one is the fastest for the class of tasks with the most work per power so far.
+/// Among equally fast spares it is the nearest to the root.
 class SpareOrder {
  public:
   /// Borrows all its arguments. The order begins with `staff`, whose first member is the root. A spare of the `reserve`
   /// is taken only for tasks that no other spare can do.
   SpareOrder(const std::vector<AgentId>& staff, AgentRange reserve, const Profiles& profiles,
-             const std::vector<JobTask>& tasks, const PlanningRules& rules, ComputeSpeed default_speed)
+             const std::vector<JobTask>& tasks, const PlanningRules& rules, ComputeSpeed default_speed,
+             const MemberNetwork& network)
       : profiles_(profiles), rules_(rules), default_speed_(default_speed), reserve_(reserve) {
     std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>, TaskClass> by_needs;
     for (const JobTask& task : tasks) {
@@ -47,7 +49,9 @@ class SpareOrder {
           static_cast<double>(task.flops) + 1;
     }
     for (const auto& [needs, each] : by_needs) classes_.push_back(each);
-    for (const auto& [member, profile] : profiles) spares_.push_back(member);
+    std::multimap<Duration, AgentId> by_distance;
+    for (const auto& [member, profile] : profiles) by_distance.emplace(network.latency(staff.front(), member), member);
+    for (const auto& [latency, member] : by_distance) spares_.push_back(member);
     std::stable_partition(spares_.begin(), spares_.end(), [&](AgentId spare) { return !reserve.contains(spare); });
     for (const AgentId member : staff) append(member, member == staff.front() ? nullptr : neediest_class(member));
   }
@@ -147,7 +151,8 @@ class StaffForecast final : public Staff::Forecast {
       : context_(context),
         root_(view.self),
         tasks_(context.jobs.remaining_tasks()),
-        order_(staff, context.reserve, context.profiles, tasks_, context.rules, context.facts.speed) {
+        order_(staff, context.reserve, context.profiles, tasks_, context.rules, context.facts.speed,
+               context.forecaster.network()) {
     const auto deadline_of = [](const auto& job) { return job.second.job->deadline.value_or(kNever); };
     const auto last = std::ranges::max_element(context.jobs.open(), {}, deadline_of);
     last_job_ = last->first;

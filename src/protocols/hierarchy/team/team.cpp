@@ -31,7 +31,9 @@ void Team::reset(const View& view, const std::vector<OrgNode>& nodes, const std:
   const std::size_t workers_before = std::exchange(workers_, 0);
   plans_outdated_ = !queue_.empty() || given_ > 0;
   workforce_.clear(), loads_.clear(), queued_.clear();
-  sender_.note_reorganisation();
+  const bool has_routes = rules_.network && !reports_.empty();
+  sender_.note_reorganisation(has_routes ? MemberNetwork(*rules_.network, view.peers, view.self) : MemberNetwork(),
+                              nodes);
   std::vector<AgentId> branch(nodes.size(), kNobody);  // by node: the report at or above it
   for (std::uint32_t i = 1; i < nodes.size(); i++) {
     const OrgNode& node = nodes[i];

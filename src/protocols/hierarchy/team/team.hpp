@@ -78,6 +78,7 @@ class Team {
     bool rebalance = true;  ///< otherwise every task is pinned
     std::optional<Duration> speculate_after{};
     AgentRange electors{};
+    const NetworkEstimate* network = nullptr;  ///< It is borrowed. Without it, all latencies are equal.
   };
   /// `transfer` names the transfers of its orders.
   Team(const Rules& rules, std::uint32_t transfer)

@@ -76,7 +76,8 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
     });
   std::sort(near.begin(), near.end());
   near.erase(std::unique(near.begin(), near.end()), near.end());
-  const Time there = sender_.arrival_time(view.now, all);
+  const BranchRoutes::Bytes traffic = sender_.traffic_of(order, all);
+  const Time there = view.now + sender_.routes().least_delay(traffic);
   Workforce::Work work = work_of(order);
   // Without a priority or several cores, has_room() depends only on the role that a task needs.
   if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
@@ -89,7 +90,8 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
       found_full.push_back(branch);
       return kFarFuture;
     }
-    return std::binary_search(near.begin(), near.end(), branch) ? sender_.arrival_time(view.now, order, agent) : there;
+    return std::binary_search(near.begin(), near.end(), branch) ? sender_.arrival_time(view.now, order, agent)
+                                                                : view.now + sender_.routes().delay(agent, traffic);
   };
   if (but == kNobody && !now && follows_plan(order))
     if (const Time at = arrival(workforce_.kind(order.only).branch); at != kFarFuture)
@@ -114,7 +116,7 @@ Workforce::Choice Team::soonest_overtaking(const View& view, const HierarchyDele
       }
       const Duration slice = details_of(given.order->task).time_slice;
       work.lower_slots += given.slots;
-      if (given.due - given.takes <= view.now + rules_.latency)
+      if (given.due - given.takes <= view.now + sender_.routes().delay(agent, {}))
         work.lower_yields = std::min(work.lower_yields, slice > Duration() ? std::min(slice, left) : left);
     }
   Workforce::Choice best{.done = kFarFuture};

@@ -1,6 +1,5 @@
 // The links of a hierarchy's members and the routes between them, as an operator knows them: without faults and without
-// other traffic. Managers assign tasks by one latency and one bandwidth, but the time that the work takes follows
-// these.
+// other traffic. Forecasts follow them, and managers choose workers by them.
 #pragma once
 
 #include <cstdint>

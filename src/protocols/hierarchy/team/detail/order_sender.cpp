@@ -41,11 +41,6 @@ std::uint64_t OrderSender::lacking(const HierarchyDelegate& order, AgentId to, b
   return bytes;
 }
 
-Time OrderSender::arrival_time(Time now, std::uint64_t bytes) const {
-  const std::uint64_t before = bytes > kBulkBytes ? pending_.bytes() : 0;
-  return now + rules_.latency + transfer_time(before + bytes, rules_.bandwidth);
-}
-
 AgentId OrderSender::maker_of(TaskName name) const {
   const auto result = results_.find(name);
   return result == results_.end() ? kNobody : result->second.maker;
@@ -132,6 +127,11 @@ void OrderSender::note_result(AgentId from, const HierarchyResult& result) {
     copies.holders.insert(from);
   }
   pending_.invalidate(from, result.name);
+}
+
+void OrderSender::note_reorganisation(const MemberNetwork& network, const std::vector<OrgNode>& nodes) {
+  routes_.reset(network, nodes);
+  pending_.invalidate_all();
 }
 
 void OrderSender::note_restart() {

@@ -16,6 +16,7 @@
 #include "core/units.hpp"
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/team/detail/branch_assignments.hpp"
+#include "protocols/hierarchy/team/detail/branch_routes.hpp"
 #include "protocols/hierarchy/team/pending_orders.hpp"
 
 namespace conclave {
@@ -42,7 +43,7 @@ class OrderSender {
     BranchAssignments* assignments = nullptr;
   };
 
-  explicit OrderSender(const Rules& rules) : rules_(rules) {}
+  explicit OrderSender(const Rules& rules) : rules_(rules), routes_(rules.latency, rules.bandwidth) {}
   /// Returns a sender without orders, transfers and results. Its transfers continue the numbers of this one's, because
   /// those may still end.
   OrderSender emptied() const;
@@ -55,10 +56,14 @@ class OrderSender {
   std::uint64_t bytes_with_order(const HierarchyDelegate& order, AgentId to) const {
     return lacking(order, to, rules_.direct_data);
   }
-  /// When these bytes would reach a subordinate. Large data wait for those of all orders that have not left.
-  Time arrival_time(Time now, std::uint64_t bytes) const;
+  /// The data that delay this order if `input` bytes are missing. Large data wait for all orders that have not left.
+  BranchRoutes::Bytes traffic_of(const HierarchyDelegate& order, std::uint64_t input) const {
+    return {input > kBulkBytes ? pending_.bytes() : 0, input, order.task.bytes};
+  }
+  const BranchRoutes& routes() const { return routes_; }
+  /// The earliest start of the task in this subordinate's branch, as BranchRoutes counts it.
   Time arrival_time(Time now, const HierarchyDelegate& order, AgentId to) const {
-    return arrival_time(now, missing_bytes(order, to));
+    return now + routes_.delay(to, traffic_of(order, missing_bytes(order, to)));
   }
   /// Calls `visit(agent)` for each agent that has an input of the task, once for each such input.
   template <class Visit>
@@ -95,7 +100,7 @@ class OrderSender {
 
   void note_result(AgentId from, const HierarchyResult& result);
   void note_assignment_ended(AgentId subordinate, TaskName name) { pending_.invalidate(subordinate, name); }
-  void note_reorganisation() { pending_.invalidate_all(); }
+  void note_reorganisation(const MemberNetwork& network, const std::vector<OrgNode>& nodes);
   /// The manager's host has restarted, which has ended all transfers without a notice.
   void note_restart();
 
@@ -123,6 +128,7 @@ class OrderSender {
   void end_transfer(Time now, const WorkFinished& end, const Subordinate& to);
 
   Rules rules_;
+  BranchRoutes routes_;
   PendingOrders pending_;
   std::uint64_t last_transfer_number_ = 0;
   std::uint64_t last_delivery_ = 0;  ///< See TaskAssignment::delivery.

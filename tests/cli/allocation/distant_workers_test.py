@@ -1,0 +1,39 @@
+"""Managers choose workers, and the root chooses spares, by their routes."""
+
+import unittest
+from typing import Any
+
+from allocation_support import AllocationTest, short_hierarchy
+
+TWO_REGIONS = {"regions": {"names": ["a", "b"], "round_trips": [["1ms", "100ms"], ["100ms", "1ms"]]}}
+
+
+class DistantWorkers(AllocationTest):
+    def outcome(self, members: int, options: dict[str, Any], job: dict[str, Any], **owner: str) -> dict[str, Any]:
+        document = short_hierarchy(members, options, job, {"requests": 1, "start": "1s"}, platform=TWO_REGIONS)
+        document["agents"][1]["hosts"] = ["a"]
+        document["agents"][1]["job_owner"].update(owner)
+        return self.run_document(document)["outcome"]["hierarchy"]
+
+    def test_a_chain_stays_near_the_root(self) -> None:
+        """Each of the 50 tasks takes 10 ms, and a round trip of 1 ms for each level."""
+        for members, structure in (4, "tree"), (4, "best"), (6, "tree"), (8, "tree"), (12, "tree"):
+            with self.subTest(members=members, structure=structure):
+                job = self.outcome(members, {"structure": structure}, {"tasks": 50, "layers": 50, "work": "10Mf"})["jobs"][0]
+                self.assertLess(job["measured"]["makespan_ns"], 0.61e9)
+                self.assertAlmostEqual(1, job["predicted"]["makespan"] / job["measured"]["makespan_ns"], delta=0.05)
+
+    def test_a_distant_task_is_not_taken_for_late(self) -> None:
+        """The two near workers alone would need 1 s."""
+        outcome = self.outcome(6, {}, {"tasks": 100, "work": "20Mf"})
+        self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 0.9e9)
+        self.assertEqual(0, outcome["waste"]["repeated_executions"])
+
+    def test_near_spares_are_taken_first(self) -> None:
+        outcome = self.outcome(20, {"staffing": "fewest"}, {"tasks": 60, "layers": 12, "work": "50Mf"}, deadline="1500ms")
+        self.assertEqual(1, outcome["deadlines"]["met"])
+        self.assertEqual(16, len(outcome["unassigned_agents"]))
+
+
+if __name__ == "__main__":
+    unittest.main()
