@@ -14,6 +14,7 @@ from job_graphs import SKILLS, Job, Member, chain_time, draw_job, least_makespan
 FACTOR = 3
 START = 3  # seconds until the first job
 CONTRACTORS = 8
+JITTER_REPEATS_MOST = 3
 
 
 def draw_members(draft: Draft, count: int, skills: Sequence[str], options: Json) -> list[Member]:
@@ -69,6 +70,13 @@ def latest_ends(arrivals: Sequence[float], times: Sequence[float]) -> list[float
         count, end = periods.pop() if periods and arrival < periods[-1][1] else (0, arrival)
         periods.append((count + 1, end + time))
     return [end for count, end in periods for _ in range(count)]
+
+
+def needless_members(result: Json, members: Sequence[Member], needed: set[str | None]) -> frozenset[str]:
+    """The members that have none of the needed skills. A redesign has roles only for the work that remains."""
+    if result["designs"] > 1:
+        needed = needed & {None, *(each["role"] for each in result["assignments"] + result["unassigned_roles"])}
+    return frozenset(f"member[{rank}]" for rank, member in enumerate(members) if not needed & {None, *member.skills})
 
 
 def losses(result: Json, repeats: int, needless: frozenset[str] = frozenset()) -> Iterator[str]:
@@ -129,7 +137,7 @@ def own_workers(draft: Draft) -> Case:
     crashed = add_fault(draft, count, arrivals[-1] - START + least[-1])
     tasks = sum(len(job.executed()) for job in jobs)
     needed = {task.skill for job in jobs for task in job.executed()}
-    needless = frozenset(f"member[{rank}]" for rank, member in enumerate(members) if not needed & {None, *member.skills})
+    has_jitter = any(fault.get("link") == "jitter" for fault in draft.faults)
     recovery = (2 + 40 * draft.network.delay) * len(crashed)
 
     def due(managers: int) -> list[float]:
@@ -141,7 +149,9 @@ def own_workers(draft: Draft) -> Case:
         yield from expect(sum(job["completed"] for job in result["jobs"]), tasks, "tasks done")
         # A late task may get a copy, and a crashed member below the root takes those of its branch with it.
         copies = options["speculate"] or (options["enforce_deadlines"] and "wrong estimates" in draft.features)
-        yield from losses(result, tasks if copies or any(crashed) else 0, needless)
+        # Under jitter, a heartbeat can overtake the return of a reclaimed task, whose order is then sent again.
+        repeats = tasks if copies or any(crashed) else has_jitter * min(JITTER_REPEATS_MOST, result["tasks_moved"])
+        yield from losses(result, repeats, needless_members(result, members, needed))
         for job, arrival, end, bound in zip(result["jobs"], arrivals, due(result["structure"]["managers"]), least):
             if job["latency_ns"] > (end - arrival) * 1e9:
                 yield f"a job took {job['latency_ns'] / 1e9:.1f} s, limit {end - arrival:.1f} s"
