@@ -8,6 +8,7 @@ Each scenario has at least one of these: regions, unequal links, direct data, or
   done      Every check passes.
   right     The makespan is within 25% of the prediction, or the summary says what the prediction assumes.
   unmarked  At least 80% of the scenarios need no such mark. This applies from 30 scenarios on.
+  close     At least 85% of the makespans are within 10% of their predictions, marked or not. This applies from 300 on.
 
 Exit code 1 if a law is broken.
 """
@@ -28,6 +29,9 @@ Json = dict[str, Any]
 ERROR_MOST = 0.25
 MARKED_SHARE_MOST = 0.2
 SCENARIOS_FOR_SHARE = 30
+CLOSE_ERROR_MOST = 0.1
+CLOSE_SHARE_LEAST = 0.85
+SCENARIOS_FOR_CLOSE_SHARE = 300
 FEATURES = ["regions", "unequal links", "direct data", "a dynamic job"]
 STRUCTURES = ["flat", "tree", "tree", "deep", "teams", "hybrid", "best"]
 LINKS_FILE = "links.xml"
@@ -42,6 +46,7 @@ class Result(NamedTuple):
     problem: str  # empty if the laws hold
     is_marked: bool = False
     is_right: bool = False
+    is_close: bool = False
 
 
 def draw_regions(draw: random.Random) -> Json:
@@ -133,7 +138,7 @@ def judge(program: Program, case: Case, folder: pathlib.Path) -> Result:
         summary = subprocess.run([program.path, "run", *arguments], capture_output=True, text=True).stdout
         is_marked = is_marked and re.search(r"tree was built \([^)]* predicted [^)]", " ".join(summary.split())) is not None
     problem = "" if is_right or is_marked else f"right: the job took {measured:.3g} s, and {predicted:.3g} s were predicted"
-    return Result(problem, is_marked, is_right)
+    return Result(problem, is_marked, is_right, abs(measured - predicted) <= CLOSE_ERROR_MOST * predicted)
 
 
 def main() -> int:
@@ -157,7 +162,10 @@ def main() -> int:
     has_too_many_marks = len(results) >= SCENARIOS_FOR_SHARE and marked > MARKED_SHARE_MOST * len(results)
     if has_too_many_marks:
         print(f"unmarked: more than {MARKED_SHARE_MOST:.0%} of the predictions are marked")
-    return int(broken > 0 or has_too_many_marks)
+    close = sum(each.is_close for each in results)
+    print(f"close: {close} predictions are within {CLOSE_ERROR_MOST:.0%}")
+    has_too_few_close = len(results) >= SCENARIOS_FOR_CLOSE_SHARE and close < CLOSE_SHARE_LEAST * len(results)
+    return int(broken > 0 or has_too_many_marks or has_too_few_close)
 
 
 if __name__ == "__main__":
