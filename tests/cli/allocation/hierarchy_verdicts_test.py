@@ -48,6 +48,12 @@ class HierarchyVerdicts(AllocationTest):
                 self.assert_verdict(short_hierarchy(members, options, job, {"requests": 25}, seed=seed, stop_at="4s",
                                                     faults=[{"behaviour": "corrupt_bytes", "agents": "owner", **bits}]))
 
+    def test_a_new_root_with_a_corrupted_copy_of_the_tree_gets_a_verdict(self) -> None:
+        faults = [{"behaviour": "corrupt_bytes", "agents": "member[0]", "kinds": ["hierarchy_constitution"]},
+                  {"behaviour": "crash", "agents": "member[0]", "at": "300ms"}]
+        self.assert_verdict(short_hierarchy(7, {"structure": "deep"}, {"tasks": 6, "work": "1Gf"}, {"requests": 1},
+                                            seed=13, stop_at="2s", faults=faults))
+
     def test_a_job_of_centuries_gets_a_verdict(self) -> None:
         for scheduler in "adaptive", "heft":
             with self.subTest(scheduler):

@@ -114,7 +114,7 @@ void HierarchyMember::on_cores(const View& view, AgentId from, const HierarchyCo
 void HierarchyMember::on_amendment(const View& view, AgentId from, const HierarchyAmendment& amendment, Outbox& out) {
   if (!amendment.body) return;
   if (const auto* copy = amendment.body->as<HierarchyConstitution>(); copy && elector_)
-    return elector_->on_amended_copy(from, *copy, amendment, out);
+    return elector_->on_amended_copy(view, from, *copy, amendment, out);
   std::optional<HierarchyCharter> charter = charter_in(*amendment.body);
   if (!charter) return;
   // A repeated charter changes nothing, so any version will do.

@@ -136,7 +136,7 @@ void Elector::on_message(const View& view, const Message& message, Outbox& out) 
 void Elector::on_elector_message(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (const auto* copy = message.body->as<HierarchyConstitution>()) {
-    reorganiser_.on_copy(from, *copy, nullptr, out);
+    reorganiser_.on_copy(view, from, *copy, nullptr, out);
   } else if (message.body->as<HierarchyCopyRequest>()) {
     reorganiser_.on_copy_request(view, from, out);
   } else if (const auto* closed = message.body->as<HierarchyClosed>()) {
@@ -148,9 +148,9 @@ void Elector::on_elector_message(const View& view, const Message& message, Outbo
   }
 }
 
-void Elector::on_amended_copy(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment& amendment,
-                              Outbox& out) {
-  reorganiser_.on_copy(from, copy, &amendment, out);
+void Elector::on_amended_copy(const View& view, AgentId from, const HierarchyConstitution& copy,
+                              const HierarchyAmendment& amendment, Outbox& out) {
+  reorganiser_.on_copy(view, from, copy, &amendment, out);
 }
 
 // Elections.

@@ -66,8 +66,8 @@ class Elector {
   /// Handles the messages that only electors receive, and ignores any other.
   void on_message(const View& view, const Message& message, Outbox& out);
   /// The root has sent only the changes of its organisation.
-  void on_amended_copy(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment& amendment,
-                       Outbox& out);
+  void on_amended_copy(const View& view, AgentId from, const HierarchyConstitution& copy,
+                       const HierarchyAmendment& amendment, Outbox& out);
 
   // Elections and the lease (elector.cpp).
 

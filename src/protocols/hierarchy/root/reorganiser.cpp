@@ -25,6 +25,22 @@
 
 namespace conclave {
 
+namespace {
+
+/// True if the nodes form a tree of distinct members, in which each node follows its parent.
+bool is_tree_of(AgentRange members, const std::vector<OrgNode>& nodes) {
+  std::vector<bool> is_placed(members.count);
+  for (std::size_t i = 0; i < nodes.size(); i++) {
+    const AgentId holder = nodes[i].holder;
+    if (nodes[i].parent >= std::max<std::size_t>(i, 1) || !members.contains(holder) || is_placed[members.rank(holder)])
+      return false;
+    is_placed[members.rank(holder)] = true;
+  }
+  return true;
+}
+
+}  // namespace
+
 Reorganiser::Reorganiser(const Context& context, ReorganiserCallbacks& member)
     : options_(context.options),
       place_(context.place),
@@ -56,11 +72,12 @@ bool Reorganiser::begin_term(const View& view, std::uint32_t ability_to_lead, Ou
   return true;
 }
 
-void Reorganiser::on_copy(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment* amendment,
-                          Outbox& out) {
+void Reorganiser::on_copy(const View& view, AgentId from, const HierarchyConstitution& copy,
+                          const HierarchyAmendment* amendment, Outbox& out) {
   if (from != leadership_.owner_of(copy.epoch) || copy.epoch < leadership_.root_epoch()) return;
   std::vector<OrgNode> nodes = amendment ? apply_amendment(*amendment, organisation_, copy.nodes) : copy.nodes;
   if (amendment && nodes.empty()) return out.send(from, share(HierarchyCopyRequest{.epoch = copy.epoch}));
+  if (!is_tree_of(view.peers, nodes)) return;  // a corrupted copy counts as lost
   organisation_ = std::move(nodes);
   office_.note_design(copy.span, copy.teams);
 }

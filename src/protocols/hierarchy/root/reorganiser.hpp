@@ -43,7 +43,8 @@ class Reorganiser {
   /// Drops the pending changes.
   void end_term() { staffing_.resign(); }
   /// Stores the root's organisation at another elector, which needs it to take over. `amendment` may be null.
-  void on_copy(AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment* amendment, Outbox& out);
+  void on_copy(const View& view, AgentId from, const HierarchyConstitution& copy, const HierarchyAmendment* amendment,
+               Outbox& out);
   /// Sends the whole organisation to an elector that could not apply an amendment.
   void on_copy_request(const View& view, AgentId from, Outbox& out) const;
 
