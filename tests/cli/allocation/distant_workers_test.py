@@ -23,10 +23,10 @@ class DistantWorkers(AllocationTest):
                 self.assertLess(job["measured"]["makespan_ns"], 0.61e9)
                 self.assertAlmostEqual(1, job["predicted"]["makespan"] / job["measured"]["makespan_ns"], delta=0.05)
 
-    def test_a_distant_task_is_not_taken_for_late(self) -> None:
-        """The two near workers alone would need 1 s."""
-        outcome = self.outcome(6, {}, {"tasks": 100, "work": "20Mf"})
-        self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 0.9e9)
+    def test_distant_workers_shorten_a_wide_job_without_copies(self) -> None:
+        """The two near workers alone would need 0.4 s."""
+        outcome = self.outcome(6, {}, {"tasks": 80, "layers": 2, "work": "10Mf"})
+        self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 0.4e9)
         self.assertEqual(0, outcome["waste"]["repeated_executions"])
 
     def test_near_spares_are_taken_first(self) -> None:
