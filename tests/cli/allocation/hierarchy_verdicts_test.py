@@ -20,12 +20,12 @@ class HierarchyVerdicts(AllocationTest):
     def test_a_dismissal_by_a_corrupted_notice_is_reported(self) -> None:
         faults = [{"link": "loss", "probability": "1%"}, {"link": "reorder", "probability": "10%", "spread": "20ms"},
                   {"behaviour": "corrupt_bytes", "agents": "member", "count": "10%"}]
-        for count in 300, 1000:
+        for count, seed in (300, 1), (1000, 2):
             with self.subTest(count):
                 job = {"tasks": count, "layers": 2, "work": "1Gf"}
-                document = short_hierarchy(count, {}, job, {"requests": 2, "every": "5s"}, faults=faults,
+                document = short_hierarchy(count, {}, job, {"requests": 2, "every": "5s"}, seed=seed, faults=faults,
                                            platform={"star": {"latency": "10ms", "bandwidth": "1Gbps"}})
-                self.assertTrue(self.run_document(document)["outcome"]["hierarchy"]["accusations"])
+                self.assertGreater(self.run_document(document)["outcome"]["hierarchy"]["reorganisations"], 0)
 
     def test_a_job_with_failed_tasks_has_no_minimum(self) -> None:
         for attempts, has_minimum in (1, False), (20, True):
