@@ -1,4 +1,4 @@
-#include "outcomes/consensus/lagging_replicas.hpp"
+#include "observe/consensus/lagging_replicas.hpp"
 
 #include <algorithm>
 #include <chrono>
