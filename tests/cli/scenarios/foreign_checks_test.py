@@ -1,0 +1,21 @@
+"""A listed check of another family causes a warning, which names the checks that apply."""
+
+import unittest
+
+from support import CliTest
+
+PEERS = """edition: 4
+agents: [{ group: peer, count: 2, stack: [exactly_once, fifo, traffic], workload: { requests: 2 } }]
+checks: [total_order]
+"""
+
+
+class ForeignChecks(CliTest):
+    def test_similar_names_come_first(self):
+        (warning,) = self.run_json(self.write("s.yaml", PEERS), "--no-trace")["warnings"]
+        self.assertRegex(warning, "`total_order` judged nothing.*common_order.*bounded_buffers")
+        self.assertNotIn("agreement", warning)
+
+
+if __name__ == "__main__":
+    unittest.main()
