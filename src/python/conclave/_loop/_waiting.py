@@ -22,6 +22,7 @@ _WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
 # By the kind of the advisory. The last is a note, because such a wait can be intended, as that of a worker for its queue.
 _HEADINGS = {"deadlocked_tasks": "deadlock: nothing is scheduled",
              "stuck_main": "main() cannot return: nothing is scheduled",
+             "stuck_request": "on_request() cannot return: nothing is scheduled",
              "waiting_tasks": "nothing is scheduled"}
 _EXPLAINED_MAIN = "main() cannot return, which a fault may explain: nothing is scheduled"
 
@@ -39,22 +40,24 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
     for loop in sorted((each for each in loops if not each.has_exited), key=lambda each: each.agent):
         stacks = {task: frames for task in loop.tasks()
                   if task.get_loop().is_running() and (frames := list(frames_of(task.get_coro())))}
-        needed = {each for task, frames in stacks.items() if _runs_main(frames, loop) for each in _with_awaited_tasks(task)}
+        needed, serving = (_tasks_needed_by(handler, stacks, loop) for handler in ("main", "on_request"))
         stacks = {task: frames for task, frames in stacks.items() if not _waits_for_tasks(task)}
         # If any task waits for something else, it may hold the lock, and a message may still release it.
         locked = not loop.waiting_threads and all(map(_enters_lock, stacks.values()))
         for task, frames in stacks.items():
             operation = _operation(frames)
-            if operation in _WAITS_FOR_INPUT:
+            if operation in _WAITS_FOR_INPUT and task not in serving:
                 continue
             kind = "stuck_main" if operation == "Agent.ask" and task in needed and not explained else "waiting_tasks"
+            if task in serving and not (explained and operation == "Agent.ask"):
+                kind = "stuck_request"
             if locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER)):
                 kind = "deadlocked_tasks"
             places = [place_of(frame) for frame in reversed(frames) if not _in_library(frame)]
             stack = f"in {operation}()" if operation else "for a future"
             stack += f" at {', called from '.join(places)}" if places else ""
             waits.append(Wait(loop.agent, kind, stack))
-        waits += [Wait(loop.agent, "waiting_tasks", stack) for stack in _thread_stacks(loop)]
+        waits += _thread_waits(loop)
         if loop.is_application and not listens(loop):  # _applications/_final_state.py reports where it waits
             clients.add(loop.agent)
     return [wait for wait in waits if wait.kind != "waiting_tasks" or wait.agent not in clients]
@@ -68,19 +71,24 @@ def listens(loop: AgentLoop) -> bool:
 def report(waits: Iterable[Wait], names: dict[int, str], may_lack_messages: bool) -> list[list[str]]:
     """Each advisory as its text and its kind. `names` has the agents that are up and not Byzantine.
 
-    If a fault may have cost a message, a `main` that waits for an answer is no evidence of a mistake.
+    If a fault may have cost a message, a `main` or an `on_request` that waits is no evidence of a mistake.
     """
     found: dict[str, dict[str, list[str]]] = {kind: {} for kind in _HEADINGS}  # the agent of each task, by stack
     for wait in waits:
         if wait.agent in names:
-            found[wait.kind].setdefault(wait.stack, []).append(names[wait.agent])
+            kind = "waiting_tasks" if wait.kind == "stuck_request" and may_lack_messages else wait.kind
+            found[kind].setdefault(wait.stack, []).append(names[wait.agent])
     explained = _lines(_EXPLAINED_MAIN, found.pop("stuck_main")) if may_lack_messages else []
     return [[f"{line}; to make this a failure, list the check `main_returns`", "waiting_tasks"] for line in explained] + [
         [line, kind] for kind, stacks in found.items() for line in _lines(_HEADINGS[kind], stacks)]
 
 
-def _runs_main(frames: list[types.FrameType], loop: AgentLoop) -> bool:
-    return any(frame.f_code.co_name == "main" and getattr(frame.f_locals.get("self"), "_conclave_loop", None) is loop
+def _tasks_needed_by(handler: str, stacks: dict[Any, list[types.FrameType]], loop: AgentLoop) -> set[Any]:
+    return {each for task, frames in stacks.items() if _runs(handler, frames, loop) for each in _with_awaited_tasks(task)}
+
+
+def _runs(handler: str, frames: list[types.FrameType], loop: AgentLoop) -> bool:
+    return any(frame.f_code.co_name == handler and getattr(frame.f_locals.get("self"), "_conclave_loop", None) is loop
                for frame in frames)
 
 
@@ -94,14 +102,17 @@ def _with_awaited_tasks(task: Any) -> list[Any]:
     return found
 
 
-def _thread_stacks(loop: AgentLoop) -> Iterator[str]:
+def _thread_waits(loop: AgentLoop) -> Iterator[Wait]:
     """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
     for thread, stack in loop.waiting_threads.items():
-        places = [place_of(frame) for frame, _ in traceback.walk_stack(stack.gr_frame)
-                  if not is_installed(frame.f_code.co_filename)]
+        frames = [frame for frame, _ in traceback.walk_stack(stack.gr_frame)]
+        places = [place_of(frame) for frame in frames if not is_installed(frame.f_code.co_filename)]
         is_serving = loop.is_application and thread.operation == "select()"
-        if places and not is_serving and not getattr(thread.described, "daemon", False) and thread.operation not in _SERVING:
-            yield f"in {thread.operation} at {', called from '.join(places)}"
+        is_idle = is_serving or getattr(thread.described, "daemon", False) or thread.operation in _SERVING
+        has_request = _runs("on_request", frames, loop)
+        if places and (has_request or not is_idle):
+            kind = "stuck_request" if has_request else "waiting_tasks"
+            yield Wait(loop.agent, kind, f"in {thread.operation} at {', called from '.join(places)}")
 
 
 def _lines(heading: str, stacks: dict[str, list[str]]) -> list[str]:
