@@ -189,7 +189,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`retries`, `share`, `utilisation`, `options`"},
     {"same_deadline", AdvisoryLevels::note, "A task passed an `await` at which asyncio would have run other tasks."},
     {"saturated", AdvisoryLevels::note, "The backlog kept growing while work was offered.",
-     "`work`, `backlog_growth_per_s`, `bottleneck`, `utilisation`, `first_half_per_s`, `second_half_per_s`"},
+     "`work`, `backlog_growth_per_s`, `bottleneck`, `bottleneck_host`, `utilisation`, `first_half_per_s`, "
+     "`second_half_per_s`"},
     {"scaled_stake", AdvisoryLevels::note, "Amounts of stake were scaled to integer weights.",
      "`group`, `exponent`, `vanished`"},
     {"sent_after_crash", AdvisoryLevels::note, "A crashed agent had a long queue.", "`agents`, `queued_ns`"},

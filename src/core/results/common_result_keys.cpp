@@ -41,6 +41,7 @@ std::vector<ResultKeys> work_timing_keys() {
       {"active_until_ns", "the later end of the period and of the last unit"},
       {"saturated backlog_growth_per_s bottleneck$", "whether the backlog kept growing, how fast, and why"},
       {"left_out{byzantine down in_flight}", "units that `work` leaves out, by their reason; absent if there are none"},
+      {"bottleneck_host$", "the host whose link or processor is that bottleneck"},
       {"definition$", "what a unit is"},
   };
 }

@@ -57,6 +57,17 @@ void judge_check(const ExpectedCheck& expected, const Report& report, std::vecto
   }
 }
 
+/// Up to version 0.10.0, a bottleneck had the name of its host, as in "host-0's uplink". `found` names its agents.
+bool names_bottleneck_by_host(const ExpectedValue& expected, const std::string& found, const nlohmann::json& results) {
+  if (!expected.path.ends_with(".bottleneck")) return false;
+  const std::optional<nlohmann::json> host = find_result(results, expected.path + "_host");
+  if (!host || !host->is_string()) return false;
+  const std::string owner = host->get<std::string>() + "'s ";
+  if (!expected.written.starts_with(owner)) return false;
+  const std::string resource = expected.written.substr(owner.size());
+  return found.ends_with(fmt::format("'s {}", resource)) || found.starts_with(fmt::format("the {} of ", resource));
+}
+
 void judge_value(const ExpectedValue& expected, const nlohmann::json& results, std::vector<std::string>& problems) {
   const auto problem = [&](const std::string& found) {
     problems.push_back(fmt::format("{}: expected {}, found {}", expected.path, expected.written, found));
@@ -68,6 +79,7 @@ void judge_value(const ExpectedValue& expected, const nlohmann::json& results, s
   }
   std::optional<double> number = find_number(results, expected.path);
   std::string text = found->is_string() ? found->get<std::string>() : json_line(*found);
+  if (names_bottleneck_by_host(expected, text, results)) return;
   if (!expected.range || !number) return text == expected.written ? void() : problem(text);
   const auto [low, high, kind] = *expected.range;
   if (!expected.share_of.empty()) {

@@ -2,7 +2,7 @@
 
 import unittest
 
-from support import OK, CliTest
+from support import CHECK_FAILED, OK, CliTest
 
 OPEN_LOOP = """edition: 4
 platform: { star: { latency: 1ms, bandwidth: 10Mbps } }
@@ -19,6 +19,12 @@ agents:
     handling: 2ms
     consensus_client: { closed_loop: true, outstanding: 20 }
     workload: { start: 1s, duration: 1s }
+"""
+STREAM = """edition: 4
+platform: { star: { bandwidth: 10Mbps } }
+agents:
+  - { group: producer, stack: [traffic], traffic: { to: consumer }, workload: { rate: 200/s, duration: 5s, payload: 10kB } }
+  - { group: consumer, stack: [traffic] }
 """
 LOSSY_TCP = """edition: 4
 platform: { star: { latency: 25ms, bandwidth: 100Mbps } }
@@ -44,6 +50,17 @@ class BottleneckNames(CliTest):
         self.assertRegex(self.generator_notes(report)[0], r"load generator is the limit: client\[0\]'s up.*`agents.client.count`")
         self.assertIn("bottleneck: client[0] uplink", self.expect(OK, self.conclave("run", "s.yaml", "--no-trace")).stdout)
         self.assertEqual([], self.generator_notes(self.result(OPEN_LOOP, "agents.client.count=8")))
+
+    def test_an_expectation_may_name_the_host(self):
+        def expect(code, value):
+            self.write("s.yaml", f'{STREAM}expect: {{ values: {{ work_timing.messages.bottleneck: "{value}" }} }}')
+            self.expect(code, self.conclave("test", "s.yaml", "--jobs=1"))
+
+        self.assertEqual("host-0", self.result(STREAM)["work_timing"]["messages"]["bottleneck_host"])
+        expect(OK, "producer[0]'s uplink")
+        expect(OK, "host-0's uplink")
+        expect(CHECK_FAILED, "host-1's uplink")
+        expect(CHECK_FAILED, "host-0's downlink")
 
     def test_a_busy_client_that_keeps_up_is_no_limit(self):
         report = self.result(OPEN_LOOP, "agents.client.workload.rate=138/s")

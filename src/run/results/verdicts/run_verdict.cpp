@@ -45,7 +45,7 @@ void add_advisory(std::vector<RunAdvisory>& list, AdvisoryLevel level, const Adv
   std::string subject = advisory.kind;
   // The bottleneck is a measurement. Among equal hosts, it differs from seed to seed.
   for (const NamedValue& value : advisory.values)
-    if (const auto* word = std::get_if<std::string>(&value.content); word && value.name != "bottleneck")
+    if (const auto* word = std::get_if<std::string>(&value.content); word && !value.name.starts_with("bottleneck"))
       subject += " " + *word;
   if (advisory.kind == kOtherAdvisory) subject = advisory.text;
   std::string topic = subject;

@@ -98,6 +98,7 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
                   busiest.utilisation < kBottleneckLeast ? " during the overload" : "");
   if (busiest.utilisation < kBottleneckLeast && !entry.backlog.bottleneck) {
     found.name = limit.empty() ? "unknown" : limit;
+    found.host.clear();
     reason =
         fmt::format("No link, processor or disk was busy for more than {:.0f}% of the time{}. {}",
                     std::ceil(found.utilisation * 100),
@@ -106,14 +107,23 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
                                   : "The bottleneck is " + limit);
   }
   const double growth = entry.backlog.growth_per_s;
-  return {"saturated",
-          fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
-                      "the run. {}",
-                      kind_in_words(entry.name), rate_in_note(growth), reason),
-          {{"work", entry.name},
-           {"backlog_growth_per_s", growth},
-           {"bottleneck", found.name},
-           {"utilisation", found.utilisation}}};
+  Advisory note{
+      "saturated",
+      fmt::format("the backlog of {} kept growing, by {} per second, so the latencies depend on the length of "
+                  "the run. {}",
+                  kind_in_words(entry.name), rate_in_note(growth), reason),
+      {{"work", entry.name},
+       {"backlog_growth_per_s", growth},
+       {"bottleneck", found.name},
+       {"utilisation", found.utilisation}}};
+  if (!found.host.empty()) note.values.emplace_back("bottleneck_host", found.host);
+  return note;
+}
+
+void copy_bottleneck(const Advisory& note, nlohmann::ordered_json& timing) {
+  const std::string_view host = text_named(note.values, "bottleneck_host");
+  timing["bottleneck"] = text_named(note.values, "bottleneck");
+  timing["bottleneck_host"] = host.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(host);
 }
 
 std::vector<Advisory>::iterator advisory_about(std::string_view kind, std::vector<Advisory>& advisories) {
@@ -172,7 +182,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
                                     measured_limit(*entry.account, outcomes, end, report.result.metrics), report);
     add_unsteady_throughput(*entry.account, end.at, note);
-    found.timing[entry.name]["bottleneck"] = text_named(note.values, "bottleneck");
+    copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
   }
   for (const Outcome* outcome : outcomes)
@@ -205,7 +215,7 @@ void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssess
                             finding.labelled());
     if (!totals.timing.contains(finding.kind)) continue;
     nlohmann::ordered_json& timing = totals.timing[finding.kind];
-    timing["bottleneck"] = text_named(finding.first.values, "bottleneck");
+    copy_bottleneck(finding.first, timing);
     if (timing["saturated"] == true) continue;
     double growth_per_s = 0;
     for (const WorkAssessment& assessment : instances)

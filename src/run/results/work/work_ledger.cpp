@@ -62,7 +62,8 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
                  {"active_until_ns", nanoseconds(std::max(period.until, account->active_until(end_)))},
                  {"saturated", backlog.saturated ? nlohmann::ordered_json(*backlog.saturated) : nullptr},
                  {"backlog_growth_per_s", backlog.growth_per_s},
-                 {"bottleneck", nullptr}};
+                 {"bottleneck", nullptr},
+                 {"bottleneck_host", nullptr}};
     out[name].update(service_gaps_value(account->owed(), end_));
     if (left_out.not_counted() + left_out.in_flight > 0)
       out[name]["left_out"] = {

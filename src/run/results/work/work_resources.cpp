@@ -33,7 +33,9 @@ std::vector<const Group*> WorkResources::family_groups(const WorkAccount& accoun
 }
 
 Bottleneck WorkResources::named(const ResourceUse& use) const {
-  return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation};
+  const bool has_host = use.kind != ResourceUse::Kind::core_link && use.kind != ResourceUse::Kind::disk;
+  return {resource_name(use, resources_.placement(), facts_.roster.whole()), use.utilisation,
+          has_host ? use.owner : ""};
 }
 
 // Utilisation alone shows no overload, because smaller batches fill the spare time of a processor or disk, and one

@@ -17,6 +17,7 @@ inline constexpr double kBottleneckLeast = 0.8;
 struct Bottleneck {
   std::string name;
   double utilisation = 0;
+  std::string host{};  ///< It is empty unless the resource is a link or processor of one host.
 };
 
 class WorkResources {
