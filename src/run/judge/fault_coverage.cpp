@@ -12,6 +12,7 @@
 #include "core/faults/fault_options.hpp"
 #include "core/faults/fault_traits.hpp"
 #include "core/faults/moment.hpp"
+#include "core/groups/group_stack.hpp"
 #include "core/meaning.hpp"
 #include "core/record.hpp"
 #include "core/text/join_text.hpp"
@@ -206,8 +207,10 @@ Time FaultCoverage::first_effect(const WholeFault& whole, const RunResult& resul
   return std::max(reported - report_delay(fault.behaviour), fault.behaviour.window.from);
 }
 
-/// The loader gives this probability to a link fault that is switched off, and leaves such a behaviour out.
+/// The loader gives this probability to a link fault that is switched off. A user's behaviour can state it.
 bool FaultCoverage::has_zero_probability(const WholeFault& whole) const {
+  if (whole.first.type == ListedFault::Type::behaviour)
+    return option_in<Probability>(&scenario_.faults[whole.position].behaviour.options, "probability") == Probability();
   return whole.first.type == ListedFault::Type::link &&
          scenario_.link_faults[whole.position].probability == Probability();
 }

@@ -1,9 +1,7 @@
 #include "scenario/faults/switched_off.hpp"
 
-#include <algorithm>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/behaviour.hpp"
 #include "core/faults/fault_options.hpp"
@@ -24,18 +22,13 @@ bool meets_off_condition(std::string_view kind, const std::string& fault, const 
   return !condition.empty() && SettingScope(options, find_component(kind, fault)->params).holds(condition);
 }
 
-/// An option of that name that a user's behaviour adds by itself can mean anything.
-bool has_common_probability(const ComponentInfo& behaviour) {
-  const std::vector<std::string> own = behaviour.params->names(), common = message_params<MessageOptions>().names();
-  return behaviour.built_in || std::ranges::mismatch(common, own).in1 == common.end();
-}
-
 }  // namespace
 
+/// In a user's behaviour, `probability` only selects messages, so its timers can still act.
 bool is_switched_off(const BehaviourCatalog::Chosen& behaviour) {
   return meets_off_condition(BehaviourKind::kName, behaviour.name, behaviour.options) ||
          (is_stated_zero<Probability>(behaviour.options.find("probability")) &&
-          has_common_probability(*find_component(BehaviourKind::kName, behaviour.name)));
+          find_component(BehaviourKind::kName, behaviour.name)->built_in);
 }
 
 bool is_switched_off(const LinkCatalog::Chosen& rule) {

@@ -17,6 +17,13 @@ class Fading(conclave.Behaviour):
     clear: conclave.Duration = conclave.option("20s", "time between two fades")
     fade: conclave.Duration = conclave.option("100ms", "length of a fade")
 """
+FAILING_TIMER = """
+    def on_start(self):
+        self.set_timer(1, 0.1)
+
+    def on_timer(self, key):
+        assert False, "the timer has fired"
+"""
 
 
 class RareFaults(CliTest):
@@ -68,6 +75,13 @@ class RareFaults(CliTest):
         for option, warnings in (("fade: 0ms", 0), ("probability: 0%", 0), ("fade: 1ms", 1)):
             report = self.result(f'behaviour: fading, agents: "replica[2]", {option}', more="python: [fading.py]")
             self.assertEqual(warnings, len(self.texts(report, "idle_behaviour")), option)
+
+    def test_a_probability_of_zero_keeps_the_timers_of_a_users_fault(self):
+        fault = {"fault": 'behaviour: fading, agents: "replica[2]", probability: 0%', "more": "python: [fading.py]"}
+        self.write("fading.py", FADING % 'intervals=["clear"]' + FAILING_TIMER)
+        self.assertIn("the timer has fired", str(self.result(**fault, code=CHECK_FAILED)["checks"]))
+        self.write("fading.py", FADING % 'off_if="probability is 0%"' + FAILING_TIMER)
+        self.result(**fault)
 
 
 if __name__ == "__main__":
