@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <queue>
 #include <set>
 #include <tuple>
@@ -20,7 +21,7 @@ constexpr std::size_t kSeveralUnserved = 3;
 constexpr Duration kSilenceLeast = std::chrono::seconds(1);
 /// A silence is unusual if it exceeds this many latencies, and long if this many such silences exceed the run.
 constexpr std::int64_t kSilenceFactor = 4;
-/// An overloaded system sheds some units between any two completions, and so also after the last.
+/// An overloaded or lossy system sheds some units between any two completions, and so also after the last.
 constexpr std::uint64_t kShedMargin = 8;
 
 /// The latencies of the last quarter of the completions, so that an earlier fault does not hide a stop.
@@ -72,7 +73,7 @@ struct UnservedWork {
   bool has_several() const { return requests.size() == kSeveralUnserved; }
 };
 
-/// The first fault after which no offer was completed.
+/// The effect of a fault after which no offer was completed.
 struct StoppingFault {
   Time start = kNever;
   /// Offers count as later ones from this time on. A fault often first acts on a message of the last offer before it.
@@ -117,16 +118,13 @@ class ServiceHistory {
  private:
   bool is_unserved(const WorkUnit& unit) const {
     if (!is_undone_unit(unit) || unit.deferred || (facts_.is_excused && facts_.is_excused(unit))) return false;
-    if (unit.state != WorkState::failed || facts_.fault_starts) return true;
+    if (unit.state != WorkState::failed || facts_.fault_periods) return true;
     // A unit that its owner has lost has not timed out.
     return facts_.fails_by_timeout && !account_.faults().was_down(unit.owner, {unit.offered, unit.ended + Duration(1)});
   }
 
-  /// Its start is kNever if there is none.
-  StoppingFault stopping_fault(const std::vector<Time>& starts) const {
-    const auto first = std::ranges::lower_bound(starts, std::max(last_served_offer_, first_offer_ + Duration(1)));
-    if (first == starts.end()) return {};
-    StoppingFault fault{*first};
+  StoppingFault stopping_fault(Time start) const {
+    StoppingFault fault{start};
     Time last_offer = last_served_offer_;
     account_.each(end_, [&](const WorkUnit& unit) {
       if (unit.state == WorkState::completed && unit.ended > fault.start) fault.later_completions += unit.count;
@@ -136,16 +134,45 @@ class ServiceHistory {
     return fault;
   }
 
+  /// The most undone units that were offered in a row before a served offer.
+  std::uint64_t longest_survived_loss() const {
+    std::vector<Time> served;
+    std::vector<std::pair<Time, std::uint64_t>> lost;
+    account_.each(end_, [&](const WorkUnit& unit) {
+      if (unit.state == WorkState::completed) served.push_back(unit.offered);
+      if (unit.offered <= last_served_offer_ && is_unserved(unit)) lost.emplace_back(unit.offered, unit.count);
+    });
+    std::ranges::sort(served);
+    std::map<Time, std::uint64_t> lost_before;
+    std::uint64_t longest = 0;
+    for (const auto& [offered, count] : lost)
+      longest = std::max(longest, lost_before[*std::ranges::lower_bound(served, offered)] += count);
+    return longest;
+  }
+
   std::optional<ServiceStop> stop_after_service() const {
-    const StoppingFault fault = facts_.fault_starts ? stopping_fault(*facts_.fault_starts) : StoppingFault();
-    if (facts_.fault_starts && fault.start == kNever) return std::nullopt;
+    if (!facts_.fault_periods) return stop_after(StoppingFault());
+    const std::vector<TimeWindow>& periods = *facts_.fault_periods;
+    const Time served_until = std::max(last_served_offer_, first_offer_ + Duration(1));
+    const auto next = std::ranges::lower_bound(periods, served_until, {}, &TimeWindow::from);
+    if (next != periods.end())
+      if (const auto found = stop_after(stopping_fault(next->from))) return found;
+    const auto is_active = [&](const TimeWindow& period) { return period.until > last_served_offer_; };
+    if (std::none_of(periods.begin(), next, is_active)) return std::nullopt;
+    const auto found = stop_after(stopping_fault(last_served_offer_));
+    if (!found || found->open + found->shed <= kShedMargin * std::max<std::uint64_t>(longest_survived_loss(), 1))
+      return std::nullopt;
+    return found;
+  }
+
+  std::optional<ServiceStop> stop_after(const StoppingFault& fault) const {
     UnservedWork silence, given_up;
     RecentLatencies recent(completed_);
     account_.each(end_, [&](const WorkUnit& unit) {
       if (unit.state == WorkState::completed) recent.add(unit);
       // A unit that a later one has overtaken is lost or large.
       if (unit.offered < last_served_offer_ || unit.ended <= last_completion_ || !is_unserved(unit)) return;
-      if (facts_.fault_starts && !fault.can_explain(unit)) return;
+      if (facts_.fault_periods && !fault.can_explain(unit)) return;
       silence.add(unit, {last_completion_, end_});
       if (fault.precedes(unit) && unit.state != WorkState::open) given_up.add(unit, {fault.start, end_});
     });
@@ -170,7 +197,7 @@ class ServiceHistory {
     // A sound system lets requests time out during an election, or if their messages are lost.
     if (facts_.fails_by_timeout && silence.stop.shed > 0) return false;
     // A closed loop has few open requests, but they count only if none may be lost.
-    return silence.has_several() || (is_long && silence.stop.open > 0 && !facts_.fault_starts);
+    return silence.has_several() || (is_long && silence.stop.open > 0 && !facts_.fault_periods);
   }
 
   const WorkAccount& account_;

@@ -2,7 +2,7 @@
 //
 //   1. Only a completed unit is service. One that starts and then expires, or is refused, is not.
 //   2. The instance has stopped if it has completed nothing, or if work was left when all its servers went down.
-//   3. It has stopped if several requests were given up after a fault first acted, and no later offer was completed.
+//   3. It has stopped if several requests were given up during or after a fault, and no later offer was completed.
 //   4. It has stopped if, since its last completion, work has waited several times as long as it recently took.
 //   5. An instance that was already shedding work must leave correspondingly more undone for 3 and 4.
 //
@@ -15,9 +15,11 @@
 //   - Rule 3 needs a silence that is longer than the time for which older offers were still completed after the fault.
 //   - Rule 4 needs a silence of more than a second. For one or two requests, and for timeouts, it also needs a
 //     `last_fault` or a silence of a quarter of the run. A single request that has ended never suffices.
-//   - Failed units count only with `fails_by_timeout` or `fault_starts`. With the latter, rules 3 and 4 need a fault
-//     that first acted after the first offer, and not before the last served one. Units that were already waiting then
-//     count only if they have ended, and if at most two units were completed after the fault.
+//   - Failed units count only with `fails_by_timeout` or `fault_periods`. With the latter, rules 3 and 4 need a fault
+//     that was active at the last served offer, or first acted after it. Units that were already waiting then count
+//     only if they have ended, and if at most two units were completed after that time.
+//   - A live system can lose its last units to a fault under which it has served. So that fault explains only a stop
+//     that leaves over 8 units undone, and over 8 times as many as were ever lost in a row before.
 #pragma once
 
 #include <cstdint>
@@ -44,15 +46,16 @@ struct ServiceFacts {
   bool fails_by_timeout = false;
   /// Since when all servers of the instance are down; kNever if one is up. No unit is excused then.
   Time servers_down_since = kNever;
-  /// When the faults first acted, in ascending order. A caller gives them if it judges work that a sound system may
-  /// fail or lose, such as a task that nobody bids for. Failed units then count too, but no unit does without a fault.
-  std::optional<std::vector<Time>> fault_starts{};
+  /// Each fault's time from its first effect to its end, ordered by the former. A caller gives them if it judges work
+  /// that a sound system may fail or lose, such as a task that nobody bids for. Failed units then count too, but no
+  /// unit does without a fault.
+  std::optional<std::vector<TimeWindow>> fault_periods{};
   /// How many of the failed units have a partial result, which is service.
   std::uint64_t partly_served = 0;
 };
 
 /// Nothing if the system still served at `end`, or had nothing left to serve. Cancelled, deferred and excused units do
-/// not wait for service, nor do failed ones by default. Takes at most three passes over the units.
+/// not wait for service, nor do failed ones by default. Takes at most six passes over the units.
 std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end, const ServiceFacts& facts = {});
 
 }  // namespace conclave

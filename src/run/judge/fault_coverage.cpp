@@ -150,7 +150,7 @@ void FaultCoverage::observe(const Event& event) {
 std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
   std::vector<FaultOnset> all;
   const auto add = [&](Time time, AgentId agent, Time until) {
-    if (time <= result.end.at) all.push_back({time, agent, until > Time(scenario_.stop_at)});
+    if (time <= result.end.at) all.push_back({time, agent, until > Time(scenario_.stop_at), until});
   };
   for (const BehaviourFault& fault : scenario_.faults) {
     const TimeWindow window = fault.behaviour.window;

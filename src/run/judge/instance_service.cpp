@@ -31,14 +31,14 @@ std::size_t position_of_agents_group(const Roster& roster, AgentId id) {
 }
 
 /// Without a promise of liveness, work may be lost during a fault, so only those count that last.
-std::vector<Time> fault_starts_of_service(const OwedService& owed, std::span<const FaultOnset> onsets,
-                                          const Roster& roster) {
-  std::vector<Time> starts;
+std::vector<TimeWindow> fault_periods_of_service(const OwedService& owed, std::span<const FaultOnset> onsets,
+                                                 const Roster& roster) {
+  std::vector<TimeWindow> periods;
   for (const FaultOnset& onset : onsets) {
     const bool is_apart = onset.agent != kNobody && owed.is_apart[position_of_agents_group(roster, onset.agent)];
-    if (!is_apart && (owed.has_liveness || onset.lasts)) starts.push_back(onset.time);
+    if (!is_apart && (owed.has_liveness || onset.lasts)) periods.push_back({onset.time, onset.until});
   }
-  return starts;
+  return periods;
 }
 
 void count_service_stop(const OwedService& owed, std::span<const FaultOnset> onsets, const WorkAccount& all,
@@ -53,7 +53,7 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
   const WorkCount count = account.count(end);
   CaseCounts cases = cases_of(verdict).value_or(CaseCounts());
   ServiceFacts facts{.servers_down_since = all_down_since(owed.servers, faults, end),
-                     .fault_starts = fault_starts_of_service(owed, onsets, roster)};
+                     .fault_periods = fault_periods_of_service(owed, onsets, roster)};
   facts.is_excused = [&](const WorkUnit& unit) {
     if (count.completed == 0) return false;
     if (unit.unfunded && unit.state == WorkState::failed) return true;

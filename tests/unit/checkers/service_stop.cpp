@@ -33,7 +33,7 @@ constexpr OfferedUnits kServedFor20s{WorkState::completed, 20, 0s, 100ms};
 constexpr std::nullopt_t kStillServes = std::nullopt;
 
 ServiceFacts with_fault_at(Duration start, std::uint64_t partly_served = 0) {
-  return {.fault_starts = std::vector{Time(start)}, .partly_served = partly_served};
+  return {.fault_periods = std::vector{TimeWindow{Time(start), kNever}}, .partly_served = partly_served};
 }
 
 void check_service_rows(const std::vector<ServiceRow>& rows) {
@@ -81,7 +81,7 @@ TEST_CASE("stopped service: nothing was completed, or all servers are down") {
   const ServiceFacts halt{.servers_down_since = Time(19500ms)};
   check_service_rows({
       {"one open unit", {{open, 1, 2s}}, 3s, 2s},
-      {"only failures", {{failed, 1, 2s, 1s}}, 9s, 2s, {.fault_starts = std::vector<Time>()}},
+      {"only failures", {{failed, 1, 2s, 1s}}, 9s, 2s, {.fault_periods = std::vector<TimeWindow>()}},
       {"only a partial result", {{failed, 1, 2s, 1s}}, 9s, kStillServes, with_fault_at(1s, 1)},
       {"one unit of a batch is left", {kServedFor20s, {failed, 1, 0s, 20s}}, 21s, 19500ms, halt},
       {"no work is left", {kServedFor20s, {failed, 1, 0s, 1s}}, 21s, kStillServes, halt},
@@ -104,6 +104,23 @@ TEST_CASE("stopped service: failures count after a fault") {
       {"a long queue", {{completed, 9, 0s, 20s, 0s}, {failed, 9, 2s, 20s, 0s}}, 61s, kStillServes, with_fault_at(1s)},
       {"a batch stops", {{completed, 9, 0s, 2s, 0s}, rest_of_batch}, 61s, 2s, with_fault_at(3s)},
       {"a batch goes on", {{completed, 9, 0s, 4s, 0s}, rest_of_batch}, 61s, kStillServes, with_fault_at(3s)},
+  });
+}
+
+TEST_CASE("stopped service: a fault that is still active can cause it") {
+  using enum WorkState;
+  const ServiceFacts lasting = with_fault_at(5s);
+  const ServiceFacts ended{.fault_periods = std::vector{TimeWindow{Time(5s), Time(6s)}}};
+  const ServiceFacts two{.fault_periods = std::vector{TimeWindow{Time(5s), kNever}, TimeWindow{Time(59s), kNever}}};
+  const OfferedUnits burst{open, 3, 7100ms, 0s, 100ms};
+  check_service_rows({
+      {"nine fail", {kServedFor20s, {failed, 9, 20s}}, 60s, 20s, lasting},
+      {"nine wait", {kServedFor20s, {open, 9, 20s}}, 60s, 20s, lasting},
+      {"the last few are lost", {kServedFor20s, {open, 8, 20s}}, 60s, kStillServes, lasting},
+      {"another burst is lost", {kServedFor20s, burst, {open, 24, 20s}}, 60s, kStillServes, lasting},
+      {"far more are lost", {kServedFor20s, burst, {open, 25, 20s}}, 60s, 20s, lasting},
+      {"the fault has ended", {kServedFor20s, {failed, 9, 20s}}, 60s, kStillServes, ended},
+      {"a later fault hides nothing", {kServedFor20s, {failed, 9, 20s}}, 60s, 20s, two},
   });
 }
 
