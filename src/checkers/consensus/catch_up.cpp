@@ -1,19 +1,14 @@
 // Catching up: every live replica reaches the slots that other honest replicas have decided. `progress` cannot show
 // that, because a client needs only some of the replicas.
-//
-// A replica that is behind has one target at a time: the group's highest slot when it fell behind, or when it reached
-// its previous target. So the state does not grow with the log, and a group that decides without end can be checked.
-//
-// Once a group has executed a request, only slots with requests are targets. A pipelined protocol ends with empty
-// blocks, which not every replica learns of before the group falls silent. A replica that executes requests must
-// also have executed its target, because it can decide a slot while it lacks an earlier one.
+// LaggingReplicas defines which replicas are behind, and since when.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <chrono>
-#include <limits>
-#include <optional>
+#include <map>
+#include <span>
+#include <utility>
 #include <vector>
 
 #include "checkers/violation.hpp"
@@ -24,13 +19,47 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "core/work/run_end.hpp"
+#include "observe/consensus/lagging_replicas.hpp"
 #include "observe/fault_timeline.hpp"
+#include "observe/limited_demand.hpp"
+#include "observe/work_recorder.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
 namespace {
 
-class ReplicaCatchUp final : public Checker, public TimeDemand, public IdleRunReader {
+/// The slots that the replicas of one group must reach, in ascending order. Once the group has executed a request, only
+/// slots with requests count. A pipelined protocol ends with empty blocks, which not every replica learns of.
+class RequiredSlots {
+ public:
+  void add(std::uint64_t sequence, const Event& event, bool has_requests) {
+    if (has_requests && !std::exchange(has_executions_, true)) {
+      slots_.clear();
+      events_.clear();
+    }
+    if (has_requests != has_executions_ || sequence <= highest()) return;
+    slots_.push_back({.sequence = sequence, .at = event.time});
+    events_.emplace_back(event);
+  }
+
+  std::span<const LaggingReplicas::ExecutedSlot> all() const { return slots_; }
+  std::uint64_t highest() const { return slots_.empty() ? 0 : slots_.back().sequence; }
+  /// The event with which the first replica reached the slot at this position.
+  const EventPlace& first_event(std::size_t position) const { return events_.at(position); }
+  /// True if another replica was the first to reach any of the first `count` slots.
+  bool has_other_led(AgentId id, std::size_t count) const {
+    CONCLAVE_ASSERT(count <= events_.size());
+    return std::ranges::any_of(std::span(events_).first(count),
+                               [id](const EventPlace& each) { return each.agent != id; });
+  }
+
+ private:
+  std::vector<LaggingReplicas::ExecutedSlot> slots_;
+  std::vector<EventPlace> events_;
+  bool has_executions_ = false;
+};
+
+class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRunReader {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
@@ -48,40 +77,40 @@ class ReplicaCatchUp final : public Checker, public TimeDemand, public IdleRunRe
         heal_at_(facts.heal_at),
         within_(options.within),
         timeline_(facts),
-        replicas_(facts.roster.size()) {}
+        changes_(facts),
+        lagging_(facts.roster, timeline_, *changes_) {}
 
   EventKinds interests() const override { return FaultTimeline::kInterests; }
   bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<Decided, Checkpointed, Executed>(kind) || FaultTimeline::reads_record(kind);
+    return is_kind_among<Decided, Checkpointed, Executed>(kind) || FaultTimeline::reads_record(kind) ||
+           changes_.reads_record(kind);
   }
 
   void observe(const Event& event) override {
+    changes_.observe(event);
     if (timeline_.observe(event) || !roster_.cooperative(event.agent)) return;
-    LogPosition& position = replicas_[index(event.agent)].position;
     if (const auto* decided = event.record->as<Decided>()) {
-      position.decide(decided->sequence);
-      advance({decided->sequence, event}, false);
+      lagging_.on_decided(event, decided->sequence);
+      slots_of(event.agent).add(decided->sequence, event, false);
     } else if (const auto* snapshot = event.record->as<Checkpointed>()) {
-      position.checkpoint(snapshot->sequence);
-      advance({snapshot->sequence, event}, false);
+      lagging_.on_checkpointed(event, snapshot->sequence);
+      slots_of(event.agent).add(snapshot->sequence, event, false);
     } else if (const auto* executed = event.record->as<Executed>()) {
-      position.execute(executed->sequence);
-      advance({executed->sequence, event}, true);
+      lagging_.on_executed(event, executed->sequence);
+      slots_of(event.agent).add(executed->sequence, event, true);
     }
   }
 
-  bool needs_time(Time stop_at) const override {
-    for (const AgentId id : AgentRange{agent(0), roster_.size()})
-      if (replicas_[index(id)].is_behind() && !is_excused(id, stop_at)) return true;
-    return false;
+  bool needs_time(Time stop_at) const override { return earliest_lag(stop_at) != kNever; }
+  Time waits_until(Time faults_end, Time stop_at) const override {
+    return std::max({earliest_lag(stop_at), heal_at_, faults_end}) + within_;
   }
 
   void note_idle_run() override { is_idle_ = true; }
 
   Verdict conclude(const RunEnd& end) override {
     CaseCounts cases;
-    for (const AgentId id : AgentRange{agent(0), roster_.size()})
-      if (replicas_[index(id)].target.slot > 0) judge(id, end, cases);
+    for (const auto& [first, slots] : groups_) judge_group(roster_.group_of(first), slots, end, cases);
     const std::uint64_t judged = cases.held + cases.violated;
     if (violation_) return with_cases(violation_.verdict(judged), cases);
     if (judged == 0) return with_cases({true, "no live replica had a slot of another one to catch up with", 0}, cases);
@@ -89,94 +118,57 @@ class ReplicaCatchUp final : public Checker, public TimeDemand, public IdleRunRe
   }
 
  private:
-  struct Milestone {
-    std::uint64_t slot = 0;
-    EventPlace event;
-  };
-  /// What one replica has reported about its log.
-  class LogPosition {
-   public:
-    void decide(std::uint64_t slot) {
-      lowest_decided_ = std::min(lowest_decided_, slot);
-      highest_decided_ = std::max(highest_decided_, slot);
-    }
-    void checkpoint(std::uint64_t slot) { applied_ = std::max(applied_, slot); }
-    void execute(std::uint64_t slot) {
-      executes_ = true;
-      applied_ = std::max(applied_, slot);
-    }
-    /// `first_executed` is the slot of the group's first execution. A protocol need not execute requests at every
-    /// replica, so decisions count for a replica that has executed nothing, unless they begin above that slot.
-    std::uint64_t reached(std::optional<std::uint64_t> first_executed) const {
-      const bool lacks_start = first_executed && applied_ < *first_executed && lowest_decided_ > *first_executed;
-      return executes_ || lacks_start ? applied_ : std::max(applied_, highest_decided_);
-    }
+  using Member = LaggingReplicas::Member;
 
-   private:
-    std::uint64_t lowest_decided_ = std::numeric_limits<std::uint64_t>::max();
-    std::uint64_t highest_decided_ = 0;
-    std::uint64_t applied_ = 0;  ///< The highest slot that it has executed, or restored from a snapshot.
-    bool executes_ = false;
-  };
-  struct Replica {
-    LogPosition position;
-    std::uint64_t reached = 0;
-    Milestone target;   ///< Its slot is 0 until another replica has been ahead.
-    Milestone highest;  ///< The group's highest slot. Only the entry of its first member holds it.
-    /// The slot of the group's first execution. Only the entry of its first member holds it.
-    std::optional<std::uint64_t> first_executed;
-    bool has_met_target = false;
-    bool is_behind() const { return reached < target.slot; }
-  };
+  RequiredSlots& slots_of(AgentId replica) { return groups_[roster_.group_of(replica).agents.first]; }
 
-  void advance(const Milestone& step, bool has_requests) {
-    const AgentRange group = roster_.group_of(step.event.agent).agents;
-    Milestone& highest = replicas_[index(group.first)].highest;
-    std::optional<std::uint64_t>& first_executed = replicas_[index(group.first)].first_executed;
-    const bool is_first_execution = has_requests && !first_executed;
-    const bool is_highest =
-        is_first_execution ? step.slot != highest.slot : step.slot > highest.slot && (has_requests || !first_executed);
-    if (is_first_execution) first_executed = step.slot;
-    if (is_highest) highest = step;
-    for (const AgentId id : is_highest || is_first_execution ? group : AgentRange{step.event.agent, 1}) {
-      Replica& replica = replicas_[index(id)];
-      if (replica.target.slot > highest.slot) replica.target = highest;
-      const bool was_behind = replica.is_behind();
-      replica.reached = replica.position.reached(first_executed);
-      replica.has_met_target = replica.has_met_target || (was_behind && !replica.is_behind());
-      if (!replica.is_behind() && replica.reached < highest.slot) replica.target = highest;
-      CONCLAVE_ASSERT(replica.is_behind() == (replica.reached < highest.slot));
+  /// Since when a member has been behind; kNever if none is.
+  Time earliest_lag(Time end) const {
+    Time since = kNever;
+    for (const auto& [first, slots] : groups_)
+      for (const Member& member : lagging_.members(roster_.group_of(first), slots.all(), end))
+        since = std::min(since, member.behind_since);
+    return since;
+  }
+
+  void judge_group(const Group& group, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
+    const std::vector<Member> members = lagging_.members(group, slots.all(), end.at);
+    for (const AgentId id : group.agents) {
+      const auto member = std::ranges::lower_bound(members, id, {}, &Member::id);
+      if (lagging_.reached(id) >= slots.highest())
+        cases.held += slots.has_other_led(id, slots.all().size());
+      else if (member == members.end() || member->id != id)
+        cases.excused++;
+      else
+        judge_lag(*member, slots, end, cases);
     }
   }
 
-  /// If members change, a replica need not be one at the end. One that has lost its state counts as faulty.
-  bool is_excused(AgentId id, Time end) const {
-    return !timeline_.live(id, end - Duration(1)) || timeline_.lost_state(id, {}) || roster_.group_of(id).plan;
-  }
-
-  void judge(AgentId id, const RunEnd& end, CaseCounts& cases) {
-    const Replica& replica = replicas_[index(id)];
-    if (replica.is_behind() && is_excused(id, end.at)) return void(cases.excused++);
-    if (!replica.is_behind()) return void(cases.held++);
-    const auto& [slot, decision] = replica.target;
-    const Time due = std::max({decision.time, heal_at_, timeline_.up_since(id, end.at - Duration(1))}) + within_;
+  void judge_lag(const Member& member, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
+    CONCLAVE_ASSERT(member.behind_since != kNever);
+    const Time due = std::max(member.behind_since, heal_at_) + within_;
     if ((due > end.at && !is_idle_) || end.interrupted) {
-      (replica.has_met_target ? cases.held : cases.undecided)++;
-      if (!replica.has_met_target) cases.decided_at = std::max(cases.decided_at, due);
+      if (slots.has_other_led(member.id, member.first_missing)) return void(cases.held++);
+      cases.undecided++;
+      cases.decided_at = std::max(cases.decided_at, due);
       return;
     }
     cases.violated++;
+    const EventPlace& decision = slots.first_event(member.first_missing);
     violation_.note(
-        fmt::format("{} never got beyond slot {}, although {} reached slot {} at {:.6f} s", roster_.name(id),
-                    replica.reached, roster_.name(decision.agent), slot, seconds(decision.time)),
-        {{id}, {}, {decision}});
+        fmt::format("{} never got beyond slot {}{}, although {} reached slot {} at {:.6f} s", roster_.name(member.id),
+                    lagging_.reached(member.id), timeline_.lost_state(member.id, {}) ? " after it lost its state" : "",
+                    roster_.name(decision.agent), slots.all()[member.first_missing].sequence, seconds(decision.time)),
+        {{member.id}, {}, {decision}});
   }
 
   const Roster& roster_;
   const Time heal_at_;
   const Duration within_;
   FaultTimeline timeline_;
-  std::vector<Replica> replicas_;  ///< Indexed by agent.
+  WorkView<MemberChanges> changes_;
+  LaggingReplicas lagging_;
+  std::map<AgentId, RequiredSlots> groups_;  ///< The key is the group's first agent.
   Violation violation_;
   bool is_idle_ = false;  ///< Nothing is pending, so more time would not help a replica that is behind.
 };
@@ -188,7 +180,7 @@ const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
      .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
               "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
               "a request, a replica may lack slots without requests at the end of the log. It is excused if it is down "
-              "at the end, has lost its state, or belongs to a group whose members change.",
+              "at the end, or is not a member then. A replica that has lost its state must reach the slots again.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

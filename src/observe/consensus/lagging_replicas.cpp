@@ -11,52 +11,82 @@ namespace {
 /// A replica stays behind if it has been up, and has lacked a slot, for this long.
 constexpr Duration kNotedLagLeast = std::chrono::seconds(1);
 
+/// Returns kNever if the replica is no member at the end. While members change, it must belong to both configurations.
+Time start_of_membership(std::span<const ConfigurationPeriod> periods, std::uint32_t rank) {
+  Time since = kStartOfRun;
+  for (const ConfigurationPeriod& period : periods)
+    if (period.stake.weight(rank) == 0) since = std::max(since, period.window.until);
+  return since;
+}
+
 }  // namespace
 
-void LaggingReplicas::on_checkpointed(const Event& event, std::uint64_t sequence) {
-  if (sequence > reached(event.agent)) progress_[event.agent] = {sequence, event.time};
-}
-
-std::uint64_t LaggingReplicas::reached(AgentId replica) const {
+LaggingReplicas::Progress LaggingReplicas::remembered(AgentId replica) const {
   const Progress& progress = progress_[replica];
-  return faults_.lost_state(replica, {progress.at + Duration(1), kNever}) ? 0 : progress.sequence;
+  const bool is_lost = faults_.lost_state(replica, {progress.at + Duration(1), kNever});
+  return is_lost ? Progress{.executes = progress.executes} : progress;
 }
 
-/// While members change, a replica must belong to both configurations.
-std::vector<AgentId> LaggingReplicas::live_members(const Group& group, Time end) const {
+void LaggingReplicas::note_decision(const Event& event, std::uint64_t sequence) {
+  Progress progress = remembered(event.agent);
+  progress.lowest_decided = std::min(progress.lowest_decided, sequence);
+  progress.highest_decided = std::max(progress.highest_decided, sequence);
+  progress.at = event.time;
+  progress_[event.agent] = progress;
+}
+
+void LaggingReplicas::on_checkpointed(const Event& event, std::uint64_t sequence) {
+  Progress progress = remembered(event.agent);
+  progress.applied = std::max(progress.applied, sequence);
+  progress.at = event.time;
+  progress_[event.agent] = progress;
+}
+
+/// A protocol need not execute requests at every replica. So decisions count for a replica that has executed nothing,
+/// unless they begin above the slot of the group's first execution.
+std::uint64_t LaggingReplicas::reached(AgentId replica) const {
+  const Progress progress = remembered(replica);
+  const auto first = first_executed_.find(roster_.group_of(replica).agents.first);
+  const bool lacks_start =
+      first != first_executed_.end() && progress.applied < first->second && progress.lowest_decided > first->second;
+  return lacks_start ? progress.applied : std::max(progress.applied, progress.highest_decided);
+}
+
+std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group, std::span<const ExecutedSlot> slots,
+                                                              Time end) const {
   const std::vector<ConfigurationPeriod> periods = changes_.periods(group);
-  std::vector<AgentId> members;
+  std::vector<Member> all;
   for (const AgentId id : group.agents) {
-    const auto excludes = [&](const ConfigurationPeriod& period) {
-      return period.window.until == kNever && period.stake.weight(group.agents.rank(id)) == 0;
-    };
-    if (faults_.live(id, end - Duration(1)) && std::ranges::none_of(periods, excludes)) members.push_back(id);
+    const Time joined = start_of_membership(periods, group.agents.rank(id));
+    if (joined == kNever || !faults_.live(id, end - Duration(1))) continue;
+    const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
+    const Time since =
+        missing == slots.end() ? kNever : std::max({missing->at, joined, faults_.up_since(id, end - Duration(1))});
+    all.push_back({id, static_cast<std::size_t>(missing - slots.begin()), since});
   }
-  return members;
+  return all;
 }
 
 std::uint64_t LaggingReplicas::reached_by_all(const Group& group, Time end) const {
   std::uint64_t least = std::numeric_limits<std::uint64_t>::max();
-  for (const AgentId id : live_members(group, end)) least = std::min(least, reached(id));
+  for (const Member& member : members(group, {}, end)) least = std::min(least, reached(member.id));
   return least;
 }
 
 std::optional<LaggingReplicas::Lag> LaggingReplicas::lag(const Group& group, std::span<const ExecutedSlot> slots,
                                                          Time end, bool settled) const {
   Lag found;
-  auto longest = slots.end();
-  for (const AgentId id : live_members(group, end)) {
-    const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
-    if (missing == slots.end()) continue;
-    if (!settled && end - std::max(missing->at, faults_.up_since(id, end - Duration(1))) < kNotedLagLeast) continue;
-    found.replicas.push_back(id);
-    if (missing >= longest) continue;
-    longest = missing;
-    found.last = id;
+  std::size_t longest = slots.size();
+  for (const Member& member : members(group, slots, end)) {
+    if (member.behind_since == kNever || (!settled && end - member.behind_since < kNotedLagLeast)) continue;
+    found.replicas.push_back(member.id);
+    if (member.first_missing >= longest) continue;
+    longest = member.first_missing;
+    found.last = member.id;
   }
   if (found.replicas.empty()) return std::nullopt;
-  found.first_missing_slot = longest->sequence;
-  for (; longest != slots.end(); ++longest) found.missing_requests += longest->requests;
+  found.first_missing_slot = slots[longest].sequence;
+  for (const ExecutedSlot& slot : slots.subspan(longest)) found.missing_requests += slot.requests;
   return found;
 }
 

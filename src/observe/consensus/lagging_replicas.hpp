@@ -1,8 +1,14 @@
-// Finds the replicas that lack executed requests when the run ends. No other metric shows them, because a slot counts
-// as decided at its first decision, and a client needs only some of the replicas.
+// The one definition of a replica that is behind, for the note `replica_behind` and the check `catch_up`. No other
+// metric shows such a replica, because a slot counts as decided at its first decision, and a client needs only some of
+// the replicas.
+//
+// A live member is behind from the time of the first slot that it lacks. A replica that executes requests must have
+// executed a slot, because it can decide one while it lacks an earlier one.
 #pragma once
 
 #include <cstdint>
+#include <limits>
+#include <map>
 #include <optional>
 #include <span>
 #include <vector>
@@ -23,6 +29,13 @@ class LaggingReplicas {
     std::uint64_t requests = 0;
     Time at{};
   };
+  struct Member {
+    AgentId id = kNobody;
+    /// The position of the first slot that it lacks, or the number of slots if it lacks none.
+    std::size_t first_missing = 0;
+    /// Since when it has lacked that slot as a running member; kNever if it lacks none.
+    Time behind_since = kNever;
+  };
   /// The replicas of one group that have stayed behind.
   struct Lag {
     std::vector<AgentId> replicas;
@@ -34,12 +47,23 @@ class LaggingReplicas {
 
   /// Borrows its arguments.
   LaggingReplicas(const Roster& roster, const FaultTimeline& faults, const MemberChanges& changes)
-      : faults_(faults), changes_(changes), progress_(roster) {}
+      : roster_(roster), faults_(faults), changes_(changes), progress_(roster) {}
 
-  void on_executed(const Event& event, std::uint64_t sequence) { progress_[event.agent] = {sequence, event.time}; }
+  void on_decided(const Event& event, std::uint64_t sequence) {
+    if (!progress_[event.agent].executes) note_decision(event, sequence);
+  }
+  void on_executed(const Event& event, std::uint64_t sequence) {
+    Progress& progress = progress_[event.agent];
+    if (!progress.executes) first_executed_.try_emplace(roster_.group_of(event.agent).agents.first, sequence);
+    progress = {.applied = sequence, .at = event.time, .executes = true};
+  }
   /// A checkpoint is behind the replica's own executions, unless it is a snapshot from another replica.
   void on_checkpointed(const Event& event, std::uint64_t sequence);
 
+  /// The highest slot that the replica has reached since it last lost its state.
+  std::uint64_t reached(AgentId replica) const;
+  /// The live, honest members of the group in ascending order, compared with these ascending slots.
+  std::vector<Member> members(const Group& group, std::span<const ExecutedSlot> slots, Time end) const;
   /// The highest slot that all live, honest members of the group have reached.
   std::uint64_t reached_by_all(const Group& group, Time end) const;
   /// `slots` are the group's slots above reached_by_all(), in ascending order. Returns nothing if the members have
@@ -49,16 +73,23 @@ class LaggingReplicas {
 
  private:
   struct Progress {
-    std::uint64_t sequence = 0;
-    Time at{};
+    std::uint64_t applied = 0;  ///< The last slot that it has executed, or restored from a snapshot.
+    std::uint64_t lowest_decided = std::numeric_limits<std::uint64_t>::max();
+    std::uint64_t highest_decided = 0;
+    Time at{};  ///< When this entry last changed.
+    bool executes = false;
   };
 
-  std::vector<AgentId> live_members(const Group& group, Time end) const;
-  std::uint64_t reached(AgentId replica) const;
+  void note_decision(const Event& event, std::uint64_t sequence);
+  /// The replica's entry, without what a later restart has lost.
+  Progress remembered(AgentId replica) const;
 
+  const Roster& roster_;
   const FaultTimeline& faults_;
   const MemberChanges& changes_;
   AgentTable<Progress> progress_;
+  /// The slot of each group's first execution, by the group's first agent.
+  std::map<AgentId, std::uint64_t> first_executed_;
 };
 
 }  // namespace conclave

@@ -375,6 +375,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   void on_decided(const Event& event, const Decided& decided) {
+    lagging_.on_decided(event, decided.sequence);
     const auto [figures, round] = round_of(event, decided.sequence);
     if (round) add(event, round->deciders[decided.digest]);
     if (std::exchange(figures.reached, true)) {

@@ -7,6 +7,7 @@
 #include "core/offers.hpp"
 #include "observe/effects_demand.hpp"
 #include "observe/fault_recorder.hpp"
+#include "observe/limited_demand.hpp"
 #include "observe/served_work.hpp"
 #include "run/judge/liveness_bounds.hpp"
 #include "scenario/planned_times.hpp"
@@ -89,13 +90,16 @@ Time DecidedEnd::next_look(Time now) const {
 }
 
 Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInputs& pending) {
-  const auto needs_time = [](const TimeDemand* demand) { return demand->needs_time(Time(kNoStopAt)); };
   Time end = survey.last_end + catch_up_;
   // Copies of finished work, such as retransmissions, can still wait for a slow receiver.
   if (end <= now && pending.waiting_since <= now - catch_up_) last_backlog_ = now;
   if (last_backlog_ >= end) end = std::min(last_backlog_ + catch_up_, survey.last_end + bound_);
-  if (survey.due || (end <= now && std::ranges::any_of(demands_, needs_time)))
-    end = end_of_wait(survey, now);
+  Time awaited = survey.due ? kNever : kStartOfRun;
+  for (const TimeDemand* demand : demands_)
+    if (end <= now && awaited != kNever)
+      awaited = std::max(awaited, demanded_until(*demand, faults_end_, Time(kNoStopAt)));
+  if (awaited > now)
+    end = std::min(end_of_wait(survey, now), awaited);
   else if (end <= now && pending.activities)
     end = survey.last_end + bound_ + Duration(1);
   if (end > now || !awaits_effects_) return end;

@@ -172,6 +172,14 @@ bool SplitChecker::needs_time(Time stop_at) const {
   });
 }
 
+Time SplitChecker::waits_until(Time faults_end, Time stop_at) const {
+  Time latest = kStartOfRun;
+  for (const Piece& piece : pieces_)
+    if (const auto* demand = dynamic_cast<const TimeDemand*>(piece.checker.get()))
+      latest = std::max(latest, demanded_until(*demand, faults_end, stop_at));
+  return latest;
+}
+
 Time SplitChecker::latest_deadline(Time now) const {
   Time latest = kStartOfRun;
   for (const Piece& piece : pieces_)

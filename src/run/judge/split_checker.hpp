@@ -15,12 +15,13 @@
 #include "core/work/derived_end.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/effects_demand.hpp"
+#include "observe/limited_demand.hpp"
 #include "run/judge/checker_set.hpp"
 #include "run/judge/run_instances.hpp"
 
 namespace conclave {
 
-class SplitChecker final : public Checker, public TimeDemand, public OwnDeadlines, public EffectsDemand {
+class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadlines, public EffectsDemand {
  public:
   /// Adds a checker to each part. Borrows the instances and the parts, those of one instance being adjacent.
   SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
@@ -35,6 +36,7 @@ class SplitChecker final : public Checker, public TimeDemand, public OwnDeadline
   Verdict combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part);
   Advisories advisories() const override;
   bool needs_time(Time stop_at) const override;
+  Time waits_until(Time faults_end, Time stop_at) const override;
   Time latest_deadline(Time now) const override;
   bool has_failed(Time now) const override;
   bool needs_delayed_effects() const override;

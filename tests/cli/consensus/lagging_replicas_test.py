@@ -84,6 +84,45 @@ class Check(ConsensusTest):
                 self.simulate(hundred_requests("pbft", gap, replica=replica, checks=["catch_up"]))
                 self.simulate(hundred_requests("pbft", gap, unheard, replica=replica, checks=["catch_up"]), code=CHECK_FAILED)
 
+    def assert_behind(self, scenario, replica):
+        result = self.simulate(scenario, code=CHECK_FAILED)
+        self.assertIn(f"{replica} never got beyond", str(result["checks"]))
+        self.assertIn(replica, lag_notes(result)[0])
+
+    def test_a_lag_counts_from_the_first_missing_slot(self):
+        def slowed(by, stop_at):
+            slow = {"behaviour": "slow", "agents": "replica[2]", "by": by, "kinds": ["append_entries"]}
+            return hundred_requests("raft", slow, replica={"raft": {"first_leader": 0, "pre_vote": True}},
+                                    checks=[{"catch_up": {"within": "2s"}}], stop_at=stop_at)
+
+        for stop_at in "6s", "7s", "8s", "10s":
+            self.assert_behind(slowed("100ms", stop_at), "replica[2]")
+        self.assertEqual([], lag_notes(self.simulate(slowed("10ms", "10s"))))
+
+    def test_a_replica_that_has_lost_its_state_must_catch_up(self):
+        kill = {"behaviour": "process_kill", "agents": "replica[3]", "at": "1s", "lasts": "1s"}
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                self.simulate(hundred_requests(protocol, kill, checks=["catch_up"]))
+        self.assert_behind(hundred_requests("pbft", kill, CUT_OFF, checks=["catch_up"]), "replica[3]")
+
+    def test_only_the_last_members_must_catch_up(self):
+        replica = {"count": 5, "members": "replica[0..3]", "raft": {"first_leader": 0},
+                   "changes": [{"at": "1s", "add": "replica[4]"}, {"at": "2s", "remove": "replica[3]"}]}
+        self.simulate(hundred_requests("raft", replica=replica, checks=["catch_up"]))
+        for name in "replica[2]", "replica[4]":
+            cut = {"link": "partition", "agents": name, "from": "3s"}
+            self.assert_behind(hundred_requests("raft", cut, replica=replica, checks=["catch_up"]), name)
+
+    def test_the_run_waits_no_longer_than_the_bound(self):
+        def transfer_of_16_s(within):
+            return hundred_requests("raft", restart(at="3s", until="8s"), checks=[{"catch_up": {"within": within}}],
+                                    replica={"raft": {"first_leader": 0, "state": "2GB", "history": 20}})
+
+        for within in "1s", "15s":
+            self.assert_behind(transfer_of_16_s(within), "replica[3]")
+        self.simulate(transfer_of_16_s("20s"))
+
 
 class PbftRestart(ConsensusTest):
     def test_a_replica_fetches_all_that_it_has_missed(self):
