@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <deque>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -22,19 +21,17 @@
 namespace conclave {
 namespace {
 
-/// The recent receipts of one agent. They tell a message that waits behind older ones from a lost one.
-class RecentReceipts {
+/// The receipts of one agent. They tell a message that waits behind older ones from a lost one.
+class ReceiptHistory {
  public:
-  /// Forgets the receipts that are more than `horizon` older than this one.
-  void add(Time submitted, Time received, Duration horizon) {
+  void add(Time submitted, Time received) {
     while (!receipts_.empty() && receipts_.back().submitted >= submitted) receipts_.pop_back();
-    while (!receipts_.empty() && receipts_.front().received + horizon < received) receipts_.pop_front();
     receipts_.push_back({submitted, received});
     newest_ = std::max(newest_, submitted);
   }
   /// True if the agent has ever received a message that was submitted after this time.
   bool has_newer(Time submitted) const { return newest_ > submitted; }
-  /// The last receipt of a message that was submitted by this time, or kStartOfRun if there is no recent one.
+  /// The last receipt of a message that was submitted by this time, or kStartOfRun if there is none.
   Time last_of_older(Time submitted) const {
     const auto newer = std::ranges::upper_bound(receipts_, submitted, {}, &Receipt::submitted);
     return newer == receipts_.begin() ? kStartOfRun : std::prev(newer)->received;
@@ -45,7 +42,7 @@ class RecentReceipts {
     Time submitted;
     Time received;
   };
-  std::deque<Receipt> receipts_;  ///< Both times ascend.
+  std::vector<Receipt> receipts_;  ///< Both times ascend.
   Time newest_ = kStartOfRun;
 };
 
@@ -72,6 +69,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         timeline_(facts) {}
 
   void set_temporary_faults(std::span<const TimeWindow> periods) override {
+    fault_periods_.assign(periods.begin(), periods.end());
     Duration length{};
     for (const TimeWindow& period : periods) {
       length += period.until - period.from;
@@ -92,7 +90,11 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
       const auto copy = missing_.extract({received->message, event.agent});
       if (!copy) return;
       cases_.held += copy.mapped().time >= recovered_at_;
-      receipts_[event.agent].add(copy.mapped().time, event.time, transit_to(event.agent));
+      receipts_[event.agent].add(copy.mapped().time, event.time);
+      for (const AgentId to : {event.agent, kNobody}) {
+        Time& newest = newest_arrived_[{received->message.author, to}];
+        newest = std::max(newest, copy.mapped().time);
+      }
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       submitted->to.each(event.agent, [&](AgentId to) {
         if (is_owed(event.agent, to, {event.time, event.time}))
@@ -129,25 +131,59 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     return next != excuses_.end() && next->from < on_its_way.until;
   }
 
+  /// The end of the last temporary fault or downtime that the copy met on its way; kStartOfRun if it met none.
+  Time end_of_met_faults(AgentId from, AgentId to, TimeWindow on_its_way) const {
+    Time last = kStartOfRun;
+    for (const TimeWindow& period : fault_periods_)
+      if (period.overlaps(on_its_way)) last = std::max(last, period.until);
+    for (const AgentId id : {from, to})
+      for (const Downtime& downtime : timeline_.downtimes(id))
+        if (downtime.window.overlaps(on_its_way)) last = std::max(last, downtime.window.until);
+    return last;
+  }
+
+  /// True if the sender or the receiver is down without a break from before `since` to the end of the run.
+  bool stays_down(AgentId from, AgentId to, Time since, Time end) const {
+    const auto lasts = [&](const Downtime& each) { return each.window.from < since && each.window.until >= end; };
+    return std::ranges::any_of(timeline_.downtimes(from), lasts) || std::ranges::any_of(timeline_.downtimes(to), lasts);
+  }
+
+  /// Takes a missing copy that a fault excuses. Its pair has recovered if a newer message has arrived. In a large
+  /// group, a pair may send nothing after the fault, and then each of its agents can show its recovery with another
+  /// one.
+  bool lacks_recovery(AgentId from, AgentId to, TimeWindow on_its_way, Time end) {
+    if (newest_arrived_[{from, to}] > on_its_way.from) return false;
+    const Time healed = end_of_met_faults(from, to, on_its_way);
+    if (healed == kStartOfRun) return true;
+    if (stays_down(from, to, healed + transit_to(to), end)) return false;
+    return newest_arrived_[{from, kNobody}] < healed || !receipts_[to].has_newer(healed - Duration(1));
+  }
+
   /// The messages that arrived before a fault do not show that delivery recovers from it.
   Verdict without_evidence() {
     cases_.excused += std::exchange(cases_.held, 0);
     const std::string detail = fmt::format(
-        "{} got no message that was sent after {:.6f} s, but temporary faults excuse {}, so the workload must "
+        "{} got no message that was sent after {:.6f} s{}, but temporary faults excuse {}, so the workload must "
         "continue for longer after these faults",
-        roster().name(unrecovered_->first), seconds(unrecovered_->second), counted(met_faults_, "message"));
+        roster().name(unrecovered_->first), seconds(unrecovered_->second.time),
+        receipts_[unrecovered_->first].has_newer(unrecovered_->second.time)
+            ? " by " + roster().name(unrecovered_->second.agent)
+            : "",
+        counted(met_faults_, "message"));
     return with_cases(verdict(detail, 0), cases_);
   }
 
   void judge_missing(const MessageName& message, AgentId to, const EventPlace& submission, const RunEnd& end) {
-    const TimeWindow needed{submission.time - recovery_, kNever};
     const Time due = std::max(submission.time, receipts_[to].last_of_older(submission.time)) + transit_to(to);
-    if (excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed))) {
+    const TimeWindow on_its_way{submission.time, due}, needed{submission.time - recovery_, due};
+    const bool has_met_downtime =
+        excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed));
+    if (has_met_downtime && stays_down(message.author, to, due, end.at)) {
       cases_.excused++;
-    } else if (has_met_fault({submission.time, due})) {
+    } else if (has_met_downtime || has_met_fault(on_its_way)) {
       cases_.excused++;
       met_faults_++;
-      if (!unrecovered_ && !receipts_[to].has_newer(submission.time)) unrecovered_ = {to, submission.time};
+      if (!unrecovered_ && lacks_recovery(message.author, to, on_its_way, end.at)) unrecovered_ = {to, submission};
     } else if (end.interrupted || end.at < due) {
       cases_.undecided++;
       cases_.decided_at = std::max(cases_.decided_at, due);
@@ -165,12 +201,15 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   const bool has_stated_recovery_;
   const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
+  std::vector<TimeWindow> fault_periods_;  ///< The periods of all temporary faults.
   /// The periods of the temporary faults that end after `heal_at`, each with its recovery. Their ends ascend.
   std::vector<TimeWindow> excuses_;
-  std::uint64_t met_faults_ = 0;  ///< The number of missing copies that have this excuse.
-  /// A receiver that got nothing newer than such a copy, and the time at which that copy was submitted.
-  std::optional<std::pair<AgentId, Time>> unrecovered_;
-  std::map<AgentId, RecentReceipts> receipts_;
+  std::uint64_t met_faults_ = 0;  ///< The number of missing copies that these or a past downtime excuse.
+  /// The receiver and the submission of such a copy, if its pair has not shown that it recovers.
+  std::optional<std::pair<AgentId, EventPlace>> unrecovered_;
+  std::map<AgentId, ReceiptHistory> receipts_;
+  /// The latest submission that has arrived, by sender and receiver. The receiver kNobody stands for any.
+  std::map<std::pair<AgentId, AgentId>, Time> newest_arrived_;
   /// The submission of each copy that has not arrived, by message and receiver.
   std::map<std::pair<MessageName, AgentId>, EventPlace> missing_;
   CaseCounts cases_;

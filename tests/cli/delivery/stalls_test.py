@@ -129,6 +129,7 @@ class CrashedSender(StallTest):
 
 class Recovery(StallTest):
     SLOW_CONSUMER = ("agents.consumer.handling=300ms", "stop_at=10s")
+    STALLING = ("agents.producer.stack=[causal, traffic]", "agents.consumer.stack=[causal, traffic]")
 
     def cases(self, *settings, code=OK):
         checks = self.simulate(PARTITION, *settings, code=code)["checks"]
@@ -165,6 +166,33 @@ class Recovery(StallTest):
         for handling in "300ms", "3s":
             with self.subTest(handling):
                 self.assertGreater(self.cases("faults=[]", f"agents.consumer.handling={handling}", "stop_at=10s")["undecided"], 60)
+
+    def test_a_healthy_sender_does_not_show_the_recovery_of_another(self):
+        settings = "agents.producer.count=2", 'faults=[{link: partition, agents: "producer[0]", from: 1s, until: 7s}]'
+        self.assertEqual(60, self.cases(*settings)["excused"])
+        self.assertEqual(0, self.cases(*settings, *self.STALLING, code=CHECK_FAILED)["held"])
+
+    def test_a_pair_that_sends_nothing_after_the_fault_has_not_stalled(self):
+        cases = self.cases("agents.producer.count=3", "agents.consumer.count=30", "agents.producer.traffic.pattern=random")
+        self.assertEqual(30, cases["excused"])
+
+    def test_a_later_restart_excuses_no_stall(self):
+        faults = ("faults=[{link: partition, agents: producer, from: 2s, until: 3s},"
+                  " {behaviour: crash_recover, agents: consumer, at: 20s, until: 21s}]")
+        self.assertEqual(10, self.cases(faults)["excused"])
+        self.assertEqual(60, self.cases(faults, *self.STALLING, code=CHECK_FAILED)["violated"])
+
+    def test_a_stream_must_continue_after_a_restart_but_not_after_a_crash(self):
+        restart = "faults=[{behaviour: crash_recover, agents: consumer, at: 4s, until: 6s}]"
+        settings = restart, "checks=[{delivery_recovery: {recovery: 5s}}]", "agents.producer.count=2"
+        self.assertGreater(self.cases(*settings)["excused"], 0)
+        self.assertEqual(0, self.cases(*settings, *self.STALLING, code=CHECK_FAILED)["held"])
+        crash = 'faults=[{behaviour: crash, agents: "consumer[0]", at: 4s}]'
+        self.assertGreater(self.cases(crash, "agents.consumer.count=2", "agents.producer.traffic.pattern=all")["excused"], 0)
+
+    def test_a_restart_excuses_the_queue_of_a_slow_consumer(self):
+        restart = "faults=[{behaviour: crash_recover, agents: consumer, at: 7s, until: 8s, state: lost}]"
+        self.assertGreater(self.cases(restart, "agents.consumer.handling=300ms")["excused"], 30)
 
     def test_a_slow_consumer_hides_no_loss(self):
         cases = self.cases("faults=[{link: loss, probability: 20%}]", *self.SLOW_CONSUMER, code=CHECK_FAILED)
