@@ -49,6 +49,22 @@ bool may_disconnect_agents(const Scenario& scenario) {
 
 }  // namespace
 
+namespace {
+
+/// The kind of a note that matters only if an agent of its group loses its state. A component cannot know that.
+constexpr std::string_view kNoteOnLostState = "two_ordering_layers";
+
+bool has_restart_without_state(const Scenario& scenario, AgentRange group) {
+  return std::ranges::any_of(scenario.faults, [group](const BehaviourFault& fault) {
+    const auto& traits = traits_of(BehaviourKind::kName, fault.behaviour.name).fault;
+    const Value* state = fault.behaviour.options.find(traits.state_option);
+    return traits.kind == BenignFault::restart && (!state || state->text != "kept") &&
+           std::ranges::any_of(fault.agents, [group](AgentId id) { return group.contains(id); });
+  });
+}
+
+}  // namespace
+
 void DerivedOptions::derive(const NetworkEstimate& estimate) {
   CONCLAVE_ASSERT(stacks_.empty());
   std::vector<Stack> stacks;
@@ -56,6 +72,7 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     const Group& group = scenario_.roster.groups()[stacks.size()];
     const Deployment deployment{
         .roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate};
+    const std::ptrdiff_t earlier_notes = std::ssize(advisories_.notes);
     Derivation derivation(deployment, "agents." + section.name, advisories_);
     Stack& stack = stacks.emplace_back(Stack{section.protocol, section.layers});
     try {
@@ -64,6 +81,11 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     } catch (const UserError& error) {
       throw PlatformError(error.what());
     }
+    std::vector<Advisory>& notes = advisories_.notes;
+    const auto is_needless = [&](const Advisory& note) {
+      return note.kind == kNoteOnLostState && !has_restart_without_state(scenario_, group.agents);
+    };
+    notes.erase(std::remove_if(notes.begin() + earlier_notes, notes.end(), is_needless), notes.end());
   }
   std::erase_if(advisories_.notes, [&](const Advisory& note) {
     return note.kind == kProtocolGrowth && text_named(note.values, "condition") == kAfterDisconnection &&

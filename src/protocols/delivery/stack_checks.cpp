@@ -51,11 +51,8 @@ bool leaves_envelopes_unordered(const Deployment& deployment) {
   return orders && (orders->items.empty() ? *orders : orders->items.front()).text == "none";
 }
 
-bool has_planned_restart(const Deployment& deployment) {
-  for (const AgentId id : deployment.group.agents)
-    for (const PlannedFault& fault : deployment.roster.planned_faults(id))
-      if (traits_of(BehaviourKind::kName, fault.behaviour).fault.kind == BenignFault::restart) return true;
-  return false;
+bool is_retransmitting_layer(const ComponentInfo* layer) {
+  return layer->name == "exactly_once" || layer->name == "at_least_once";
 }
 
 constexpr std::string_view kSupportedStack =
@@ -89,22 +86,28 @@ void check_dead_letter_policy(AfterDeadLetter policy, const Deployment& deployme
 bool restarts_with_inner_order(const Deployment& deployment) {
   if (deployment.instance == 0) return false;
   const std::vector<const ComponentInfo*> layers = stack_layers(deployment.estimate, deployment.group);
-  const auto retransmits = [](const ComponentInfo* layer) {
-    return layer->name == "exactly_once" || layer->name == "at_least_once";
-  };
   // Any other layer might reorder messages, or hide the outer ordering layer from the reliable one.
   const auto is_known = [&](const ComponentInfo* layer) {
-    return retransmits(layer) || (layer->built_in && is_ordering_layer(layer));
+    return is_retransmitting_layer(layer) || (layer->built_in && is_ordering_layer(layer));
   };
-  return std::ranges::count_if(layers, is_ordering_layer) > 1 && std::ranges::any_of(layers, retransmits) &&
+  return std::ranges::count_if(layers, is_ordering_layer) > 1 && std::ranges::any_of(layers, is_retransmitting_layer) &&
          std::ranges::all_of(layers, is_known) && !leaves_envelopes_unordered(deployment);
+}
+
+bool has_reliable_sequencer(const Deployment& deployment) {
+  const auto is_sequencer = [](const ComponentInfo* layer) {
+    return layer->traits.stack.role == StackRole::total_order &&
+           std::ranges::count(layer->traits.assumptions, Assumed::live_coordinator, &Assumption::condition) > 0;
+  };
+  const std::vector<const ComponentInfo*> layers = stack_layers(deployment.estimate, deployment.group);
+  return std::ranges::any_of(layers, is_retransmitting_layer) && std::ranges::any_of(layers, is_sequencer);
 }
 
 void note_inner_order_at_restart(const Deployment& deployment, Derivation& derivation) {
   std::vector<std::string> names;
   for (const ComponentInfo* layer : stack_layers(deployment.estimate, deployment.group))
     if (is_ordering_layer(layer)) names.emplace_back(layer->name);
-  if (names.size() < 2 || !has_planned_restart(deployment)) return;
+  if (names.size() < 2) return;
   std::string layers = fmt::format("`{}`", names.front());
   for (std::size_t i = 1; i < names.size(); i++)
     layers += fmt::format("{} `{}`", i + 1 < names.size() ? "," : " and", names[i]);

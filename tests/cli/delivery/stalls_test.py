@@ -100,6 +100,7 @@ class Restarts(StallTest):
         (note,) = notes()
         self.assertRegex(note, "`fifo` and `sequencer`.*use one ordering layer")
         self.assertEqual([], notes("faults=[]"))
+        self.assertEqual([], notes('faults=[{behaviour: crash_recover, agents: "peer[2]", at: 1s, until: 2s, state: kept}]'))
         self.assertEqual([], notes("agents.peer.stack=[exactly_once, fifo, traffic]"))
 
     def test_a_sequencer_without_an_inner_order_tells_no_author(self):
@@ -110,6 +111,17 @@ class Restarts(StallTest):
         self.assertGreater(outcome["violations"]["beyond_window"], 0)
         self.assertEqual(self.simulate(LOST_ANNOUNCEMENT, "agents.consumer.causal.buffer=8")["outcome"]["delivery"]["delivered"],
                          outcome["delivered"])
+
+
+class OrderInsideSequencer(StallTest):
+    def test_loss_alone_keeps_the_total_order(self):
+        for inner in "fifo", "per_key", "conversations":
+            with self.subTest(inner):
+                report = self.simulate(LONG_RESTART, f"agents.peer.stack=[exactly_once, sequencer, {inner}, traffic]",
+                                       "agents.peer.workload.every=20ms", "platform.star.latency=10ms",
+                                       "faults=[{link: loss, probability: 5%}]")
+                self.assertGreater(report["metrics"]["messages_dropped"], 0)
+                self.assertEqual(0, report["work"]["messages"]["open"])
 
 
 class CrashedSender(StallTest):

@@ -37,7 +37,12 @@ class InnerOrder {
 /// would reorder what the outer layer has ordered. The outermost layer, which gets a DeliveryCarried, must wait.
 bool restarts_with_inner_order(const Deployment& deployment);
 
+/// True if the stack has a sequencer and a layer that retransmits. The gaps of an inner ordering layer then close by
+/// themselves, and the answer to a NAK would give its message a second place in the total order.
+bool has_reliable_sequencer(const Deployment& deployment);
+
 /// For a reliable layer. It notes that a restart can lose the messages which an inner ordering layer buffers.
+/// The run keeps the note only if a planned restart of the group loses state.
 void note_inner_order_at_restart(const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave
