@@ -57,12 +57,16 @@ Duration longest_fault_delay(const Value& options, const std::vector<std::string
   return longest;
 }
 
+/// A fault with `intervals` is intermittent: it delays nothing between its failures.
+enum class IntermittentFaults : std::uint8_t { included, excluded };
+
 /// Of the faults without an end; the others count with their periods.
-Duration lasting_fault_delay(const Scenario& scenario) {
+Duration lasting_fault_delay(const Scenario& scenario, IntermittentFaults intermittent) {
   Duration longest{};
-  const auto add = [&longest](std::string_view kind, const auto& fault) {
-    longest =
-        std::max(longest, longest_fault_delay(fault.options, fault_options_of(kind, fault.name).interval_names()));
+  const auto add = [&](std::string_view kind, const auto& fault) {
+    const std::vector<std::string> intervals = fault_options_of(kind, fault.name).interval_names();
+    if (intervals.empty() || intermittent == IntermittentFaults::included)
+      longest = std::max(longest, longest_fault_delay(fault.options, intervals));
   };
   for (const BehaviourFault& fault : scenario.faults)
     if (fault.behaviour.window.until == kNever) add(BehaviourKind::kName, fault.behaviour);
@@ -265,12 +269,15 @@ Duration LivenessBounds::lasting_fault_watch() const {
 Duration LivenessBounds::catch_up() const {
   constexpr Duration kAwaitedTimerMost = std::chrono::seconds(5);
   const Duration timer = fault_windows(scenario_).empty() ? Duration() : longest_timer(kEveryFamily);
-  const Duration step = std::max(std::min(timer, kAwaitedTimerMost), network_round() + lasting_fault_delay(scenario_));
+  // If an intermittent fault delays anything, open work or a waiting checker prolongs the run.
+  const Duration delay = lasting_fault_delay(scenario_, IntermittentFaults::excluded);
+  const Duration step = std::max(std::min(timer, kAwaitedTimerMost), network_round() + delay);
   return std::max(kRecoveryStepLeast, repeated(step, 2));
 }
 
 Duration LivenessBounds::recovery_step(std::string_view family) const {
-  return std::max({kRecoveryStepLeast, longest_timer(family), network_round()}) + lasting_fault_delay(scenario_);
+  return std::max({kRecoveryStepLeast, longest_timer(family), network_round()}) +
+         lasting_fault_delay(scenario_, IntermittentFaults::included);
 }
 
 /// It is shorter than the bound of the work, so that a run lasts long enough to show it. A silence counts from

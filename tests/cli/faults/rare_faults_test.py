@@ -41,8 +41,15 @@ class RareFaults(CliTest):
         self.assertLess(self.length_s(report), 10)
         self.assertRegex(self.texts(report, "idle_behaviour")[0], "no agent left.*lower `up`")
 
-    def test_the_run_still_waits_for_a_long_absence(self):
-        self.assertGreater(self.length_s(self.result("behaviour: churn, agents: replica, up: 1h, down: 20s")), 45)
+    def test_a_long_failure_that_never_happens_does_not_prolong_the_run(self):
+        for fault in "behaviour: churn, agents: replica, up: 1h, down: 20s", "link: burst_loss, good: 1h, bad: 20s":
+            self.assertLess(self.length_s(self.result(fault)), 10)
+
+    def test_open_work_still_waits_for_a_long_absence(self):
+        report = self.result("behaviour: churn, agents: replica, up: { mean: 5s, distribution: fixed },"
+                             " down: { mean: 20s, distribution: fixed }")
+        self.assertGreater(self.length_s(report), 25)
+        self.assertEqual(50, report["work"]["requests"]["completed"])
 
     def test_rare_bursts_end_soon_and_say_that_nothing_was_lost(self):
         for executor in ("exact", "windowed"):
@@ -53,8 +60,8 @@ class RareFaults(CliTest):
 
     def test_a_first_departure_after_the_work_gets_a_note(self):
         churn = 'behaviour: churn, agents: "replica[2]", up: { mean: %s, distribution: fixed }, down: 1s'
-        note, = self.texts(self.result(churn % "7s", "--strict"), "fault_after_work")
-        self.assertIn("first acted at 7 s, after all work had ended", note)
+        note, = self.texts(self.result(churn % "6500ms", "--strict"), "fault_after_work")
+        self.assertIn("first acted at 6.5 s, after all work had ended", note)
         self.assertEqual([], self.texts(self.result(churn % "3s", "--strict"), "fault_after_work"))
 
     def test_a_first_burst_after_the_work_gets_a_note(self):
