@@ -33,7 +33,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 struct TestCommand : SuiteOptions {
-  std::vector<std::string> paths{or_shipped("scenarios").string()};
+  std::vector<std::string> paths;
   bool tap = false;
   bool json = false;
   bool github = false;
@@ -158,10 +158,21 @@ void tell_github(const std::vector<TestCase>& cases) {
   if (summary && *summary) std::ofstream(summary, std::ios::app) << github_summary(cases);
 }
 
+/// Without a path, the shipped examples are tested only if the user has no scenario here, and are never updated.
+std::vector<std::string> tested_paths(const TestCommand& command) {
+  if (!command.paths.empty()) return command.paths;
+  if (std::error_code missing; fs::is_directory("scenarios", missing)) return {"scenarios"};
+  const fs::path examples = shipped_path("scenarios");
+  if (command.update || examples.empty() || holds_scenarios(".", command.found)) return {"."};
+  fmt::print(stderr, "conclave: note: this folder has no scenario, so the examples in {} are tested\n",
+             examples.string());
+  return {examples.string()};
+}
+
 /// Runs everything. Throws UserError for the user's mistakes, and OutputError.
 int run_tests(const TestCommand& command) {
   const Style style(colour_allowed(stdout));
-  const ScenarioSelection selection = select_scenarios(command.paths, command.found);
+  const ScenarioSelection selection = select_scenarios(tested_paths(command), command.found);
   check_output_of(selection.scenarios, {}, command.junit, "--junit");
   for (const fs::path& folder : selection.folders())
     check_output(command.junit, OutputKind::other, {folder / kExpectedFile, command.against}, "--junit");
@@ -231,7 +242,9 @@ int execute(const TestCommand& command) {
 void add_test(const Command& app) {
   auto command = std::make_shared<TestCommand>();
   const Command test = app.add("test", "run scenarios as regression tests against their expected.txt");
-  test.option("PATH", command->paths, "scenarios, or folders of scenarios (default: scenarios)").shipped();
+  test.option("PATH", command->paths,
+              "scenarios, or folders of scenarios (default: scenarios, or else the current folder)")
+      .shipped();
   test.flag("--update", command->update,
             "record the current results in expected.txt, except checks that begin to fail");
   test.flag("--decisions", command->decisions, "compare only verdicts and decisions, not their timing");

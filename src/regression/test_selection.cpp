@@ -89,6 +89,18 @@ bool belongs_to_other_tool(const fs::path& file) {
          !read_expectations(file.parent_path(), ignored).contains(file.filename());
 }
 
+std::set<fs::path> scenarios_below(const fs::path& folder, const fs::path& found_folder, std::set<fs::path>& searched,
+                                   std::set<fs::path>& skipped) {
+  std::set<fs::path> found;
+  select_folder(folder, found, searched);
+  std::erase_if(found, [&](const fs::path& file) { return is_saved_finding(file, folder, found_folder); });
+  leave_out_parts(found);
+  for (const fs::path& file : found)
+    if (belongs_to_other_tool(file)) skipped.insert(file);
+  for (const fs::path& file : skipped) found.erase(file);
+  return found;
+}
+
 }  // namespace
 
 std::set<fs::path> ScenarioSelection::folders() const {
@@ -108,13 +120,7 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
         require_scenario(path);
         scenarios.insert(path);
       } else {
-        std::set<fs::path> found;
-        select_folder(path, found, searched);
-        std::erase_if(found, [&](const fs::path& file) { return is_saved_finding(file, path, found_folder); });
-        leave_out_parts(found);
-        for (const fs::path& file : found)
-          if (belongs_to_other_tool(file)) skipped.insert(file);
-        for (const fs::path& file : skipped) found.erase(file);
+        std::set<fs::path> found = scenarios_below(path, found_folder, searched, skipped);
         for (const fs::path& file : found) require_scenario(file);
         if (found.empty())
           throw UserError(fmt::format("{}: there is no scenario (*.yaml, *.yml) in this folder", written));
@@ -125,6 +131,15 @@ ScenarioSelection select_scenarios(const std::vector<std::string>& paths, const 
     }
   }
   return {{scenarios.begin(), scenarios.end()}, std::move(searched), std::move(skipped)};
+}
+
+bool holds_scenarios(const fs::path& folder, const fs::path& found_folder) {
+  try {
+    std::set<fs::path> searched, skipped;
+    return !scenarios_below(folder, found_folder, searched, skipped).empty();
+  } catch (const fs::filesystem_error& error) {
+    throw UserError(fmt::format("{}: cannot look for scenarios: {}", error.path1().string(), error.code().message()));
+  }
 }
 
 }  // namespace conclave
