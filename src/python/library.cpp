@@ -1,6 +1,9 @@
 #include "python/library.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -139,6 +142,22 @@ bool while_importing(std::uint64_t seed, const Work& work) {
   return random.drawn() > 0;
 }
 
+/// The open descriptors through which this process can read a file, a folder or a pipe, each with its inode.
+std::set<std::pair<int, ino_t>> readable_descriptors() {
+  std::vector<int> listed;
+  std::error_code unlisted;
+  for (const fs::directory_entry& entry : fs::directory_iterator("/proc/self/fd", unlisted))
+    listed.push_back(std::stoi(entry.path().filename()));
+  std::set<std::pair<int, ino_t>> readable;
+  for (const int descriptor : listed) {
+    struct stat status {};
+    if (::fstat(descriptor, &status) == 0 && !S_ISCHR(status.st_mode) &&
+        (::fcntl(descriptor, F_GETFL) & O_ACCMODE) != O_WRONLY)
+      readable.emplace(descriptor, status.st_ino);
+  }
+  return readable;
+}
+
 /// Adds the place of a declaration to the errors that it causes.
 template <class Work>
 void at_declaration(const Object& declaration, const Work& work) {
@@ -242,8 +261,10 @@ Library& Library::load(const std::vector<fs::path>& files, bool outside_access) 
       return known.activate(), known;
   deactivate();
   Library& library = libraries->emplace_back(files, outside_access);
+  const auto open_before = readable_descriptors();
   // The seed is not known yet: the rest of the scenario can be read only with what the files declare.
   library.used_ = while_importing(0, [&] { library.import(); });
+  if (!std::ranges::includes(open_before, readable_descriptors())) library.files_opened_by_ = ::getpid();
   library.activate();
   std::string hashes = package_hash;
   while_importing(0, [&] { hashes += library.described_["versions"]().as<std::string>(); });
@@ -355,7 +376,7 @@ void Library::begin_execution(std::uint64_t seed) {
   seed_ = seed;
   while_importing(seed, [&] {
     const bool reseeded = described_["seed_installed_generators"](seed).as<bool>();
-    if (std::exchange(used_, true) || reseeded) {
+    if (std::exchange(used_, true) || reseeded || (files_opened_by_ && *files_opened_by_ != ::getpid())) {
       described_["execute"]();
       bind();
     }

@@ -5,6 +5,7 @@
 #include <deque>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -65,7 +66,7 @@ class Library {
 
   void activate();
   /// Call it before each execution. Executes the modules again if an earlier execution may have changed their state,
-  /// or if they draw random numbers, which must follow the seed.
+  /// if they draw random numbers, which must follow the seed, or if they share open files with a parent process.
   void begin_execution(std::uint64_t seed);
   /// Of the current execution; 0 before the first.
   std::uint64_t seed() const { return seed_; }
@@ -99,6 +100,8 @@ class Library {
   std::deque<Component> components_;
   std::uint64_t seed_ = 0;
   bool used_ = false;  ///< the modules must be executed again before the next execution
+  /// The process whose import has left a file open for reading. Its children would share their position in that file.
+  std::optional<int> files_opened_by_;
 };
 
 }  // namespace conclave::python
