@@ -14,7 +14,17 @@
 #include <malloc.h>
 #include <unistd.h>
 
+// These weak references are null unless the program is linked with the sanitizer's runtime.
+extern "C" [[gnu::weak]] void address_sanitizer_entry() __asm__("__asan_init");
+extern "C" [[gnu::weak]] void thread_sanitizer_entry() __asm__("__tsan_init");
+
 namespace {
+
+/// A user's project can have a sanitizer although this file was compiled without one. The sanitizer must see the exact
+/// size and the release of every block, so none is rounded or cached.
+bool has_sanitizer() {
+  return &address_sanitizer_entry != nullptr || &thread_sanitizer_entry != nullptr;
+}
 
 /// One thread's free lists, by size class. A simulation constantly allocates and frees small blocks of a few sizes. All
 /// blocks come from malloc, and return there if their list is full. With these lists, messages between two agents take
@@ -84,8 +94,10 @@ void return_to_malloc(void* piece) {
       pieces.count--;
       return piece;
     }
-    size = Freed::rank(size) * Freed::kStep + Freed::kSpare;
-    if (!sizes_are_rounded.load(std::memory_order_relaxed)) sizes_are_rounded.store(true, std::memory_order_relaxed);
+    if (!has_sanitizer()) {
+      size = Freed::rank(size) * Freed::kStep + Freed::kSpare;
+      if (!sizes_are_rounded.load(std::memory_order_relaxed)) sizes_are_rounded.store(true, std::memory_order_relaxed);
+    }
   }
   if (void* const piece = std::malloc(size)) [[likely]]
     return piece;
@@ -109,6 +121,7 @@ void return_to_malloc(void* piece) {
 /// Takes the size class from malloc's usable size, so it also works for blocks that were allocated elsewhere.
 [[gnu::weak]] void operator delete(void* piece) noexcept {
   if (!piece) return;
+  if (has_sanitizer()) return std::free(piece);
   const std::size_t size = malloc_usable_size(piece);
   size < Freed::kSpare ? std::free(piece) : keep(piece, (size - Freed::kSpare) / Freed::kStep);
 }
