@@ -58,6 +58,7 @@ TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev fla
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 # apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
+# If the installation fails, make stops, unless $(2) gives a reason to continue.
 define install
 	@if ! command -v apt-get >/dev/null; then \
 	  echo "apt-get was not found, so nothing is installed. This step needs the equivalents of these Debian packages:" $(1); exit 0; fi; \
@@ -66,7 +67,8 @@ define install
 	  apt="env DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l apt-get"; if [ "$$(id -u)" -ne 0 ]; then apt="sudo $$apt"; fi; \
 	  echo "installing:$$missing"; \
 	  { flock 9 && $$apt update -qq && \
-	    $$apt install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold $$missing >/dev/null; } 9<Makefile </dev/null; \
+	    $$apt install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold $$missing >/dev/null; } 9<Makefile </dev/null \
+	    $(if $(2),|| echo "could not install:$$missing. $(2)" >&2); \
 	fi
 endef
 
@@ -85,7 +87,7 @@ help: ## this list
 	$(call describe,\nUpdating the manual,docs tables pictures figures site)
 
 packages: ## install what is missing from Debian's packages
-	$(call install,$(PACKAGES))
+	$(call install,$(PACKAGES),Some packages are optional. CMake will name any that the build needs.)
 
 tools: packages ## install what check, matrix and fuzz need as well
 	$(call install,$(TOOLS))

@@ -7,7 +7,11 @@ endif()
 find_package(Conclave REQUIRED)
 
 conclave_program(unison_conclave unison.cpp)  # add your behaviours, checkers and further protocols here
-target_precompile_headers(unison_conclave PRIVATE <core/catalog.hpp> <core/promises.hpp>)
+if(NOT CMAKE_EXPORT_COMPILE_COMMANDS)  # clang-tidy and clangd cannot read GCC's precompiled headers
+  foreach(header core/catalog.hpp core/promises.hpp)
+    target_precompile_headers(unison_conclave PRIVATE "$<$<COMPILE_LANGUAGE:CXX>:<${header}$<ANGLE-R>>")
+  endforeach()
+endif()
 
 enable_testing()
 add_test(NAME scenarios COMMAND unison_conclave test scenarios WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

@@ -21,6 +21,11 @@ class Make(CliTest):
     def test_without_apt_it_lists_the_packages_and_builds(self):
         self.assertRegex(self.make_build().stdout, r"(?s)libsimgrid-dev.*first build.*minutes.*cmake --build")
 
+    def test_without_root_it_builds_although_an_optional_package_is_missing(self):
+        result = self.make_build(**{"apt-get": "exit 100", "dpkg-query": '[ "$3" = ccache ] || echo "install ok installed"'})
+        self.assertIn("could not install: ccache.", result.stderr)
+        self.assertIn("cmake --build", result.stdout)
+
     def test_apt_cannot_ask_although_sudo_clears_the_environment(self):
         scripts = {"sudo": 'exec env -i PATH="$PATH" "$@"', "apt-get": 'read answer; echo "$1 $DEBIAN_FRONTEND [$answer]" >&2'}
         self.assertIn("update noninteractive []\ninstall noninteractive []", self.make_build(**scripts).stderr)
