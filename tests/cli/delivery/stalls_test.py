@@ -180,7 +180,8 @@ class Recovery(StallTest):
                 self.assertGreater(self.cases("faults=[]", f"agents.consumer.handling={handling}", "stop_at=10s")["undecided"], 60)
 
     def test_a_healthy_sender_does_not_show_the_recovery_of_another(self):
-        settings = "agents.producer.count=2", 'faults=[{link: partition, agents: "producer[0]", from: 1s, until: 7s}]'
+        settings = ("agents.producer.count=2", "agents.producer.workload={rate: 20/s, duration: 10s}",
+                    'faults=[{link: partition, agents: "producer[0]", from: 1s, until: 7s}]')
         self.assertEqual(60, self.cases(*settings)["excused"])
         self.assertEqual(0, self.cases(*settings, *self.STALLING, code=CHECK_FAILED)["held"])
 
@@ -195,10 +196,10 @@ class Recovery(StallTest):
         self.assertEqual(60, self.cases(faults, *self.STALLING, code=CHECK_FAILED)["violated"])
 
     def test_a_stream_must_continue_after_a_restart_but_not_after_a_crash(self):
-        restart = "faults=[{behaviour: crash_recover, agents: consumer, at: 4s, until: 6s}]"
-        settings = restart, "checks=[{delivery_recovery: {recovery: 5s}}]", "agents.producer.count=2"
-        self.assertGreater(self.cases(*settings)["excused"], 0)
-        self.assertEqual(0, self.cases(*settings, *self.STALLING, code=CHECK_FAILED)["held"])
+        restart = "faults=[{behaviour: crash_recover, agents: consumer, at: 4s, until: 8s}]"
+        self.assertGreater(self.cases(restart)["excused"], 0)
+        self.assertEqual(0, self.cases(restart, *self.STALLING, code=CHECK_FAILED)["held"])
+        self.assertEqual(0, self.cases(restart, "agents.producer.workload.duration=7s", code=CHECK_FAILED)["held"])
         crash = 'faults=[{behaviour: crash, agents: "consumer[0]", at: 4s}]'
         self.assertGreater(self.cases(crash, "agents.consumer.count=2", "agents.producer.traffic.pattern=all")["excused"], 0)
 
