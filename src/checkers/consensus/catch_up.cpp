@@ -101,9 +101,9 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
     }
   }
 
-  bool needs_time(Time stop_at) const override { return earliest_lag(stop_at) != kNever; }
+  bool needs_time(Time stop_at) const override { return earliest_deadline(heal_at_, stop_at) != kNever; }
   Time waits_until(Time faults_end, Time stop_at) const override {
-    return std::max({earliest_lag(stop_at), heal_at_, faults_end}) + within_;
+    return earliest_deadline(std::max(heal_at_, faults_end), stop_at);
   }
 
   void note_idle_run() override { is_idle_ = true; }
@@ -122,13 +122,13 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
 
   RequiredSlots& slots_of(AgentId replica) { return groups_[roster_.group_of(replica).agents.first]; }
 
-  /// Since when a member has been behind; kNever if none is.
-  Time earliest_lag(Time end) const {
-    Time since = kNever;
+  /// Returns kNever if no member is behind. No bound begins before `start`.
+  Time earliest_deadline(Time start, Time end) const {
+    Time due = kNever;
     for (const auto& [first, slots] : groups_)
       for (const Member& member : lagging_.members(roster_.group_of(first), slots.all(), end))
-        since = std::min(since, member.behind_since);
-    return since;
+        due = std::min(due, lagging_.deadline(member, within_, start));
+    return due;
   }
 
   void judge_group(const Group& group, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
@@ -146,7 +146,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
 
   void judge_lag(const Member& member, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
     CONCLAVE_ASSERT(member.behind_since != kNever);
-    const Time due = std::max(member.behind_since, heal_at_) + within_;
+    const Time due = lagging_.deadline(member, within_, heal_at_);
     if ((due > end.at && !is_idle_) || end.interrupted) {
       if (slots.has_other_led(member.id, member.first_missing)) return void(cases.held++);
       cases.undecided++;

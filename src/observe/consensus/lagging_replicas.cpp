@@ -4,6 +4,8 @@
 #include <chrono>
 #include <limits>
 
+#include "observe/deadline_clock.hpp"
+
 namespace conclave {
 
 namespace {
@@ -17,6 +19,13 @@ Time start_of_membership(std::span<const ConfigurationPeriod> periods, std::uint
   for (const ConfigurationPeriod& period : periods)
     if (period.stake.weight(rank) == 0) since = std::max(since, period.window.until);
   return since;
+}
+
+Time last_loss_of_state(const FaultTimeline& faults, AgentId replica) {
+  Time last = kStartOfRun;
+  for (const Downtime& downtime : faults.downtimes(replica))
+    if (downtime.state_lost) last = std::max(last, downtime.window.until);
+  return last;
 }
 
 }  // namespace
@@ -61,10 +70,17 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
     if (joined == kNever || !faults_.live(id, end - Duration(1))) continue;
     const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
     const Time since =
-        missing == slots.end() ? kNever : std::max({missing->at, joined, faults_.up_since(id, end - Duration(1))});
+        missing == slots.end() ? kNever : std::max({missing->at, joined, last_loss_of_state(faults_, id)});
     all.push_back({id, static_cast<std::size_t>(missing - slots.begin()), since});
   }
   return all;
+}
+
+Time LaggingReplicas::deadline(const Member& member, Duration within, Time earliest_start) const {
+  DeadlineClock clock(std::max(member.behind_since, earliest_start), within);
+  for (const Downtime& downtime : faults_.downtimes(member.id))
+    if (member.behind_since != kNever) clock.interrupt(downtime.window);
+  return clock.due();
 }
 
 std::uint64_t LaggingReplicas::reached_by_all(const Group& group, Time end) const {
@@ -78,7 +94,7 @@ std::optional<LaggingReplicas::Lag> LaggingReplicas::lag(const Group& group, std
   Lag found;
   std::size_t longest = slots.size();
   for (const Member& member : members(group, slots, end)) {
-    if (member.behind_since == kNever || (!settled && end - member.behind_since < kNotedLagLeast)) continue;
+    if (member.behind_since == kNever || (!settled && end < deadline(member, kNotedLagLeast, kStartOfRun))) continue;
     found.replicas.push_back(member.id);
     if (member.first_missing >= longest) continue;
     longest = member.first_missing;

@@ -106,6 +106,13 @@ class Check(ConsensusTest):
                 self.simulate(hundred_requests(protocol, kill, checks=["catch_up"]))
         self.assert_behind(hundred_requests("pbft", kill, CUT_OFF, checks=["catch_up"]), "replica[3]")
 
+    def test_restarts_do_not_excuse_a_long_lag(self):
+        for restarts in ({"behaviour": "crash_recover", "at": "19s", "lasts": "10ms"},
+                         {"behaviour": "churn", "up": "1s", "down": "1ms"}):
+            fault = {**restarts, "agents": "replica[3]", "state": "kept"}
+            scenario = hundred_requests("pbft", CUT_OFF, fault, checks=[{"catch_up": {"within": "4s"}}], stop_at="20s")
+            self.assert_behind(scenario, "replica[3]")
+
     def test_only_the_last_members_must_catch_up(self):
         replica = {"count": 5, "members": "replica[0..3]", "raft": {"first_leader": 0},
                    "changes": [{"at": "1s", "add": "replica[4]"}, {"at": "2s", "remove": "replica[3]"}]}
