@@ -133,7 +133,8 @@ void derive_bidding(AuctioneerOptions& options, const PathEstimate& path, Durati
   derivation.at_least("bid_window", window, bidding + thinking, first, reason);
   if (options.shortest_window && options.may_adapt_window())
     derivation.at_least("bid_window", window, *options.shortest_window);
-  if (window != plain) options.bid_window = window;
+  // The plain window of bidding in rounds is no timer: it follows from `round` and the prices, and can be an hour.
+  if (window != plain || !in_rounds) options.bid_window = window;
   const bool is_stated = derivation.given("bid_window") || (in_rounds && derivation.given("round"));
   if (options.adaptive_window && options.may_adapt_window() && !is_stated && !options.shortest_window)
     options.shortest_window =
@@ -209,7 +210,7 @@ void derive_timers(AuctioneerOptions& options, const Deployment& deployment, Der
   derivation.warn("tasks", fmt::format("has the task `{}` with `due: {}`; it needs more than {}, because bidding and "
                                        "the award take that long on this network",
                                        urgent->name, text(*urgent->due), text(urgent->earliest + needed)));
-  options.bid_window = plain.bid_window;
+  options.bid_window = options.make_mechanism()->in_rounds() ? plain.bid_window : plain.bidding_most();
   options.round = plain.round;
   options.answer_within = plain.answer_within;
 }
