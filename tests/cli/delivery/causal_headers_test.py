@@ -23,6 +23,12 @@ class CausalHeaders(CliTest):
         self.assertRegex(note["agent"], r"peer\[\d\]")
         self.assertLessEqual(note["count"], 30 * 10)
 
+    def test_hybrid_gets_the_note_only_for_entries_that_outlast_its_patience(self):
+        larger = ("agents.peer.count=64", "platform.star.latency=10ms", "agents.peer.traffic.pattern=random")
+        self.assertEqual([], self.notes(*larger, "agents.peer.workload={requests: 40, every: 50ms, arrivals: poisson}"))
+        self.assertEqual(1, len(self.notes("agents.peer.causal.dependencies=20",
+                                           "faults=[{behaviour: crash, agents: 'peer[0..9]', at: 0s}]")))
+
     def test_loss_and_the_planned_headers_of_hybrid_get_no_note(self):
         self.assertEqual([], self.notes(ACKNOWLEDGED, "faults=[{link: loss, probability: 2%}]"))
         self.assertEqual([], self.notes())

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
+#include <vector>
 
 #include "core/checker.hpp"
 #include "core/groups/group_stack.hpp"
@@ -18,6 +20,44 @@
 namespace conclave {
 namespace {
 
+/// A header that exceeds its planned size by fewer entries costs about one packet more.
+constexpr std::size_t kExcessHeaderEntriesLeast = 100;
+
+/// Measures how long entries stay in the headers of a sender, from a few headers per second.
+class HeaderEntryAges {
+ public:
+  void note_header(AgentId sender, Time now, const CausalCounts& entries) {
+    if (entries.size() < kExcessHeaderEntriesLeast) return void(samples_.erase(sender));
+    Sample& sample = samples_[sender];
+    if (now < sample.next_at) return;
+    Sample later{now + kSamplePeriod, {}};
+    std::vector<Time> times;
+    for (const CausalCount& entry : entries) {
+      const auto known = sample.listed_since.find(entry.stream());
+      times.push_back(known == sample.listed_since.end() ? now : known->second);
+      later.listed_since.emplace_hint(later.listed_since.end(), entry.stream(), times.back());
+    }
+    sample = std::move(later);
+    const auto youngest = times.begin() + (kExcessHeaderEntriesLeast - 1);
+    std::ranges::nth_element(times, youngest);
+    longest_stay_ = std::max(longest_stay_, now - *youngest);
+  }
+
+  /// The longest time for which one sender has listed the same kExcessHeaderEntriesLeast streams.
+  Duration longest_stay() const { return longest_stay_; }
+
+ private:
+  static constexpr Duration kSamplePeriod = std::chrono::milliseconds(250);
+
+  struct Sample {
+    Time next_at{};
+    std::map<CausalStream, Time> listed_since;
+  };
+
+  std::map<AgentId, Sample> samples_;
+  Duration longest_stay_{};
+};
+
 class CausalHeaderGrowth final : public LayerWarningSource {
  public:
   void on_layer(const Group&, const LayerCatalog::Chosen& layer) override {
@@ -29,15 +69,16 @@ class CausalHeaderGrowth final : public LayerWarningSource {
   void observe(const Event& event) override {
     for (const Record* part = event.record.get(); part; part = part->enclosed()) {
       const auto* envelope = part->as<CausalCompactEnvelope>();
-      if (!envelope || envelope->overdue.size() <= longest_.size()) continue;
+      if (!envelope) continue;
+      ages_.note_header(event.agent, event.time, envelope->overdue);
+      if (envelope->overdue.size() <= longest_.size()) continue;
       longest_ = envelope->overdue;
       sender_ = event.agent;
     }
   }
 
   Advisories advisories(const RunFacts& facts) const override {
-    if (longest_.empty() || !facts.roster.truthful(sender_) || longest_.size() < planned_entries(facts) + kExcessLeast)
-      return {};
+    if (longest_.empty() || !facts.roster.truthful(sender_) || !is_excessive(facts)) return {};
     std::map<AgentId, std::size_t> entries;
     for (const CausalCount& count : longest_)
       if (index(count.to) < facts.roster.size()) entries[count.to]++;
@@ -58,27 +99,30 @@ class CausalHeaderGrowth final : public LayerWarningSource {
 
  private:
   static constexpr std::uint64_t kEntryBytes = 20;
-  /// A header that exceeds its planned size by fewer entries costs about one packet more.
-  static constexpr std::size_t kExcessLeast = 100;
 
   static bool has_causal_algorithm(const ComponentInfo& layer) {
     return std::ranges::count(layer.params->params(), ParamType<CausalAlgorithm>::name(), &ParamTable::Param::type) > 0;
   }
 
-  /// `algorithm: hybrid` fills its headers on purpose.
-  std::size_t planned_entries(const RunFacts& facts) const {
+  /// `algorithm: hybrid` fills its headers on purpose, and overshoots when they merge. Its entries are overdue only if
+  /// they stay for `patience`.
+  bool is_excessive(const RunFacts& facts) const {
     const Group& group = facts.roster.group_of(sender_);
     for (const ComponentInfo* layer : stack_layers(facts.estimate, group)) {
       const Value* options = facts.estimate.options(group.name, layer->name);
       if (option_in<CausalAlgorithm>(options, "algorithm") != CausalAlgorithm::hybrid) continue;
-      return option_in<std::uint32_t>(options, "dependencies")
-          .value_or(hybrid_dependencies(
-              {.roster = facts.roster, .group = group, .self = sender_, .estimate = facts.estimate}));
+      const std::size_t planned =
+          option_in<std::uint32_t>(options, "dependencies")
+              .value_or(hybrid_dependencies(
+                  {.roster = facts.roster, .group = group, .self = sender_, .estimate = facts.estimate}));
+      return longest_.size() >= planned + kExcessHeaderEntriesLeast &&
+             ages_.longest_stay() >= option_in<Duration>(options, "patience").value_or(CausalOptions().patience);
     }
-    return 0;
+    return longest_.size() >= kExcessHeaderEntriesLeast;
   }
 
   bool is_causal_ = false;
+  HeaderEntryAges ages_;
   CausalCounts longest_;
   AgentId sender_ = kNobody;  ///< of `longest_`
 };
