@@ -41,6 +41,12 @@ class Labels(CliTest):
             with self.subTest(label):
                 self.assertIn(f"\n  {label}   ", self.table(SCENARIO + MESSAGES + f"parameters: [grid: {{ {grid} }}]\n"))
 
+    def test_an_axis_has_the_unit_of_its_magnitude_and_its_last_tick(self):
+        for values, last in (("5ms, 12500us, 37500us, 75ms", 75), ("100100us, 110100us, 150100us, 200100us", 200.1)):
+            self.table(SCENARIO + MESSAGES + f"parameters: [grid: {{ platform.star.latency: [{values}] }}]\n")
+            self.said("report", "s.yaml", "-o", "s.svg")
+            self.assertRegex((self.folder / "s.svg").read_text(), rf"(?s)x-axis.*>{last}<.*y-axis.*>latency \[ms\]<")
+
     def test_a_name_that_is_ambiguous_gives_the_whole_path(self):
         grid = 'parameters: [grid: { "faults[1].probability": [1%, 2%] }]\n'
         designs = "designs: { lossy: {}, noisy: { faults: [{ link: jitter, mean: 1ms }, { link: duplicate }] } }\n"

@@ -46,7 +46,7 @@ function parameterAxis(parameter, texts) {
   const has = (wanted) => quantities.some((each) => each.unit === wanted && each.value > 0);
   const numeric = quantities.every(Boolean) && !(has("%") && has("")); // counts and shares have no common scale
   const middle = quantities[quantities.length >> 1];
-  const { unit, factor } = !numeric ? { unit: "", factor: 1 } : parameter.sampled ? inSuitableUnit(middle) : middle;
+  const { unit, factor } = !numeric ? { unit: "", factor: 1 } : inSuitableUnit(middle);
   return shownAs({
     ...parameter, isParameter: true, named: parameter.names.length > 0, numeric, varies: values.length > 1, texts, values, ranks, factor,
     unit: (unit || (/workload\.rate$/.test(parameter.path) ? "/s" : "")).replace(/^\//, "1/").replace(/^us$/, "µs"),

@@ -68,7 +68,14 @@ function spacedMarks(axis, across) {
   let stride = 1;
   const thinned = () => marks.filter((_, i) => i % stride === 0);
   while (!fit(thinned())) stride++;
-  return { marks: thinned(), upright: false };
+  // A parameter's last value shows the end of its range, so it displaces the labels that it would overlap.
+  const kept = thinned();
+  const last = marks[marks.length - 1];
+  if (axis.isParameter && last && !kept.includes(last)) {
+    while (kept.length > 0 && !fit([kept[kept.length - 1], last])) kept.pop();
+    kept.push(last);
+  }
+  return { marks: kept, upright: false };
 }
 
 /** The confidence bars of a point at `px`, `py`. An end that lies outside the plot has no cap. */
