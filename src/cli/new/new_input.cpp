@@ -11,6 +11,7 @@
 #include "cli/commands.hpp"
 #include "cli/explain/families.hpp"
 #include "cli/new/starters.hpp"
+#include "core/main_figures.hpp"
 #include "core/options/quantity.hpp"
 #include "core/text/join_text.hpp"
 #include "core/user_error.hpp"
@@ -80,7 +81,8 @@ std::optional<Quantity> written_quantity(const Value* map, std::string_view key)
   return written ? parse_quantity(written->text) : std::nullopt;
 }
 
-/// A rare fault changes a latency by less than the seeds do, so the probabilities go up to at least 10%.
+/// The first value is the baseline without the fault. A rare fault changes a latency by less than the seeds do, so the
+/// probabilities go up to at least 10%.
 SuggestedParameter fault_probabilities(std::size_t position, const Value& fault) {
   constexpr double kHighestLeast = 0.1, kStepsOfCertainty = 1e8;
   const std::optional<Quantity> written = written_quantity(&fault, "probability");
@@ -88,7 +90,7 @@ SuggestedParameter fault_probabilities(std::size_t position, const Value& fault)
   const double highest = std::round(std::max(written->number(), kHighestLeast) * kStepsOfCertainty);
   return scaled_parameter(fmt::format("faults[{}].probability", position),
                           Quantity{Quantity::Kind::probability, static_cast<std::uint64_t>(highest)},
-                          {0.1, 0.2, 0.5, 1});
+                          {0, 0.1, 0.2, 0.5, 1});
 }
 
 /// A small group grows, and a large one shrinks, so that no run takes much longer than a small or the given one.
@@ -127,22 +129,57 @@ std::vector<SuggestedParameter> suggested_parameters(const fs::path& file) {
   return valid;
 }
 
+/// A single unit of work has the same mean and 99th percentile.
+bool offers_one_request(const Scenario& scenario) {
+  std::uint64_t requests = 0;
+  for (const GroupSection& group : scenario.groups)
+    if (group.workload) requests += std::min<std::uint64_t>(group.workload->requests, 2) * group.count;
+  return requests == 1;
+}
+
+/// A metric that no run has fails a sweep. So the figure's outcome must account for the scenario's work if it has any,
+/// and the figure must not lie in a section of the outcome, which can be absent.
+bool is_sure_outcome_figure(const MainFigure& figure, const Scenario& scenario) {
+  const ResultLookup result = look_up_result(figure.path);
+  if (absence_of(result, scenario) || std::ranges::count(figure.name, '.') > 1) return false;
+  const std::vector<std::string> kinds = measured_kinds(scenario);
+  return std::ranges::none_of(declared_outcomes(), [&](const OutcomeKeys& keys) {
+    return keys.outcome == result.outcome && !keys.work.empty() &&
+           std::ranges::find_first_of(kinds, keys.work) == kinds.end();
+  });
+}
+
 /// Faults hardly move the median. Failed runs and undone work need no metric, because tables and figures mark them.
-constexpr std::string_view kFirstMetricsOfWork = R"(  mean_latency: performance.latency_ns.mean
-  p99_latency: performance.latency_ns.p99
-  messages: performance.messages_per_unit
-labels: { mean_latency: mean latency, p99_latency: p99 latency, messages: messages per unit of work }
-)";
-constexpr std::string_view kFirstMetricsOfTraffic = R"(  messages: metrics.messages_sent
-  passed: verdict
-labels: { messages: messages sent, passed: runs that pass }
-)";
+std::vector<MainFigure> first_metrics(const Scenario& scenario) {
+  std::vector<MainFigure> metrics{{"messages", "messages sent", "metrics.messages_sent"},
+                                  {"passed", "runs that pass", "verdict"}};
+  if (measured_kinds(scenario).size() == 1) {
+    metrics = {{"mean_latency", "mean latency", "performance.latency_ns.mean"}};
+    if (!offers_one_request(scenario)) metrics.push_back({"p99_latency", "p99 latency", "performance.latency_ns.p99"});
+    metrics.push_back({"messages", "messages per unit of work", "performance.messages_per_unit"});
+  }
+  for (const MainFigure& figure : all_main_figures())
+    if (figure.is_of_outcome() && is_sure_outcome_figure(figure, scenario)) metrics.push_back(figure);
+  return metrics;
+}
+
+std::string first_metrics_text(const Scenario& scenario) {
+  std::string paths, labels;
+  for (const MainFigure& metric : first_metrics(scenario)) {
+    paths += fmt::format("  {}: {}\n", metric.name, metric.path);
+    labels += fmt::format("  {}: {}\n", metric.name, flow_text(Value::scalar(metric.label, true)));
+  }
+  return paths + "labels:\n" + labels;
+}
 
 std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
   std::string grids;
-  for (const auto& [path, values] : suggested_parameters(scenario.file))
+  const std::vector<SuggestedParameter> parameters = suggested_parameters(scenario.file);
+  for (const auto& [path, values] : parameters)
     grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", path,
                          join_text(values, ", "));
+  if (std::ranges::any_of(parameters, [](const SuggestedParameter& each) { return each.path.ends_with(".count"); }))
+    grids += "set: { random_streams: by_name }   # an agent gets the same random numbers at every size\n";
   return fmt::format(
       "# `conclave explain sweep` lists all keys, such as `designs` to compare alternatives.\n"
       "scenario: {}\n"
@@ -153,7 +190,7 @@ std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
       "{}",
       flow_text(Value::scalar(named.string(), true)),
       grids.empty() ? "# parameters: [{ grid: { platform.star.latency: [1ms, 10ms] } }]\n" : grids,
-      measured_kinds(scenario).size() == 1 ? kFirstMetricsOfWork : kFirstMetricsOfTraffic);
+      first_metrics_text(scenario));
 }
 
 int create_sweep(const NewInputCommand& command) {

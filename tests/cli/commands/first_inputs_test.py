@@ -38,7 +38,8 @@ class FirstInputs(CliTest):
         self.said("new", "scenario", "auctions", "-o", "my market.yaml")
         self.said("new", "sweep", "my market.yaml", "-o", "studies/load.yaml")
         table = self.said("sweep", "run", "studies/load.yaml")
-        self.assertRegex(table, r"loss probability +1% +2% +5% +10%")
+        self.assertRegex(table, r"loss probability +0% +1% +2% +5% +10%")
+        self.assertRegex(table, r"(?s)welfare.*payments")
         self.assertNotRegex(table, "with warnings|failed checks")
 
     @in_both_sizes
@@ -59,6 +60,11 @@ class FirstInputs(CliTest):
         for count, sizes in ((4, "[4, 8, 16]"), (100, "[25, 50, 100]")):
             self.said("new", "sweep", self.write(f"s{count}.yaml", PBFT.replace("count: 4", f"count: {count}")))
             self.assertIn(f'\n  - grid: {{ "agents.replica.count": {sizes} }}', (self.folder / f"s{count}_sweep.yaml").read_text())
+            self.assertNotIn("random_streams", self.said("sweep", "plan", f"s{count}_sweep.yaml"))
+
+    def test_a_single_request_gets_no_percentile(self):
+        self.said("new", "sweep", self.write("one.yaml", re.sub(r"workload: \{.*?\}", "workload: { requests: 1 }", PBFT)))
+        self.assertEqual(["mean"], re.findall(r"latency_ns\.(\w+)", (self.folder / "one_sweep.yaml").read_text()))
 
     def test_run_names_the_command_for_a_sweep(self):
         self.said("new", "sweep", "study.yaml")
