@@ -88,7 +88,29 @@ def _with_padded_indices(name):
     return re.sub(r"(?<=\[)\d+", lambda index: index[0].zfill(20), name)
 
 
-def load_sweep(database):
+def _settings_frame(connection: sqlite3.Connection, paths: list[str], chosen: str) -> pandas.DataFrame:
+    """A row for each setting of each point. `chosen` selects the runs of the current plan."""
+    stored = []
+    if connection.execute("SELECT 1 FROM sqlite_master WHERE name = 'run_settings'").fetchone():
+        stored = connection.execute(
+            f"SELECT ordinal, parameters, settings, max(run) FROM run_settings JOIN (SELECT r.id, ordinal, parameters {chosen}) "
+            "ON run = id GROUP BY ordinal ORDER BY ordinal").fetchall()
+    if not stored:
+        raise ValueError("no point has stored settings: `sweep run` stores them with a point's first repetition, "
+                         "which versions up to 0.11 did not")
+    columns = ["setting", "value", "text", "origin"]
+    names = short_names(paths, {"point", *columns}) | ({"seed": "first_seed"} if "seed" in paths else {})
+    rows = []
+    for point, parameters, settings, _ in stored:
+        values = json.loads(parameters)
+        shared = [point, *(number(values[path]) if path in values else None for path in paths)]
+        rows += [[*shared, path, number(text), text, origin] for path, text, origin in json.loads(settings)["settings"] if text]
+    frame = pandas.DataFrame(rows, columns=["point", *names.values(), *columns])
+    frame.attrs["paths"] = {name: path for path, name in names.items()}
+    return frame
+
+
+def load_sweep(database, *, settings=False):
     """A row for each run of the sweep's plan: its parameters under short names, seed, status, verdict and metrics.
 
     Where a metric is called like a parameter, that has its whole path; one that is called `seed` is `metrics.seed` here.
@@ -97,6 +119,9 @@ def load_sweep(database):
 
     `frame.attrs` holds `units` (of metrics), `shares` (the metrics that are shares), `paths` (of parameters) and `provenance`.
     A sweep file stands for its default database, results/NAME.sqlite.
+
+    With `settings=True`, there is instead a row for each setting of each point: the parameters, the path `setting`, its
+    `value` in the units of results, its `text` as a scenario has it, and its `origin`: stated, derived, held or default.
     """
     database = pathlib.Path(database)
     if database.suffix in (".yaml", ".yml"):
@@ -110,6 +135,8 @@ def load_sweep(database):
         meta = dict(connection.execute("SELECT name, value FROM meta"))
         chosen = ("FROM runs r JOIN points p ON r.point = p.id WHERE ordinal IS NOT NULL AND campaign = "
                   "(SELECT value FROM meta WHERE name = 'campaign')")
+        if settings:
+            return _settings_frame(connection, json.loads(meta["paths"]), chosen)
         if connection.execute("SELECT 1 FROM sqlite_master WHERE name = 'notes'").fetchone():  # not in older files
             chosen += " AND r.id NOT IN (SELECT run FROM notes WHERE surplus = 1)"
         runs = pandas.read_sql_query(

@@ -184,6 +184,13 @@ Loaded ScenarioText::load(const Overrides& overrides, std::vector<FileReading>& 
   return {std::nullopt, diagnostics.text(file_.string(), text_, overrides.set), diagnostics.all()};
 }
 
+Value ScenarioText::stated(const Overrides& overrides) const {
+  Diagnostics none;
+  OtherFiles files(file_.parent_path());
+  Value document = with_included(overridden(document_.value_or(Value::map()), overrides, true, none), files, none);
+  return overridden(std::move(document), overrides, false, none);
+}
+
 Loaded load_scenario_text(std::string_view text, const std::filesystem::path& file, const Overrides& overrides) {
   return ScenarioText(std::string(text), file).load(overrides);
 }

@@ -22,6 +22,8 @@ class ScenarioText {
   Loaded load(const Overrides& overrides = {}) const;
   /// Also says what was read of each table, graph and workflow.
   Loaded load(const Overrides& overrides, std::vector<FileReading>& readings) const;
+  /// The document as the user states it: with its includes and overrides, but without defaults. Requires that it loads.
+  Value stated(const Overrides& overrides) const;
 
  private:
   std::string text_;

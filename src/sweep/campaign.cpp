@@ -15,6 +15,7 @@
 #include "sweep/design/completion_bound.hpp"
 #include "sweep/design/equal_points.hpp"
 #include "sweep/design/presentation.hpp"
+#include "sweep/settings/held_options.hpp"
 #include "sweep/statistics/fault_marks.hpp"
 #include "sweep/statistics/limit_search.hpp"
 #include "sweep/statistics/pairing.hpp"
@@ -240,7 +241,7 @@ std::string load_scenario_of(Campaign& campaign) {
   campaign.plan.present(with_fault_marks(campaign));
   for (const Limit& limit : find_limits(campaign.plan, [](std::size_t) { return std::nullopt; }))
     campaign.sweep.searched_points_max += limit.tried_max();
-  return {};
+  return hold_options(campaign);
 }
 
 /// Earlier versions stored the quotes of a value, and each spelling of equal points.
@@ -256,6 +257,12 @@ bool same_points(const std::vector<Point>& wanted, std::vector<Point> stored) {
 Loaded Campaign::load(std::size_t point, std::uint32_t repetition) const {
   const Point& chosen = sweep.points[point];
   return scenarios.at(plan.scenario_of(chosen)).load({.set = plan.settings(chosen), .seed = seed(point, repetition)});
+}
+
+Value Campaign::stated(std::size_t point, bool with_held) const {
+  const Point& chosen = sweep.points[point];
+  return scenarios.at(plan.scenario_of(chosen))
+      .stated({.set = with_held ? plan.settings(chosen) : plan.stated_settings(chosen)});
 }
 
 std::string option_file_key(const Scenario& scenario, const std::string& text) {
@@ -313,7 +320,8 @@ std::string plan_difference(const Campaign& campaign, const SweepPlan& stored) {
   const SweepPlan& wanted = campaign.plan;
   const std::string content =
       stored.revision == 1 ? content_of_revision_1(campaign.sweep, campaign.document) : wanted.provenance.content;
-  if (content != stored.provenance.content) return "another scenario";
+  if (content != stored.provenance.content)
+    return campaign.sweep.hold || !stored.held.empty() ? "another scenario or `hold`" : "another scenario";
   if (wanted.provenance.metrics != stored.provenance.metrics) return "other metrics";
   if (!same_points(wanted.points, stored.points)) return "other points";
   if (wanted.provenance.first_seed != stored.provenance.first_seed) return "another seed";

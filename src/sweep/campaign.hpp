@@ -32,6 +32,8 @@ struct Campaign {
   std::uint64_t seed(std::size_t point, std::uint32_t repetition) const { return plan.first_seed(point) + repetition; }
   /// The scenario of one run.
   Loaded load(std::size_t point, std::uint32_t repetition) const;
+  /// The document of a valid point as the user states it, and with `with_held` also with the overrides of `hold`.
+  Value stated(std::size_t point, bool with_held = false) const;
   /// The value of the stop rule's metric; nothing if there is no rule, or the run does not have the metric.
   std::optional<double> stop_value(const RunRecord& run) const;
 };

@@ -11,6 +11,7 @@
 #include "report/wrapped_line.hpp"
 #include "sweep/design/paths.hpp"
 #include "sweep/sensitivity/ranking.hpp"
+#include "sweep/settings/setting_differences.hpp"
 #include "sweep/statistics/comparison.hpp"
 
 namespace conclave {
@@ -119,7 +120,10 @@ class RankingText {
 
 std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const Where& where) {
   const nlohmann::ordered_json ranking = ranking_json(store, plan);
-  return ranking.is_null() || !where.empty() ? comparison_text(store, plan, where) : RankingText(ranking).text();
+  if (!ranking.is_null() && where.empty()) return RankingText(ranking).text();
+  std::string answer = comparison_text(store, plan, where);
+  for (const std::string& note : setting_notes(store, plan, where)) answer += note + "\n";
+  return answer;
 }
 
 }  // namespace conclave

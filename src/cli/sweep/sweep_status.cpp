@@ -10,6 +10,7 @@
 #include "core/text/json.hpp"
 #include "process/shell_word.hpp"
 #include "sweep/sensitivity/ranking.hpp"
+#include "sweep/settings/setting_differences.hpp"
 #include "sweep/statistics/summary.hpp"
 #include "sweep/storage/status.hpp"
 
@@ -118,6 +119,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
                      {"running", parts->running},
                      {"waiting", parts->waiting},
                      {parts->cancelled ? "taken_back" : "lost", parts->lost}};
+  if (store) json["setting_notes"] = setting_notes(*store, plan, where);
   if (store && names_its_metrics(plan)) json.update(SweepSummary(*store, plan, where).json());
   if (auto ranking = store ? ranking_json(*store, plan) : nullptr; !ranking.is_null())
     json["sensitivity"] = std::move(ranking);

@@ -20,6 +20,7 @@
 #include "sweep/running/precision_tally.hpp"
 #include "sweep/running/progress_tally.hpp"
 #include "sweep/sensitivity/ranking.hpp"
+#include "sweep/settings/setting_differences.hpp"
 #include "sweep/statistics/comparison.hpp"
 #include "sweep/statistics/point_statistics.hpp"
 #include "sweep/statistics/summary.hpp"
@@ -153,7 +154,20 @@ class SweepPages {
   ReportPage page() {
     Json about = data();
     about["differences"] = differences();
+    for (const std::string& note : notes_on_settings("")) about["notes"].push_back(note);
     return {about.at("title"), about.at("sentence"), table_.pack(about)};
+  }
+
+  /// The setting_notes() about the points that a figure's `where` selects, or about all points if that is empty.
+  std::vector<std::string> notes_on_settings(const std::string& condition) const {
+    std::vector<std::string> notes;
+    for (const Part& sweep : sweeps_) {
+      std::string unconditional;
+      const Where where = Where::parse(condition, sweep.plan.paths, unconditional).value_or(Where());
+      for (const std::string& note : setting_notes(Store(sweep.database, Store::Access::read), sweep.plan, where))
+        notes.push_back(sweeps_.size() > 1 ? label_of(sweep) + ": " + note : note);
+    }
+    return notes;
   }
 
   /// All but the single runs.
@@ -413,9 +427,13 @@ std::vector<std::string> figure_names(const std::vector<StoredSweep>& sweeps) {
 }
 
 SweepDrawing figure_of_sweeps(const std::vector<StoredSweep>& sweeps, std::size_t position) {
-  const Json data = SweepPages(sweeps).data();
+  SweepPages pages(sweeps);
+  const Json data = pages.data();
   const Json& figures = data.at("figures");
-  SweepDrawing drawing = draw_figure(data, figures.empty() ? Json::object() : figures.at(position));
+  const Json figure = figures.empty() ? Json::object() : figures.at(position);
+  SweepDrawing drawing = draw_figure(data, figure);
+  for (std::string& note : pages.notes_on_settings(figure.value("where", "")))
+    drawing.omissions.push_back(std::move(note));
   for (std::string& sentence : differing_metrics(sweeps)) drawing.omissions.push_back(std::move(sentence));
   return drawing;
 }

@@ -12,6 +12,7 @@ namespace conclave {
 namespace {
 
 RunVerdict judge_trial_run(const Scenario& scenario, Run& run, TrialOptions options) {
+  if (options.inspect) options.inspect(run);
   Recording& recording = options.recording;
   if (recording.folder.empty() && !options.results) recording.detail.omit_unread();
   Report report = recording.folder.empty() ? judge_run(scenario, run, std::move(options.run), recording.detail)

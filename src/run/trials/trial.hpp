@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <tuple>
@@ -21,6 +22,7 @@ struct TrialOptions {
   Recording recording{};  ///< nothing is written unless its folder has a name
   RunOptions run{};
   nlohmann::json* results = nullptr;  ///< borrowed; gets the object of `conclave run --json`
+  std::function<void(const Run&)> inspect{};  ///< It is called when the run is built, before its start.
 };
 
 /// Runs the scenario, and judges its checks and its expectations. Creates the process's SimGrid engine.

@@ -42,6 +42,7 @@ struct SweepSection {
   Written<Part::points> exclude;
   Written<Part::points> include;
   Written<Part::settings> derive;
+  std::optional<std::string> hold;
   std::vector<std::string> inputs;
   std::optional<std::uint64_t> seed;
   std::uint32_t repetitions = 1;
@@ -126,6 +127,10 @@ const ParamTable& sweep_params() {
           .add("include", &SweepSection::include, "single points to add")
           .add("derive", &SweepSection::derive,
                "parameters computed from others, for example `platform.star.hosts: count + 1`")
+          .add("hold", &SweepSection::hold,
+               "a condition as for `--where`, such as `count = 200`. Each point takes the agents' options that it does "
+               "not state from the point that meets the condition and agrees with it in the other parameters. By "
+               "default each point derives its own timers and limits")
           .add("inputs", &SweepSection::inputs,
                "further files and folders that the results depend on, relative to the sweep file")
           .add("seed", &SweepSection::seed,
@@ -307,6 +312,7 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
   sweep.metrics = read_metrics(section.metrics.value, diagnostics);
   for (const char* key : {"designs", "figures", "limit"})
     if (document.find(key) && !document.find("metrics")) sweep.metrics = default_metrics(document.find(key)->at);
+  if (diagnostics.empty() && section.hold) sweep.hold = read_hold(*document.find("hold"), sweep, diagnostics);
   if (diagnostics.empty() && section.limit)
     sweep.limit = read_limit(*section.limit, *document.find("limit"), sweep, diagnostics);
   if (diagnostics.empty()) sweep.presentation = read_presentation(document, section.figures, sweep, diagnostics);

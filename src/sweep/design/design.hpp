@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/params.hpp"
+#include "sweep/design/hold_rule.hpp"
 #include "sweep/design/limit_rule.hpp"
 #include "sweep/design/metric_spec.hpp"
 #include "sweep/design/variant.hpp"
@@ -75,6 +76,7 @@ struct Sweep {
   std::vector<std::string> sampled{};  ///< the paths whose values a sampler has drawn
   std::optional<LimitRule> limit{};
   std::size_t searched_points_max = 0;  ///< that the search for `limit` can need; the campaign sets it
+  std::optional<HoldRule> hold{};
 
   /// Repetitions of a point at most.
   std::uint32_t repetitions_max() const { return until ? until->max : repetitions; }

@@ -154,6 +154,13 @@ bool Where::has_seed_among(std::uint64_t first, std::uint64_t count) const {
   });
 }
 
+std::vector<std::string> Where::compared_names(bool of_runs) const {
+  std::vector<std::string> names;
+  for (const Condition& condition : all_)
+    if (condition.of_run == of_runs) names.push_back(condition.name);
+  return names;
+}
+
 std::vector<std::string> Where::check_names() const {
   std::vector<std::string> names;
   for (const Condition& condition : all_)

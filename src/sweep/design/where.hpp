@@ -29,6 +29,8 @@ class Where {
   /// such a repetition. Returns warnings about conditions on runs.
   std::vector<std::string> apply_to_points(const SweepPlan& plan);
 
+  /// The names in the conditions on runs if `of_runs` is set, and otherwise the paths of the parameters and `point`.
+  std::vector<std::string> compared_names(bool of_runs) const;
   /// The names that `failed_check` is compared with.
   std::vector<std::string> check_names() const;
   /// A warning for each parameter that must equal a value that no point has.

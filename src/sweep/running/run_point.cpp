@@ -16,6 +16,7 @@
 #include "run/results/verdicts/advisory_json.hpp"
 #include "run/trials/pooled_runs.hpp"
 #include "run/trials/trial.hpp"
+#include "sweep/settings/point_settings.hpp"
 #include "sweep/statistics/verdict_metrics.hpp"
 #include "sweep/storage/named_inputs.hpp"
 #include "sweep/storage/program_files.hpp"
@@ -34,9 +35,9 @@ using SortedJson = nlohmann::json;
 struct PointFigures {
   std::vector<Metric> metrics;
   std::vector<std::pair<std::string, std::string>> missing;  ///< the metrics that the run lacks, with hints
-  std::string resolved, packed_results, advisories;
+  std::string resolved, packed_results, advisories, settings;
   std::vector<RunInput> inputs;
-  auto members() { return std::tie(metrics, missing, resolved, packed_results, advisories, inputs); }
+  auto members() { return std::tie(metrics, missing, resolved, packed_results, advisories, settings, inputs); }
 };
 
 void keep_arithmetic(const MetricSpec& spec, const Expression& expression, const SortedJson& results,
@@ -155,12 +156,16 @@ std::optional<Advisory> not_counted_note(const SortedJson& work) {
 }
 
 /// `used` gets the files that programs have read.
-RunVerdict simulate_point(const Campaign& campaign, const Scenario& scenario, const InputRecord& files,
+RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenario& scenario, const InputRecord& files,
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
   std::string resolved = key_of_scenario(campaign, scenario, files);
   const ProgramFiles program_files(scenario);
   SortedJson results;
   TrialOptions options{.results = &results};
+  if (task.repetition == 0)
+    options.inspect = [&](const Run& run) {
+      figures.settings = settings_of_point(campaign, task.point, scenario, run).text();
+    };
   options.recording.detail.omit_unread();
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths()) options.recording.detail.cover(path);
@@ -210,7 +215,7 @@ std::string run_point(const Campaign& campaign, SweepTask task) {
   std::map<std::filesystem::path, std::string> used;
   PointFigures figures;
   RunVerdict verdict =
-      loaded.scenario ? simulate_point(campaign, *loaded.scenario, files, used, figures) : run_trial(loaded);
+      loaded.scenario ? simulate_point(campaign, task, *loaded.scenario, files, used, figures) : run_trial(loaded);
   for (const InputFile& file : files.files()) used.try_emplace(file.path, file.hash);
   for (const auto& [path, hash] : used)
     if (!campaign.identity_files.contains(path))
@@ -237,7 +242,8 @@ RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::stri
                 .resolved = std::move(figures.resolved),
                 .inputs = std::move(figures.inputs),
                 .packed_results = std::move(figures.packed_results),
-                .advisories = std::move(figures.advisories)};
+                .advisories = std::move(figures.advisories),
+                .settings = std::move(figures.settings)};
   store_verdict(verdict, run);
   missing.insert(figures.missing.begin(), figures.missing.end());
   char host[256] = {};

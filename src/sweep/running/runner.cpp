@@ -12,6 +12,7 @@
 #include "sweep/cluster/submission.hpp"
 #include "sweep/running/progress_tally.hpp"
 #include "sweep/running/run_point.hpp"
+#include "sweep/settings/point_settings.hpp"
 #include "sweep/storage/known_runs.hpp"
 #include "sweep/storage/store.hpp"
 
@@ -181,10 +182,13 @@ class SweepRunner {
       if (!task && extend_search()) continue;
       if (!task) return;
       std::optional<RunRecord> run = equivalent_run(*task);
-      if (!run) {
+      const bool needs_settings = task->repetition == 0;
+      if (!run || (needs_settings && run->settings.empty())) {
         workers_.add(number_of(*task));
         continue;
       }
+      run->settings =
+          needs_settings ? with_origins_at(campaign_, task->point, PointSettings::from_text(run->settings)).text() : "";
       assign(*run, *task);
       write({*run});
       count_known(*run);

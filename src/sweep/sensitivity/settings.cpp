@@ -35,15 +35,17 @@ const ParamTable& SensitivitySection::params() {
   return table;
 }
 
-namespace {
-
-/// A longer list is data, such as a table of tasks, and would multiply the number of runs.
-constexpr std::size_t kVariedItemsMax = 8;
-
 SettingForms forms_below(const SettingForms& forms, std::string_view key) {
   const auto below = [key](const Value* map) { return map && map->is_map() ? map->find(key) : nullptr; };
   return {below(forms.written), below(forms.loaded), below(forms.derived)};
 }
+
+namespace {
+
+/// A longer list is data, such as a table of tasks, and would multiply the number of runs.
+constexpr std::size_t kVariedItemsMax = 8;
+/// A description gives only the length of a list whose text is longer.
+constexpr std::size_t kDescribedListBytesMax = 400;
 
 SettingForms forms_of_item(const SettingForms& forms, std::size_t i) {
   const auto item = [i](const Value* list) { return list && i < list->items.size() ? &list->items[i] : nullptr; };
@@ -70,16 +72,18 @@ std::optional<Value> scaled_setting(Value value, double factor, bool whole) {
 
 class SettingLister {
  public:
-  explicit SettingLister(double factor) : factor_(factor) {}
+  /// Without a factor, the list describes the scenario, and also has the settings that cannot be varied.
+  explicit SettingLister(std::optional<double> factor) : factor_(factor) {}
 
   std::vector<VariedSetting> list(const SettingForms& scenario) && {
     const SettingScope root(*scenario.derived, &ScenarioSection::params());
     visit_keys("", {"platform"}, ScenarioSection::params(), scenario, root);
-    std::erase_if(settings_, [](const VariedSetting& setting) {
+    std::erase_if(settings_, [this](const VariedSetting& setting) {
       const auto is = [&](const char* ending) { return setting.path.ends_with(ending); };
       const auto endings = {"latency", "round_trips", "bandwidth", "upload", "download", "speed", "file"};
-      return setting.value.empty() || std::ranges::none_of(endings, is);
+      return setting.value.empty() || (factor_ && std::ranges::none_of(endings, is));
     });
+    if (!factor_) visit_keys("", {"edition", "network", "stop_at"}, ScenarioSection::params(), scenario, root);
     visit_keys("", {"crypto"}, ScenarioSection::params(), scenario, root);
     const SettingForms groups = forms_below(scenario, "agents");
     for (std::size_t i = 0; i < groups.derived->items.size(); i++) visit_group(forms_of_item(groups, i), root);
@@ -94,6 +98,12 @@ class SettingLister {
   void visit_group(const SettingForms& group, const SettingScope& root) {
     const SettingScope scope(*group.derived, &GroupSection::params(), &root);
     const std::string prefix = fmt::format("agents.{}.", group.derived->find("group")->text);
+    const std::vector<Value>& stack = group.derived->find("stack")->items;
+    if (!factor_) {
+      Value names = Value::list();
+      for (const Value& name : stack) names.items.push_back(Value::scalar(name.text));
+      settings_.push_back({prefix + "stack", flow_text(names)});
+    }
     visit_keys(prefix, {"count", "handling", "disk", "access_link"}, GroupSection::params(), group, scope);
     if (const SettingForms workload = forms_below(group, "workload"); workload.derived) {
       const char* load = "requests";
@@ -102,8 +112,11 @@ class SettingLister {
       add_setting(prefix + "workload." + load, forms_below(workload, load),
                   load == std::string_view("requests") ? "integer" : "", "");
       visit_keys(prefix + "workload.", {"payload"}, WorkloadSection::params(), workload, scope);
+      add_other_stated(prefix + "workload.", workload.written);
     }
-    const std::vector<Value>& stack = group.derived->find("stack")->items;
+    for (const char* key : {"overlay", "stake", "clock", "hosts"})
+      if (const Value* written = forms_below(group, key).written; written && !factor_)
+        visit_short_form(prefix + key, *written);
     for (const Value& name : stack) {
       const std::string_view kind = &name == &stack.back() ? ProtocolKind::kName : LayerKind::kName;
       visit_section(prefix + name.text, *find_component(kind, name.text)->params, forms_below(group, name.text), scope);
@@ -131,6 +144,19 @@ class SettingLister {
         settings_.push_back({prefix + key, flow_text(*value), "stated", "says when the fault acts"});
     }
     if (table) visit_keys(prefix, own, *table, forms, SettingScope(entry, table, &root, &entry));
+    add_other_stated(prefix, &entry);
+  }
+
+  /// Completes a description with the keys of a map that are not listed yet. `written` may be null.
+  void add_other_stated(const std::string& prefix, const Value* written) {
+    if (factor_ || !written) return;
+    for (const Value::Entry& entry : written->entries) {
+      const std::string path = prefix + entry.key, section = path + ".";
+      const auto is_part = [&](const VariedSetting& each) {
+        return each.path == path || each.path.starts_with(section);
+      };
+      if (std::ranges::none_of(settings_, is_part)) visit_short_form(path, entry.value);
+    }
   }
 
   void visit_section(const std::string& path, const ParamTable& table, const SettingForms& forms,
@@ -142,8 +168,10 @@ class SettingLister {
     if (forms.written && forms.written->is_map() && !forms.written->find("file"))
       return visit_short_form(path, *forms.written);
     const std::size_t items = forms.derived->items.size();
-    if (items > kVariedItemsMax || (items > 0 && !(forms.written && forms.written->is_list())))
+    if (items > kVariedItemsMax || (items > 0 && !(forms.written && forms.written->is_list()))) {
+      if (!factor_) return add_setting(path, forms, "", "");
       return settings_.push_back({path, "", forms.written ? "stated" : "default", "a long or default list"});
+    }
     for (std::size_t i = 0; i < items; i++)
       visit_section(fmt::format("{}[{}]", path, i), table, forms_of_item(forms, i), outer);
   }
@@ -159,7 +187,9 @@ class SettingLister {
     for (const ParamTable::Param& param : table.params()) {
       if (std::ranges::count(keys, param.name) == 0 || !param.same_as.empty()) continue;
       if (!(param.applies ? param.applies(scope) : scope.holds(param.condition))) continue;
-      const SettingForms own = forms_below(forms, param.name);
+      SettingForms own = forms_below(forms, param.name);
+      for (const ParamTable::Param& alias : table.params())
+        if (!own.written && alias.same_as == param.name) own.written = forms_below(forms, alias.name).written;
       const bool embeds = !param.section && own.derived && own.derived->is_map();
       const ComponentInfo* embedded = embeds ? find_component(ProtocolKind::kName, param.name) : nullptr;
       if (const ParamTable* section = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
@@ -179,6 +209,11 @@ class SettingLister {
                           forms.written ? "stated"
                           : is_derived  ? "derived"
                                         : "default"};
+    if (!factor_) {
+      if (value.is_list() && setting.value.size() > kDescribedListBytesMax)
+        setting.value = fmt::format("a list of {}", value.items.size());
+      return settings_.push_back(std::move(setting));
+    }
     // The request ledger reads this option of any client. A wait that is no longer counted would look like a gain.
     if (setting.path.ends_with(".closed_loop")) {
       setting.skipped = "redefines the latency";
@@ -191,7 +226,7 @@ class SettingLister {
       setting.other_values = {"false", "true"};
       std::erase(setting.other_values, setting.value);
     } else if (same) {
-      for (const double factor : {1 / factor_, factor_})
+      for (const double factor : {1 / *factor_, *factor_})
         if (const auto other = scaled_setting(value, factor, whole); other && !same_value(*other, *same))
           setting.other_values.push_back(flow_text(*other));
     }
@@ -204,7 +239,7 @@ class SettingLister {
     settings_.push_back(std::move(setting));
   }
 
-  double factor_;
+  std::optional<double> factor_;
   std::vector<VariedSetting> settings_;
 };
 
@@ -212,6 +247,10 @@ class SettingLister {
 
 std::vector<VariedSetting> list_settings(const SettingForms& scenario, double factor) {
   return SettingLister(factor).list(scenario);
+}
+
+std::vector<VariedSetting> list_settings(const SettingForms& scenario) {
+  return SettingLister(std::nullopt).list(scenario);
 }
 
 void confine_to_range(VariedSetting& setting, const ScenarioText& scenario, const Overrides& overrides) {

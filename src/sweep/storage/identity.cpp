@@ -21,6 +21,12 @@ std::string hash_of(const std::string& text) {
 std::string content_hash(const Sweep& sweep, const Value& document, const std::string& files) {
   std::string content = write_yaml(document) + "\n" + files;
   for (const std::string& setting : sweep.fixed) content += setting + "\n";
+  if (sweep.hold) {  // A run depends on the options that its reference point derives with its first seed.
+    std::set<std::string> references;
+    for (const std::size_t point : sweep.hold->references) references.insert(sweep.points[point].key());
+    content += fmt::format("hold {}\n{}\n", sweep.hold->condition, first_seed_of(sweep, document));
+    for (const std::string& reference : references) content += reference + "\n\n";
+  }
   return hash_of(content + variants_text(sweep.variants));
 }
 

@@ -63,6 +63,7 @@ Json to_json(const SweepPlan& plan) {
   if (!plan.notes.empty()) head["notes"] = plan.notes;
   if (!plan.variants.empty()) head["variants"] = variants_text(plan.variants);
   if (!plan.presentation.empty()) head["presentation"] = plan.presentation;
+  if (!plan.held.empty()) head["held"] = plan.held;
   return head;
 }
 
@@ -82,6 +83,7 @@ SweepPlan plan_of(const Json& line) {
   plan.notes = line.value("notes", std::vector<std::string>());
   plan.variants = variants_of(line.value("variants", ""));
   plan.presentation = line.value("presentation", "");
+  plan.held = line.value("held", HeldOverrides());
   plan.fixed = line.value("set", std::vector<std::string>());
   for (const Json& parameters : line.at("points")) {
     plan.points.emplace_back();
@@ -117,6 +119,7 @@ Json to_json(const RunRecord& run) {
   if (!run.warnings.empty()) line["warnings"] = run.warnings;
   if (!run.notes.empty()) line["notes"] = run.notes;
   if (!run.advisories.empty()) line["advisories"] = run.advisories;
+  if (!run.settings.empty()) line["settings"] = run.settings;
   for (const RunInput& input : run.inputs) line["inputs"].push_back(Json::array({input.path, input.hash}));
   return line;
 }
@@ -146,6 +149,7 @@ RunRecord run_of(const Json& line) {
   run.warnings = line.value("warnings", std::vector<std::string>());
   run.notes = line.value("notes", std::vector<std::string>());
   run.advisories = line.value("advisories", "");
+  run.settings = line.value("settings", "");
   for (const Json& input : line.value("inputs", Json::array())) run.inputs.push_back({input.at(0), input.at(1)});
   return run;
 }

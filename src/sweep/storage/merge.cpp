@@ -36,6 +36,7 @@ SweepPlan united(const SweepPlan& earlier, const SweepPlan& later) {
   const std::uint64_t first = std::min(earlier.provenance.first_seed, later.provenance.first_seed);
   const std::uint64_t end =
       std::max(earlier.provenance.first_seed + earlier.repetitions, later.provenance.first_seed + later.repetitions);
+  plan.held.insert(smaller.held.begin(), smaller.held.end());
   plan.title = later.title;
   plan.presentation = later.presentation;
   plan.until = later.until;

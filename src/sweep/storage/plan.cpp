@@ -60,6 +60,13 @@ std::optional<std::uint64_t> SweepPlan::repetition_of(std::size_t point, std::ui
 }
 
 std::vector<std::string> SweepPlan::settings(const Point& point) const {
+  std::vector<std::string> all = stated_settings(point);
+  if (const auto own = held.empty() ? held.end() : held.find(point.key()); own != held.end())
+    all.insert(all.end(), own->second.begin(), own->second.end());
+  return all;
+}
+
+std::vector<std::string> SweepPlan::stated_settings(const Point& point) const {
   std::vector<std::string> all = fixed;
   for (const Variant& variant : variants)
     if (variant.applies_to(point))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,6 +18,9 @@ namespace conclave {
 /// paths in the order of the file, and stored neither failed checks nor warnings. Revisions 1 and 2 ignored an
 /// override of `include`.
 inline constexpr int kPlanRevision = 3;
+
+/// The `path=value` overrides that `hold` adds to each point, by Point::key(). A reference point has none.
+using HeldOverrides = std::map<std::string, std::vector<std::string>>;
 
 struct SweepPlan {
   std::string sweep;
@@ -36,6 +40,7 @@ struct SweepPlan {
   std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
   std::optional<LimitRule> limit{};    ///< likewise
   EntryNames entry_names{};            ///< The names for labels. Only a sweep file has them.
+  HeldOverrides held{};
 
   /// Sets `presentation`, and the members that are parts of it.
   void present(std::string text);
@@ -49,6 +54,8 @@ struct SweepPlan {
   /// Whether the run is one of the repetitions that the plan asks for.
   bool includes(const RunRecord& run) const { return repetition_of(run.point, run.seed).has_value(); }
   /// The `path=value` overrides of a point, with those of `set` and of its variants, in the order in which they apply.
+  std::vector<std::string> stated_settings(const Point& point) const;
+  /// The same, followed by those of `hold`.
   std::vector<std::string> settings(const Point& point) const;
 };
 

@@ -58,6 +58,8 @@ struct RunRecord {
   /// The kinds and values of `warnings` and `notes`, as advisories_json() writes them. Earlier versions stored none.
   std::string advisories{};
   std::vector<ExpectationResult> missed_expectations{};  ///< earlier versions stored none
+  /// The text of PointSettings. Only the first repetition of a point has it, and earlier versions stored none.
+  std::string settings{};
 
   bool ok() const { return status == kRunOk; }
 };

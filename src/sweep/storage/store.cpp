@@ -6,6 +6,7 @@
 #include <sys/statfs.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <map>
@@ -104,6 +105,10 @@ CREATE TABLE IF NOT EXISTS run_advisories (
   run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
   list TEXT NOT NULL  -- JSON, see RunRecord::advisories
 ) STRICT;
+CREATE TABLE IF NOT EXISTS run_settings (
+  run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
+  settings TEXT NOT NULL  -- JSON, see RunRecord::settings
+) STRICT;
 CREATE TABLE IF NOT EXISTS run_results (
   run INTEGER PRIMARY KEY REFERENCES runs(id) ON DELETE CASCADE,
   key TEXT NOT NULL UNIQUE,  -- see RunRecord::results_key
@@ -174,6 +179,7 @@ struct Store::Parts {
   bool has_details = false;
   bool has_run_notes = false;
   bool has_advisories = false;
+  bool has_settings = false;
   bool has_reworded_checks = false;
   bool has_states = false;  ///< the tables vacuous_checks and missed_expectations
 
@@ -238,8 +244,9 @@ struct Store::Parts {
     }
     check_schema(writing);
     const auto has_table = [this](const char* name) { return database->tableExists(name); };
-    if (writing && !(has_table("run_results") && has_table("run_advisories") && has_table("missed_expectations")))
-      migrate();
+    const auto later_tables = {"run_results", "run_advisories", "missed_expectations", "run_settings"};
+    if (writing && !std::ranges::all_of(later_tables, has_table)) migrate();
+    has_settings = has_table("run_settings");
     has_states = has_table("missed_expectations");
     has_details = database->tableExists("run_inputs");
     has_run_notes = database->tableExists("run_notes");
@@ -350,6 +357,9 @@ struct Store::Parts {
     if (has_advisories)
       each_row("SELECT list, '' FROM run_advisories WHERE run = ?",
                [&](const std::string& list, const std::string&) { run.advisories = list; });
+    if (has_settings)
+      each_row("SELECT settings, '' FROM run_settings WHERE run = ?",
+               [&](const std::string& settings, const std::string&) { run.settings = settings; });
     each_row("SELECT path, hash FROM run_inputs WHERE run = ? ORDER BY rowid",
              [&](const std::string& path, const std::string& hash) {
                run.inputs.push_back({path, hash});
@@ -376,6 +386,7 @@ struct Store::Parts {
     for (const std::string& warning : run.warnings) insert_row("INSERT INTO warnings VALUES (?, ?)", warning);
     for (const std::string& note : run.notes) insert_row("INSERT INTO run_notes VALUES (?, ?)", note);
     if (!run.advisories.empty()) insert_row("INSERT OR REPLACE INTO run_advisories VALUES (?, ?)", run.advisories);
+    if (!run.settings.empty()) insert_row("INSERT OR REPLACE INTO run_settings VALUES (?, ?)", run.settings);
     if (!run.packed_results.empty()) {
       SQLite::Statement& statement = prepared("INSERT OR REPLACE INTO run_results VALUES (?, ?, ?)");
       statement.bind(1, id);
@@ -541,6 +552,8 @@ void Store::plan(const SweepPlan& plan) {
                                       {"variants", variants_text(plan.variants)},
                                       {"presentation", plan.presentation},
                                       {"notes", json_line(Json(plan.notes))},
+                                      {"held_campaign", from.campaign()},
+                                      {"held", json_line(Json(plan.held))},
                                       {"set", json_line(Json(plan.fixed))},
                                       {"paths", json_line(Json(plan.paths))}})
       parts_->set_meta(name, value);
@@ -582,6 +595,8 @@ SweepPlan Store::plan() const {
       plan.variants = variants_of(parts_->meta("variants"));
       plan.present(parts_->meta("presentation"));
     }
+    if (parts_->meta("held_campaign") == parts_->meta("campaign"))
+      plan.held = parse_json<Json>(parts_->meta("held")).get<HeldOverrides>();
     if (const std::string repetitions = parts_->meta("repetitions"); !repetitions.empty())
       plan.repetitions = std::stoull(repetitions);
     plan.until = stop_rule_of(parts_->meta("until"));
@@ -687,6 +702,20 @@ void Store::each_run(const std::function<void(RunRecord&&)>& visit, bool hidden)
               run.warnings.push_back(std::move(warning));
           visit(std::move(run));
         });
+  });
+}
+
+void Store::each_point_settings(const std::function<void(std::size_t, const std::string&)>& visit) const {
+  if (!parts_->has_settings) return;
+  parts_->guarded([&] {
+    // After a change of the first seed, several runs of a point have settings. SQLite takes those of the row with
+    // max().
+    SQLite::Statement query(*parts_->database,
+                            "SELECT ordinal, settings, max(r.id) FROM run_settings s JOIN runs r ON s.run = r.id "
+                            "JOIN points p ON r.point = p.id WHERE ordinal IS NOT NULL AND campaign = "
+                            "(SELECT value FROM meta WHERE name = 'campaign') GROUP BY ordinal ORDER BY ordinal");
+    while (query.executeStep())
+      visit(static_cast<std::size_t>(query.getColumn(0).getInt64()), query.getColumn(1).getString());
   });
 }
 

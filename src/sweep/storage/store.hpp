@@ -61,6 +61,8 @@ class Store {
   /// Calls visit for each run of the current campaign whose point is in the plan, by point and seed. What is hidden is
   /// left out unless it is wanted too.
   void each_run(const std::function<void(RunRecord&&)>& visit, bool hidden = false) const;
+  /// Calls visit with the number and RunRecord::settings of each point of the plan that has settings, in their order.
+  void each_point_settings(const std::function<void(std::size_t, const std::string&)>& visit) const;
   /// Calls visit for each run that belongs to the campaign and to a point of `plan`, which need not be the current one.
   void each_run_of(const SweepPlan& plan, const std::function<void(RunRecord&&)>& visit) const;
   /// The runs of any sweep that were made of this, see RunRecord::resolved. Their places are those in their own sweeps.

@@ -114,6 +114,13 @@ class Faults(Pages):
                          [(row["design"], row["mean latency [ms]"]) for row in self.rows("differences")])
         self.assertEqual(0, self.browser.run("document.querySelectorAll('.x-axis [transform]').length"))
 
+    def test_a_sweep_names_the_derived_settings_that_differ(self):
+        self.write("a.yaml", CONSENSUS)
+        self.write("s.yaml", "scenario: a.yaml\nparameters: [{ grid: { platform.star.latency: [1ms, 200ms] } }]\n")
+        self.expect(OK, self.conclave("sweep", "run", "s.yaml"))
+        self.open(self.report("s.yaml"))
+        self.assertIn("derived settings differ between the points", self.text("main"))
+
     def test_no_picture_is_cut_off_on_a_phone(self):
         self.write("a.yaml", CONSENSUS)
         self.expect(OK, self.conclave("sweep", "run", self.write("s.yaml", SWEEP)))

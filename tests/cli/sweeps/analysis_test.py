@@ -23,6 +23,13 @@ class Sweep(Sweeps):
         self.run_sweep()
         self.frame = conclave.load_sweep(self.folder / "results/sweep.sqlite")
 
+    def test_offers_the_settings_of_each_point(self):
+        settings = conclave.load_sweep(self.folder / "results/sweep.sqlite", settings=True)
+        self.assertEqual([[row["setting"], row["value"], row["origin"]] for row in self.rows("--settings")],
+                         settings[["setting", "text", "origin"]].values.tolist())
+        latencies = settings[settings["setting"] == "platform.star.latency"]
+        self.assertEqual([[500_000, 500_000], [1_000_000, 1_000_000]] * 2, latencies[["latency", "value"]].values.tolist())
+
     def test_has_a_row_for_each_run_with_parameters_as_numbers(self):
         self.assertEqual(12, len(self.frame))
         self.assertEqual({4, 7}, set(self.frame["count"]))

@@ -1,0 +1,39 @@
+// The settings with which a point of a sweep has run. They are stored with its first repetition.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace conclave {
+
+class Run;
+struct Campaign;
+struct Scenario;
+
+inline constexpr std::string_view kStatedOrigin = "stated", kDerivedOrigin = "derived", kHeldOrigin = "held";
+
+struct PointSetting {
+  std::string path;
+  std::string value;   ///< The value is empty if the option is not set.
+  std::string origin;  ///< `stated`, `derived`, `held` or `default`
+};
+
+struct PointSettings {
+  std::vector<PointSetting> settings;
+  std::uint32_t agents = 0;
+  std::uint32_t agents_per_host_max = 0;
+
+  /// The JSON of RunRecord::settings, which analysis/conclave_results.py reads too.
+  std::string text() const;
+  static PointSettings from_text(const std::string& text);
+};
+
+/// `scenario` is that of the point, and `run` was built from it.
+PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario, const Run& run);
+
+/// Adapts the settings of an equivalent run to a point, which may state a value that was a default there.
+PointSettings with_origins_at(const Campaign& campaign, std::size_t point, PointSettings stored);
+
+}  // namespace conclave

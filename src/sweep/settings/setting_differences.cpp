@@ -1,0 +1,176 @@
+#include "sweep/settings/setting_differences.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <utility>
+
+#include "core/assert.hpp"
+#include "core/options/quantity.hpp"
+#include "core/text/join_text.hpp"
+#include "core/text/json.hpp"
+#include "core/units.hpp"
+#include "sweep/settings/held_options.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct DifferingSetting {
+  /// The order in which the line names settings.
+  enum class Kind : std::uint8_t { choice, timer, size, other };
+
+  std::string path;
+  std::string range{};
+  Kind kind = Kind::other;
+  double ratio = 1;  ///< The largest value divided by the smallest.
+};
+
+/// Unlike a scenario, this writes 2100ms as 2.1s.
+std::string range_end_text(const Quantity& quantity) {
+  std::string shown = quantity.kind == Quantity::Kind::size ? rounded_bytes(quantity.steps)
+                      : quantity.kind == Quantity::Kind::duration
+                          ? rounded(Duration(static_cast<std::int64_t>(quantity.steps)))
+                          : text(quantity);
+  std::erase(shown, ' ');
+  return shown;
+}
+
+DifferingSetting describe_difference(const std::string& path, const std::set<std::string>& values) {
+  using Kind = DifferingSetting::Kind;
+  CONCLAVE_ASSERT(values.size() > 1);
+  DifferingSetting setting{path};
+  std::vector<Quantity> quantities;
+  std::vector<std::string> alternatives;
+  for (const std::string& value : values) {
+    if (const std::optional<Quantity> quantity = parse_quantity(value))
+      quantities.push_back(*quantity);
+    else if (!value.empty())
+      alternatives.push_back(value);
+  }
+  if (!quantities.empty()) {
+    const auto [low, high] = std::ranges::minmax(quantities, {}, &Quantity::number);
+    const std::string from = range_end_text(low), to = range_end_text(high);
+    alternatives.push_back(low == high ? from : from == to ? text(low) + " to " + text(high) : from + " to " + to);
+    if (high.kind == Quantity::Kind::duration) setting.kind = Kind::timer;
+    if (high.kind == Quantity::Kind::size) setting.kind = Kind::size;
+    setting.ratio = high.number() / std::max(low.number(), 1.0);
+  } else if (!values.contains("true") && !values.contains("false")) {
+    setting.kind = Kind::choice;
+  }
+  if (values.contains("")) alternatives.emplace_back("not set");
+  setting.range = join_text(alternatives, " or ");
+  return setting;
+}
+
+/// The shortest end of a setting's path that no other one has.
+std::string distinct_path_end(const std::string& path, const std::vector<DifferingSetting>& all) {
+  for (std::size_t dot = path.rfind('.'); dot != std::string::npos && dot > 0; dot = path.rfind('.', dot - 1)) {
+    const auto ends_alike = [&](const DifferingSetting& each) { return ("." + each.path).ends_with(path.substr(dot)); };
+    if (std::ranges::count_if(all, ends_alike) == 1) return path.substr(dot + 1);
+  }
+  return path;
+}
+
+/// The path ends in `COMPONENT.OPTION`.
+bool may_hold_path(std::string_view path) {
+  const std::size_t dot = path.rfind('.');
+  const std::string_view section = path.substr(0, dot);
+  return may_hold(section.substr(section.rfind('.') + 1), path.substr(dot + 1));
+}
+
+/// Takes `agents.GROUP.` off the path of an option, so that the line names it once for all groups.
+std::string path_within_group(const std::string& path) {
+  return path.substr(path.find('.', path.find('.') + 1) + 1);
+}
+
+/// The last name in a stack such as `[signed, pbft]`.
+std::string protocol_in_stack(const std::string& stack) {
+  const std::string names = stack.substr(0, stack.find_last_not_of(" ]") + 1);
+  return names.substr(names.find_last_of(" [,") + 1);
+}
+
+}  // namespace
+
+void SettingDifferences::add(const PointSettings& point) {
+  ProtocolByGroup protocols;
+  for (const PointSetting& setting : point.settings)
+    if (setting.path.ends_with(".stack")) protocols[setting.path] = protocol_in_stack(setting.value);
+  SpreadByPath& spreads = systems_[protocols];
+  for (const PointSetting& setting : point.settings) {
+    if (setting.origin == kStatedOrigin) continue;
+    Spread& spread = spreads[setting.path];
+    spread.values.insert(setting.value);
+    spread.is_derived = spread.is_derived || setting.origin == kDerivedOrigin;
+  }
+  agent_counts_.insert(point.agents);
+  agents_per_host_max_ = std::max(agents_per_host_max_, point.agents_per_host_max);
+  points_++;
+  if (point.agents_per_host_max > 1) points_with_shared_hosts_++;
+}
+
+std::map<std::string, std::set<std::string>> SettingDifferences::differing() const {
+  std::map<std::string, std::set<std::string>> protocols_of_group, found;
+  for (const auto& [protocols, spreads] : systems_)
+    for (const auto& [group, protocol] : protocols) protocols_of_group[group].insert(protocol);
+  std::map<ProtocolByGroup, SpreadByPath> comparable;
+  for (const auto& [protocols, spreads] : systems_) {
+    ProtocolByGroup varied = protocols;
+    std::erase_if(varied, [&](const auto& entry) { return protocols_of_group.at(entry.first).size() == 1; });
+    for (const auto& [path, spread] : spreads) {
+      Spread& joint = comparable[varied][path];
+      joint.values.insert(spread.values.begin(), spread.values.end());
+      joint.is_derived = joint.is_derived || spread.is_derived;
+    }
+  }
+  for (const auto& [protocols, spreads] : comparable)
+    for (const auto& [path, spread] : spreads)
+      if (spread.is_derived && spread.values.size() > 1)
+        found[path_within_group(path)].insert(spread.values.begin(), spread.values.end());
+  return found;
+}
+
+std::string SettingDifferences::derived_note(bool has_hold) const {
+  constexpr std::size_t kNamedMax = 6;
+  std::vector<DifferingSetting> all;
+  for (const auto& [path, values] : differing()) all.push_back(describe_difference(path, values));
+  if (all.empty()) return {};
+  std::ranges::stable_sort(all, {}, [](const DifferingSetting& each) { return std::pair(each.kind, -each.ratio); });
+  std::vector<std::string> named, unheld;
+  for (const DifferingSetting& setting : all) {
+    const std::string name = distinct_path_end(setting.path, all);
+    if (named.size() < kNamedMax) named.push_back(name + " " + setting.range);
+    if (!may_hold_path(setting.path)) unheld.push_back(name);
+  }
+  std::string remedy = has_hold ? "`hold` fixes them only among points with the same reference" : "`hold` fixes them";
+  if (unheld.size() == all.size())
+    remedy = "they must fit the group or the workload, so `hold` leaves them";
+  else if (!unheld.empty())
+    remedy += ", except " + join_text(unheld, ", ");
+  return fmt::format("derived settings differ between the points: {}{}; {}", join_text(named, ", "),
+                     all.size() > named.size() ? fmt::format(" and {} more", all.size() - named.size()) : "", remedy);
+}
+
+std::string SettingDifferences::hosts_note() const {
+  CONCLAVE_ASSERT(points_with_shared_hosts_ <= points_);
+  if (points_with_shared_hosts_ == 0 || agent_counts_.size() == 1) return {};
+  return fmt::format(
+      "agents share hosts at {} of {} points, up to {} on one host; if each needs its own, give the platform {} hosts",
+      points_with_shared_hosts_, points_, agents_per_host_max_, *agent_counts_.rbegin());
+}
+
+std::vector<std::string> setting_notes(const Store& store, const SweepPlan& plan, const Where& where) {
+  if (plan.points.size() < 2) return {};
+  if (!plan.presentation.empty() && parse_json<nlohmann::json>(plan.presentation).contains("sensitivity")) return {};
+  SettingDifferences differences;
+  store.each_point_settings([&](std::size_t point, const std::string& stored) {
+    if (where.has(plan.points.at(point), point)) differences.add(PointSettings::from_text(stored));
+  });
+  std::vector<std::string> notes{differences.derived_note(!plan.held.empty()), differences.hosts_note()};
+  std::erase(notes, "");
+  return notes;
+}
+
+}  // namespace conclave

@@ -1,0 +1,37 @@
+// The settings of a sweep's points as a table of parameters.
+#pragma once
+
+#include <cstddef>
+#include <map>
+
+#include "sweep/design/where.hpp"
+#include "sweep/settings/point_settings.hpp"
+#include "sweep/storage/store.hpp"
+#include "trace/output.hpp"
+
+namespace conclave {
+
+/// It leaves out the options that are not set. Each `write` function returns its number of rows.
+class SettingsTable {
+ public:
+  /// Borrows the plan.
+  SettingsTable(const Store& store, const SweepPlan& plan, const Where& where);
+
+  bool empty() const { return points_.empty(); }
+  /// The number of selected points that have no stored settings.
+  std::size_t missing_points() const { return selected_points_ - points_.size(); }
+
+  /// Writes CSV with a row for each setting of each point.
+  std::size_t write_long(Output& out) const;
+  /// Writes CSV with a row for each setting, and a column for each point.
+  std::size_t write_wide(Output& out) const;
+  /// Writes a JSON line for each point.
+  std::size_t write_json_lines(Output& out) const;
+
+ private:
+  const SweepPlan& plan_;
+  std::map<std::size_t, PointSettings> points_;
+  std::size_t selected_points_ = 0;
+};
+
+}  // namespace conclave
