@@ -156,8 +156,11 @@ class Ring final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Ring>(
     {.name = "ring",
      .family = "auction",
-     .summary = "a bidding ring: one member bids and the others abstain",
-     .about = "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
+     .summary = "a bidding ring: the cheapest member bids and the others abstain",
+     .about = "For each task, the member with the lowest price bids. It keeps that price under a truthful mechanism "
+              "such as `second_price`, and otherwise asks for at least `share` of the reserve. If bidding has several "
+              "rounds, the members take turns instead. "
+              "No auction rule prevents a cartel. Only outsiders and the reserve limit its profit. Compare the "
               "payments in the outcome with and without the ring.",
      .example = "- { behaviour: ring, agents: \"bidder[3]\", members: [\"bidder[2]\", \"bidder[3]\"] }",
      .traits = {.idle_when_silent = true}});

@@ -295,7 +295,8 @@ constexpr const char* kAnswerWithinHelp =
     "another auction, and for a committed award consensus and 2s for a leader change";
 constexpr const char* kBidWindowHelp =
     "time from the call for bids to the deadline. By default twice the time of the call and all bids plus the bidders' "
-    "`thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h";
+    "`thinking`, and at least 100ms; for bertsekas as many rounds as prices can fall, up to 1h. If it is given "
+    "without `shortest_window` or `close_early`, bidding no longer ends once all bidders have answered";
 constexpr const char* kAdaptiveWindowHelp =
     "derive `shortest_window`, unless `bid_window` or `round` is given or `close_early` is false";
 constexpr const char* kShortestWindowHelp =

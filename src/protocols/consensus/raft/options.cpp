@@ -25,7 +25,8 @@ Params<Raft::Options> raft_limit_params() {
            "and bounds a search, but a quorum is always a majority")
       .add("election_timeout", &Options::election_timeout,
            "minimum time without a message from the leader before a replica starts an election. The default follows "
-           "the network and the load, and the run's `scenario.yaml` records it",
+           "the network and the load, and the run's `scenario.yaml` records it. A derived timeout also raises "
+           "`election_spread` to its own length, but a given one does so only with `tick`",
            {.least = kLeast})
       .add("election_spread", &Options::election_spread,
            "maximum random time added to each election timeout. The default follows the network and the load, and the "

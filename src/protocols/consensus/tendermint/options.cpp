@@ -36,7 +36,8 @@ const ParamTable& TendermintOptions::params() {
                "pause after a decision before a replica proposes or starts the timeout of the next height; CometBFT "
                "uses 1s")
           .add("timeout_step", &Options::timeout_step,
-               "increase of the timeout with each round. If not set, at least the estimated time of a phase")
+               "increase of the timeout with each round; CometBFT uses 500ms. If not set, at least the estimated time "
+               "of a phase")
           .add("timeout_max", &Options::timeout_max,
                "upper limit of the timeout. If not set, at least 4 times `timeout`, and `timeout` plus `timeout_step`",
                {.least = kLeast})
@@ -52,8 +53,8 @@ const ParamTable& TendermintOptions::params() {
           .only_if("leaders is not given")
           .add("batch", &Options::batch, "maximum number of requests in a value", {.least = 1})
           .add("batch_bytes", &Options::batch_bytes,
-               "maximum size of the requests in a value; a larger request is proposed alone. The default follows the "
-               "network and the load, and the run's `scenario.yaml` records it",
+               "maximum size of the requests in a value; a larger request is proposed alone. CometBFT uses 21MiB. The "
+               "default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
           .add("history", &Options::history,

@@ -80,7 +80,7 @@ Params<Options> reliable_params() {
            "first measurement. If not given: fixed if `timeout` is given, otherwise adaptive")
       .add("timeout", &Options::timeout,
            "wait for an acknowledgement before the first retransmission. The default follows the network and the load, "
-           "and the run's `scenario.yaml` records it",
+           "and the run's `scenario.yaml` records it. If it is given, `timer` is `fixed` by default",
            {.least = Duration(1)})
       .add("least", &Options::least,
            "minimum of the adaptive timer. If neither this nor `timer` is given, it is raised to 200 ms, or to twice "

@@ -104,7 +104,8 @@ void add_care(Params<MemberOptions>& table) {
       .only_if("heartbeat is not 0s")
       .add("timeout", &O::timeout,
            "silence after which the detector `timeout` suspects a member. The default grows with the network's latency "
-           "and the size of the hierarchy, and the run's `scenario.yaml` records it",
+           "and the size of the hierarchy, and the run's `scenario.yaml` records it. If it is given, the default of "
+           "`heartbeat` grows to at most a quarter of it, and `lease` follows that",
            {.least = kMoment})
       .only_if("heartbeat is not 0s")
       .add("phi", &O::phi, "the detector `phi` suspects a member whose silence has a probability below 10^-phi",
