@@ -5,8 +5,11 @@
 #include <limits>
 #include <set>
 #include <stdexcept>
+#include <string>
 
 #include "protocols/consensus/pbft/detail/catch_up.hpp"
+#include "protocols/consensus/pbft/detail/restart_query.hpp"
+#include "protocols/consensus/pbft/detail/slot_log.hpp"
 #include "protocols/consensus/pbft/detail/view.hpp"
 
 using namespace conclave;
@@ -14,6 +17,33 @@ using namespace conclave;
 namespace {
 
 constexpr AgentRange kPbftPartsReplicas{agent(0), 4};
+
+PbftProposalPtr null_proposal(std::uint64_t sequence) {
+  return share(PbftProposal{.sequence = sequence, .digest = null_batch()->digest()});
+}
+
+using QueryAction = PbftRestartQuery::Action;
+constexpr PbftRestartQuery::Limits kQueryLimits{.slots_per_answer = 16, .window = 64, .period = Duration(100)};
+
+/// The replica has restarted after slot 10 of view 0, and has sent its first STATUS.
+PbftRestartQuery query_after_restart() {
+  PbftRestartQuery query(kQueryLimits, false);
+  query.on_restart();
+  query.on_status(Time(), {0, 10});
+  return query;
+}
+
+/// The number of times that a replica asks again if it stays at this position.
+int repeats_without_progress(PbftRestartQuery::Position position, std::uint64_t heard) {
+  PbftRestartQuery query = query_after_restart();
+  int repeats = 0;
+  for (Time now; repeats < 99 && query.after_step(now, position, heard, true) == QueryAction::set_timer; repeats++) {
+    CHECK(query.after_step(now + Duration(1), position, heard, true) == QueryAction::none);
+    query.on_timer();
+    query.on_status(now += kQueryLimits.period, position);
+  }
+  return repeats;
+}
 
 }  // namespace
 
@@ -82,4 +112,106 @@ TEST_CASE("pbft's catch-up stays with a peer that helps, and asks for less after
 
   catch_up.await_decisions();
   CHECK_FALSE(catch_up.awaits_batches_from(source));
+}
+
+TEST_CASE("pbft's log executes a slot after its predecessor, once it is decided and has its batch") {
+  PbftLog log;
+  log.accept(null_proposal(2), null_batch()).decided = null_batch()->digest();
+  PbftSlot& first = log.accept(null_proposal(1), nullptr);
+  CHECK(log.accepted() == 2);
+  CHECK_FALSE(log.execute_next());
+  first.decided = null_batch()->digest();
+  CHECK_FALSE(log.execute_next());
+  first.keep(null_batch());
+  CHECK(log.execute_next());
+  CHECK(log.unexecuted().begin()->first == 2);
+  CHECK(log.execute_next());
+  CHECK_FALSE(log.execute_next());
+  CHECK(log.executed() == 2);
+}
+
+TEST_CASE("pbft's log keeps batches and decisions across views, but no proposals") {
+  PbftLog log;
+  log.accept(null_proposal(1), null_batch()).decided = null_batch()->digest();
+  log.leave_view();
+  CHECK(log.accepted() == 0);
+  CHECK_FALSE(log.find(1)->proposal);
+  CHECK(log.execute_next());
+}
+
+TEST_CASE("pbft's log discards only executed slots, and only a disk can take it back") {
+  PbftLog log;
+  for (const std::uint64_t sequence : {4U, 5U}) log.accept(null_proposal(sequence), null_batch());
+  CHECK_THROWS_AS(log.truncate(4), std::logic_error);
+  log.jump_to(4);
+  log.truncate(4);
+  CHECK((!log.find(4) && log.find(5)));
+  CHECK_THROWS_AS(log.jump_to(4), std::logic_error);
+  CHECK_THROWS_AS(log.accept(null_proposal(4), nullptr), std::logic_error);
+
+  log.restore_executed(2);
+  const PbftSlot& restored = log.restore_accepted(null_proposal(4), nullptr);
+  CHECK(&restored == log.find(4));  // The cache has not kept the discarded slot.
+  CHECK(log.executed() == 2);
+}
+
+TEST_CASE("pbft's restart query asks again where the answers may have been cut off or lost") {
+  struct Row {
+    std::string situation;
+    PbftRestartQuery::Position position;
+    std::uint64_t transferred, heard;
+    bool idle;
+    QueryAction action;
+  };
+  for (const Row& row : {Row{"nothing was missed", {0, 10}, 0, 0, true, QueryAction::none},
+                         Row{"the answers had room left", {0, 25}, 0, 25, true, QueryAction::none},
+                         Row{"the answers were full", {0, 26}, 0, 26, true, QueryAction::set_timer},
+                         Row{"the replica is still busy", {0, 26}, 0, 26, false, QueryAction::none},
+                         Row{"the answers ended with a view", {1, 10}, 0, 0, true, QueryAction::set_timer},
+                         Row{"the answers ended with a state", {0, 128}, 128, 0, true, QueryAction::set_timer},
+                         Row{"a peer spoke of a later slot", {0, 12}, 0, 13, true, QueryAction::set_timer}}) {
+    CAPTURE(row.situation);
+    PbftRestartQuery query = query_after_restart();
+    query.on_state(row.transferred);
+    CHECK(query.after_step(Time(), row.position, row.heard, row.idle) == row.action);
+    CHECK(query.open());
+  }
+}
+
+TEST_CASE("pbft's restart query waits only once for an idle group, and ends when new slots arrive") {
+  PbftRestartQuery query = query_after_restart();
+  REQUIRE(query.after_step(Time(), {0, 26}, 26, true) == QueryAction::set_timer);
+  SUBCASE("the group is idle") {
+    const Time now = Time() + kQueryLimits.period;
+    query.on_timer();
+    query.on_status(now, {0, 26});
+    CHECK(query.after_step(now, {0, 42}, 42, true) == QueryAction::ask_and_set_timer);
+  }
+  SUBCASE("the group is busy") {
+    CHECK(query.after_step(Time(), {0, 26}, 27, false) == QueryAction::cancel_timer);
+    CHECK(query.after_step(Time(), {0, 27}, 27, true) == QueryAction::none);
+    CHECK_FALSE(query.open());
+  }
+}
+
+TEST_CASE("pbft's restart query limits its repeats, whether peers lie or have no answer") {
+  CHECK(repeats_without_progress({0, 10}, 1000) == 8);
+  CHECK(repeats_without_progress({0, 26}, 26) == 2);
+}
+
+TEST_CASE("pbft's recovery ends with the first period without progress, or after a full log") {
+  CHECK_FALSE(PbftRestartQuery(kQueryLimits, false).on_resend(true));
+  PbftRestartQuery query(kQueryLimits, true);
+  CHECK(query.recovering());
+  SUBCASE("there is no progress") {
+    CHECK_FALSE(query.on_resend(false));
+  }
+  SUBCASE("there is a disk") {
+    query.end_recovery();
+  }
+  SUBCASE("there is always progress") {
+    for (int round = 0; round < 2 + 64 / 16; round++) CHECK(query.on_resend(true));
+  }
+  CHECK_FALSE(query.on_resend(true));
+  CHECK_FALSE(query.recovering());
 }

@@ -27,8 +27,8 @@ constexpr std::uint64_t kReservedPeriods = 40;
 // The lagging replica.
 
 bool Pbft::lacks_next_batch() const {
-  const auto next = slots_.find(executed_ + 1);
-  return next != slots_.end() && next->second.decided && !next->second.decided_batch();
+  const PbftSlot* next = log_.find(log_.executed() + 1);
+  return next && next->decided && !next->decided_batch();
 }
 
 bool Pbft::caught_up_recently(const View& view) const {
@@ -66,17 +66,17 @@ void Pbft::fetch_next(const View& view, Outbox& out) {
     out.send(source, share(PbftBatchFetch{.missing = missing_batches(catch_up_.batches_wanted())}));
   } else {
     catch_up_.await_decisions();
-    out.broadcast(view.peers, share(PbftDecisionFetch{.stable = low(), .executed = executed_}));
+    out.broadcast(view.peers, share(PbftDecisionFetch{.stable = low(), .executed = log_.executed()}));
   }
   pacing_.set_timer({kPbftCatchUpTimer}, backed_off(pacing_.period() + path_.round_trip(), catch_up_.timeouts()), out);
 }
 
 void Pbft::on_batches(const View& view, AgentId from, const PbftBatches& answer, Outbox& out) {
-  const std::uint64_t before = executed_;
+  const std::uint64_t before = log_.executed();
   for (const auto& content : answer.contents)
     if (content) on_content(view, *content, out);
   if (!catch_up_.awaits_batches_from(from)) return;
-  if (executed_ == before) return retry_catch_up(view, false, out);
+  if (log_.executed() == before) return retry_catch_up(view, false, out);
   catch_up_.note_batches(answer.contents.size(), checkpoints_.window());
   continue_catch_up(view, out);
 }
@@ -88,8 +88,8 @@ void Pbft::reserve_slots(const View& view, AgentId peer, std::uint64_t executed)
 }
 
 BatchPtr Pbft::find_batch(const PbftStatus::Missing& wanted) const {
-  const auto slot = slots_.find(wanted.sequence);
-  return slot == slots_.end() ? archive_.batch(wanted.sequence) : slot->second.find_batch(wanted.digest);
+  const PbftSlot* slot = log_.find(wanted.sequence);
+  return slot ? slot->find_batch(wanted.digest) : archive_.batch(wanted.sequence);
 }
 
 void Pbft::on_decision_fetch(const View& view, AgentId from, const PbftDecisionFetch& fetch, Outbox& out) {

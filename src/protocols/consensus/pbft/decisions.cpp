@@ -26,7 +26,7 @@ namespace conclave {
 /// The primary still sends its batches to a replica that has left the view, which then need not fetch them.
 void Pbft::keep_batch_of_left_view(const View& view, AgentId from, const PbftPrePrepare& message, Outbox& out) {
   const std::uint64_t sequence = message.proposal->sequence;
-  const bool follows = !view_.active() && executed_ > executed_at_view_change_ + kSlotsAgainMax;
+  const bool follows = !view_.active() && log_.executed() > executed_at_view_change_ + kSlotsAgainMax;
   if (!follows || from != group_.primary(message.proposal->view)) return;
   PbftSlot* slot = slot_at(sequence);
   if (!slot || !slot->batches.empty()) return;
@@ -36,11 +36,11 @@ void Pbft::keep_batch_of_left_view(const View& view, AgentId from, const PbftPre
 }
 
 void Pbft::send_decisions(const View& view, AgentId to, std::uint64_t after, std::uint64_t most, Outbox& out) const {
-  if (after >= executed_) return;
+  if (after >= log_.executed()) return;
   PbftDecisions decisions{.first = after + 1};
-  for (std::uint64_t sequence = decisions.first; sequence <= std::min(executed_, after + most); sequence++) {
-    const auto slot = slots_.find(sequence);
-    const BatchPtr batch = slot == slots_.end() ? archive_.batch(sequence) : slot->second.decided_batch();
+  for (std::uint64_t sequence = decisions.first; sequence <= std::min(log_.executed(), after + most); sequence++) {
+    const PbftSlot* slot = log_.find(sequence);
+    const BatchPtr batch = slot ? slot->decided_batch() : archive_.batch(sequence);
     if (!batch) break;
     decisions.digests.push_back(batch->digest());
   }
@@ -51,7 +51,7 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
   if (view_.active() && !catch_up_.running() && !transfer_) return;  // it has not asked for them
   if (decisions.digests.size() > std::max<std::uint64_t>(checkpoints_.window(), kSlotsAgainMax)) return;
   if (decisions.first > checkpoints_.high()) return;
-  if (decisions.first + decisions.digests.size() <= executed_ + 1) return;
+  if (decisions.first + decisions.digests.size() <= log_.executed() + 1) return;
   if (!accusations_.verify(view, from, share(PbftDecisions(decisions)), from, out)) return;
   const std::uint64_t last_active_view = new_view_.full ? new_view_.full->view : 0;
   std::uint64_t first_without_batch = 0, learned = 0;
@@ -76,7 +76,7 @@ void Pbft::on_decisions(const View& view, AgentId from, const PbftDecisions& dec
   if (learned == 0 || catch_up_.awaits_batches()) return;
   if (catch_up_.running() || view_.active()) return continue_catch_up(view, out);
   if (learned >= kSlotsAgainMax) return start_catch_up(view, out);  // the answers to its STATUS were full
-  if (first_without_batch == executed_ + 1) tell_status(view, out);
+  if (first_without_batch == log_.executed() + 1) tell_status(view, out);
 }
 
 }  // namespace conclave

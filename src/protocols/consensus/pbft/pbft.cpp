@@ -15,8 +15,9 @@
 //   persistence.cpp   what a replica writes to its disk, and how it restarts from it
 //   accusations.hpp   who lies, and what proves it
 //   detail/view.hpp   the view and its primary, and whether the replica is active in it
+//   detail/slot_log.hpp   the slots, and how far they are accepted and executed
 //   detail/catch_up.hpp   whom a replica that is behind asks, and when it stops
-//   detail/restart_query.hpp   when a restarted replica asks an idle group again
+//   detail/restart_query.hpp   when a restarted replica asks again, and when it may propose
 //   certificates.cpp  the proofs, as pure functions
 //   options.cpp       the options, and the defaults that follow from the deployment
 //
@@ -80,7 +81,7 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       held_(options.window),
       view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false), options.backoff),
       resend_timer_(options.resend),
-      recovering_(deployment.instance > 0),
+      restart_query_({kSlotsAgainMax, options.window, options.resend}, /*is_new_instance=*/deployment.instance > 0),
       accusations_(deployment) {
   StateTransfer transfer({f_, options.window, options.state, {kPbftTransferTimer}}, pacing_, deployment);
   if (transfer.has_chunks()) transfer_ = std::make_unique<StateTransfer>(std::move(transfer));
@@ -93,7 +94,7 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
         switch (timer.key.name) {
           case kPbftViewTimer: return on_view_timer(view, out);
           case kPbftCatchUpTimer: return retry_catch_up(view, true, out);
-          case kPbftTransferTimer: return transfer_->on_timer(view, executed_, out);
+          case kPbftTransferTimer: return transfer_->on_timer(view, log_.executed(), out);
           case kPbftResendTimer: return resend(view, out);
           case kPbftAssemblyTimer: return fetch_view_changes(view, out);
           case kPbftRestartTimer: return restart_query_.on_timer(), tell_status(view, out);
@@ -107,8 +108,8 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
       },
       [&](const Start&) {
         if (restarts_from_disk(view)) return recover(view, out);
-        recovering_ = recovering_ && view.now > kStartOfRun;  // a twin starts with the others
-        if (!recovering_) return;
+        if (view.now <= kStartOfRun) restart_query_.end_recovery();  // a twin starts with the others
+        if (!restart_query_.recovering()) return;
         restart_query_.on_restart();
         tell_status(view, out);
       });
@@ -124,7 +125,7 @@ void Pbft::hear(const View& view, const Message& message, Outbox& out) {
   } else if (message.body->as<ClientRequest>()) {
     on_request(view, message.from, std::static_pointer_cast<const ClientRequest>(message.body), out);
   } else if (const auto* query = message.body->as<ClientQuery>()) {
-    if (executed_ >= reads_from_ && view.crypto.verify(*query, message.from))
+    if (log_.executed() >= reads_from_ && view.crypto.verify(*query, message.from))
       service_.answer(view, view_.number(), *query, out);
   }
 }
@@ -170,8 +171,8 @@ void Pbft::keep_time(const View& view, Outbox& out) {
     const auto awaited = leads(view) ? std::nullopt : service_.oldest_arrival();
     if (awaited != view_timer_.awaited()) view_timer_.await_request(view.now, awaited, out);
   }
-  const bool idle = view_.active() && !recovering_ && !checkpoints_.target() && !service_.waiting() &&
-                    std::max(heard_most_, accepted_) <= executed_;
+  const bool idle = view_.active() && !restart_query_.recovering() && !checkpoints_.target() && !service_.waiting() &&
+                    std::max(heard_most_, log_.accepted()) <= log_.executed();
   if (idle == resend_timer_.running()) watch(!idle, view, out);
   if (restart_query_.open()) follow_restart_query(view, idle, out);
 }

@@ -17,7 +17,6 @@
 // After a restart the state can be older than the replies that the replica has sent. Unordered reads must not see
 // that state, so it answers none until it has executed every slot that it had prepared.
 
-#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -66,7 +65,7 @@ void Pbft::compact_log(const View& view, bool transferred, Outbox& out) {
         PbftState{.stable = checkpoints_.stable(), .state = checkpoints_.stable_state(), .content = {state_bytes}}));
   if (new_view_.shortened) records.push_back(new_view_.shortened);
   if (new_view_.full) records.push_back(new_view_.full);
-  for (const auto& [sequence, slot] : slots_) {
+  for (const auto& [sequence, slot] : log_.slots()) {
     for (const BatchPtr& batch : slot.batches)
       records.push_back(share(PbftContent{.sequence = sequence, .batch = batch}));
     if (slot.proposal) records.push_back(share(PbftPrePrepare{.proposal = slot.proposal}));
@@ -108,16 +107,16 @@ void Pbft::on_synced(const View& view, const RecordPtr& vote, Outbox& out) {
 // Recovery.
 
 void Pbft::recover(const View& view, Outbox& out) {
-  recovering_ = false;
+  restart_query_.end_recovery();
   replay_without_output(view, out, [&](const View& diskless, Outbox& effects) {
     PbftShortNewViewPtr shortened;
     for (const RecordPtr& record : view.disk->recovered()) restore(diskless, record, shortened, effects);
     execute_in_order(diskless, effects);
   });
-  out.emit(LogRecovered{.sequence = slots_.empty() ? low() : slots_.rbegin()->first});
+  out.emit(LogRecovered{.sequence = log_.slots().empty() ? low() : log_.slots().rbegin()->first});
   Disk(view, out).barrier();
   proposer_.skip_to(low());
-  for (auto& [sequence, slot] : slots_) {
+  for (auto& [sequence, slot] : log_.all()) {
     if (slot.certificate || slot.decided) reads_from_ = sequence;
     for (const BatchPtr& batch : slot.batches)
       for (const ClientRequestPtr& request : batch->requests) service_.keep(request);
@@ -138,18 +137,19 @@ void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPt
       Overload{
           [&](const PbftPrePrepare& accepted) { restore_accepted(accepted.proposal, accepted.batch); },
           [&](const PbftPrepared& prepared) {
-            slots_[prepared.proposal->sequence].certificate = std::static_pointer_cast<const PbftPrepared>(record);
+            log_.find_or_add(prepared.proposal->sequence).certificate =
+                std::static_pointer_cast<const PbftPrepared>(record);
           },
           [&](const Decided& decided) {
-            PbftSlot& slot = slots_[decided.sequence];
+            PbftSlot& slot = log_.find_or_add(decided.sequence);
             slot.decided = decided.digest;
             if (decided.digest == null_batch()->digest()) slot.keep(null_batch());
             out.put(Emit{record});
           },
-          [&](const PbftContent& content) { slots_[content.sequence].keep(content.batch); },
+          [&](const PbftContent& content) { log_.find_or_add(content.sequence).keep(content.batch); },
           [&](const PbftState& stored) {
             service_.restore(*stored.state);
-            executed_ = stored.stable->sequence;
+            log_.restore_executed(stored.stable->sequence);
             keep_state(stored.state);
             stabilise(view, stored.stable, false, out);
           },
@@ -169,24 +169,20 @@ void Pbft::restore(const View& view, const RecordPtr& record, PbftShortNewViewPt
 }
 
 void Pbft::restore_view(std::uint64_t number, bool active) {
-  for (auto& [sequence, slot] : slots_) slot.leave_view();
-  accepted_ = 0;
+  log_.leave_view();
   view_.restore(number, active);
 }
 
 void Pbft::restore_accepted(const PbftProposalPtr& proposal, const BatchPtr& batch) {
-  PbftSlot& slot = slots_[proposal->sequence];
-  slot.proposal = proposal;
-  if (batch) slot.keep(batch);
+  PbftSlot& slot = log_.restore_accepted(proposal, batch);
   if (proposal->digest == null_batch()->digest()) slot.keep(null_batch());
-  accepted_ = std::max(accepted_, proposal->sequence);
   proposer_.skip_to(proposal->sequence);
 }
 
 /// Signs its votes of this view again. It sends those that may be the missing ones; a STATUS brings the others.
 void Pbft::vote_again(const View& view, PbftSlot& slot, Outbox& out) {
   const PbftProposal& proposal = *slot.proposal;
-  const bool open = proposal.sequence > executed_;
+  const bool open = proposal.sequence > log_.executed();
   const auto voted = [&](const char* phase) {
     emit_when_durable(
         view, Voted{.phase = phase, .view = view_.number(), .sequence = proposal.sequence, .digest = proposal.digest},

@@ -50,14 +50,8 @@ void Pbft::note_heard(std::uint32_t rank, std::uint64_t sequence) {
 /// The resend timer has fired. If nothing has moved since it was set, asks for what is missing.
 void Pbft::resend(const View& view, Outbox& out) {
   resend_timer_.on_expiry();
-  const bool moved = resend_timer_.moved_to({view_.number(), executed_});
-  // Under load there is always progress. The view, the checkpoint and a window of slots take this many answers at most.
-  const std::uint64_t rounds_max = 2 + checkpoints_.window() / kSlotsAgainMax;
-  if (recovering_ && moved && recovery_rounds_++ < rounds_max) {
-    tell_status(view, out);
-  } else {
-    recovering_ = false;
-  }
+  const bool moved = resend_timer_.moved_to({view_.number(), log_.executed()});
+  if (restart_query_.on_resend(moved)) tell_status(view, out);
   if (!stuck()) {
     heard_most_ = 0;  // lies, or all done
     return;
@@ -75,7 +69,8 @@ void Pbft::resend(const View& view, Outbox& out) {
     progressed(view);
   } else if (!quiet) {
     // While the others go on without it, its first STATUS is only a query for their decisions.
-    if (!view_.active() && (executed_ <= executed_at_view_change_ + kSlotsAgainMax || resend_timer_.attempt() > 0))
+    if (!view_.active() &&
+        (log_.executed() <= executed_at_view_change_ + kSlotsAgainMax || resend_timer_.attempt() > 0))
       pacing_.broadcast_again(view, view.peers, view_change_again(view, resend_timer_.attempt()), stated_at_, out);
     tell_status(view, out);
     resend_timer_.on_attempt();
@@ -89,7 +84,8 @@ void Pbft::resend(const View& view, Outbox& out) {
 RecordPtr Pbft::view_change_again(const View& view, std::uint64_t attempt) const {
   const PbftViewChangePtr& own = changes_.of(view.peers.rank(view.self));
   // Each execution starts the attempts again, so they would never thin out the copies.
-  const bool followed = executed_ > executed_at_view_change_ + (pacing_.fits_packet(own->bytes()) ? kSlotsAgainMax : 0);
+  const bool followed =
+      log_.executed() > executed_at_view_change_ + (pacing_.fits_packet(own->bytes()) ? kSlotsAgainMax : 0);
   const bool whole = !followed && pacing_.small(own->bytes()) && pacing_.repeats(attempt + 1, own->bytes());
   return whole ? RecordPtr(own) : share(PbftViewChangeNotice{.view = own->view});
 }
@@ -101,9 +97,10 @@ void Pbft::on_view_change_notice(AgentId from, const PbftViewChangeNotice& notic
 }
 
 bool Pbft::stuck() const {
-  if (!view_.active() || recovering_ || checkpoints_.target() || service_.waiting() || accepted_ > executed_)
+  if (!view_.active() || restart_query_.recovering() || checkpoints_.target() || service_.waiting() ||
+      log_.accepted() > log_.executed())
     return true;
-  return heard_.reached() > executed_;
+  return heard_.reached() > log_.executed();
 }
 
 /// Requires a complete pre-prepare of this view, which this replica leads.
@@ -118,11 +115,11 @@ void Pbft::relearn_proposal(const View& view, AgentId from, const RecordPtr& bod
 
 std::vector<PbftStatus::Missing> Pbft::missing_batches(std::size_t most) const {
   std::vector<PbftStatus::Missing> missing;
-  for (auto entry = slots_.upper_bound(executed_); entry != slots_.end() && missing.size() < most; ++entry) {
-    const PbftSlot& slot = entry->second;
+  for (const auto& [sequence, slot] : log_.unexecuted()) {
+    if (missing.size() >= most) break;
     if (!slot.decided && !slot.proposal) continue;
     const Digest& digest = slot.decided ? *slot.decided : slot.proposal->digest;
-    if (!slot.find_batch(digest)) missing.push_back({entry->first, digest});
+    if (!slot.find_batch(digest)) missing.push_back({sequence, digest});
   }
   return missing;
 }
@@ -131,16 +128,16 @@ void Pbft::tell_status(const View& view, Outbox& out) {
   PbftStatus status{.view = view_.number(),
                     .active = view_.active(),
                     .stable = low(),
-                    .executed = executed_,
-                    .highest = std::max(accepted_, executed_),
+                    .executed = log_.executed(),
+                    .highest = std::max(log_.accepted(), log_.executed()),
                     .attempt = resend_timer_.attempt()};
   if (!catch_up_.awaits_batches()) status.missing = missing_batches(kSlotsAgainMax);
   pacing_.broadcast_again(view, view.peers, share(std::move(status)), std::exchange(stated_at_, view.now), out);
-  restart_query_.on_status(view.now, {view_.number(), executed_});
+  restart_query_.on_status(view.now, {view_.number(), log_.executed()});
 }
 
 void Pbft::follow_restart_query(const View& view, bool idle, Outbox& out) {
-  switch (restart_query_.after_step(view.now, {view_.number(), executed_}, heard_most_, idle)) {
+  switch (restart_query_.after_step(view.now, {view_.number(), log_.executed()}, heard_most_, idle)) {
     case PbftRestartQuery::Action::none: return;
     case PbftRestartQuery::Action::ask_and_set_timer: tell_status(view, out); [[fallthrough]];
     case PbftRestartQuery::Action::set_timer: return out.set_timer({kPbftRestartTimer}, resend_timer_.period());
@@ -184,9 +181,9 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
     send_decisions(view, from, status.executed, kSlotsAgainMax, out);
   std::uint64_t sent = 0;
   for (const PbftStatus::Missing& missing : status.missing) {
-    const auto slot = slots_.find(missing.sequence);
-    if (slot == slots_.end() || sent++ >= kSlotsAgainMax) continue;
-    const BatchPtr batch = slot->second.find_batch(missing.digest);
+    const PbftSlot* slot = log_.find(missing.sequence);
+    if (!slot || sent++ >= kSlotsAgainMax) continue;
+    const BatchPtr batch = slot->find_batch(missing.digest);
     if (batch && passes_on(turn, batch->bytes()) && budget.take(batch->bytes()))
       out.send(from, share(PbftContent{.sequence = missing.sequence, .batch = batch}));
   }
@@ -208,9 +205,8 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
                             Outbox& out) {
   const std::uint32_t self = view.peers.rank(view.self);
   const std::uint64_t first = std::max(status.executed, low()) + 1;
-  for (auto entry = slots_.lower_bound(first); entry != slots_.end() && entry->first < first + kSlotsAgainMax;
-       ++entry) {
-    PbftSlot& slot = entry->second;
+  for (auto& [sequence, slot] : log_.from(first)) {
+    if (sequence >= first + kSlotsAgainMax) break;
     if (pacing_.queued(view, to, slot.stated_at)) continue;
     const BatchPtr batch = slot.proposal ? slot.find_batch(slot.proposal->digest) : nullptr;
     if (batch && (passes_on(turn, batch->bytes()) || leads(view)) && budget.take(batch->bytes())) {
@@ -230,9 +226,9 @@ void Pbft::send_slots_again(const View& view, AgentId to, const PbftStatus& stat
 /// The STATUS claims no accepted slot, so it causes no further one. A Byzantine laggard gets two per slot and period.
 void Pbft::ask_for_laggard(const View& view, const PbftStatus& status, Outbox& out) {
   if (status.executed < low() || resend_timer_.quiet(view.now)) return;
-  const std::uint64_t last = std::min({executed_, status.highest, status.executed + kSlotsAgainMax});
-  for (auto entry = slots_.upper_bound(status.executed); entry != slots_.end() && entry->first <= last; ++entry) {
-    auto& [sequence, slot] = *entry;
+  const std::uint64_t last = std::min({log_.executed(), status.highest, status.executed + kSlotsAgainMax});
+  for (auto& [sequence, slot] : log_.after(status.executed)) {
+    if (sequence > last) break;
     if (slot.prepared || (slot.proposal && slot.decided != slot.proposal->digest)) continue;
     if (view.now - slot.stated_at < pacing_.period() / 2) return;
     const RecordPtr query = share(PbftStatus{
@@ -243,9 +239,9 @@ void Pbft::ask_for_laggard(const View& view, const PbftStatus& status, Outbox& o
 
 /// A batch that was asked for by its digest, so it needs no signature.
 void Pbft::on_content(const View& view, const PbftContent& content, Outbox& out) {
-  const auto found = slots_.find(content.sequence);
-  if (found == slots_.end() || !content.batch || !content.batch->complete()) return;
-  PbftSlot& slot = found->second;
+  PbftSlot* const found = log_.find(content.sequence);
+  if (!found || !content.batch || !content.batch->complete()) return;
+  PbftSlot& slot = *found;
   const Digest digest = content.batch->digest();
   const bool wanted = slot.decided ? *slot.decided == digest : slot.proposal && slot.proposal->digest == digest;
   if (!wanted || slot.find_batch(digest)) return;

@@ -34,7 +34,7 @@ namespace conclave {
 /// A replica that is behind cannot tell whether its request has been executed, so it does not blame the primary.
 void Pbft::on_view_timer(const View& view, Outbox& out) {
   if (view_timer_.postpone(view.now, out)) return;
-  const bool lacks_state = checkpoints_.target() && checkpoints_.target()->sequence > executed_;
+  const bool lacks_state = checkpoints_.target() && checkpoints_.target()->sequence > log_.executed();
   if (view_.active() && (lacks_state || lacks_next_batch() || (catch_up_.running() && caught_up_recently(view))))
     return view_timer_.await_request(view.now, view_timer_.awaited(), out);
   give_up(view, out);
@@ -42,13 +42,10 @@ void Pbft::on_view_timer(const View& view, Outbox& out) {
 
 /// A request has waited too long, or NEW-VIEW has not come.
 void Pbft::give_up(const View& view, Outbox& out) {
-  const auto slot = slots_.find(executed_ + 1);
-  const bool proposed = slot != slots_.end() && slot->second.proposal;
-  const char* phase = !view_.active()         ? "new_view"
-                      : !proposed             ? "pre_prepare"
-                      : slot->second.prepared ? "commit"
-                                              : "prepare";
-  out.emit(PhaseTimedOut{.phase = phase, .view = view_.number(), .sequence = executed_ + 1});
+  const PbftSlot* slot = log_.find(log_.executed() + 1);
+  const bool proposed = slot && slot->proposal;
+  const char* phase = !view_.active() ? "new_view" : !proposed ? "pre_prepare" : slot->prepared ? "commit" : "prepare";
+  out.emit(PhaseTimedOut{.phase = phase, .view = view_.number(), .sequence = log_.executed() + 1});
   change_view(view, view_.number() + 1, out);
 }
 
@@ -58,9 +55,9 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
   view_timer_.leave_views(next - view_.number(), out);
   proposer_.end_batch_delay(out);
   view_.await(next);
-  executed_at_view_change_ = executed_;
+  executed_at_view_change_ = log_.executed();
   PbftViewChange change{.view = next, .stable = checkpoints_.stable()};
-  for (const auto& [sequence, slot] : slots_)
+  for (const auto& [sequence, slot] : log_.slots())
     if (slot.certificate) change.prepared.push_back(slot.certificate);
   const PbftViewChangePtr signed_change = view.crypto.sign(std::move(change));
   changes_.put(view.peers.rank(view.self), signed_change);
@@ -75,11 +72,9 @@ void Pbft::change_view(const View& view, std::uint64_t next, Outbox& out) {
 
 /// Turns the votes of the view into certificates, which is all that later views need to know of it.
 void Pbft::leave_view(const View& view) {
-  for (auto& [sequence, slot] : slots_) {
+  for (auto& [sequence, slot] : log_.all())
     if (slot.prepared && !view.disk) slot.certificate = certificate_of(view, slot);  // or else it has been stored
-    slot.leave_view();
-  }
-  accepted_ = 0;
+  log_.leave_view();
 }
 
 /// Requires that the slot is prepared.
@@ -215,7 +210,7 @@ void Pbft::adopt_checkpoint(const View& view, const PbftNewView& news, const Pbf
 
 void Pbft::hold(AgentId from, const RecordPtr& body, std::uint64_t view_wanted) {
   if (!held_.add({from, view_wanted, body})) return;
-  note_heard(group_.replicas.rank(from), executed_ + 1);  // there is something to catch up with
+  note_heard(group_.replicas.rank(from), log_.executed() + 1);  // there is something to catch up with
 }
 
 void Pbft::release(const View& view, Outbox& out) {

@@ -5,6 +5,9 @@
 // A STATUS or its answers can also be lost. So the replica repeats it if a peer has spoken of a slot that it still
 // lacks, or if a further STATUS has brought nothing. A peer can lie, and has no answer for a replica that lacks
 // nothing, so these repeats are limited.
+//
+// A replica that has lost its state also asks in each period in which it has made progress. Under load there is always
+// progress, so this recovery is limited to the rounds that a full log takes.
 #pragma once
 
 #include <algorithm>
@@ -28,9 +31,31 @@ class PbftRestartQuery {
   /// What the replica must do after a step.
   enum class Action : std::uint8_t { none, set_timer, cancel_timer, ask_and_set_timer };
 
-  /// The answers to a STATUS repeat at most `slots_per_answer` slots, and begin to arrive within `period`.
-  PbftRestartQuery(std::uint64_t slots_per_answer, Duration period)
-      : slots_per_answer_(slots_per_answer), period_(period) {}
+  struct Limits {
+    std::uint64_t slots_per_answer = 1;  ///< The answers to a STATUS repeat at most this many slots.
+    std::uint64_t window = 0;            ///< A peer's log has at most this many slots.
+    Duration period{};                   ///< The answers begin to arrive within this time.
+  };
+
+  /// A new instance of a replica is recovering, unless it turns out to have its state.
+  PbftRestartQuery(const Limits& limits, bool is_new_instance)
+      : recovering_(is_new_instance),
+        // The view and the checkpoint take one round each.
+        recovery_rounds_left_(2 + limits.window / limits.slots_per_answer),
+        slots_per_answer_(limits.slots_per_answer),
+        period_(limits.period) {}
+
+  /// True while a replica without state still learns of further slots. As the primary it must not propose, because it
+  /// may have used the next slot already.
+  bool recovering() const { return recovering_; }
+  /// The replica has nothing to learn again: it has read its disk, or it starts together with the others.
+  void end_recovery() { recovering_ = false; }
+  /// The resend timer has expired. Returns true if the recovery continues with another STATUS.
+  bool on_resend(bool has_progressed) {
+    recovering_ = recovering_ && has_progressed && recovery_rounds_left_ > 0;
+    if (recovering_) recovery_rounds_left_--;
+    return recovering_;
+  }
 
   /// True from a restart until the replica has caught up.
   bool open() const { return query_.has_value(); }
@@ -112,6 +137,8 @@ class PbftRestartQuery {
     return query.group_is_idle && position.executed == query.asked.executed && query.repeats < kRepeatsInSilenceMost;
   }
 
+  bool recovering_;
+  std::uint64_t recovery_rounds_left_;
   std::uint64_t slots_per_answer_;
   Duration period_;
   std::optional<Query> query_;
