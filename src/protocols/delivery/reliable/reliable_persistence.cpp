@@ -55,7 +55,7 @@ void ReliableLayer::on_work(const View& view, const WorkFinished&, Outbox& out) 
   const DeliveryJournal::Continuation next = journal_->on_synced(out);
   for (const StoredRange& range : next.sendable) {
     Outgoing& stream = outgoing_to(range.peer);
-    stream.stored = range.below;
+    stream.pending.note_stored(range.below);
     send_untried(inner, range.peer, stream, range.below - range.first, step_);
   }
   for (const auto& [from, body] : next.deliveries) forward(inner, Message{from, body}, step_);
@@ -67,9 +67,9 @@ void ReliableLayer::store_message(AgentId to, std::uint64_t sequence, const Pend
   const StoredRange number{StoredSet::submitted, to, 0, epoch_, sequence, sequence + 1};
   journal_->changes().ranges.push_back(number);
   journal_->changes().accepted.push_back(
-      {.peer = to, .sequence = sequence, .submitted = pending.submitted, .body = pending.body});
+      {.peer = to, .sequence = sequence, .submitted = pending.submitted, .body = pending.body()});
   journal_->after_sync().sendable.push_back(number);
-  const std::optional<MessageName> message = true_name(kNobody, *pending.body);
+  const std::optional<MessageName> message = true_name(kNobody, *pending.body());
   if (!message) return;
   MessageAccepted accepted;
   accepted.life = message->life;
@@ -160,21 +160,20 @@ void ReliableLayer::restore_outbox(const StoredRange& submitted) {
   const bool any = oldest != outbox.end() && oldest->second.peer == to;
   const std::uint64_t first = any ? oldest->second.sequence : submitted.below;
   Outgoing& stream = outgoing_to(to);
-  stream.pending = SequenceBuffer<Pending>(first);
-  stream.untried = stream.missing = stream.resumed = stream.floor = stream.stored = first;
-  stream.recovered = submitted.below;
+  stream.pending.restore(first, submitted.below);
   for (std::uint64_t sequence = first; sequence < submitted.below; sequence++) {
-    Pending& pending = stream.pending[stream.pending.push(Pending())];
     const auto stored = outbox.find({to, sequence});
-    pending.gone = stored == outbox.end();
-    if (pending.gone) continue;
-    pending.body = stored->second.body;
+    if (stored == outbox.end()) {
+      stream.pending.restore_ended();
+      continue;
+    }
+    const RecordPtr& body = stored->second.body;
+    stream.pending.submit({body, options_.congestion_control ? departures_.size_of(*body) : 0});
+    Pending& pending = stream.pending[sequence];
     pending.token = ledger_.open();
     pending.submitted = stored->second.submitted;
     pending.attempts = stored->second.attempts;
     pending.answered = stored->second.answered;
-    pending.bytes = options_.congestion_control ? departures_.size_of(*pending.body) : 0;
-    stream.open++;
     accepted_++;
     if (options_.deadline) await(to, stream, sequence, pending.submitted + *options_.deadline);
   }
