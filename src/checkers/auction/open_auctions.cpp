@@ -9,9 +9,15 @@ OpenAuction::OpenAuction(const Event& call, ScoredBids bids)
     : Auction{.opened_in = call, .opened = std::static_pointer_cast<const AuctionOpened>(call.record)},
       bids_(std::move(bids)) {}
 
+void OpenAuction::note_setback(std::uint64_t number, const TaskSetback& setback) {
+  if (setback.cause == TaskSetback::link_busy || (setback.due && setback.cause != TaskSetback::not_worth))
+    prevented_.insert(number);
+}
+
 bool OpenAuction::declined(std::uint64_t number) const {
   const auto could_win = [number](const ScoredBids::Row& bid) { return bid.task == number && bid.is_feasible(); };
-  return !opened->terms.must_buy && !awarded.contains(number) && std::ranges::any_of(bids_.rows(), could_win);
+  return !opened->terms.must_buy && !awarded.contains(number) && !prevented_.contains(number) &&
+         std::ranges::any_of(bids_.rows(), could_win);
 }
 
 std::vector<EventPlace> OpenAuction::shown_by(std::uint64_t number, std::initializer_list<AgentId> bidders) const {
@@ -40,6 +46,12 @@ std::optional<AuctionName> OpenAuctions::observe(const Event& event) {
       auction->second.awarded[award->task].push_back(
           {event, std::static_pointer_cast<const TaskAwarded>(event.record)});
   }
+  const auto note_setback = [&](const auto& end) {
+    if (const auto auction = auctions_.find({event.agent, end.auction}); auction != auctions_.end())
+      auction->second.note_setback(end.task, end.setback);
+  };
+  if (const auto* closed = event.record->as<TaskClosed>()) note_setback(*closed);
+  if (const auto* put_off = event.record->as<TaskPutOff>()) note_setback(*put_off);
   return ends_.observe(event);
 }
 
