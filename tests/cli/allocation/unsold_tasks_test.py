@@ -2,7 +2,7 @@
 
 import unittest
 
-from allocation_support import AllocationTest, group, short_hierarchy, short_market
+from allocation_support import AllocationTest, group, latency_s, short_hierarchy, short_market
 
 NEED_NOT_BUY = {"mechanism": "second_score", "must_buy": False, "criteria": {"cost": {"worth": 1}, "quality": {"worth": 100}}}
 
@@ -27,6 +27,16 @@ class NeedNotBuy(AllocationTest):
                                      auctioned={"auctioneer": {**NEED_NOT_BUY, "bid_window": "2s"}})
         document["agents"].append(group("bidder", 3, "bidder", {"capacity": 3}))
         self.run_document(document)
+
+
+class DeclinedByAll(AllocationTest):
+    def test_a_lost_message_does_not_keep_a_seller_calling(self) -> None:
+        document = short_hierarchy(5, {}, {"tasks": 40, "work": "100Mf"}, {"requests": 1},
+                                   faults=[{"link": "loss", "probability": "5%", "until": "20s"}])
+        document["agents"][0].update(stack=["auctioned", "hierarchy_member"],
+                                     auctioned={"auctioneer": {"tasks": [{"reserve": 25}]}})
+        document["agents"].append(group("bidder", 4, "bidder", {"capacity": 4}))
+        self.assertLess(latency_s(self.run_document(document)), 20)
 
 
 if __name__ == "__main__":

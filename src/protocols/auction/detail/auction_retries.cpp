@@ -144,7 +144,9 @@ bool AuctionRetries::another_call_may_help(const Session& session, std::size_t a
   // Each bidder gets one task of a lot, so the bids that were lost may be the ones that this task needed.
   const std::size_t bids = session.bids.size();
   if (bids > 0) return bids < session.tasks.size() && bids + session.declined.size() < context_.asked;
-  return is_retry || session.declined.size() < context_.asked;
+  // Busy bidders do not start the retries, because `busy_retries` and `busy_wait` decide how long a task waits for
+  // them.
+  return session.declined.size() < context_.asked || (is_retry && session.busy_bidders() > 0);
 }
 
 /// The bidders that are excluded, or have asked for more time than even a rushed call could allow.
