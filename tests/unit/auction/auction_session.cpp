@@ -20,7 +20,6 @@ using ReasonMap = std::map<AgentId, std::string>;
 using BidderTree = std::set<AgentId>;
 using BidderVector = std::vector<AgentId>;
 
-// The first two share a page.
 constexpr AgentId kAnn{3}, kBen{31}, kCat{32}, kDan{5000};
 
 std::string joined_reasons(const auto& map) {
@@ -133,7 +132,7 @@ TEST_CASE_TEMPLATE("auction session: the waiting bidders have the interface of a
   CHECK(*set.erase(set.find(kBen)) == kCat);
   CHECK(set.erase(kBen) + set.erase(kCat) == 1);
   CHECK(std::erase_if(set, [](AgentId bidder) { return bidder == kAnn; }) == 1);
-  CHECK((view == BidderTree{kDan}));
+  CHECK((static_cast<const BidderTree&>(set) == BidderTree{kDan}));
   BidderTree others{kBen, kDan};
   set.merge(others);
   CHECK((others == BidderTree{kDan} && set < others));

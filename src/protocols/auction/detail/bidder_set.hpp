@@ -47,7 +47,7 @@ class BidderSet : public std::vector<AgentId> {
   ~BidderSet() = default;
 
   /// The reference lasts as long as this object. It shows the changes that the functions of a set make. Those that only
-  /// a vector has take effect there at the next conversion.
+  /// a vector has, and std::erase_if, take effect there at the next conversion.
   operator const Tree&() const {
     if (!tree_) tree_ = std::make_unique<Tree>();
     update_tree();
