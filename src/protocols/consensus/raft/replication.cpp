@@ -217,6 +217,9 @@ void Raft::on_append_reply(const View& view, AgentId from, const RaftAppendEntri
 // Following: the entries that come are the log, whatever stood there before.
 
 void Raft::on_append(const View& view, AgentId from, const RaftAppendEntries& append, Outbox& out) {
+  // Only a corrupted entry names a client that does not exist. As a later leader, this replica would have to answer it.
+  for (const RaftEntry& entry : append.entries)
+    if (entry.request && index(entry.request->client) >= view.roster.size()) return;
   RaftAppendEntriesReply reply{.term = std::max(term_.number(), append.term), .previous_index = append.previous_index};
   if (append.term < term_.number()) return out.send(from, share(std::move(reply)));
   hear_leader(view, from, append.term, out);

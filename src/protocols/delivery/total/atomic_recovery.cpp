@@ -200,6 +200,8 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
 void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shared_ptr<const BundleHistory>& history,
                                  Outbox& out) {
   if (!resumed() || history->through <= log_.delivered()) return;
+  for (const OrderedBundle& ordered : history->bundles)
+    if (ordered.bundle && !view.peers.contains(ordered.bundle->author)) return;  // The message is corrupted.
   if (history->after > log_.delivered()) {
     if (!catch_up_.armed || catch_up_.from != log_.delivered()) return;
     if (!catch_up_.beyond_gap || history->after < catch_up_.beyond_gap->after) catch_up_.beyond_gap = history;

@@ -328,6 +328,8 @@ class Sequencer final : public Layer {
     const auto* restarted = body->as<SequencerRestarted>();
     if ((!envelope || !envelope->body) && !gone && !restarted)
       return out.emit(refusal(sequencer_, *body, kNoSuchLayer));
+    if (envelope && index(envelope->author) >= view.roster.size())
+      return out.emit(refusal(sequencer_, *body, "its author does not exist"));
     const std::uint64_t epoch = envelope ? envelope->epoch : gone ? gone->epoch : restarted->epoch;
     if (!started_ || epoch > order_epoch_) {
       started_ = true;
