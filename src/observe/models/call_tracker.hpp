@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/containers/flat_map.hpp"
 #include "words/models/events.hpp"
-#include "words/models/flat_map.hpp"
 #include "words/models/money.hpp"
 
 namespace conclave {

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "core/checker.hpp"
+#include "core/containers/flat_map.hpp"
 #include "words/models/answers.hpp"
-#include "words/models/flat_map.hpp"
 
 namespace conclave {
 

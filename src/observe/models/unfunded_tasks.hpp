@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <set>
 
+#include "core/containers/flat_map.hpp"
 #include "core/event.hpp"
 #include "core/roster.hpp"
 #include "words/models/answer_events.hpp"
-#include "words/models/flat_map.hpp"
 
 namespace conclave {
 

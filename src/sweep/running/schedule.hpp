@@ -35,8 +35,6 @@ class Schedule {
   std::uint64_t left() const { return left_; }
   /// Whether the run belongs to the shard, and its point needs more runs.
   bool needs(SweepTask task) const;
-  /// Whether a point needs no more runs.
-  bool has_enough(std::size_t point) const { return progress_[point].settled; }
 
  private:
   struct Progress {

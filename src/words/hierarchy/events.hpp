@@ -64,7 +64,7 @@ struct TaskAnalysed : RecordOf<TaskAnalysed> {
 struct StructureDesigned : RecordOf<StructureDesigned> {
   static constexpr std::string_view kName = "structure_designed";
   Epoch epoch;
-  /// The shape: `flat`, `tree`, `deep`, `teams` or `hybrid`.
+  /// The shape: `flat`, `tree`, `deep`, `teams`, `hybrid` or `heft`.
   std::string structure;
   std::uint32_t members = 0;
   /// The number of managers, including the root.

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "words/models/flat_map.hpp"
+#include "core/containers/flat_map.hpp"
 #include "words/models/messages.hpp"
 
 namespace conclave {

@@ -7,11 +7,11 @@
 #include <map>
 #include <vector>
 
+#include "core/containers/flat_map.hpp"
 #include "core/distribution.hpp"
 #include "core/estimates/duration_fit.hpp"
 #include "core/statistics/percentile.hpp"
 #include "words/models/conversation.hpp"
-#include "words/models/flat_map.hpp"
 
 namespace conclave {
 namespace {

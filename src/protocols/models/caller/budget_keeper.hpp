@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
+#include "core/containers/flat_map.hpp"
 #include "core/protocol.hpp"
-#include "words/models/flat_map.hpp"
 #include "words/models/messages.hpp"
 #include "words/models/money.hpp"
 

@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "words/models/flat_map.hpp"
+#include "core/containers/flat_map.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {
