@@ -13,6 +13,7 @@
 #include "core/estimates/tcp.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/offers.hpp"
+#include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/configured.hpp"
 
@@ -104,12 +105,10 @@ std::uint64_t transmissions_per_request(const Deployment& deployment, const Grou
 
 /// The replicas that share the messages of these clients. For `ask: nearest` it is a lower bound, from the first
 /// client.
-std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clients, const Group& replicas) {
+std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clients, Asked ask, const Group& replicas) {
   const NetworkEstimate& estimate = deployment.estimate;
-  const Value* options = estimate.options(clients.name, "consensus_client");
-  if (!options || !replica_traits(replicas).every_replica_proposes || !derives_limits(deployment, replicas)) return 1;
-  const std::string ask = option_in<std::string>(options, "ask").value_or("nearest");
-  if (ask != "nearest") return ask == "spread" ? replicas.agents.count : 1;
+  if (!replica_traits(replicas).every_replica_proposes || !derives_limits(deployment, replicas)) return 1;
+  if (ask != Asked::nearest) return ask == Asked::spread ? replicas.agents.count : 1;
   std::vector<Duration> distances;
   for (const AgentId replica : replicas.agents) distances.push_back(estimate.latency(clients.agents.first, replica));
   return static_cast<std::uint32_t>(std::ranges::count(distances, std::ranges::min(distances)));
@@ -117,11 +116,11 @@ std::uint32_t receiving_replicas(const Deployment& deployment, const Group& clie
 
 /// Nothing if the group has no requests.
 std::optional<Clients> clients_of(const Deployment& deployment, const Group& group, const Group& replicas) {
-  const Value* options = deployment.estimate.options(group.name, "consensus_client");
   PathEstimate path = deployment.estimate.between(group.agents, replicas.agents);
   if (path.senders.requests == 0) return std::nullopt;
-  if (path.receivers.handling > Duration::zero() && replicas.agents.count > 1)
-    path.receivers.handling /= receiving_replicas(deployment, group, replicas);
+  const std::optional<ClientOptions> options = client_options_of(deployment.estimate, group);
+  if (options && path.receivers.handling > Duration::zero() && replicas.agents.count > 1)
+    path.receivers.handling /= receiving_replicas(deployment, group, options->ask.value_or(Asked::nearest), replicas);
   const OfferedLoad* offered = offered_load(deployment.estimate, group.agents);
   const std::uint64_t largest = path.senders.payload_bytes;
   const std::uint64_t bytes =
@@ -132,25 +131,22 @@ std::optional<Clients> clients_of(const Deployment& deployment, const Group& gro
   const bool acknowledged =
       replica_traits(replicas).votes == VotePattern::to_leader && !derives_limits(deployment, replicas);
   const Duration replies = acknowledged ? concurrent_votes(deployment, replicas, 1) : Duration::zero();
-  return Clients{
-      .group = &group,
-      .path = path,
-      .offered = offered,
-      .mean = {.bytes = bytes, .signatures = 1},
-      .cost = std::max({processing, leader.transmission(copies * bytes), writing}),
-      .arrival_cost = std::max({processing + replies, leader.transmission(bytes), writing}),
-      .idle_latency = idle_latency(deployment, replicas, path),
-      .outstanding = option_in<std::uint32_t>(options, "outstanding"),
-      .open_loop = offered && offered->open_loop() && !option_in<bool>(options, "closed_loop").value_or(false)};
+  return Clients{.group = &group,
+                 .path = path,
+                 .offered = offered,
+                 .mean = {.bytes = bytes, .signatures = 1},
+                 .cost = std::max({processing, leader.transmission(copies * bytes), writing}),
+                 .arrival_cost = std::max({processing + replies, leader.transmission(bytes), writing}),
+                 .idle_latency = idle_latency(deployment, replicas, path),
+                 .outstanding = options ? options->outstanding : std::nullopt,
+                 .open_loop = offered && offered->open_loop() && !(options && options->closed_loop == true)};
 }
 
 /// True if the group's requests reach the replicas as messages. Replicas that all propose spread their own workload
 /// among themselves, and nobody verifies or answers it.
 bool sends_requests(const Deployment& deployment, const Group& group, const Group& replicas) {
   if (group.name == replicas.name) return !replica_traits(replicas).every_replica_proposes;
-  const Value* options = deployment.estimate.options(group.name, "consensus_client");
-  const Value* used = options ? options->find("replicas") : nullptr;
-  return used && used->text == replicas.name;
+  return is_client_of(deployment.estimate, group, replicas);
 }
 
 /// A view takes its empty time divided by 1 - utilisation, so timers would grow without bound near an overload.

@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "core/backoff.hpp"
-#include "core/groups/group_stack.hpp"
+#include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client_load.hpp"
 
 namespace conclave {
@@ -126,8 +126,8 @@ RelayBudget::RelayBudget(RetransmitMode mode, Duration burst, const Deployment& 
     : credit_(repeated(burst, kLeaderTimePerRelayTime)) {
   const Group& replicas = deployment.group;
   const auto chooses_followers = [&](const Group* clients) {
-    const auto ask = option_in<std::string>(deployment.estimate.options(clients->name, "consensus_client"), "ask");
-    return ask == "nearest" || ask == "spread";
+    const std::optional<ClientOptions> options = client_options_of(deployment.estimate, *clients);
+    return options && (options->ask == Asked::nearest || options->ask == Asked::spread);
   };
   if (mode == RetransmitMode::paced &&
       std::ranges::none_of(deployment.estimate.groups_naming(deployment.roster, replicas), chooses_followers))

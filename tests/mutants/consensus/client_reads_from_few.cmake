@@ -1,5 +1,5 @@
 # Reads are believed as soon as one honest replica confirms them: it may be one that is behind.
-set(source src/protocols/consensus/consensus_client.cpp)
+set(source src/protocols/consensus/client/reply_quorum.cpp)
 replace([[byzantine_quorum(stake.members(), f)]]
         [[honest_witness(f)]])
 set(scenario tests/mutants/consensus/pbft_stale_reads.yaml)

@@ -18,8 +18,11 @@ class RetryBackoff {
 
   /// The wait after so many retries of a request, if each client retries `concurrent` requests.
   Duration after_retry(std::uint64_t retries, std::uint64_t concurrent) const {
-    constexpr std::uint64_t kDoublingsMost = 30;
     return std::min(std::max(backed_off(retry_, retries, kDoublingsMost), patience_), repeated(longest_, concurrent));
+  }
+  /// The wait after so many retries, if a round of them occupies a link for `link_time`.
+  Duration on_link(std::uint64_t retries, Duration link_time) const {
+    return std::max(retry_, std::min(backed_off(retry_, retries, kDoublingsMost), repeated(link_time, 10)));
   }
   /// Sessions take turns as the probe, so its retries are counted here.
   Duration after_probe() { return after_retry(++probes_, 1); }
@@ -33,6 +36,8 @@ class RetryBackoff {
   Duration patience() const { return patience_; }
 
  private:
+  static constexpr std::uint64_t kDoublingsMost = 30;
+
   Duration retry_;
   Duration longest_;
   Duration patience_{};

@@ -1,4 +1,4 @@
-#include "protocols/consensus/replica_choice.hpp"
+#include "protocols/consensus/client/replica_choice.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,0 +1,144 @@
+#include "protocols/consensus/client/options.hpp"
+
+#include <fmt/format.h>
+
+#include <vector>
+
+#include "protocols/consensus/client_session.hpp"
+#include "protocols/consensus/common_options.hpp"
+#include "protocols/consensus/leaders.hpp"
+#include "protocols/consensus/resilience.hpp"
+#include "words/consensus/configured.hpp"
+
+namespace conclave {
+
+namespace {
+
+bool executes_requests(const Group& group) {
+  const Traits& traits = traits_of(ProtocolKind::kName, group.protocol);
+  return traits.replica.executes_requests && !traits.client;
+}
+
+/// The names of the consensus protocols that execute requests, for a message.
+std::string replica_protocols() {
+  std::string names;
+  for (const ComponentInfo& each : all_components()) {
+    const ReplicaTraits& replica = each.traits.replica;
+    if (each.kind == ProtocolKind::kName && replica.quorum != QuorumRule::undeclared && replica.executes_requests)
+      names += fmt::format("{}`{}`", names.empty() ? "" : ", ", each.name);
+  }
+  return names;
+}
+
+}  // namespace
+
+const ParamTable& ClientOptions::params() {
+  using Options = ClientOptions;
+  static const auto table = with_common_params(
+      Params<Options>()
+          .add("replicas", &Options::replicas, "name of the group that executes the requests")
+          .add("f", &Options::f,
+               "number of Byzantine replicas to tolerate: a result needs f + 1 equal replies. By default the "
+               "maximum for the group, or 0 if its protocol tolerates only crashes. If the group has `stake`, a "
+               "result needs more than a third of that instead")
+          .add("ask", &Options::ask,
+               "which replicas receive a new request. With `nearest` and `spread` it is one replica, and others "
+               "after a timeout. By default `nearest` if every replica proposes, `all` for protocols with rotating "
+               "leaders, such as `hotstuff`, otherwise `leader`")
+          .add("retry", &Options::retry,
+               "time without a result after which the request is sent again, to all replicas unless `ask` is "
+               "`nearest` or `spread`. If not set, at least 1.5 "
+               "times the estimated latency of a request at the offered load",
+               {.least = std::chrono::nanoseconds(1)})
+          .add("extend_retry", &Options::extend_retry,
+               "postpone a retry while earlier requests of this client complete and no later one has, which "
+               "shows a backlog and not a loss. By default true under an open loop, unless `retry` is set")
+          .add("follow_failover", &Options::follow_failover,
+               "a `retry` that is not set follows the replicas: it is a part of their leader timeout up to 1s, "
+               "unless "
+               "the latency or the backlog of many clients needs more. Retries also back off if those of all "
+               "clients would load a "
+               "replica's link")
+          .add("outstanding", &Options::outstanding,
+               "maximum number of concurrent requests; the agent acts as that many clients on one host and link. "
+               "If not set, 1; but each request is sent at once if the workload has `rate`, `arrivals`, "
+               "`phase`, `burst`, `profile`, `replay` or `every`",
+               {.least = 1, .most = kSessionsMax})
+          .add("closed_loop", &Options::closed_loop,
+               "whether a request counts as offered only when the client issues it, so that its wait for a free "
+               "session is not part of its latency or of `progress`. By default true if the workload's `every` is "
+               "at most 1us. Stating true keeps all sessions busy unless the workload states a pace")
+          .add("read_only", &Options::read_only,
+               "share of requests that are reads. `pbft` answers them without ordering, which implies "
+               "`quorum_replies`; `raft` follows its option `reads`; the other protocols order them like "
+               "writes")
+          .add("reads", &Options::reads,
+               "`ordered`: reads go through the log, and results count them apart from writes. `unordered`: "
+               "replicas answer them from their state. By default as the replicas' protocol serves them")
+          .only_if("read_only is not 0%")
+          .add("quorum_replies", &Options::quorum_replies,
+               "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
+               "need this"));
+  return table;
+}
+
+std::optional<ClientOptions> client_options_of(const NetworkEstimate& estimate, const Group& group) {
+  const Value* options = estimate.options(group.name, kConsensusClientName);
+  return options ? std::optional(resolved_options<ClientOptions>(*options)) : std::nullopt;
+}
+
+bool is_client_of(const NetworkEstimate& estimate, const Group& group, const Group& replicas) {
+  const Value* options = estimate.options(group.name, kConsensusClientName);
+  const Value* used = options ? options->find("replicas") : nullptr;
+  return used && used->text == replicas.name;
+}
+
+void check_client_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
+                          Diagnostics& diagnostics) {
+  const Group* group = deployment.roster.find(options.replicas);
+  const Value* key = written.find("replicas");
+  if (!group) {
+    std::vector<std::string> names;
+    for (const Group& known : deployment.roster.groups()) names.push_back(known.name);
+    diagnostics.error(key ? key->at : written.at, fmt::format("there is no group `{}` of replicas", options.replicas),
+                      suggestion(options.replicas, names));
+  } else if (!executes_requests(*group)) {
+    diagnostics.error(key ? key->at : written.at,
+                      fmt::format("the group `{}` runs `{}`, which executes no requests", group->name, group->protocol),
+                      fmt::format("expected a group with one of {}", replica_protocols()));
+  } else if (const Value* bound = written.find("f"); bound && options.f && group->plan) {
+    diagnostics.error(bound->at,
+                      fmt::format("`f` is fixed, but the group `{}` has `members` or `changes`", group->name),
+                      "remove `f`: each configuration has its own fault bound");
+  } else if (reject_f_with_stake(options.f, *group, written, diagnostics)) {
+    return;
+  } else if (only_leader_replies(*group) && group->agents.count > 1 && (options.quorum_replies || options.f > 0U)) {
+    const std::string_view option = options.quorum_replies ? "quorum_replies" : "f";
+    const Value* given = written.find(option);
+    diagnostics.error(
+        given ? given->at : written.at,
+        fmt::format("`{}` waits for several replies, but with `{}` only the leader replies", option, group->protocol),
+        fmt::format("remove `{}`", option));
+  } else if (options.reads == ClientReads::unordered && usually_asked(*group) != Asked::leader) {
+    const Value* given = written.find("reads");
+    diagnostics.error(given ? given->at : written.at,
+                      fmt::format("`{}` answers no unordered reads, because it orders every request", group->protocol),
+                      "use `reads: ordered`, or replicas with `pbft` or `raft`");
+  } else if (options.f && *options.f > most_faulty(group->agents.count)) {
+    const Value* f = written.find("f");
+    diagnostics.error(f ? f->at : written.at,
+                      fmt::format("{} replicas cannot tolerate f = {}", group->agents.count, *options.f),
+                      fmt::format("n >= 3f + 1: at least {} replicas are needed", least_replicas(*options.f)));
+  }
+}
+
+Asked usually_asked(const Group& replicas) {
+  if (replica_traits(replicas).every_replica_proposes) return Asked::nearest;
+  return replica_traits(replicas).rotates_leader ? Asked::all : Asked::leader;
+}
+
+bool only_leader_replies(const Group& replicas) {
+  return replica_traits(replicas).votes == VotePattern::to_leader;
+}
+
+}  // namespace conclave

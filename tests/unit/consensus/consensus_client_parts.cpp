@@ -1,0 +1,248 @@
+// The parts of the consensus client that own their state.
+
+#include <doctest/doctest.h>
+
+#include <functional>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "protocols/consensus/client/retry_policy.hpp"
+#include "protocols/consensus/client/routing.hpp"
+#include "protocols/consensus/client/sessions.hpp"
+
+using namespace conclave;
+using namespace std::chrono_literals;
+
+namespace {
+
+using RetryAction = RetryDecision::Action;
+
+constexpr std::size_t kOpenAtClient = 10;
+constexpr RetrySettings kPlainClient{.retry = 100ms, .replicas = 4, .leader_timeout = 1s};
+constexpr RetrySettings kProbingClient{
+    .retry = 100ms, .extends = true, .replicas = 4, .open_loop = true, .utilisation = 0.5};
+
+RequestAttempt attempt_from(Duration issued, std::uint32_t session = 0, std::uint64_t bytes = 200) {
+  return {.session = session, .number = 1, .bytes = bytes, .issued_at = Time(issued), .sent_at = Time(issued)};
+}
+
+std::vector<std::uint32_t> complete_attempt(RetryPolicy& policy, const RequestAttempt& attempt, Duration now) {
+  return policy.on_result(Time(now), attempt, {}, 100, kOpenAtClient);
+}
+
+/// A request from 1 s times out at 1.1 s.
+struct RetryRow {
+  std::string rule;
+  RetrySettings settings;
+  std::function<void(RetryPolicy&)> history;
+  RetryAction action;
+  Duration until{};
+  CopyPosition position{};
+  std::uint64_t bytes = 200;
+};
+
+std::vector<RetryRow> retry_rows() {
+  const auto nothing = [](RetryPolicy&) {};
+  const auto result = [](Duration issued, Duration now) {
+    return [=](RetryPolicy& policy) { complete_attempt(policy, attempt_from(issued, 1), now); };
+  };
+  const auto probe = [](RetryPolicy& policy) {
+    policy.on_timeout(Time(1100ms), attempt_from(1s, 2), {.has_other_queues = true}, kOpenAtClient);
+  };
+  RetrySettings costly = kProbingClient, backlog = kPlainClient, choosing = kProbingClient;
+  costly.usual_round_cost = 1s;
+  backlog.usual_open = kOpenAtClient - 1;
+  choosing.ask = Asked::spread;
+  return {
+      {"1: twice the last latency", costly, result(0ms, 300ms), RetryAction::wait, 1600ms},
+      {"1: not if retries are cheap", kProbingClient, result(0ms, 300ms), RetryAction::resend},
+      {"2: earlier requests complete", kProbingClient, result(990ms, 1050ms), RetryAction::wait, 1150ms},
+      {"2: any client with a backlog", backlog, result(990ms, 1050ms), RetryAction::wait, 1150ms},
+      {"2: its own queue moves",
+       choosing,
+       result(1010ms, 1050ms),
+       RetryAction::wait,
+       1150ms,
+       {.in_moving_queue = true}},
+      {"2: not without extend_retry", kPlainClient, result(990ms, 1050ms), RetryAction::resend},
+      {"3: a former leader", kProbingClient, nothing, RetryAction::redirect, {}, {.at_former_leader = true}},
+      {"3: not without probing", kPlainClient, nothing, RetryAction::resend, {}, {.at_former_leader = true}},
+      {"4: a large request after an outage", backlog, result(1010ms, 1050ms), RetryAction::redirect, {}, {}, 5000},
+      {"4: not a small one", backlog, result(1010ms, 1050ms), RetryAction::resend},
+      {"5: no probing", kPlainClient, probe, RetryAction::resend},
+      {"5: overtaken", kProbingClient, result(1010ms, 1050ms), RetryAction::resend},
+      {"5: a suspect replica", choosing, probe, RetryAction::resend},
+      {"6: all queues have stalled", choosing, probe, RetryAction::suspend, {}, {.has_other_queues = true}},
+      {"6: another session probes", kProbingClient, probe, RetryAction::suspend},
+      {"7: the first overdue session", kProbingClient, nothing, RetryAction::resend},
+  };
+}
+
+/// A guard whose session 0 has had its result from replica 0 at 150 ms, after a retry at 100 ms.
+RetryStormGuard guard_after_retry() {
+  RetryStormGuard guard(100ms, 4, 1s, {});
+  VoteSet replied;
+  replied.add(0, 4);
+  guard.on_retried(Time(150ms), 0, {7, Time(0ms), Time(100ms), replied}, 1, 1);
+  return guard;
+}
+
+}  // namespace
+
+TEST_CASE("the retry policy applies the first rule that fits") {
+  for (const RetryRow& row : retry_rows()) {
+    CAPTURE(row.rule);
+    RetryPolicy policy(row.settings);
+    row.history(policy);
+    const RetryDecision decision =
+        policy.on_timeout(Time(1100ms), attempt_from(1s, 0, row.bytes), row.position, kOpenAtClient);
+    CHECK((decision.action == row.action));
+    CHECK((decision.until == Time(row.until)));
+    CHECK(decision.session == 0);
+  }
+}
+
+TEST_CASE("suspended sessions take turns as the probe, until a result or a restart") {
+  RetryPolicy policy(kProbingClient);
+  const auto expire = [&](std::uint32_t session) {
+    return policy.on_timeout(Time(1s), attempt_from(0s, session), {}, kOpenAtClient);
+  };
+  for (const std::uint32_t session : {0U, 1U, 2U}) expire(session);
+  CHECK(expire(0).session == 1);
+  SUBCASE("a result") {
+    CHECK(complete_attempt(policy, attempt_from(0s, 1), 1s) == std::vector<std::uint32_t>{2, 0});
+  }
+  SUBCASE("a restart") {
+    policy.on_restart();
+    CHECK((expire(2).action == RetryAction::resend));
+    CHECK(complete_attempt(policy, attempt_from(0s, 2), 1s).empty());
+  }
+}
+
+TEST_CASE("retries back off only if they are large or load a link") {
+  RetryPolicy policy(kPlainClient);
+  CHECK((policy.on_resent({.bytes = 200, .retries = 30}, 1ms, 1) == 100ms));
+  CHECK((policy.on_resent({.bytes = 200, .retries = 1}, 50ms, 1) == 200ms));
+  CHECK((policy.on_resent({.bytes = 200, .retries = 30}, 50ms, 1) == 500ms));
+  CHECK((policy.on_resent({.bytes = 5000, .retries = 30}, 1ms, 1) == 800ms));
+  CHECK_THROWS_AS(policy.on_resent({}, 1ms, 1), std::logic_error);
+}
+
+TEST_CASE("only a late second answer to a retried request shows a retry storm") {
+  RetryStormGuard guard = guard_after_retry();
+  guard.on_stale_reply(Time(180ms), 0, 7, 0);  // It is not late.
+  guard.on_stale_reply(Time(350ms), 0, 7, 1);  // It is this replica's first answer.
+  guard.on_stale_reply(Time(350ms), 0, 6, 0);  // It answers another request.
+  CHECK((guard.patience(1h) == 0ms));
+  guard.on_stale_reply(Time(350ms), 0, 7, 0);
+  CHECK((guard.patience(1h) == 500ms));
+  CHECK((guard.patience(120ms) == 240ms));
+}
+
+TEST_CASE("a Byzantine replica cannot choose the patience of a client, and fast results end it") {
+  RetryStormGuard guard = guard_after_retry();
+  guard.on_stale_reply(Time(1h), 0, 7, 0);
+  for (const Duration expected : {600ms, 300ms, 150ms, 0ms}) {
+    CHECK((guard.patience(1h) == expected));
+    guard.on_first_try(Time(1h), 0, 10ms);
+  }
+}
+
+TEST_CASE("two rounds of retried requests show a retry storm, and one does not") {
+  RetryStormGuard guard(100ms, 4, 1s, {});
+  for (std::uint32_t session = 0; session < 16; session++)
+    guard.on_retried(Time(1s + session * 1ms), session, {1, Time(0s), Time(900ms), {}}, 16, 50);
+  CHECK((guard.patience(1h) == 0ms));
+  guard.on_retried(Time(2s), 0, {2, Time(1s), Time(1900ms), {}}, 16, 50);
+  CHECK((guard.patience(1h) == 500ms));
+}
+
+TEST_CASE("a long stall shows a retry storm only before the first result or on limited links") {
+  const auto patience = [](Duration age, std::uint64_t sessions, bool has_had_result, Duration limited_copy) {
+    RetryStormGuard guard(100ms, 4, 1s, limited_copy);
+    guard.on_overdue(Time(age), age, sessions, has_had_result);
+    return guard.patience(1h);
+  };
+  CHECK((patience(2s, 10, false, {}) == 0s));
+  CHECK((patience(3s, 10, false, {}) == 1s));
+  CHECK((patience(3s, 1, false, {}) == 0s));
+  CHECK((patience(1h, 10, true, {}) == 0s));
+  CHECK((patience(4s, 10, true, 10ms) == 0s));
+  CHECK((patience(5s, 10, true, 10ms) == 800ms));
+  CHECK((patience(1h, 1000, true, 10ms) == 6400ms));
+}
+
+TEST_CASE("a client opens its sessions up to the limit, and reuses idle ones") {
+  ClientSessions sessions(2);
+  CHECK(sessions.ask_for_requests() == 2);
+  CHECK(sessions.ask_for_requests() == 0);
+  for (const std::uint64_t number : {1U, 2U, 3U}) sessions.offer({number, 0});
+  CHECK(sessions.open_next()->attempt.session == 0);
+  CHECK(sessions.open_next()->attempt.session == 1);
+  CHECK_FALSE(sessions.open_next());
+  sessions.close(0);
+  CHECK_FALSE(sessions.find(0));
+  CHECK_THROWS_AS(sessions.close(0), std::logic_error);
+  CHECK(sessions.open_next()->wanted.number == 3);
+  CHECK(sessions.used() == 2);
+}
+
+TEST_CASE("a session awaits one number, and only a query can be issued again") {
+  ClientSessions sessions(1);
+  sessions.offer({1, 0});
+  OpenRequest& request = *sessions.open_next();
+  sessions.issue(0, share(ClientQuery{}), 9, true, Time(1s));
+  request.replies.replied.add(0, Stake(4));
+  sessions.issue(0, share(ClientRequest{}), 1, false, Time(2s));
+  CHECK(request.attempt.number == 1);
+  CHECK(request.replies.replied.weight() == 0);
+  CHECK_THROWS_AS(sessions.issue(0, share(ClientRequest{}), 2, false, Time(3s)), std::logic_error);
+}
+
+TEST_CASE("a result needs enough weight of equal replies from different replicas") {
+  using Tally = ReplyQuorum::Tally;
+  // Each reply is the rank of its replica and a letter for its result.
+  const auto tally = [](const Stake& stake, bool needs_quorum, const std::vector<std::string>& replies) {
+    const ReplyQuorum quorum(stake, nullptr, {.f = 1, .needs_quorum = needs_quorum});
+    ReplyVotes votes;
+    Tally last = Tally::pending;
+    for (const std::string& reply : replies)
+      last = quorum.add(votes, static_cast<std::uint32_t>(reply[0] - '0'), Digest::of(reply.substr(1)));
+    return last;
+  };
+  const Stake equal(4), uneven(std::vector<std::uint64_t>{1, 1, 1, 7});
+  CHECK((tally(equal, false, {"0a", "1b", "2a"}) == Tally::accepted));
+  CHECK((tally(equal, false, {"0a", "1b", "1a", "0a"}) == Tally::pending));
+  CHECK((tally(equal, true, {"0a", "1b", "2a"}) == Tally::pending));
+  CHECK((tally(equal, true, {"0a", "1b", "2c"}) == Tally::split));
+  CHECK((tally(uneven, false, {"0a", "1a", "2a"}) == Tally::pending));
+  CHECK((tally(uneven, false, {"3a"}) == Tally::accepted));
+}
+
+TEST_CASE("a client sends to the leader of the latest result, and retries to all") {
+  RequestRouting routing({.replicas = {agent(0), 4}, .first_leader = 1});
+  RequestAttempt first, second;
+  CHECK(index(routing.first_copy(first, {}, false).only()) == 1);
+  routing.on_result({}, 3, {});
+  CHECK(index(routing.first_copy(second, {}, false).only()) == 0);
+  CHECK(routing.position(first, {}).at_former_leader);
+  CHECK_FALSE(routing.position(second, {}).at_former_leader);
+  CHECK_FALSE(routing.retry(first, {}));
+}
+
+TEST_CASE("a client that chooses its replicas retries to 1, 4 and all, and avoids the suspect ones") {
+  RequestRouting routing({.replicas = {agent(0), 7}, .ask = Asked::nearest},
+                         ReplicaChoice({1ms, 2ms, 3ms, 4ms, 5ms, 6ms, 7ms}, 0, 1s));
+  RequestAttempt attempt;
+  CHECK(index(routing.first_copy(attempt, {}, false).only()) == 0);
+  CHECK_THROWS_AS(routing.retry(attempt, {}), std::logic_error);
+  for (const std::vector<std::uint32_t>& expected : std::vector<std::vector<std::uint32_t>>{{1}, {2, 3, 4, 5}, {}}) {
+    routing.leave_replica(attempt, {}, true);
+    std::vector<std::uint32_t> receivers;
+    if (const std::optional<Recipients> chosen = routing.retry(attempt, {}))
+      chosen->each(kNobody, [&](AgentId to, std::uint32_t) { receivers.push_back(index(to)); });
+    CHECK(receivers == expected);
+    attempt.note_retry({});
+  }
+}
