@@ -27,7 +27,7 @@ class ClockTolerance {
   /// Borrows the estimate.
   explicit ClockTolerance(const NetworkEstimate& estimate);
 
-  /// If true, all clocks of the run show true time.
+  /// If true, no group declares a `clock`, so only a fault can make a clock differ from true time.
   bool perfect() const { return clocks_ == nullptr; }
   ClockBounds of(AgentId id) const { return clocks_ ? clocks_->clock_bounds(id) : ClockBounds{}; }
 

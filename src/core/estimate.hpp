@@ -1,5 +1,6 @@
 // An estimate of the fault-free deployment: delays, bandwidths, processing costs and workload. It holds the facts that
-// an operator knows when choosing timeouts. No time depends on the seed, `faults`, `outages` or `swarm`.
+// an operator knows when choosing timeouts. No time depends on the seed, `faults`, `outages` or `swarm`. Of all faults,
+// it knows only the permanent ones: link faults that hold from the start and never end.
 //
 //   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
 //   const Duration round = peers.broadcast({.bytes = 1000, .signatures = 1}) + peers.fan_in({.bytes = 100});
@@ -69,17 +70,17 @@ struct PathEstimate {
   /// The time for which those layers can hold a message behind a lost one, or for a silent agent. Only a timer that
   /// takes silence for a failure should add it.
   Duration stall{};
-  /// The share of TCP's segments that links lose at random; 0 without TCP. It follows `faults`, because it limits the
-  /// rate of a connection. No time below includes it.
+  /// The share of TCP's segments that links lose at random; 0 without TCP. It includes permanent faults, because it
+  /// limits the rate of a connection. No time below includes it.
   struct SegmentLoss {
-    double lasting = 0;  ///< the share that is lost during most of the workload, and until its end
-    double peak = 0;     ///< the highest share that is lost at any time
+    double lasting = 0;  ///< the share that is lost during the whole run
+    double peak = 0;     ///< equals `lasting`
   } segment_loss{};
-  /// The share of `bandwidth` that remains while faults limit the agents' access links. Limits that a quorum can avoid
-  /// do not count. No time below includes it.
+  /// The share of `bandwidth` that remains if permanent faults limit the agents' access links. Limits that a quorum can
+  /// avoid do not count. No time below includes it.
   struct BandwidthShare {
-    double lasting = 1;  ///< the share that remains during most of the workload, and until its end
-    double lowest = 1;   ///< the lowest share during the workload, under a limit that lasts 10 s or has no end
+    double lasting = 1;  ///< the share that remains during the whole run
+    double lowest = 1;   ///< equals `lasting`
   } bandwidth_share{};
 
   /// One message from one sender to one receiver.
@@ -122,7 +123,7 @@ class NetworkEstimate {
 
   /// What the agent's group declares under `clock` (core/clock_tolerance.hpp).
   virtual ClockBounds clock_bounds(AgentId id) const;
-  /// True if the run has neither a `clock` nor a clock fault.
+  /// True if no group declares a `clock`. For observers, but not for agents, a clock fault makes it false too.
   virtual bool perfect_clocks() const { return true; }
 
   /// The estimate for messages that no layer relays (core/estimates/relay_estimate.hpp).

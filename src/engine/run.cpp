@@ -10,7 +10,9 @@
 #include <simgrid/version.h>
 // clang-format on
 
+#include "core/estimates/transparent_estimate.hpp"
 #include "core/units.hpp"
+#include "engine/agents/agent_clocks.hpp"
 #include "engine/agents/late_starts.hpp"
 #include "engine/ending/idle_run.hpp"
 #include "engine/ending/pausing_executor.hpp"
@@ -92,10 +94,18 @@ std::unique_ptr<Executor> with_pauses(std::unique_ptr<Executor> executor, Simula
 }  // namespace
 
 struct Run::Parts {
+  /// Observers must know of clock faults, which the agents' estimate leaves out.
+  class EstimateWithClockFaults final : public TransparentEstimate {
+   public:
+    using TransparentEstimate::TransparentEstimate;
+    bool perfect_clocks() const override { return false; }
+  };
+
   std::unique_ptr<sg::Engine> engine;
   std::vector<sg::Host*> hosts;
   Profiles profiles;  ///< played before there is an engine here
   std::unique_ptr<Simulation> simulation;
+  std::optional<EstimateWithClockFaults> with_clock_faults;
   RunPlan plan;
   Placement placement;
   std::vector<std::string> warnings;
@@ -114,6 +124,7 @@ struct Run::Parts {
                               shared ? RegionLinks::shared : RegionLinks::own);
     hosts = sorted_hosts(*engine);
     simulation = build_simulation(scenario, profiles, hosts);
+    if (!has_perfect_clocks(scenario)) with_clock_faults.emplace(*simulation->estimate);
     placement = placement_on(scenario, hosts);
     for (const sg::Host* host : hosts) simulation->core_speeds.push_back(host->get_speed());
     int major = 0, minor = 0, patch = 0;
@@ -231,6 +242,7 @@ const Placement& Run::placement() const {
 }
 
 const NetworkEstimate& Run::estimate() const {
+  if (parts_->with_clock_faults) return *parts_->with_clock_faults;
   return *parts_->simulation->estimate;
 }
 

@@ -21,8 +21,8 @@ double loss_on_route(const PlatformGraph& graph, GraphRoutes& routes, std::uint3
 }
 
 /// Null unless the platform has an edge with loss.
-std::shared_ptr<const PlatformGraph> graph_with_loss(const Scenario& scenario) {
-  const auto* file = std::get_if<PlatformFile>(&scenario.platform);
+std::shared_ptr<const PlatformGraph> graph_with_loss(const Platform& platform) {
+  const auto* file = std::get_if<PlatformFile>(&platform);
   const auto loses = [](const GraphLink& link) {
     return link.directions[0].loss != Probability() || link.directions[1].loss != Probability();
   };
@@ -62,12 +62,12 @@ class EdgeLoss final : public EachCopy<EdgeLoss> {
 }  // namespace
 
 std::unique_ptr<const LinkRule> edge_loss_rule(const Scenario& scenario, const std::vector<std::uint32_t>& placed) {
-  const auto graph = graph_with_loss(scenario);
+  const auto graph = graph_with_loss(scenario.platform);
   return graph ? std::make_unique<EdgeLoss>(graph, placed) : nullptr;
 }
 
-double mean_edge_loss(const Scenario& scenario, std::uint32_t from, std::span<const std::uint32_t> hosts) {
-  const auto graph = graph_with_loss(scenario);
+double mean_edge_loss(const Platform& platform, std::uint32_t from, std::span<const std::uint32_t> hosts) {
+  const auto graph = graph_with_loss(platform);
   if (!graph) return 0;
   GraphRoutes routes(*graph);
   double total = 0, count = 0;

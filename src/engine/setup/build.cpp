@@ -323,8 +323,8 @@ void derive_options(const std::vector<sg::Host*>& hosts, const Placement& placem
   const auto options = std::make_shared<DerivedOptions>(simulation.scenario);
   simulation.workloads = std::make_shared<const Workloads>(simulation.scenario);
   simulation.estimate = std::make_shared<const PlatformEstimate>(
-      simulation.scenario, simulation.workloads, simulation.routes, std::move(machines), placement.hosts,
-      placement.host_of_agent, std::move(sample),
+      DeploymentDescription(simulation.scenario), simulation.workloads, simulation.routes, std::move(machines),
+      placement.hosts, placement.host_of_agent, std::move(sample),
       [options](std::string_view group, std::string_view component) { return options->find(group, component); });
   simulation.estimate = with_relays(simulation.estimate, simulation.scenario.roster);
   simulation.estimate = with_holds(simulation.estimate, simulation.scenario.roster);

@@ -6,7 +6,6 @@
 #include "core/assert.hpp"
 #include "core/component.hpp"
 #include "core/groups/geography.hpp"
-#include "engine/agents/agent_clocks.hpp"
 #include "engine/agents/processors.hpp"
 #include "engine/network/edge_loss.hpp"
 #include "host/clock_options.hpp"
@@ -47,17 +46,12 @@ double remaining_share(Bandwidth whole, Bandwidth limit) {
   return static_cast<double>(limit.bits_per_second) / static_cast<double>(whole.bits_per_second);
 }
 
-/// A shorter fault ends within a few timeouts, so it is no reason to configure the whole run for it.
-constexpr Duration kPlannedFaultLengthLeast = std::chrono::seconds(10);
-
 /// A rate of loss on the links of a scope.
 using ScopedLoss = std::pair<const LinkScope*, double>;
 /// The number of pairs of different agents with each rate of loss, the highest rate first.
 using PairsByLoss = std::map<double, double, std::greater<>>;
 
-/// Leaves out the pairs with an agent that is `absent`.
-PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers,
-                          const std::set<AgentId>& absent = {}) {
+PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers) {
   using Masks = std::vector<std::uint32_t>;  // an agent's directions in each scope
   const auto masks = [&](AgentId id, bool sends) {
     Masks all;
@@ -73,10 +67,8 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
   };
   PairsByLoss pairs;
   std::map<Masks, double> senders_by_masks, receivers_by_masks;
-  for (const AgentId id : receivers)
-    if (!absent.contains(id)) receivers_by_masks[masks(id, false)]++;
+  for (const AgentId id : receivers) receivers_by_masks[masks(id, false)]++;
   for (const AgentId id : senders) {
-    if (absent.contains(id)) continue;
     senders_by_masks[masks(id, true)]++;
     if (receivers.contains(id)) pairs[rate_between(masks(id, true), masks(id, false))]--;
   }
@@ -86,27 +78,22 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
   return pairs;
 }
 
-/// The highest rate that a quorum of two thirds of the `agents` cannot avoid, if it is chosen from the `present` ones.
-/// If all are present, it can leave out 5/9 of the pairs.
-double highest_unavoidable_rate(const PairsByLoss& pairs, double agents, double present) {
+/// The highest rate that a quorum of two thirds of the agents cannot avoid. It can leave out 5/9 of the pairs.
+double highest_unavoidable_rate(const PairsByLoss& pairs) {
   double all = 0, covered = 0;
   for (const auto& [rate, count] : pairs) all += count;
   for (const auto& [rate, count] : pairs) {
     covered += count;
-    if (9 * (all - covered) * present * present < 4 * all * agents * agents) return rate;
+    if (9 * (all - covered) < 4 * all) return rate;
   }
   return 0;
 }
 
-/// The mean rate, but at most the highest that a quorum cannot avoid, before or after some agents become absent.
-double unavoidable_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers,
-                        const AbsentVoters& absent) {
+/// The mean rate, but at most the highest that a quorum cannot avoid.
+double unavoidable_loss(const std::vector<ScopedLoss>& losses, AgentRange senders, AgentRange receivers) {
   const PairsByLoss pairs = pairs_by_loss(losses, senders, receivers);
-  double highest = highest_unavoidable_rate(pairs, 1, 1);
+  const double highest = highest_unavoidable_rate(pairs);
   if (pairs.size() <= 1) return highest;
-  if (const std::size_t missing = absent.known.size() + absent.leaders; missing > 0 && missing < senders.count)
-    highest = std::max(highest, highest_unavoidable_rate(pairs_by_loss(losses, senders, receivers, absent.known),
-                                                         senders.count, static_cast<double>(senders.count - missing)));
   double all = 0, lost = 0;
   for (const auto& [rate, count] : pairs) {
     all += count;
@@ -117,60 +104,45 @@ double unavoidable_loss(const std::vector<ScopedLoss>& losses, AgentRange sender
 
 }  // namespace
 
-PlatformEstimate::PlatformEstimate(const Scenario& scenario, std::shared_ptr<const Workloads> workloads,
+PlatformEstimate::PlatformEstimate(const DeploymentDescription& deployment, std::shared_ptr<const Workloads> workloads,
                                    const RouteTable& routes, std::vector<Host> hosts,
                                    const std::vector<std::string>& host_names, std::vector<std::uint32_t> placed,
                                    RouteSampler sample, OptionsFinder find_options)
-    : scenario_(scenario),
+    : deployment_(deployment),
       workloads_(std::move(workloads)),
-      perfect_clocks_(has_perfect_clocks(scenario)),
+      perfect_clocks_(
+          std::ranges::none_of(deployment.groups, [](const GroupSection& group) { return group.clock != nullptr; })),
       routes_(routes),
       hosts_(std::move(hosts)),
       placed_(std::move(placed)),
       sample_(std::move(sample)),
       find_options_(std::move(find_options)),
       agents_on_(hosts_.size()),
-      access_limits_(scenario, host_names, placed_) {
-  CONCLAVE_ASSERT(placed_.size() == scenario.roster.size());
-  CONCLAVE_ASSERT(scenario.groups.size() == scenario.roster.groups().size());
+      access_limits_(deployment, host_names, placed_) {
+  CONCLAVE_ASSERT(placed_.size() == deployment.roster.size());
+  CONCLAVE_ASSERT(deployment.groups.size() == deployment.roster.groups().size());
   for (const std::uint32_t host : placed_) agents_on_[host]++;
-  for (std::size_t position = 0; position < scenario.groups.size(); position++) {
-    const GroupSection& group = scenario.groups[position];
+  for (std::size_t position = 0; position < deployment.groups.size(); position++) {
+    const GroupSection& group = deployment.groups[position];
     const auto add = [&](const Value& configured) {
       for (const Value::Entry& option : configured.entries)
-        if (const Group* named = scenario.roster.find(option.value.text)) naming_[named->name].insert(position);
+        if (const Group* named = deployment.roster.find(option.value.text)) naming_[named->name].insert(position);
     };
     naming_[group.name].insert(position);
     add(group.protocol.options);
     for (const auto& layer : group.layers) add(layer.options);
   }
-  if (scenario.network.tcp()) {
+  if (deployment.network.tcp()) {
     const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed_);
-    for (const LinkFault& fault : scenario.link_faults)
-      if (const double rate = random_loss_rate(fault, scenario.roster); rate > 0)
-        losses_.push_back({&fault, rate, LinkScope(fault, false, scenario.roster.size(), host_names, shared)});
+    for (const LinkFault* fault : deployment.permanent_faults)
+      if (const double rate = random_loss_rate(*fault, deployment.roster); rate > 0)
+        losses_.push_back({fault, rate, LinkScope(*fault, false, deployment.roster.size(), host_names, shared)});
   }
-  if (!losses_.empty() || !access_limits_.empty()) plan_absences(host_names);
-}
-
-void PlatformEstimate::plan_absences(const std::vector<std::string>& host_names) {
-  for (const BehaviourFault& fault : scenario_.faults) {
-    // A restart at a protocol step has no window that would tell how long the agent stays down.
-    const bool restarts = traits_of(BehaviourKind::kName, fault.behaviour.name).fault.kind == BenignFault::restart;
-    if (!fault.behaviour.silences || (restarts && fault.behaviour.window.until == kNever)) continue;
-    for (const AgentId id : fault.agents)
-      if (!fault.leader_only || id == fault.agents.front())
-        absences_.push_back({id, fault.behaviour.window, fault.leader_only});
-  }
-  for (const OutageSection& outage : scenario_.outages)
-    for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
-      if (outage.host == host_names[placed_[index(id)]])
-        absences_.push_back({id, {Time(outage.at), outage.until ? Time(*outage.until) : kNever}});
 }
 
 std::vector<const Group*> PlatformEstimate::groups_naming(const Roster& roster, const Group& group) const {
   const auto known = naming_.find(group.name);
-  if (known == naming_.end() || roster.groups().size() != scenario_.groups.size())
+  if (known == naming_.end() || roster.groups().size() != deployment_.groups.size())
     return NetworkEstimate::groups_naming(roster, group);
   std::vector<const Group*> found;
   for (const std::size_t position : known->second) found.push_back(&roster.groups()[position]);
@@ -189,11 +161,11 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   const std::scoped_lock lock(mutex_);
   const Delays& out = delays(span_of(senders), span_of(receivers));
   const Delays& back = delays(span_of(receivers), span_of(senders));
-  const NetworkSection& network = scenario_.network;
+  const NetworkSection& network = deployment_.network;
   const double factor = network.model == NetworkModel::flow && network.fluid == FluidModel::LV08 ? kLv08Latency : 1;
   path.worst = scaled_by(std::max(out.worst, back.worst), factor);
   if (out.pairs > 0) path.typical = capped_duration(out.total_ns / out.pairs * factor);
-  if (const Geography* world = scenario_.roster.geography()) {
+  if (const Geography* world = deployment_.roster.geography()) {
     path.worst += world->longest_propagation;
     path.typical += world->longest_propagation / 2;
   }
@@ -201,12 +173,11 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;
   if (network.tcp()) path.initial_window = network.initial_window;
-  path.segment_loss = out.segment_loss;
+  path.segment_loss = {.lasting = out.segment_loss, .peak = out.segment_loss};
   if (!access_limits_.empty()) {
     const Summary &from = summary(span_of(senders)), &to = summary(span_of(receivers));
-    path.bandwidth_share = {
-        .lasting = remaining_share(path.bandwidth, least_known(from.lasting_limit, to.lasting_limit)),
-        .lowest = remaining_share(path.bandwidth, least_known(from.lowest_limit, to.lowest_limit))};
+    const double share = remaining_share(path.bandwidth, least_known(from.limit, to.limit));
+    path.bandwidth_share = {.lasting = share, .lowest = share};
   }
   return path;
 }
@@ -220,7 +191,7 @@ const OfferedLoad* PlatformEstimate::load(AgentId id) const {
 }
 
 ClockBounds PlatformEstimate::clock_bounds(AgentId id) const {
-  const auto& clock = scenario_.groups[span_of({id, 1}).first].clock;
+  const auto& clock = deployment_.groups[span_of({id, 1}).first].clock;
   return clock ? ClockBounds{clock->offset, clock->drift.ppm} : ClockBounds{};
 }
 
@@ -235,7 +206,7 @@ Duration PlatformEstimate::latency(AgentId from, AgentId to) const {
 
 PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
   if (agents.count == 0) return {0, 0};
-  const std::vector<Group>& groups = scenario_.roster.groups();
+  const std::vector<Group>& groups = deployment_.roster.groups();
   const std::uint64_t begin = index(agents.first), end = begin + agents.count;
   const auto first = std::partition_point(groups.begin(), groups.end(), [&](const Group& group) {
     return index(group.agents.first) + group.agents.count <= begin;
@@ -247,94 +218,34 @@ PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
 
 /// Requires a span that is not empty.
 AgentRange PlatformEstimate::agents_of(GroupSpan span) const {
-  const AgentRange first = scenario_.roster.groups()[span.first].agents;
-  const AgentRange last = scenario_.roster.groups()[span.second - 1].agents;
+  const AgentRange first = deployment_.roster.groups()[span.first].agents;
+  const AgentRange last = deployment_.roster.groups()[span.second - 1].agents;
   return {first.first, index(last.first) + last.count - index(first.first)};
 }
 
-/// True if the period begins in the first third of the declared offers, and outlasts them.
-bool PlatformEstimate::lasts_through_offers(Time from, Time until) const {
-  const Time end_of_run(scenario_.stop_at);
-  for (std::size_t position = 0; position < scenario_.groups.size(); position++) {
-    const GroupWorkload* offered = workloads_->of(position);
-    if (!offered) continue;
-    const WorkloadSection& workload = *scenario_.groups[position].workload;
-    const Duration length = workload.duration.value_or(repeated(workload.every, workload.requests));
-    const Time start(workload.start), end = offered->open_loop() ? std::min(start + length, end_of_run) : end_of_run;
-    if (from > start + length / 3 || until < end) return false;
-  }
-  return true;
-}
-
-/// The end of a closed loop without a `duration` is unknown, so it counts as offering work until the end of the run.
-bool PlatformEstimate::overlaps_offers(TimeWindow period) const {
-  if (period.from >= Time(scenario_.stop_at)) return false;
-  for (std::size_t position = 0; position < scenario_.groups.size(); position++) {
-    const GroupWorkload* offered = workloads_->of(position);
-    if (!offered || scenario_.groups[position].count == 0) continue;
-    const WorkloadSection& workload = *scenario_.groups[position].workload;
-    const OfferSchedule offers = offered->schedule(0);
-    const bool has_end = workload.duration || !offers.burst();
-    if (period.until > Time(workload.start) && (!has_end || period.from <= offers.until)) return true;
-  }
+bool PlatformEstimate::has_workload() const {
+  for (std::size_t position = 0; position < deployment_.groups.size(); position++)
+    if (workloads_->of(position) && deployment_.groups[position].count > 0) return true;
   return false;
 }
 
-AbsentVoters PlatformEstimate::absent_voters(AgentRange voters, const PeriodFilter& counts) const {
-  AbsentVoters absent;
-  for (const auto& [id, window, leader_only] : absences_)
-    if (voters.contains(id) && counts(window)) leader_only ? void(absent.leaders++) : void(absent.known.insert(id));
-  return absent;
-}
-
-void PlatformEstimate::add_access_limits(const Group& group, Summary& summary) const {
-  const auto limit_if = [&](const PeriodFilter& counts) {
-    return access_limits_.unavoidable(group, absent_voters(group.agents, counts), counts).value_or(Bandwidth{0});
-  };
-  const auto is_long = [this](TimeWindow period) {
-    return (period.until >= Time(scenario_.stop_at) || period.until - period.from >= kPlannedFaultLengthLeast) &&
-           overlaps_offers(period);
-  };
-  const auto lasts = [&](TimeWindow period) {
-    return is_long(period) && lasts_through_offers(period.from, period.until);
-  };
-  summary.lasting_limit = least_known(summary.lasting_limit, limit_if(lasts));
-  summary.lowest_limit = least_known(least_known(summary.lowest_limit, summary.lasting_limit), limit_if(is_long));
-}
-
 /// Each fault counts by the share of the pairs that it covers, and a graph's edges as seen from the first sender.
-/// Loss that a quorum can avoid does not count, so that it does not limit the throughput of the other links. Within
-/// a group, the members that are planned to stay down count against those that a quorum can leave out.
-PathEstimate::SegmentLoss PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) const {
-  double peak = mean_edge_loss(scenario_, placed_[index(senders.first)],
-                               std::span(placed_).subspan(index(receivers.first), receivers.count));
-  double arrives = 1;
-  if (scenario_.heal_at == Duration::zero() || lasts_through_offers(kStartOfRun, Time(scenario_.heal_at)))
-    arrives -= peak;
-  const auto absent_if = [&](const PeriodFilter& counts) {
-    return senders.first == receivers.first ? absent_voters(senders, counts) : AbsentVoters{};
-  };
-  std::vector<ScopedLoss> partial;  // the lasting faults that cover only some pairs
+/// Loss that a quorum can avoid does not count, so that it does not limit the throughput of the other links.
+double PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) const {
+  double arrives = 1 - mean_edge_loss(deployment_.platform, placed_[index(senders.first)],
+                                      std::span(placed_).subspan(index(receivers.first), receivers.count));
+  std::vector<ScopedLoss> partial;  // the faults that cover only some pairs
   for (const auto& [fault, rate, scope] : losses_) {
     const PairsByLoss pairs =
         fault->directions.empty() ? PairsByLoss{{rate, 1}} : pairs_by_loss({{&scope, rate}}, senders, receivers);
-    const TimeWindow lossy{fault->from, fault->until};
-    const auto overlaps = [&lossy](TimeWindow away) {
-      return std::min(away.until, lossy.until) - std::max(away.from, lossy.from) >= kPlannedFaultLengthLeast;
-    };
-    if (overlaps(lossy))
-      peak = std::max(peak, fault->directions.empty()
-                                ? rate
-                                : unavoidable_loss({{&scope, rate}}, senders, receivers, absent_if(overlaps)));
-    if (!lasts_through_offers(fault->from, fault->until) || !pairs.contains(rate)) continue;
+    if (!pairs.contains(rate)) continue;
     if (pairs.size() == 1)
       arrives *= 1 - rate;
     else
       partial.emplace_back(&scope, rate);
   }
-  const auto lasts = [this](TimeWindow away) { return lasts_through_offers(away.from, away.until); };
-  if (!partial.empty()) arrives *= 1 - unavoidable_loss(partial, senders, receivers, absent_if(lasts));
-  return {.lasting = 1 - arrives, .peak = std::max(peak, 1 - arrives)};
+  if (!partial.empty()) arrives *= 1 - unavoidable_loss(partial, senders, receivers);
+  return 1 - arrives;
 }
 
 const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const {
@@ -343,17 +254,19 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
   if (!fresh) return made;
   std::map<std::uint32_t, ZoneShare> zones;
   for (std::size_t position = span.first; position < span.second; position++) {
-    const GroupSection& group = scenario_.groups[position];
+    const GroupSection& group = deployment_.groups[position];
     if (const GroupWorkload* workload = workloads_->of(position)) {
       made.costs.payload_bytes = std::max(made.costs.payload_bytes, workload->largest_payload_bytes());
       const Duration every = workload->peak_interval();
       made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
       made.costs.requests += group.workload->requests * group.count;
     }
-    if (!access_limits_.empty()) add_access_limits(scenario_.roster.groups()[position], made);
+    if (!access_limits_.empty() && has_workload())
+      made.limit = least_known(
+          made.limit, access_limits_.unavoidable(deployment_.roster.groups()[position]).value_or(Bandwidth{0}));
     if (group.disk)  // a replica stores the payloads of other groups
       made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(workloads_->largest_payload_bytes()));
-    for (const AgentId id : scenario_.roster.groups()[position].agents) {
+    for (const AgentId id : deployment_.roster.groups()[position].agents) {
       const std::uint32_t host = placed_[index(id)];
       add_costs(group, host, made.costs);
       const std::uint32_t zone = routes_.zone[host];
@@ -382,20 +295,20 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
 void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const {
   const Host& machine = hosts_[host];
   double slowdown = 1;
-  if (scenario_.processors == ProcessorSharing::shared)
+  if (deployment_.processors == ProcessorSharing::shared)
     slowdown = kReferenceSpeed / machine.speed * std::max(1.0, static_cast<double>(agents_on_[host]) / machine.cores);
   costs.handling = std::max(costs.handling, scaled_by(group.handling, slowdown));
-  costs.sign = std::max(costs.sign, scaled_by(scenario_.crypto.sign, slowdown));
-  costs.verify = std::max(costs.verify, scaled_by(scenario_.crypto.verify, slowdown));
+  costs.sign = std::max(costs.sign, scaled_by(deployment_.crypto.sign, slowdown));
+  costs.verify = std::max(costs.verify, scaled_by(deployment_.crypto.verify, slowdown));
   costs.speed = least_known(costs.speed, ComputeSpeed{static_cast<std::uint64_t>(machine.speed)});
   costs.host_cores = std::max(costs.host_cores, machine.cores);
   costs.own_cores = std::max(costs.own_cores, machine.cores / agents_on_[host]);
   if (routes_.on_demand()) return;
   // Flows share their host's link; messages have one link per agent.
-  const std::uint32_t users = scenario_.network.model == NetworkModel::flow ? agents_on_[host] : 1;
+  const std::uint32_t users = deployment_.network.model == NetworkModel::flow ? agents_on_[host] : 1;
   costs.bandwidth = least_known(costs.bandwidth, share_of(access_rate(host), users));
   // In a platform file, the slower direction of a link counts for both.
-  if (!std::holds_alternative<PlatformFile>(scenario_.platform))
+  if (!std::holds_alternative<PlatformFile>(deployment_.platform))
     costs.download = least_known(costs.download, share_of(routes_.access[host].down, users));
 }
 
@@ -438,7 +351,7 @@ const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSp
       }
     }
   }
-  if (scenario_.network.tcp() && made.pairs > 0) made.segment_loss = segment_loss(agents_of(from), agents_of(to));
+  if (deployment_.network.tcp() && made.pairs > 0) made.segment_loss = segment_loss(agents_of(from), agents_of(to));
   return made;
 }
 

@@ -19,8 +19,8 @@
 #include "engine/network/link_faults.hpp"
 #include "engine/platform/route_table.hpp"
 #include "engine/setup/access_limits.hpp"
+#include "engine/setup/deployment_description.hpp"
 #include "engine/workload/workloads.hpp"
-#include "scenario/scenario.hpp"
 
 namespace conclave {
 
@@ -37,8 +37,8 @@ class PlatformEstimate final : public NetworkEstimate {
 
   /// `placed` gives each agent's host. `sample` is used only if routes are looked up on demand. References are
   /// borrowed.
-  PlatformEstimate(const Scenario& scenario, std::shared_ptr<const Workloads> workloads, const RouteTable& routes,
-                   std::vector<Host> hosts, const std::vector<std::string>& host_names,
+  PlatformEstimate(const DeploymentDescription& deployment, std::shared_ptr<const Workloads> workloads,
+                   const RouteTable& routes, std::vector<Host> hosts, const std::vector<std::string>& host_names,
                    std::vector<std::uint32_t> placed, RouteSampler sample, OptionsFinder find_options);
 
   AgentsEstimate of(AgentRange agents) const override;
@@ -69,39 +69,27 @@ class PlatformEstimate final : public NetworkEstimate {
   struct Summary {
     AgentsEstimate costs;
     std::vector<ZoneShare> zones;
-    /// The limits of PathEstimate::BandwidthShare. Zero means that there is none.
-    Bandwidth lasting_limit{0}, lowest_limit{0};
+    /// The limit that no quorum avoids. Zero means that there is none.
+    Bandwidth limit{0};
   };
   struct Delays {
     Duration worst{};
     double total_ns = 0;  ///< the sum of the latencies of all pairs
     double pairs = 0;
     SerialisationRate slowest;
-    PathEstimate::SegmentLoss segment_loss;
+    double segment_loss = 0;
   };
-  /// A fault that loses TCP's segments independently.
+  /// A permanent fault that loses TCP's segments independently.
   struct RandomLoss {
     const LinkFault* fault;
     double rate;
     LinkScope scope;
   };
 
-  /// A period in which a fault keeps an agent from voting.
-  struct Absence {
-    AgentId agent;
-    TimeWindow window;
-    /// If true, `agent` is only the first of a group, whose leader at that time is absent.
-    bool leader_only = false;
-  };
-
-  void plan_absences(const std::vector<std::string>& host_names);
   GroupSpan span_of(AgentRange agents) const;
   AgentRange agents_of(GroupSpan span) const;
-  bool lasts_through_offers(Time from, Time until) const;
-  bool overlaps_offers(TimeWindow period) const;
-  AbsentVoters absent_voters(AgentRange voters, const PeriodFilter& counts) const;
-  void add_access_limits(const Group& group, Summary& summary) const;
-  PathEstimate::SegmentLoss segment_loss(AgentRange senders, AgentRange receivers) const;
+  bool has_workload() const;
+  double segment_loss(AgentRange senders, AgentRange receivers) const;
   // These require the lock.
   const Summary& summary(GroupSpan span) const;
   const Delays& delays(GroupSpan from, GroupSpan to) const;
@@ -109,7 +97,7 @@ class PlatformEstimate final : public NetworkEstimate {
   SerialisationRate access_rate(std::uint32_t host) const;
   std::optional<RouteTable::Core> route_between(const ZoneShare& from, const ZoneShare& to) const;
 
-  const Scenario& scenario_;
+  const DeploymentDescription deployment_;
   const std::shared_ptr<const Workloads> workloads_;
   const bool perfect_clocks_;
   const RouteTable& routes_;
@@ -120,7 +108,6 @@ class PlatformEstimate final : public NetworkEstimate {
   std::vector<std::uint32_t> agents_on_;  ///< the number of agents on each host
   const AccessLimits access_limits_;
   std::vector<RandomLoss> losses_;
-  std::vector<Absence> absences_;  ///< It is empty unless there are such limits or losses.
   /// The positions of the groups that groups_naming() returns, by the name of its argument.
   std::map<std::string_view, std::set<std::size_t>> naming_;
 

@@ -309,16 +309,16 @@ std::uint64_t bytes_despite_limit(const PathEstimate& peers, double share, Durat
   return limited ? limited->bytes : std::numeric_limits<std::uint64_t>::max();
 }
 
-/// Lowers `batch_bytes` to the size that limited links carry, with a note if the clients can fill such a batch.
+/// Lowers `batch_bytes` to the size that limited or lossy links carry, with a note if the clients can fill such a
+/// batch.
 void limit_batch_bytes(ByteCount& batch_bytes, std::uint64_t carried, const ClientLoad& load, Derivation& derivation) {
   if (carried >= batch_bytes.bytes) return;
   const std::uint64_t wanted = std::exchange(batch_bytes.bytes, carried);
   const std::uint64_t fitting = carried / std::max<std::uint64_t>(load.mean_request_bytes, 1);
   if (std::max(load.sessions, load.sessions_max) <= std::max<std::uint64_t>(fitting, 1)) return;
   derivation.note("batch_limited_by_fault", "batch_bytes",
-                  fmt::format("is {} instead of {}, so that a batch arrives in time while a fault limits the "
-                              "bandwidth; that size also holds before and after the fault, and can lower the "
-                              "throughput there",
+                  fmt::format("is {} instead of {}, so that a batch arrives in time on links that are limited or "
+                              "lossy during the whole run",
                               rounded_bytes(carried), rounded_bytes(wanted)),
                   {{"value_bytes", carried}, {"wanted_bytes", wanted}});
 }
@@ -447,7 +447,7 @@ Duration longest_limited_backlog(const Deployment& deployment, const Group& repl
   std::vector<Clients> all = all_clients(deployment, replicas);
   for (Clients& clients : all) {
     const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(copies * clients.mean.bytes);
-    clients.cost = std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lowest);
+    clients.cost = std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lasting);
   }
   return unbounded_queue(all);
 }
@@ -518,9 +518,17 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 
 void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, const ClientLoad& load, Derivation& derivation) {
+  derive_carried_batch_bytes(batch_bytes, peers, time, share, std::numeric_limits<std::uint64_t>::max(), load,
+                             derivation);
+}
+
+void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
+                                double share, std::uint64_t despite_loss, const ClientLoad& load,
+                                Derivation& derivation) {
   if (batch_bytes) return;
   derive_batch_bytes(batch_bytes, peers, time);
-  if (batch_bytes) limit_batch_bytes(*batch_bytes, bytes_despite_limit(peers, share, time), load, derivation);
+  if (batch_bytes)
+    limit_batch_bytes(*batch_bytes, std::min(despite_loss, bytes_despite_limit(peers, share, time)), load, derivation);
 }
 
 void note_capped_option(std::string_view option, std::uint64_t value, std::string_view limit, std::uint64_t allowed,
@@ -601,10 +609,9 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   // After one late view, each leader would otherwise propose the whole backlog, which grows faster than its timeout.
   // A quorum includes connections below the mean rate, so the batch gets half of the time that the timeout leaves.
   const Duration spare = (view_max - view_time_({})) / 2;
-  std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
-  const std::uint64_t limited =
-      bytes_despite_limit(peers, peers.bandwidth_share.lasting, std::max(spare, time), load_.bulk, concurrent_);
-  batch_bytes->bytes = std::min(batch_bytes->bytes, carried);
+  const std::uint64_t carried = bytes_despite_loss(peers, peers.segment_loss.lasting, spare);
+  const std::uint64_t limited = std::min(carried, bytes_despite_limit(peers, peers.bandwidth_share.lasting,
+                                                                      std::max(spare, time), load_.bulk, concurrent_));
   if (!load_.open_loop) {
     limit_batch_bytes(*batch_bytes, limited, load_, derivation);
     return note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
@@ -615,17 +622,16 @@ void ViewBatches::derive_batch_bytes(std::optional<ByteCount>& batch_bytes, cons
   const double usual = usual_arrivals(load_, view_time_, concurrent_, [this](double count) { return batch_of(count); });
   const MessageEstimate draining =
       std::ranges::min(batch_of(kViewsPerDrainingBatch * usual), full_, {}, &MessageEstimate::bytes);
-  // Loss in a part of the run must not limit the throughput of the rest.
-  carried = std::min(carried, std::max(bytes_despite_loss(peers, peers.segment_loss.peak, spare), draining.bytes));
   const std::uint64_t least = std::min(batch_bytes->bytes, carried),
                       wanted = std::min(std::max({least, plain->bytes, draining.bytes}), carried);
   std::uint64_t bytes = wanted;
   while (bytes > least && view_time_({.bytes = bytes, .signatures = draining.signatures}) > view_max)
     bytes = std::max(least, two_digits_down(bytes - 1));
-  batch_bytes = ByteCount{bytes};
+  // If loss has decided the size, the note compares it with the size without loss.
+  batch_bytes = ByteCount{bytes < carried ? bytes : std::max({batch_bytes->bytes, plain->bytes, draining.bytes})};
   limit_batch_bytes(*batch_bytes, limited, load_, derivation);
   note_capped_batch("batch", requests_max_, batch_bytes, load_, derivation);
-  if (bytes < std::min({draining.bytes, carried, limited}) && draining.bytes > load_.request_bytes)
+  if (bytes < std::min(draining.bytes, limited) && draining.bytes > load_.request_bytes)
     derivation.note("batch_limited_by_timeout", "batch_bytes",
                     fmt::format("is {} instead of {}, because a larger batch would not be ordered within the timeout "
                                 "that is set, so a backlog drains slowly or not at all",

@@ -127,7 +127,7 @@ std::uint64_t client_count(const Deployment& deployment, const Group& replicas);
 Duration longest_backlog(const Deployment& deployment, const Group& replicas);
 /// The same at its processor, where its timers wait too.
 Duration longest_processor_backlog(const Deployment& deployment, const Group& replicas);
-/// The longest such wait at the leader's link, if the lowest `bandwidth` fault limits it during the whole workload.
+/// The longest such wait at the leader's link, if a permanent `bandwidth` fault limits it.
 Duration longest_limited_backlog(const Deployment& deployment, const Group& replicas);
 
 /// The time in which a replica processes a further copy of a request. A leader that alone keeps requests verifies it.
@@ -160,6 +160,10 @@ void derive_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimat
 /// The same without such a layer, if faults leave only `share` of the bandwidth. A note says if that can limit `load`.
 void derive_limited_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
                                 double share, const ClientLoad& load, Derivation& derivation);
+/// The same if lossy connections carry only `despite_loss` bytes in time.
+void derive_carried_batch_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration time,
+                                double share, std::uint64_t despite_loss, const ClientLoad& load,
+                                Derivation& derivation);
 
 /// The time without progress after which a replica retransmits: 1.5 times a view with a usual batch.
 Duration retransmission_period(Duration usual_view);

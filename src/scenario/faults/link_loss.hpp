@@ -8,6 +8,11 @@
 
 namespace conclave {
 
+/// A link fault that holds from the start and never ends describes the network. Every other fault is an event.
+inline bool is_permanent(const LinkFault& fault) {
+  return fault.from == kStartOfRun && fault.until == kNever;
+}
+
 /// Users' rules for earlier releases may state it only by a trait, so that counts too.
 inline bool loses_messages(const LinkFault& fault, const Roster& roster) {
   return fault.rule.make({roster, Stream(0, "check")})->loses() ||

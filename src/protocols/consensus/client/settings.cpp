@@ -85,13 +85,13 @@ Duration retry_round_cost(const Deployment& deployment, const Group& replicas, b
                   std::max<std::uint64_t>(client_count(deployment, replicas), 1));
 }
 
-/// The time that a request occupies a replica's link while a fault limits it. It is zero without such a fault.
+/// The time that a request occupies a replica's link if a permanent fault limits it, and otherwise zero.
 Duration limited_request_time(const Deployment& deployment, AgentRange replicas) {
   const PathEstimate peers = deployment.estimate.between(replicas, replicas);
-  if (peers.bandwidth_share.lowest >= 1) return Duration::zero();
+  if (peers.bandwidth_share.lasting >= 1) return Duration::zero();
   const std::uint64_t bytes = deployment.estimate.of(deployment.group.agents).payload_bytes + kRequestOverheadBytes;
   const Duration unlimited = AgentsEstimate{.bandwidth = peers.bandwidth}.transmission(bytes);
-  return std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lowest);
+  return std::chrono::duration_cast<Duration>(unlimited / peers.bandwidth_share.lasting);
 }
 
 /// The longest `retry` that does not dominate a failover.
@@ -148,7 +148,7 @@ RequestRouting routing_to(const Group& replicas, const RetrySettings& retries, c
 }
 
 /// Raises a derived `retry` that a request or its queue could outlast on a limited link, and reports the change.
-/// The value also holds outside the fault, so the queue of an overload raises it only to the plain default.
+/// A long value delays a failover, so the queue of an overload raises it only to the plain default.
 void allow_for_limited_links(ClientOptions& options, const Deployment& deployment, Derivation& derivation) {
   const Group& replicas = *deployment.roster.find(options.replicas);
   const RetrySettings retries = retry_settings(options, deployment, replicas);
@@ -160,8 +160,8 @@ void allow_for_limited_links(ClientOptions& options, const Deployment& deploymen
   derivation.at_least("retry", options.retry, std::max(repeated(cost, RetrySettings::kLatenciesPerRetry), queued));
   if (options.retry == usual) return;
   derivation.note("retry_raised_by_fault", "retry",
-                  fmt::format("is {} instead of {}, so that retries do not congest the links while a fault limits "
-                              "the bandwidth; that value holds for the whole run, and can delay a failover",
+                  fmt::format("is {} instead of {}, so that retries do not congest links that are limited "
+                              "during the whole run; that value can delay a failover",
                               rounded(options.retry), rounded(usual)),
                   {{"value_ns", options.retry}, {"usual_ns", usual}});
 }

@@ -59,12 +59,9 @@ Params<Raft::Options> raft_limit_params() {
 /// Sets an absent `batch_bytes`. A heartbeat may be late by `slack` before a follower starts an election.
 void derive_append_bytes(std::optional<ByteCount>& batch_bytes, const PathEstimate& peers, Duration slack,
                          const ClientLoad& load, Derivation& derivation) {
-  if (batch_bytes) return;
-  // Appends are pipelined, so small ones cost little outside the period in which a fault limits the links.
-  derive_limited_batch_bytes(batch_bytes, peers, slack / 4, peers.bandwidth_share.lowest, load, derivation);
-  if (!batch_bytes) return;
   // A new leader sends the whole backlog, and its heartbeats wait behind that in the same connection.
-  batch_bytes->bytes = std::min(batch_bytes->bytes, bytes_despite_loss(peers, peers.segment_loss.lasting, slack / 2));
+  derive_carried_batch_bytes(batch_bytes, peers, slack / 4, peers.bandwidth_share.lasting,
+                             bytes_despite_loss(peers, peers.segment_loss.lasting, slack / 2), load, derivation);
 }
 
 void note_capped_appends(const Raft::Options& options, const ClientLoad& load, Derivation& derivation) {
