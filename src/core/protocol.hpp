@@ -62,6 +62,9 @@ class ConnectionsView {
   virtual Duration window_wait(AgentId peer) const = 0;
   /// Bytes that were written after the last acknowledged one, whether they have been sent or not.
   virtual std::uint64_t unacknowledged_bytes(AgentId peer) const = 0;
+  /// The share of the agent's recent segments that TCP has repaired after a random loss, beyond the network's
+  /// permanent loss.
+  virtual double excess_loss() const { return 0; }
 
  protected:
   ConnectionsView() = default;
@@ -72,6 +75,8 @@ class ConnectionsView {
 class LinkQueueView {
  public:
   virtual std::uint64_t queued_bytes(AgentId peer) const = 0;
+  /// The link's present rate in bits per second while a `bandwidth` fault holds it below its usual rate, or else 0.
+  virtual std::uint64_t reduced_rate() const { return 0; }
 
  protected:
   LinkQueueView() = default;

@@ -185,6 +185,10 @@ class Mechanics {
       }
       return agent_->queued->bytes(now, peer);
     }
+    std::uint64_t reduced_rate() const override {
+      const Simulation& simulation = owner_.simulation_;
+      return simulation.link_faults.reduced_rate(agent_->id, owner_.now_, simulation.routes.access[agent_->host].up);
+    }
 
    private:
     Mechanics& owner_;

@@ -21,13 +21,13 @@ namespace {
 /// Protocols and layers with the options that their `derive` hooks set, and checkers with their derived bounds.
 /// tests/cli/settings/defaults_test.py compares this list with what runs record.
 constexpr std::pair<std::string_view, std::string_view> kDerivedOptions[] = {
-    {"pbft", "batch batch_bytes extend_view_timeout pipeline resend view_timeout"},
-    {"hotstuff simplex", "batch batch_bytes timeout timeout_max"},
-    {"tendermint", "batch batch_bytes gossip timeout timeout_max timeout_precommit timeout_step"},
-    {"mysticeti", "batch batch_bytes fetch_delay gc_depth resend timeout"},
+    {"pbft", "adapt_batches batch batch_bytes extend_view_timeout pipeline resend view_timeout"},
+    {"hotstuff simplex", "adapt_batches batch batch_bytes timeout timeout_max"},
+    {"tendermint", "adapt_batches batch batch_bytes gossip timeout timeout_max timeout_precommit timeout_step"},
+    {"mysticeti", "adapt_batches batch batch_bytes fetch_delay gc_depth resend timeout"},
     {"raft",
-     "appends_in_flight batch_bytes election_spread election_timeout entries_in_flight entries_per_append "
-     "first_election_timeout heartbeat"},
+     "adapt_batches appends_in_flight batch_bytes election_spread election_timeout entries_in_flight "
+     "entries_per_append first_election_timeout heartbeat"},
     {"consensus_client", "extend_retry outstanding retry"},
     {"auctioneer", "answer_within bid_window busy_wait data_within grace recalls round shortest_window"},
     {"auctioned", "backoff"},

@@ -121,6 +121,7 @@ void TcpTransport::arm(const Agent& from, AgentId to, TcpSocket& socket) {
 void TcpTransport::on_acknowledgement(Agent& from, const Burst& burst) {
   TcpSocket* found = find_live(from, burst.to, now_);
   if (!found || found->id != burst.connection) return;
+  if (burst.retransmission && !burst.lost) network_.endpoint(from.id).excess_loss.on_repaired(burst.arrived);
   found->connection.acknowledge(now_, burst);
   continue_or_forget(from, burst.to, *found);
 }
@@ -173,6 +174,9 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   const BurstFate fate = judge_burst(simulation_, socket.connection, burst, start, path.latency);
   socket.connection.depart(burst, fate.losses, counters());
   if (fate.losses.mask != 0) socket.lost_to = fate.lost_to, arm(from, to, socket);
+  if (fate.losses.mask != 0 && fate.losses.reason == DropReason::loss &&
+      !simulation_.link_faults.is_usual_loss(fate.lost_to))
+    network_.endpoint(from.id).excess_loss.on_lost(std::uint64_t{burst.segments} - burst.arrived);
   socket.clear_at = burst.tail + simulation_.destinations[index(to)].down.of(burst.first_segment_bytes());
   const bool delayed = fate.delay > Duration::zero() || socket.held_until > burst.head;
   if (delayed && simulation_.link_faults.any() && socket.clear_at > burst.head + path.round_trip())

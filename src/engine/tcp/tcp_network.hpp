@@ -17,6 +17,7 @@
 #include "engine/tcp/core_links.hpp"
 #include "engine/tcp/direct_sends.hpp"
 #include "engine/tcp/peer_table.hpp"
+#include "engine/tcp/recent_loss.hpp"
 
 namespace conclave {
 
@@ -72,6 +73,7 @@ struct TcpEndpoint {
   Time restarted{};                ///< when the present process began
   /// The time of each crash that has lost the queue, by the number of the last burst before it.
   std::map<std::uint64_t, Time> emptied{};
+  RecentSegmentLoss excess_loss{};
 };
 
 class TcpNetwork {

@@ -39,6 +39,7 @@ void TcpTransport::send(Time now, Agent& from, const Departure& departure, std::
   TcpEndpoint& endpoint = network_.endpoint(from.id);
   endpoint.written_at = std::max(endpoint.written_at, departure.id.departed);
   if (!message.datagram) counters().messages += message.copies;
+  if (!message.datagram) endpoint.excess_loss.on_written(message.copies * segments_for(message.payload));
   // Rules that count messages must meet them in the order of sending.
   if (simulation_.link_faults.any()) simulation_.link_faults.count(*departure.body, departure.id.envelope(from.id));
   const bool direct = may_go_directly(message);
@@ -145,6 +146,10 @@ std::uint64_t TcpTransport::unacknowledged_bytes(AgentId peer) const {
   const std::uint64_t direct =
       peer == viewer_ ? 0 : direct_flight(simulation_.agents[index(viewer_)], peer, socket).bytes;
   return direct + (connection ? connection->unacknowledged_bytes() : 0);
+}
+
+double TcpTransport::excess_loss() const {
+  return network_.endpoint(viewer_).excess_loss.share();
 }
 
 Duration TcpTransport::window_wait(AgentId peer) const {

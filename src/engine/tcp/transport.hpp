@@ -98,6 +98,7 @@ class TcpTransport final : private ConnectionsView {
   std::uint64_t unsent_bytes(AgentId peer) const override;
   Duration window_wait(AgentId peer) const override;
   std::uint64_t unacknowledged_bytes(AgentId peer) const override;
+  double excess_loss() const override;
   /// The viewer's connection to this peer, or nullptr if it has none that is open.
   const TcpConnection* connection_to(AgentId peer) const;
 

@@ -41,6 +41,7 @@
 #include "observe/consensus/short_digest.hpp"
 #include "observe/group_table.hpp"
 #include "observe/work_recorder.hpp"
+#include "outcomes/consensus/batch_limits.hpp"
 #include "outcomes/consensus/change_results.hpp"
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/issued_requests.hpp"
@@ -77,7 +78,8 @@ class ConsensusOutcome final : public StreamedOutcome {
         timers_(facts),
         retries_(facts, workload_.timeline()),
         lagging_(facts.roster, workload_.timeline(), *changes_),
-        twins_(facts.roster) {}
+        twins_(facts.roster),
+        batch_limits_(facts) {}
 
   EventKinds interests() const override {
     return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
@@ -87,8 +89,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   bool reads_record(const RecordType& kind) const override {
     return is_kind_among<RequestIssued, Proposed, Voted, Certified, Decided, Executed, RequestCompleted>(kind) ||
            is_kind_among<ProposalRefused, PhaseTimedOut, ViewEntered, Checkpointed, Accused, DagLeaderDecided>(kind) ||
-           is_kind_among<DiskRecovered>(kind) || TimerCosts::reads_record(kind) || workload_.reads_record(kind) ||
-           changes_.reads_record(kind);
+           is_kind_among<DiskRecovered, BatchLimitChanged>(kind) || TimerCosts::reads_record(kind) ||
+           workload_.reads_record(kind) || changes_.reads_record(kind);
   }
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
 
@@ -109,6 +111,8 @@ class ConsensusOutcome final : public StreamedOutcome {
       if (const auto ordering = requests_.complete({event.agent, completed->request}))
         retries_.add(event.agent, {ordering->from, event.time}, ordering->until);
       timers_.set_open(!requests_.open().empty(), event.time);
+    } else if (const auto* limit = record.as<BatchLimitChanged>()) {
+      batch_limits_.observe(event, *limit);
     } else if (!roster_.is_attacker(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
@@ -206,7 +210,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   std::vector<Advisory> notes(const RunEnd& end) const override {
-    std::vector<Advisory> notes;
+    std::vector<Advisory> notes = batch_limits_.notes();
     std::optional<Advisory> timer = timers_.note(end.at);
     if (!timer && timers_.has_losses()) timer = retries_.note();
     if (timer) notes.push_back(std::move(*timer));
@@ -238,6 +242,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     for (const auto& [reason, count] : refusals)
       causes.push_back(fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
                                    requests_.issued(), reason));
+    for (std::string& cause : batch_limits_.causes()) causes.push_back(std::move(cause));
     for (std::string& cause : workload_.causes(end.at)) causes.push_back(std::move(cause));
     return causes;
   }
@@ -632,6 +637,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   RetriedRequests retries_;
   LaggingReplicas lagging_;
   TwinProposals twins_;
+  BatchLimits batch_limits_;
   LeaderSlots leaders_;
   IssuedRequests requests_;
   std::map<Digest, std::string> refused_;             ///< requests that replicas would not keep, and the first reason

@@ -61,6 +61,8 @@ class ConsensusClient final : public Protocol {
         },
         [&](const Message& message) {
           if (const auto reply = reply_in(message.body)) on_reply(view, message, *reply, out);
+          if (const auto* hint = message.body->as<CongestionHint>(); hint && settings_.replicas.contains(message.from))
+            hints_.on_hint(view.now, settings_.replicas.rank(message.from), {hint->bits_per_second});
         },
         [&](const Restarted&) {  // timers went with the host, and answers that came meanwhile
           retries_.on_restart();
@@ -88,6 +90,7 @@ class ConsensusClient final : public Protocol {
         quorum_(std::move(parts.quorum)),
         sessions_(std::move(parts.sessions)),
         routing_(std::move(parts.routing)),
+        hints_(std::move(parts.hints)),
         retries_(parts.retries),
         pacing_(std::move(parts.pacing)) {}
 
@@ -153,14 +156,16 @@ class ConsensusClient final : public Protocol {
       return retries_.on_stale_reply(view.now, rank, reply.number, replica);
     if (reply.subject != request->wanted.subject || !view.crypto.verify(reply, message.from)) return;
     const ReplyQuorum::Tally tally = quorum_.add(request->replies, replica, reply.result);
-    if (tally == ReplyQuorum::Tally::accepted) return believe(view, *request, reply, *message.body, out);
+    if (tally == ReplyQuorum::Tally::accepted) return believe(view, *request, reply, message, out);
     if (tally == ReplyQuorum::Tally::split && request->is_query) order(view, *request, out);
   }
 
-  void believe(const View& view, const OpenRequest& request, const ClientReply& reply, const Record& carrier,
+  void believe(const View& view, const OpenRequest& request, const ClientReply& reply, const Message& carrier,
                Outbox& out) {
     const RequestAttempt& attempt = request.attempt;
-    const std::uint64_t reply_bytes = attempt.retries > 0 ? carrier.encode().wire_bytes() + settings_.header_bytes : 0;
+    const std::uint64_t reply_bytes =
+        attempt.retries > 0 ? carrier.body->encode().wire_bytes() + settings_.header_bytes : 0;
+    hints_.on_result(settings_.replicas.rank(carrier.from));
     routing_.on_result(attempt, reply.view, view.now);
     for (const std::uint32_t suspended :
          retries_.on_result(view.now, attempt, request.replies.replied.voters(), reply_bytes, sessions_.open()))
@@ -175,6 +180,7 @@ class ConsensusClient final : public Protocol {
 
   void on_timeout(const View& view, OpenRequest& request, Outbox& out) {
     if (request.is_query && settings_.quorum_reads) return order(view, request, out);
+    retries_.set_hinted_rate(hints_.rate(view.now), request.attempt.bytes);
     const CopyPosition position = routing_.position(request.attempt, view.now);
     const RetryDecision decision = retries_.on_timeout(view.now, request.attempt, position, sessions_.open());
     switch (decision.action) {
@@ -203,6 +209,7 @@ class ConsensusClient final : public Protocol {
   const ReplyQuorum quorum_;
   ClientSessions sessions_;
   RequestRouting routing_;
+  CongestionHints hints_;
   RetryPolicy retries_;
   RetransmitPacing pacing_;
 };

@@ -22,7 +22,8 @@ namespace {
 
 constexpr std::uint64_t kLeaderTimePerRelayTime = 10;
 
-/// The bandwidth that retransmissions must not overload. A lasting limit counts only if the usual requests congest it.
+/// The bandwidth that retransmissions must not overload. A permanent limit counts only if the usual requests congest
+/// it.
 Bandwidth paced_bandwidth(Duration period, const Deployment& deployment, const Group& replicas) {
   const PathEstimate path = deployment.estimate.between(deployment.group.agents, replicas.agents);
   if (path.bandwidth_share.lasting >= 1) return path.bandwidth;
@@ -73,9 +74,8 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
     : paced_(mode == RetransmitMode::paced),
       replicas_(replicas.agents.count),
       period_(period),
-      bandwidth_(paced_ ? paced_bandwidth(period, deployment, replicas) : Bandwidth{0}),
-      small_bytes_(bytes_within(bandwidth_, period / 50) / replicas_),
-      answer_bytes_(bytes_within(bandwidth_, period / 2)) {
+      usual_bandwidth_(paced_ ? paced_bandwidth(period, deployment, replicas) : Bandwidth{0}) {
+  limit_rate({0});
   const ClientLoad load = client_load(deployment, replicas);
   sessions_ = load.sessions;
   sessions_max_ = std::max(load.sessions_max, load.sessions);
@@ -83,6 +83,12 @@ RetransmitPacing::RetransmitPacing(RetransmitMode mode, Duration period, const D
   const double retries_per_s = std::min(load.arrivals_per_s, static_cast<double>(client_count(deployment, replicas)));
   const double utilisation = retries_per_s * seconds(duplicate_cost(deployment, replicas)) * replicas_;
   if (paced_) relay_one_in_ = std::max<std::uint64_t>(static_cast<std::uint64_t>(10 * utilisation), 1);
+}
+
+void RetransmitPacing::limit_rate(Bandwidth rate) {
+  bandwidth_ = rate.bits_per_second > 0 ? std::min(rate, usual_bandwidth_) : usual_bandwidth_;
+  small_bytes_ = bytes_within(bandwidth_, period_ / 50) / replicas_;
+  answer_bytes_ = bytes_within(bandwidth_, period_ / 2);
 }
 
 void RetransmitPacing::set_timer(TimerKey key, Duration after, Outbox& out) const {

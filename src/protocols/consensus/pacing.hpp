@@ -87,6 +87,8 @@ class RetransmitPacing {
 
   bool paced() const { return paced_; }
   Duration period() const { return period_; }
+  /// Paces for this rate from now on if it is below the usual one. Zero restores the usual rate.
+  void limit_rate(Bandwidth rate);
   /// Sets a retry timer, which starts when this agent's link has sent everything.
   void set_timer(TimerKey key, Duration after, Outbox& out) const;
   /// The time for which this many bytes occupy the link.
@@ -134,11 +136,12 @@ class RetransmitPacing {
   bool paced_;
   std::uint32_t replicas_;
   Duration period_;
-  Bandwidth bandwidth_;
+  Bandwidth usual_bandwidth_;
+  Bandwidth bandwidth_{0};
   std::uint64_t sessions_ = 1;
   std::uint64_t sessions_max_ = 1;
-  std::uint64_t small_bytes_;
-  std::uint64_t answer_bytes_;
+  std::uint64_t small_bytes_ = 0;
+  std::uint64_t answer_bytes_ = 0;
   /// The leader's processor lets a replica pass on one in this many requests.
   std::uint64_t relay_one_in_ = 1;
   SendHistory history_;

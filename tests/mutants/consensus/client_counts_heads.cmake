@@ -1,6 +1,6 @@
 # The client counts replies instead of the stake of their senders.
 set(source src/protocols/consensus/client/settings.cpp)
-replace([[Stake(replicas)]]
-        [[Stake(replicas.agents.count)]])
+replace([[ReplyQuorum(Stake(replicas)]]
+        [[ReplyQuorum(Stake(replicas.agents.count)]])
 set(scenario tests/mutants/consensus/tendermint_light_false_replies.yaml)
 set(checker belief)

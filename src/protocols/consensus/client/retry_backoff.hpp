@@ -16,6 +16,11 @@ class RetryBackoff {
   /// `round_cost` is the time that the busiest replica spends if every client retries one request.
   RetryBackoff(Duration retry, Duration round_cost) : retry_(retry), longest_(repeated(round_cost, 10)) {}
 
+  void set_round_cost(Duration round_cost) {
+    longest_ = repeated(round_cost, 10);
+    patience_ = std::min(patience_, longest_);
+  }
+
   /// The wait after so many retries of a request, if each client retries `concurrent` requests.
   Duration after_retry(std::uint64_t retries, std::uint64_t concurrent) const {
     return std::min(std::max(backed_off(retry_, retries, kDoublingsMost), patience_), repeated(longest_, concurrent));

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "words/consensus/congestion.hpp"
 
 namespace conclave {
 
@@ -25,8 +26,15 @@ bool RetrySettings::probes() const {
 
 RetryPolicy::RetryPolicy(const RetrySettings& settings)
     : settings_(settings),
+      permanent_copy_(settings.limited_copy),
       backoff_(settings.retry, settings.round_cost()),
       storm_(settings.retry, settings.replicas, settings.leader_timeout, settings.limited_copy) {}
+
+void RetryPolicy::set_hinted_rate(Bandwidth rate, std::uint64_t request_bytes) {
+  const Duration copy = std::max(permanent_copy_, AgentsEstimate{.bandwidth = rate}.transmission(request_bytes));
+  if (settings_.paced && std::exchange(settings_.limited_copy, copy) != copy)
+    backoff_.set_round_cost(settings_.round_cost());
+}
 
 RetryDecision RetryPolicy::on_timeout(Time now, const RequestAttempt& attempt, CopyPosition position,
                                       std::size_t open) {
@@ -58,11 +66,22 @@ std::optional<Time> RetryPolicy::queued_until(Time now, const RequestAttempt& at
                                               std::size_t open) const {
   const bool may_be_queued = !position.at_former_leader && !is_overtaken(attempt, open);
   const Duration age = now - attempt.sent_at;
-  const Duration patience = std::max(extends(open) ? backoff_.patience() : Duration::zero(), storm_.patience(age));
+  const Duration patience = std::max(
+      {extends(open) ? backoff_.patience() : Duration::zero(), storm_.patience(age), hinted_patience(age, open)});
   if (may_be_queued && patience > std::max(settings_.retry, age)) return attempt.sent_at + patience;
   if (extends(open) && !is_stalled(now) && (may_be_queued || position.in_moving_queue))
     return *completed_at_ + settings_.retry;
   return std::nullopt;
+}
+
+/// Each request can cross the leader's link once per replica, and the retries of all clients may take half of that
+/// link. The client asks again whenever the age has doubled, because the hint can end meanwhile.
+Duration RetryPolicy::hinted_patience(Duration age, std::size_t open) const {
+  if (settings_.limited_copy == permanent_copy_) return {};
+  const auto active = std::min(static_cast<std::uint64_t>(std::ceil(settings_.arrivals_per_s)), settings_.clients);
+  const std::uint64_t retrying = std::max({settings_.sessions, active, extends(open) ? std::uint64_t{2} : open});
+  return std::min({repeated(settings_.limited_copy, 2 * retrying * settings_.replicas),
+                   repeated(std::max(age, settings_.retry), 2), CongestionHint::kLifetime});
 }
 
 RetryDecision RetryPolicy::take_turn_as_probe(std::uint32_t session) {

@@ -1,7 +1,7 @@
 // Decides every retry of a consensus client. When the timer of a request expires, the first rule that fits applies:
 //
-//   1. Wait while the copy may be queued, as judged by the last latency (RetryBackoff) or by the signs of a storm
-//      (RetryStormGuard).
+//   1. Wait while the copy may be queued, as judged by the last latency (RetryBackoff), by the signs of a storm
+//      (RetryStormGuard), or by the rate that congested replicas have reported.
 //   2. Wait while earlier requests complete and no later one has, if the client extends its retries.
 //   3. Redirect a request that only a former leader has to the new leader, if the client probes.
 //   4. Redirect a large request of a backlog that an outage has lost, if the leader answers again.
@@ -78,6 +78,9 @@ class RetryPolicy {
  public:
   explicit RetryPolicy(const RetrySettings& settings);
 
+  /// Congested replicas have reported this rate, or zero if they have not. It replaces the permanent limit of their
+  /// links in the costs of a request with so many bytes.
+  void set_hinted_rate(Bandwidth rate, std::uint64_t request_bytes);
   RetryDecision on_timeout(Time now, const RequestAttempt& attempt, CopyPosition position, std::size_t open);
   /// Returns the wait after a retry that the attempt already counts. `link_time` is the time for round_bytes().
   Duration on_resent(const RequestAttempt& attempt, Duration link_time, std::size_t open);
@@ -116,10 +119,13 @@ class RetryPolicy {
   bool is_overtaken(const RequestAttempt& attempt, std::size_t open) const;
   std::optional<Time> queued_until(Time now, const RequestAttempt& attempt, CopyPosition position,
                                    std::size_t open) const;
+  Duration hinted_patience(Duration age, std::size_t open) const;
   RetryDecision take_turn_as_probe(std::uint32_t session);
   void update_first_tries(Time now, const RequestAttempt& completed, std::size_t open);
 
   RetrySettings settings_;
+  /// The value of `limited_copy` without a hint.
+  Duration permanent_copy_;
   RetryBackoff backoff_;
   RetryStormGuard storm_;
   /// When the last result came.

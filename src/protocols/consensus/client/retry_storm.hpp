@@ -10,8 +10,8 @@
 // From then on, a request is retried only after twice the recent latency. That wait shrinks again with the latency.
 //
 // Both signs need a result, and a storm can prevent the first one. So the guard also suspects a storm if several
-// requests are open and the first result is later than a failover can explain. A storm on links that a fault limits
-// can stop all results at any time, so the same holds for every result of such a run.
+// requests are open and the first result is later than a failover can explain. A storm on links that a permanent fault
+// limits can stop all results at any time, so the same holds for every result of such a run.
 #pragma once
 
 #include <algorithm>
@@ -41,7 +41,7 @@ class RetryStormGuard {
   };
 
   /// `leader_timeout` is the time after which the replicas replace a silent leader, or zero if it is unknown.
-  /// `limited_copy` is the time that a request occupies a replica's link while a fault limits it, or else zero.
+  /// `limited_copy` is the time that a request occupies a replica's link under a permanent limit, or else zero.
   RetryStormGuard(Duration retry, std::uint32_t replicas, Duration leader_timeout, Duration limited_copy)
       : retry_(retry),
         longest_start_(std::max(repeated(retry, kRetriesPerStart), repeated(leader_timeout, kTimeoutsPerStart))),

@@ -213,6 +213,7 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
           .sessions = ClientSessions(is_unbounded ? kSessionsMax : options.outstanding.value_or(1)),
           .quorum = ReplyQuorum(Stake(replicas), replicas.plan, quorum),
           .routing = routing_to(replicas, retries, deployment),
+          .hints = CongestionHints(Stake(replicas), quorum.trusts_replicas),
           .retries = retries,
           .pacing = RetransmitPacing(options.retransmit, options.retry, deployment, replicas)};
 }

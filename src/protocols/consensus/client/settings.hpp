@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "core/derivation.hpp"
+#include "protocols/consensus/client/congestion_hints.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client/reply_quorum.hpp"
 #include "protocols/consensus/client/retry_policy.hpp"
@@ -34,6 +35,7 @@ struct ClientParts {
   ClientSessions sessions;
   ReplyQuorum quorum;
   RequestRouting routing;
+  CongestionHints hints;
   RetrySettings retries;
   RetransmitPacing pacing;
 };

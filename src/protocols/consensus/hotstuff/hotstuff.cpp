@@ -77,9 +77,10 @@ HotStuff::HotStuff(const Options& options, const Deployment& deployment)
       form_(options.certificates),
       proposals_short_(options.proposals == ProposalForm::digests),
       context_(options.context.make(deployment)),
-      batch_budget_(proposals_short_ ? ByteBudget() : ByteBudget(options.batch_bytes)),
       pacing_(options.retransmit, retry_period(options.timeout, options.resend, deployment), deployment,
               deployment.group),
+      adaptation_(proposals_short_ ? std::nullopt : options.batch_bytes, options.adapt_batches, options.timeout,
+                  deployment),
       round_trip_(deployment.estimate.between(deployment.group.agents, deployment.group.agents).round_trip()),
       resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
       tree_(options.history),
@@ -125,6 +126,7 @@ void HotStuff::step(const View& view, const Input& input, Outbox& out) {
   } while (skip_absent_leader(view, out));
   send_answers(view, out);  // clients can wait, the next view cannot
   keep_time(out);
+  adaptation_.record(view, input, pacing_, out);
   pacing_.record(view, out);
 }
 
@@ -185,7 +187,8 @@ std::set<RequestName> HotStuff::under_way(const BlockName& tip) const {
 void HotStuff::propose(const View& view, Outbox& out) {
   proposed_ = pacemaker_.view();
   Batch batch;
-  if (proposed_ != empty_view_) batch.requests = service_.batch(batch_max_, under_way(high_->block), batch_budget_);
+  if (proposed_ != empty_view_)
+    batch.requests = service_.batch(batch_max_, under_way(high_->block), adaptation_.batch_budget());
   const HotStuffBlockPtr block = view.crypto.sign(HotStuffBlock{
       .view = proposed_, .height = high_->block.height + 1, .justify = high_, .batch = share(std::move(batch))});
   CONCLAVE_ASSERT(block->view > block->justify->view);  // views rise along a branch

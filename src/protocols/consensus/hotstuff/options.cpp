@@ -44,6 +44,8 @@ const ParamTable& HotStuffOptions::params() {
                "The default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("proposals is full and batch exceeds 1")
+          .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .only_if("proposals is full and batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter")
           .add("history", &Options::history,
@@ -64,6 +66,7 @@ void HotStuff::check(const Options& options, const Deployment& deployment, const
 }
 
 void HotStuff::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const std::uint32_t n = deployment.group.agents.count;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);

@@ -46,6 +46,7 @@ struct HotStuffOptions {
   Factor backoff = Factor::of(2);
   bool skip_absent_leaders = false;
   std::optional<bool> derive_limits;
+  std::optional<bool> adapt_batches{};
   static const ParamTable& params();
 };
 

@@ -25,6 +25,7 @@
 #include "protocols/consensus/persistence.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
+#include "protocols/consensus/transport_adaptation.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
@@ -142,8 +143,8 @@ class HotStuff final : public Protocol {
   const ProofForm form_;
   const bool proposals_short_;
   const std::shared_ptr<const DataContext> context_;
-  const ByteBudget batch_budget_;
   RetransmitPacing pacing_;
+  TransportAdaptation adaptation_;
   const Duration round_trip_;  ///< between the two most distant replicas
   const Duration resend_;      ///< time in a view until the first retransmission
 
@@ -169,7 +170,7 @@ class HotStuff final : public Protocol {
 
   // Retransmission within a view.
   SentProposal sent_proposal_;
-  Time stated_at_{};                               ///< when it last sent a vote, a status or a timeout
+  Time stated_at_{};  ///< when it last sent a vote, a status or a timeout
   RecentAnswers recent_answers_;
 
   // Those who are behind, and those who lie.

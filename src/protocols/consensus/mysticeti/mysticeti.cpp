@@ -65,6 +65,7 @@ Mysticeti::Mysticeti(const Options& options, const Deployment& deployment)
       schedule_(options, Stake(deployment.group)),
       context_(options.context.make(deployment)),
       pacing_(options.retransmit, options.resend, deployment, deployment.group),
+      adaptation_(options.batch_bytes, options.adapt_batches, options.timeout, deployment),
       dag_(schedule_.stake()),
       committer_(schedule_),
       fetcher_(options, pacing_, validators_.count, {{kFetch}, {kRetry}}),
@@ -92,6 +93,7 @@ void Mysticeti::step(const View& view, const Input& input, Outbox& out) {
   while (try_new_block(view, out)) continue;
   fetcher_.set_paused(transfer_.receiving());
   fetcher_.keep_retrying(busy(), out);
+  adaptation_.record(view, input, pacing_, out);
   pacing_.record(view, out);
 }
 

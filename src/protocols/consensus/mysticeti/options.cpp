@@ -89,6 +89,7 @@ const ParamTable& MysticetiOptions::params() {
                "the size that a validator can send to all others in a quarter of `timeout` or half of `resend`, "
                "whichever is less; under an open loop, in one round at that load and at least 125ms",
                {.least = ByteCount{1}})
+          .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
           .add("gc_depth", &Options::gc_depth,
                "number of rounds that a committed leader orders, its own included. An older block is never ordered, "
                "and its author proposes its requests again. If not set, at least twice the rounds that the closest "
@@ -113,6 +114,7 @@ void Mysticeti::check(const Options& options, const Deployment& deployment, cons
 }
 
 void Mysticeti::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);

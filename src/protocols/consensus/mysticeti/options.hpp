@@ -28,6 +28,7 @@ struct MysticetiOptions {
   DataContextChoice context;
   ByteCount reply;
   std::optional<bool> derive_limits;
+  std::optional<bool> adapt_batches{};
   static const ParamTable& params();
   /// The rounds by which a validator may lag while it replays. It gets only the spare capacity, so its lag grows until
   /// it reaches the blocks that have arrived since its return.

@@ -96,7 +96,7 @@ void Mysticeti::on_leader_timeout(Outbox& out) {
 /// A validator that is catching up cannot see how far ahead the others are. Once its requests have missed the horizon,
 /// it makes empty blocks until one of them is ordered. Otherwise it would fill its link with copies that come too late.
 void Mysticeti::make_block(const View& view, std::uint64_t round, Outbox& out) {
-  const ByteBudget budget(options_.batch_bytes);
+  const ByteBudget budget = adaptation_.batch_budget();
   const MysticetiBundle* bundle = lagging_ ? nullptr : transactions_.bundle(view, budget, in_blocks_, service_);
   own_ = view.crypto.sign(
       MysticetiBlock{.round = round,

@@ -19,6 +19,7 @@
 #include "protocols/consensus/mysticeti/transactions.hpp"
 #include "protocols/consensus/service.hpp"
 #include "protocols/consensus/state_transfer.hpp"
+#include "protocols/consensus/transport_adaptation.hpp"
 
 namespace conclave {
 
@@ -86,6 +87,7 @@ class Mysticeti final : public Protocol {
   const MysticetiSchedule schedule_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
+  TransportAdaptation adaptation_;
 
   MysticetiDag dag_;
   MysticetiCommitter committer_;

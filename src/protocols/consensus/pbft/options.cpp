@@ -27,6 +27,8 @@ const ParamTable& Pbft::Options::params() {
                "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
+          .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .only_if("batch exceeds 1")
           .add("batch_delay", &Options::batch_delay, "time that the primary waits for a batch to fill")
           .only_if("batch exceeds 1")
           .add("pipeline", &Options::pipeline,
@@ -153,6 +155,7 @@ Duration Pbft::longest_view_change(const Value& resolved, const Deployment& depl
 }
 
 void Pbft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   note_capped_option("pipeline", options.pipeline, "window", options.window, derivation);

@@ -74,6 +74,7 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       short_new_views_(options.new_view == NewViewForm::digests),
       path_(deployment.estimate.between(group_.replicas, group_.replicas)),
       pacing_(options.retransmit, options.resend, deployment, deployment.group),
+      adaptation_(options.batch_bytes, options.adapt_batches, options.view_timeout, deployment),
       rotation_(n_),
       service_(options.reply),
       checkpoints_(options.checkpoint, options.window),
@@ -116,6 +117,7 @@ void Pbft::step(const View& view, const Input& input, Outbox& out) {
   propose_waiting(view, out);
   if (view.disk) bound_log(view, out);
   keep_time(view, out);
+  adaptation_.record(view, input, pacing_, out);
   pacing_.record(view, out);
 }
 

@@ -41,6 +41,8 @@ class PbftProposer {
     end_batch_delay(out);
     return service.take(rules_.batch, under_way_, cursor_, rules_.batch_bytes);
   }
+  /// Replaces the limit on the bytes of later batches.
+  void set_budget(ByteBudget budget) { rules_.batch_bytes = budget; }
   std::uint64_t next_slot() { return ++proposed_; }
   void end_batch_delay(Outbox& out) {
     if (batch_timer_) out.cancel_timer({kPbftBatchTimer});

@@ -45,6 +45,7 @@ Params<Raft::Options> raft_limit_params() {
            "maximum size of the entries in one message; a larger entry is sent alone. If not set, the size that the "
            "leader can send to all followers in a quarter of `election_timeout` minus `heartbeat`",
            {.least = ByteCount{1}})
+      .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
       .add("entries_in_flight", &Options::entries_in_flight,
            "maximum number of unacknowledged log entries per follower", {.least = 1})
       .add("appends_in_flight", &Options::appends_in_flight,
@@ -201,6 +202,7 @@ void Raft::check(const Options& options, const Deployment& deployment, const Val
 
 void Raft::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   constexpr MessageEstimate kControl{.bytes = 45};  // a heartbeat, a request for a vote, or the reply to either
+  if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const AgentRange group = deployment.group.agents;
   const PathEstimate peers = deployment.estimate.between(group, group);
   const PathEstimate local = without_latency(peers);

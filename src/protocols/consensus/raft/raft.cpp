@@ -62,6 +62,8 @@ Raft::Raft(const Options& options, const Deployment& deployment)
       n_(deployment.group.agents.count),
       majority_(crash_quorum(n_)),
       pacing_(options.retransmit, options.heartbeat, deployment, deployment.group),
+      adaptation_(options.batch_bytes, options.adapt_batches, options.election_timeout + options.election_spread,
+                  deployment),
       first_incarnation_(deployment.instance == 0),
       costs_(deployment.estimate.of(deployment.group.agents)),
       layers_(stack_layers(deployment.estimate, deployment.group).size()),
@@ -95,6 +97,7 @@ void Raft::step(const View& view, const Input& input, Outbox& out) {
     follow(view, term_.number(), out);
   }
   if (plan_) advance_plan(view, out);
+  adaptation_.record(view, input, pacing_, out);
   // Only committed entries are executed, and only executed entries are discarded.
   CONCLAVE_ASSERT(log_.base() <= executed_ && executed_ <= commit_);
 }

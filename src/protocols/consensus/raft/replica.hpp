@@ -22,6 +22,7 @@
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/consensus/raft/messages.hpp"
 #include "protocols/consensus/raft/timing.hpp"
+#include "protocols/consensus/transport_adaptation.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -75,6 +76,7 @@ class Raft final : public Protocol {
     std::optional<bool> catch_up;
     std::optional<bool> derive_limits;
     std::optional<std::uint32_t> appends_in_flight;
+    std::optional<bool> adapt_batches{};
     static const ParamTable& params();
 
     /// Whether a replica that hears a leader ignores requests for votes.
@@ -242,7 +244,8 @@ class Raft final : public Protocol {
   const std::shared_ptr<const MemberPlan> plan_;  ///< null if the whole group votes
   const std::uint32_t n_;
   const std::uint32_t majority_;
-  const RetransmitPacing pacing_;
+  RetransmitPacing pacing_;
+  TransportAdaptation adaptation_;
   const bool first_incarnation_;
   const AgentsEstimate costs_;  ///< The processing costs of a replica without faults.
   const std::uint64_t layers_;

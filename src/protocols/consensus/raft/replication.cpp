@@ -160,7 +160,7 @@ std::uint32_t Raft::window_of(const RaftFollower& follower) const {
 
 /// The number of entries from `next` on that fit into one message.
 std::uint32_t Raft::entries_from(std::uint64_t next) const {
-  ByteBudget budget(options_.batch_bytes);
+  ByteBudget budget = adaptation_.batch_budget();
   std::uint32_t count = 0;
   while (count < options_.entries_per_append && next + count <= log_.last_index() &&
          budget.take(log_.bytes(next + count, 1)))

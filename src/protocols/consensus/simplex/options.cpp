@@ -46,6 +46,8 @@ const ParamTable& SimplexOptions::params() {
                "network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
+          .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .only_if("batch exceeds 1")
           .add("certificates", &Options::certificates,
                "form of a certificate: one combined signature, or a list with one signature per voter. Every replica "
                "forwards each certificate, so lists make the bytes of a view cubic in the number of replicas")
@@ -71,6 +73,7 @@ MessageEstimate Simplex::certificate_estimate(const Options& options, const Stak
 
 void Simplex::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
   constexpr std::string_view kReason = "in less time a leader cannot send its proposal and have it notarized";
+  if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);

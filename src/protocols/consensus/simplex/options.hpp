@@ -31,6 +31,7 @@ struct SimplexOptions {
   Factor backoff = Factor::of(2);
   bool skip_absent_leaders = false;
   std::optional<bool> derive_limits;
+  std::optional<bool> adapt_batches{};
 
   /// The rank of the leader of a view. Views count from 1.
   std::uint32_t leader(std::uint64_t view, const Stake& stake) const {

@@ -25,6 +25,7 @@
 #include "protocols/consensus/simplex/options.hpp"
 #include "protocols/consensus/simplex/round.hpp"
 #include "protocols/consensus/state_transfer.hpp"
+#include "protocols/consensus/transport_adaptation.hpp"
 
 namespace conclave {
 
@@ -152,6 +153,7 @@ class Simplex final : public Protocol, public VerifyingAbsorber {
   const std::uint64_t quorum_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
+  TransportAdaptation adaptation_;
   /// The order in which the other replicas are asked, counted from the next rank.
   const PeerRotation rotation_;
   /// The round trip between the two most distant replicas.

@@ -50,6 +50,7 @@ Simplex::Simplex(const Options& options, const Deployment& deployment)
       context_(options.context.make(deployment)),
       pacing_(options.retransmit, retry_period(options.timeout, options.resend, deployment), deployment,
               deployment.group),
+      adaptation_(options.batch_bytes, options.adapt_batches, options.timeout, deployment),
       rotation_(replicas_.count - 1),
       round_trip_(deployment.estimate.between(replicas_, replicas_).round_trip()),
       resend_(options.resend.value_or(std::max({options.timeout / 2, round_trip_, Duration(1)}))),
@@ -88,6 +89,7 @@ void Simplex::step(const View& view, const Input& input, Outbox& out) {
   answers_.clear();
   keep_fetching(view, false, out);
   keep_time(out);
+  adaptation_.record(view, input, pacing_, out);
   pacing_.record(view, out);
 }
 
@@ -206,8 +208,7 @@ void Simplex::propose(const View& view, Outbox& out) {
   if (leader(view_) != view.self || !service_.waiting() || rounds_[view_].proposal) return;
   const Parent parent = parent_to_extend();
   if (parent.missing_view != 0) return ask_for_certificates(view, parent.missing_view, out);
-  Batch batch{.requests =
-                  service_.batch(options_.batch, chain_.under_way(parent.block), ByteBudget(options_.batch_bytes))};
+  Batch batch{.requests = service_.batch(options_.batch, chain_.under_way(parent.block), adaptation_.batch_budget())};
   if (batch.requests.empty() && !needs_empty_block(parent.block)) return;
   if (waits_for_parent(parent.block, batch, out)) return;
   SimplexProposal made{.block = view.crypto.sign(SimplexBlock{.view = view_,

@@ -36,7 +36,7 @@ bool Tendermint::begin_round(const View& view, Outbox& out) {
 void Tendermint::propose(const View& view, Outbox& out) {
   TendermintValuePtr value = lock_.valid_value();
   if (!value) {
-    Batch batch{.requests = service_.batch(options_.batch, {}, ByteBudget(options_.batch_bytes))};
+    Batch batch{.requests = service_.batch(options_.batch, {}, adaptation_.batch_budget())};
     value = share(TendermintValue{.height = height_, .batch = share(std::move(batch)), .stage = wanted_stage()});
   }
   const TendermintProposalPtr proposal = view.crypto.sign(TendermintProposal{
@@ -166,10 +166,9 @@ bool Tendermint::decide_precommitted(const View& view, Outbox& out) {
     if (!past.precommits) {
       std::vector<TendermintVotePtr> votes = round.precommits.votes();
       std::erase_if(votes, [&](const TendermintVotePtr& vote) { return vote->value != ballot->value; });
-      past.decision =
-          share(TendermintDecision{.round = past.round,
-                                   .value = past.value,
-                                   .proof = view.crypto.prove(view.peers, votes, ProofForm::combined)});
+      past.decision = share(TendermintDecision{.round = past.round,
+                                               .value = past.value,
+                                               .proof = view.crypto.prove(view.peers, votes, ProofForm::combined)});
     }
     decide(view, std::move(past), proposed->digest, out);
     return true;

@@ -57,6 +57,8 @@ const ParamTable& TendermintOptions::params() {
                "default follows the network and the load, and the run's `scenario.yaml` records it",
                {.least = ByteCount{1}})
           .only_if("batch exceeds 1")
+          .add("adapt_batches", &Options::adapt_batches, kAdaptBatchesMeaning)
+          .only_if("batch exceeds 1")
           .add("history", &Options::history,
                "number of decisions kept for replicas that have fallen behind; one that lacks more gets a snapshot of "
                "the state"));
@@ -89,6 +91,7 @@ void fit_timeout_max_to_phases(TendermintOptions& options, Derivation& derivatio
 }  // namespace
 
 void Tendermint::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
+  if (!options.adapt_batches && !derivation.given("batch_bytes")) options.adapt_batches = true;
   const PathEstimate peers = deployment.estimate.between(deployment.group.agents, deployment.group.agents);
   const ClientLoad load = load_for_timers(deployment, derivation);
   if (options.derive_limits == true) derive_request_limit("batch", options.batch, deployment, derivation);

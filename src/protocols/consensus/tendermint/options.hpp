@@ -39,6 +39,7 @@ struct TendermintOptions {
   Factor backoff = Factor::of(1);
   bool skip_absent_leaders = false;
   std::optional<bool> derive_limits;
+  std::optional<bool> adapt_batches{};
   /// The rank of who proposes in a round.
   std::uint32_t proposer(std::uint64_t height, std::uint64_t round, std::uint32_t n) const {
     if (!leaders.empty()) return leaders[round % leaders.size()];

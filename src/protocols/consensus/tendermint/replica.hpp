@@ -26,6 +26,7 @@
 #include "protocols/consensus/tendermint/persistence.hpp"
 #include "protocols/consensus/tendermint/round.hpp"
 #include "protocols/consensus/tendermint/validators.hpp"
+#include "protocols/consensus/transport_adaptation.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/events.hpp"
 
@@ -152,6 +153,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   const Options options_;
   const std::shared_ptr<const DataContext> context_;
   RetransmitPacing pacing_;
+  TransportAdaptation adaptation_;
   const PeerRotation rotation_;  ///< of the other replicas, counted from the next rank
 
   // The paper's variables, line 1. Locks and valid values are of the current height.
@@ -172,7 +174,7 @@ class Tendermint final : public Protocol, public VerifyingAbsorber {
   bool asking_ = false;  ///< the timer kAsk is pending
   bool behind_ = false;  ///< somebody is at a later height
   std::uint64_t next_asked_ = 0;
-  std::uint64_t gossip_attempts_ = 0;   ///< times that it has asked at this height
+  std::uint64_t gossip_attempts_ = 0;               ///< times that it has asked at this height
   std::shared_ptr<const TendermintStatus> status_;  ///< the latest one
   std::size_t status_statements_ = 0;               ///< that it lists
   Time asked_at_{};

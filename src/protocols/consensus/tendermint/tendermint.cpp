@@ -66,6 +66,8 @@ Tendermint::Tendermint(const Options& options, const Deployment& deployment)
       options_(options),
       context_(options.context.make(deployment)),
       pacing_(options.retransmit, options.gossip, deployment, deployment.group),
+      adaptation_(options.batch_bytes, options.adapt_batches, options.timeout_propose.value_or(options.timeout),
+                  deployment),
       rotation_(n_ - 1),
       furthest_(n_, 0),
       service_(options.reply),
@@ -90,6 +92,7 @@ void Tendermint::step(const View& view, const Input& input, Outbox& out) {
       [&](const Restarted&) { on_restart(view, out); });
   while (apply_a_rule(view, out)) continue;
   keep_asking(out);
+  adaptation_.record(view, input, pacing_, out);
   pacing_.record(view, out);
 }
 

@@ -1,0 +1,70 @@
+#include "outcomes/consensus/batch_limits.hpp"
+
+#include <fmt/format.h>
+
+#include "core/text/wording.hpp"
+#include "core/units.hpp"
+#include "outcomes/consensus/timer_costs.hpp"
+#include "words/consensus/configured.hpp"
+
+namespace conclave {
+
+void BatchLimits::observe(const Event& event, const BatchLimitChanged& change) {
+  const Group& group = roster_.group_of(event.agent);
+  if (!configured_option<ByteCount>(estimate_, group, "batch_bytes")) return;  // The replica is part of a layer.
+  Reduction& reduction =
+      groups_.try_emplace(group.agents.first, Reduction{.from = event.time, .smallest = change}).first->second;
+  if (change.bytes < reduction.smallest.bytes) reduction.smallest = change;
+  reduction.last_change_at = event.time;
+  reduction.replicas.insert(event.agent);
+  if (change.bytes < change.usual_bytes)
+    reduction.still_reduced.insert(event.agent);
+  else
+    reduction.still_reduced.erase(event.agent);
+}
+
+std::vector<Advisory> BatchLimits::notes() const {
+  std::vector<Advisory> notes;
+  for (const auto& [first, reduction] : groups_) {
+    const BatchLimitChanged& smallest = reduction.smallest;
+    const std::string option = timer_path(roster_.group_of(first), "batch_bytes");
+    const std::string period = fmt::format(
+        "from {} {}", rounded(reduction.from - kStartOfRun),
+        reduction.still_reduced.empty() ? "until " + rounded(reduction.last_change_at - kStartOfRun) : "on");
+    const std::string replicas = counted(reduction.replicas.size(), "replica"), size = rounded_bytes(smallest.bytes),
+                      usual = rounded_bytes(smallest.usual_bytes);
+    NamedValues values{{"option", option},
+                       {"value_bytes", smallest.bytes},
+                       {"usual_bytes", smallest.usual_bytes},
+                       {"from_ns", reduction.from}};
+    if (reduction.still_reduced.empty()) values.emplace_back("until_ns", reduction.last_change_at);
+    if (smallest.applied)
+      notes.emplace_back("batches_reduced",
+                         fmt::format("{}, {} limited batches to as little as {} instead of {}, after a timeout on a "
+                                     "slow or lossy link; set `{}` for a fixed size",
+                                     period, replicas, size, usual, option),
+                         values);
+    else
+      notes.emplace_back(
+          "batches_not_reduced",
+          fmt::format(
+              "{}, {} timed out on a slow or lossy link that suits batches of about {}, but `{}` is fixed at {}",
+              period, replicas, size, option, usual),
+          values);
+  }
+  return notes;
+}
+
+std::vector<std::string> BatchLimits::causes() const {
+  std::vector<std::string> causes;
+  for (const auto& [first, reduction] : groups_) {
+    const Group& group = roster_.group_of(first);
+    causes.push_back(fmt::format(
+        "replicas timed out on slow or lossy links; if these can carry the load, set `{}` to {} or less, or raise `{}`",
+        timer_path(group, "batch_bytes"), rounded_bytes(reduction.smallest.bytes),
+        leader_timeout_option(estimate_, group)));
+  }
+  return causes;
+}
+
+}  // namespace conclave
