@@ -1,9 +1,11 @@
 #include "run/advice/run_advice.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "core/hosting/signature_count.hpp"
 #include "run/advice/cost_notes.hpp"
+#include "run/advice/later_peak.hpp"
 #include "run/advice/load_generator.hpp"
 #include "run/advice/long_timers.hpp"
 #include "run/advice/measurement_notes.hpp"
@@ -27,6 +29,9 @@ void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::ve
   listed.reserve(faults.size());
   for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);
   advise_on_long_timers(run.resolved(), ledger, listed, report);
+  Time first_fault = kNever;
+  for (const ListedFault& fault : listed) first_fault = std::min(first_fault, fault.window.from);
+  if (first_fault != kNever) explain_timers_by_later_peak(report.scenario, run.estimate(), first_fault, notes);
   for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = retry_load_note(report.result.metrics, report.scenario.roster, run.estimate()))
     notes.push_back(*note);

@@ -63,7 +63,8 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
   const SummaryJson& fault_free = check.at("without_faults");
   if (check.at("result") == "fails_without_faults")
     return lines.push_back(
-        fmt::format("tested: {} without any fault too: {}", fail,
+        fmt::format("tested: {} without any fault too{}: {}", fail,
+                    test.contains("kept_options") ? ", but with settings that were derived for the faults" : "",
                     shown_verdict(check.at("name").get<std::string>(),
                                   fault_free.value("reworded", fault_free.at("detail").get<std::string>()))));
   lines.push_back(
@@ -87,6 +88,11 @@ std::vector<std::string> cause_summary(const nlohmann::ordered_json& test) {
   if (!test.contains("checks")) return {"not tested: which faults the failure needs, because " + reason};
   std::vector<std::string> lines;
   for (const AlikeChecks& group : alike_checks(test.at("checks"))) add_conclusion(group, test, lines);
+  if (!lines.empty() && test.contains("kept_options"))
+    lines.push_back(
+        fmt::format("kept: all repeated runs have `{}` as derived for the limited or lossy links, so deleting a fault "
+                    "from the file can give another result",
+                    join_text(test.at("kept_options").get<std::vector<std::string>>(), "` and `")));
   if (!reason.empty())
     lines.push_back(fmt::format("not tested: {}, because {} (`--cause-runs`)",
                                 lines.empty() ? "which faults the failure needs" : "further sets of faults", reason));

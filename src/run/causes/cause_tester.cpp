@@ -12,6 +12,7 @@
 #include "run/causes/fault_list.hpp"
 #include "run/causes/minimiser.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/faults/link_loss.hpp"
 
 namespace conclave {
 
@@ -124,6 +125,16 @@ bool rules_out_a_fault(const CauseJson& test) {
   return std::ranges::find(needed, false) != needed.end();
 }
 
+/// The options that were derived for permanent faults. The repeated runs keep them, even without those faults.
+std::vector<std::string> options_chosen_by_faults(const Report& report) {
+  std::vector<std::string> options;
+  if (std::ranges::none_of(report.scenario.link_faults, is_permanent)) return options;
+  for (const Advisory& note : report.notes)
+    if (note.kind == "batch_limited_by_fault" || note.kind == "retry_raised_by_fault")
+      options.emplace_back(text_named(note.values, "option"));
+  return options;
+}
+
 bool has_faults(const Scenario& scenario) {
   return !scenario.faults.empty() || !scenario.link_faults.empty() || !scenario.outages.empty();
 }
@@ -170,6 +181,7 @@ void CauseTester::test(Report& report, const Value& resolved) {
   }
   if (result.contains("checks")) {
     result["faults"] = tested_faults_value(report.scenario, resolved);
+    if (const auto kept = options_chosen_by_faults(report); !kept.empty()) result["kept_options"] = kept;
     result["superseded_causes"] = rules_out_a_fault(result) ? report.fault_causes : std::vector<std::string>();
   }
   result["summary"] = cause_summary(result);
