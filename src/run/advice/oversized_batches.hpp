@@ -1,0 +1,13 @@
+// A derived size of batches ignores permanent faults that a quorum can avoid, and a crash can take that quorum away.
+#pragma once
+
+#include "core/estimate.hpp"
+#include "run/results/report.hpp"
+
+namespace conclave {
+
+/// For a run with overdue work. Adds a possible cause for each group whose `batch_bytes` does not allow for a permanent
+/// limit or for permanent loss under TCP, unless a note is about that option already.
+void add_oversized_batch_causes(const NetworkEstimate& estimate, Report& report);
+
+}  // namespace conclave
