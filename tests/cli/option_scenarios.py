@@ -53,14 +53,15 @@ def backlog(protocol):
 
 def replicas(protocol, short_history, *modes):
     """A failed leader with losses; a replica that needs a snapshot; a congested link; a group without a quorum; leaders that stay
-    down."""
+    down; links that become slow."""
     return [consensus(protocol, [LOSS, restart("replica[0]", "8ms")], every="20ms", stop_at="6s"),
             consensus(protocol),
             consensus(protocol, [restart("replica[3]", "1ms", "1s", "lost")], short_history, every="200ms"),
             consensus(protocol, [LOSS, restart("replica[1]", "400ms")], star={"bandwidth": "50kbps"}, stop_at="10s"),
             consensus(protocol, [cut("replica[0..1]", "5ms", "9s"), cut("replica[0]", "5ms", "9s")], stop_at="12s"),
             consensus(protocol, [crash("replica[1..2]", "0s")], client={"outstanding": 1}, count=7, stop_at="30s"),
-            *modes, backlog(protocol)]
+            *modes, backlog(protocol),
+            consensus(protocol, [{"link": "bandwidth", "agents": "replica", "limit": "10kbps", "from": "1ms"}], stop_at="10s")]
 
 
 def delivery(layers, faults=(LOSS,), options=None, traffic=None, requests=12, count=3, **sections):

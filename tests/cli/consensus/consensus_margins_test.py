@@ -170,8 +170,8 @@ class LossyTcp(ConsensusTest):
         return group(protocol, 7, workload, clients=10, platform={"file": "platforms/wan_5_regions.xml"},
                      network={"transport": "tcp"}) | sections
 
-    def batch_bytes(self, payload="512B", **sections):
-        self.simulate(self.wan("tendermint", "300ms", payload, **sections))
+    def batch_bytes(self, **sections):
+        self.simulate(self.wan("tendermint", "300ms", **sections))
         return parse_bytes(re.search(r"batch_bytes: (\S+)", (self.out / "scenario.yaml").read_text())[1])
 
     @in_both_sizes
@@ -181,11 +181,11 @@ class LossyTcp(ConsensusTest):
                 result = self.simulate(self.wan(protocol, seed=11, faults=[LOSS]))
                 self.assertGreater(result["performance"]["completed_per_s"], 70)
 
-    def test_only_loss_between_replicas_limits_the_batch(self):
+    def test_only_permanent_loss_between_replicas_limits_the_batch(self):
         plain, limited = self.batch_bytes(), self.batch_bytes(faults=[LOSS])
         self.assertLess(limited, plain / 10)
-        for edit, expected in (({"senders": "replica"}, limited), ({"until": "5s"}, limited), ({"senders": "client"}, plain),
-                               ({"until": "100ms"}, plain)):
+        for edit, expected in (({"senders": "replica"}, limited), ({"until": "5s"}, plain), ({"senders": "client"}, plain),
+                               ({"from": "1ms"}, plain)):
             with self.subTest(edit):
                 self.assertEqual(expected, self.batch_bytes(faults=[LOSS | edit]))
         self.assertEqual(self.batch_bytes(network={}), self.batch_bytes(network={}, faults=[LOSS]))
@@ -206,27 +206,17 @@ class LossyTcp(ConsensusTest):
                 self.assertEqual(plain, self.batch_bytes(faults=faults))
         self.assertLess(self.batch_bytes(faults=[most]), plain / 10)
 
-    def test_replicas_that_stay_down_leave_a_quorum_fewer_lossy_ones_to_avoid(self):
-        one, two = (LOSS | {"agents": agents} for agents in ("replica[0]", "replica[0..1]"))
-        crash = {"behaviour": "crash", "agents": "replica[6]", "at": "50ms"}
-        plain = self.batch_bytes()
-        for stop in crash, crash | {"agents": "replica[leader]"}, {"behaviour": "silent", "agents": "replica[6]"}:
-            with self.subTest(stop):
-                self.assertLess(self.batch_bytes(faults=[two, stop]), plain / 10)
-        for faults in [one, crash], [two, crash | {"agents": "replica[0]"}], [two, crash | {"lasts": "100ms"}]:
-            with self.subTest(faults):
-                self.assertEqual(plain, self.batch_bytes(faults=faults))
+    def test_a_planned_crash_does_not_limit_the_batch(self):
+        faults = [LOSS | {"agents": "replica[0..1]"}, {"behaviour": "crash", "agents": "replica[6]", "at": "50ms"}]
+        self.assertEqual(self.batch_bytes(), self.batch_bytes(faults=faults))
 
-    def test_a_group_keeps_deciding_with_one_lossy_and_one_crashed_replica(self):
+    def test_a_group_with_one_lossy_and_one_crashed_replica_names_the_setting_that_it_needs(self):
         content = group("tendermint", 4, {"rate": "50/s", "duration": "40s", "payload": "1kB"}, clients=3,
                         platform={"file": "platforms/wan_5_regions.xml"}, network={"transport": "tcp"},
                         faults=[LOSS | {"agents": "replica[1]"}, {"behaviour": "crash", "agents": "replica[3]", "at": "3s"}])
+        self.assertIn("tendermint.batch_bytes", " ".join(self.simulate(content, code=1)["causes"]))
+        content["agents"][0]["tendermint"] = {"batch_bytes": "30kB"}
         self.assertEqual(0, self.simulate(content)["work"]["requests"]["open"])
-
-    def test_loss_in_a_part_of_the_run_leaves_the_batch_that_the_rest_needs(self):
-        lasting, late, plain = (self.batch_bytes("100kB", faults=each) for each in ([LOSS], [LOSS | {"from": "200ms"}], []))
-        self.assertLess(lasting, late)
-        self.assertLess(late, plain)
 
 
 if __name__ == "__main__":

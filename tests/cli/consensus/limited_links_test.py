@@ -1,4 +1,4 @@
-"""Batches and retransmissions allow for a fault that limits the links of every quorum, and for no other one."""
+"""Batches and retransmissions allow for a permanent fault that limits the links of every quorum, and for no other one."""
 
 import unittest
 
@@ -78,20 +78,13 @@ class Confinement(ConsensusTest):
         one = NARROW | {"agents": "replica[3]"}
         self.assertFalse(self.is_lowered("pbft", one))
         self.assertTrue(self.is_lowered("pbft", one, NARROW | {"agents": "replica[2]"}))
-        self.assertTrue(self.is_lowered("pbft", one, {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}))
+        self.assertFalse(self.is_lowered("pbft", one, {"behaviour": "crash", "agents": "replica[2]", "at": "0s"}))
 
-    def test_a_short_limit_does_not_count(self):
-        self.assertFalse(self.is_lowered("raft", NARROW | {"from": "1s", "until": "2s"}))
-        self.assertTrue(self.is_lowered("raft", NARROW | {"from": "1s", "until": "11s"}))
-
-    def test_a_limit_outside_the_workload_does_not_count(self):
-        self.assertFalse(self.is_lowered("raft", NARROW | {"from": "5s", "until": "15s"}))
-        self.assertFalse(self.is_lowered("raft", NARROW | {"until": "10s"}, start="11s"))
-
-    def test_a_limit_in_a_part_of_the_workload_counts_only_for_raft(self):
+    def test_a_limit_that_begins_or_ends_does_not_count(self):
         for protocol in PROTOCOLS:
-            with self.subTest(protocol):
-                self.assertEqual(protocol == "raft", self.is_lowered(protocol, NARROW | {"from": "2s"}, rate="20/s"))
+            for period in {}, {"from": "1ms"}, {"until": "20s"}:
+                with self.subTest(protocol, period=period):
+                    self.assertEqual(not period, self.is_lowered(protocol, NARROW | period, rate="20/s"))
 
     def test_there_is_no_note_for_a_stated_size_or_a_light_load(self):
         self.assertTrue(self.is_lowered("pbft", NARROW))
@@ -116,7 +109,7 @@ class RaisedRetry(ConsensusTest):
     def test_a_stated_value_stays(self):
         cut = {"link": "partition", "agents": "client", "from": "2s", "until": "2050ms"}
         short, long = (self.raft(NARROW | {"from": "15s"}, cut, retry=each, extend_retry=True) for each in ("150ms", "200ms"))
-        self.assertEqual([], self.notes(short))
+        self.assertEqual([], self.notes(self.raft(NARROW, retry="150ms", extend_retry=True)))
         self.assertEqual(50e6, long["performance"]["latency_ns"]["max"] - short["performance"]["latency_ns"]["max"])
 
 

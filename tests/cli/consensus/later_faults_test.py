@@ -1,0 +1,117 @@
+"""Agents learn of a fault that begins during the run only by what they observe."""
+
+import json
+import unittest
+from typing import Any
+
+from consensus_protocols import PROTOCOLS
+from consensus_support import ConsensusTest
+
+Document = dict[str, Any]
+NARROW = {"link": "bandwidth", "agents": "replica", "limit": "2Mbps", "from": "2s"}
+# A leader sends three copies of each request of 4 kB.
+CAPACITY_PER_S = 2e6 / (3 * 8 * 4000)
+TCP = {"network": {"transport": "tcp"}}
+
+
+def scenario(protocol: str, *faults: Document, clients: int = 1, latency: str = "20ms", options: Any = None,
+             **workload: Any) -> Document:
+    client = {} if "rate" in workload else {"closed_loop": True, "outstanding": 40}
+    return {"edition": 4, "platform": {"star": {"latency": latency}}, "faults": list(faults), "over_time": {"every": "1s"},
+            "agents": [{"group": "replica", "count": 4, "stack": [protocol], protocol: options or {}},
+                       {"group": "client", "count": clients, "stack": ["consensus_client"], "consensus_client": client,
+                        "workload": {"duration": "30s", "payload": "4kB", **workload}}]}
+
+
+def rate(result: Document, begin_s: int, end_s: int) -> float:
+    return sum(step["done_per_s"] for step in result["over_time"]["requests"]["steps"][begin_s:end_s]) / (end_s - begin_s)
+
+
+def notes(result: Document, kind: str) -> list[Document]:
+    return [each["values"] for each in result["advisories"] if each["kind"] == kind]
+
+
+class Batches(ConsensusTest):
+    def test_every_protocol_is_unchanged_before_a_limit_and_serves_under_it(self) -> None:
+        for protocol in PROTOCOLS:
+            with self.subTest(protocol):
+                result = self.simulate(scenario(protocol, NARROW))
+                self.assertEqual(rate(self.simulate(scenario(protocol) | {"stop_at": "3s"}), 0, 2), rate(result, 0, 2))
+                self.assertGreater(rate(result, 15, 30), CAPACITY_PER_S / 2)
+
+    def test_batches_return_to_the_usual_size(self) -> None:
+        result = self.simulate(scenario("tendermint", NARROW | {"until": "10s"}, duration="16s"))
+        note, = notes(result, "batches_reduced")
+        self.assertTrue(2e9 < note["from_ns"] < 10e9 <= note["until_ns"] < 11e9, note)
+        self.assertGreater(rate(result, 12, 16), 0.9 * rate(result, 0, 2))
+
+    def test_the_recorded_scenario_and_the_other_executor_reproduce_the_run(self) -> None:
+        loss = {"link": "loss", "probability": "3%", "from": "2s"}
+        for content in scenario("hotstuff", NARROW, duration="8s"), scenario("tendermint", loss, duration="8s") | TCP:
+            result = self.simulate(content)
+            self.assertTrue(notes(result, "batches_reduced"))
+            again = self.run_json(self.out / "scenario.yaml", "--no-trace", "--set=executor=windowed", "--threads=2")
+            self.assertEqual(result["fingerprint"], again["fingerprint"])
+
+    def test_a_stated_size_stays_and_the_run_names_one_that_works(self) -> None:
+        result = self.simulate(scenario("tendermint", NARROW, payload="8kB", options={"batch_bytes": "1MB"}), code=1)
+        self.assertEqual([], notes(result, "batches_reduced"))
+        self.assertIn("tendermint.batch_bytes", " ".join(result["causes"]))
+        note, = notes(result, "batches_not_reduced")
+        self.simulate(scenario("tendermint", NARROW, payload="8kB", options={"batch_bytes": f"{note['value_bytes']}B"}))
+
+    def test_a_partition_or_a_permanent_fault_is_no_sign_of_congestion(self) -> None:
+        cut = {"link": "partition", "agents": "replica[0..1]", "from": "1s", "until": "4s"}
+        for more in [], [NARROW | {"from": "0s"}], [{"link": "loss", "probability": "2%"}]:
+            with self.subTest(more):
+                result = self.simulate(scenario("hotstuff", cut, *more, rate="10/s", duration="8s") | TCP)
+                self.assertEqual(2, sum(each["option"].endswith(("timeout", "retry")) for each in result["consensus"]["timers"]))
+                self.assertEqual([], notes(result, "batches_reduced"))
+                self.assertNotIn("congestion_hint", result["sent"])
+
+
+class Clients(ConsensusTest):
+    def test_raft_serves_an_open_loop_at_three_quarters_of_a_later_limit(self) -> None:
+        for clients in 1, 100:
+            for seed in 1, 2, 3:
+                with self.subTest(clients=clients, seed=seed):
+                    content = scenario("raft", NARROW | {"limit": "4Mbps"}, clients=clients, latency="2ms", rate="25/s",
+                                       payload="5kB", arrivals="poisson")
+                    result = self.simulate(content | {"seed": seed})
+                    self.assertIn("congestion_hint", result["sent"])
+                    self.assertGreater(rate(result, 2, 30), 22)
+
+
+class Explanations(ConsensusTest):
+    def cause_test(self, fault: Document) -> Document:
+        content = scenario("tendermint", fault, rate="300/s", duration="4s") | {"checks": [{"progress": {"within": "4s"}}]}
+        return self.run_json(self.write("s.yaml", json.dumps(content)), "--no-trace", code=1)["cause_test"]
+
+    def test_a_later_limit_is_the_cause_of_a_failure(self) -> None:
+        test = self.cause_test(NARROW | {"from": "1s", "until": "12s"})
+        self.assertEqual("needs_faults", test["checks"][0]["result"])
+        self.assertNotIn("kept_options", test)
+
+    def test_a_cause_test_names_the_options_that_a_permanent_limit_has_chosen(self) -> None:
+        test = self.cause_test(NARROW | {"from": "0s"})
+        self.assertIn("but with settings that were derived for the faults", test["summary"][0])
+        self.assertEqual(["agents.replica.tendermint.batch_bytes"], test["kept_options"])
+
+    def test_permanent_loss_under_tcp_has_a_note(self) -> None:
+        for protocol, load in ("raft", {}), ("pbft", {}), ("simplex", {"rate": "20/s"}):
+            with self.subTest(protocol):
+                content = scenario(protocol, {"link": "loss", "probability": "2%"}, duration="2s", **load)
+                self.assertTrue(notes(self.simulate(content | TCP), "batch_limited_by_fault"))
+
+    def test_the_note_on_a_timer_names_the_later_peak_that_has_raised_it(self) -> None:
+        for stated in {}, {"election_timeout": "6s"}:
+            content = scenario("raft", {"behaviour": "crash", "agents": "replica[0]", "at": "1s"}, latency="1ms",
+                               options={"first_leader": 0} | stated, rate="10/s", payload="100B", duration="32s",
+                               profile=[{"for": "30s", "factor": 1}, {"for": "2s", "factor": 30}])
+            content["agents"][0]["handling"] = "10ms"
+            note, = (each for each in self.simulate(content)["notes"] if "raft.election_timeout" in each)
+            self.assertEqual(not stated, "A later peak of the workload has raised" in note)
+
+
+if __name__ == "__main__":
+    unittest.main()
