@@ -11,6 +11,7 @@
 #include "core/derivation.hpp"
 #include "core/estimates/transparent_estimate.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/user_error.hpp"
 #include "engine/workload/group_workload.hpp"
 #include "scenario/workload/section.hpp"
 
