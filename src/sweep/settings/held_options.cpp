@@ -57,6 +57,8 @@ class HeldPoint {
   const std::vector<std::string>& overrides() const { return overrides_; }
   /// The options that the point takes although the reference states them.
   const std::set<std::string>& taken_statements() const { return taken_statements_; }
+  /// The options that the point states and the reference derives.
+  const std::set<std::string>& own_statements() const { return own_statements_; }
 
  private:
   struct Section {
@@ -75,8 +77,12 @@ class HeldPoint {
     Value held = Value::map();
     for (const ParamTable::Param& param : table.params()) {
       const SettingForms from = forms_below(reference, param.name), own = forms_below(point, param.name);
-      if (!from.derived || !from.derived->is_scalar() || is_stated(table, param.name, point)) continue;
+      if (!from.derived || !from.derived->is_scalar()) continue;
       const bool is_derived = !is_same(from.loaded, from.derived);
+      if (is_stated(table, param.name, point)) {
+        if (is_derived) own_statements_.insert(param.name);
+        continue;
+      }
       if (component.empty() ? !is_derived : !may_hold(component, param.name)) continue;
       if (!is_derived && !is_same(from.loaded, own.loaded)) {
         if (!is_stated(table, param.name, reference)) continue;  // The default follows from the point's other options.
@@ -120,6 +126,7 @@ class HeldPoint {
 
   std::vector<std::string> overrides_;
   std::set<std::string> taken_statements_;
+  std::set<std::string> own_statements_;
 };
 
 /// Lists are never held, and they can be too large to be parsed again.
@@ -157,7 +164,7 @@ std::string hold_options(Campaign& campaign) {
   std::map<std::size_t, std::vector<std::size_t>> held_by_reference;
   for (std::size_t point = 0; point < sweep.points.size(); point++)
     if (rule.references[point] != point) held_by_reference[rule.references[point]].push_back(point);
-  std::set<std::string> taken;
+  std::set<std::string> taken, restated;
   for (const auto& [reference, points] : held_by_reference) {
     const Loaded loaded = campaign.load(reference, 0);
     std::string problem = loaded.errors;
@@ -173,6 +180,7 @@ std::string hold_options(Campaign& campaign) {
       const HeldPoint held({&stated, &loaded.scenario->resolved, &*derived}, *own.scenario, campaign.stated(point));
       campaign.plan.held[sweep.points[point].key()] = held.overrides();
       taken.insert(held.taken_statements().begin(), held.taken_statements().end());
+      restated.insert(held.own_statements().begin(), held.own_statements().end());
     }
   }
   if (!taken.empty())
@@ -180,6 +188,11 @@ std::string hold_options(Campaign& campaign) {
         fmt::format("`hold` also gives the other points options that only `{}` states: {}; to compare such an option, "
                     "state it at every point",
                     rule.condition, join_text(taken, ", ")));
+  if (!restated.empty())
+    campaign.plan.notes.push_back(
+        fmt::format("points state options that `{}` derives: {}; under `hold`, that turns off no adaptation of a timer "
+                    "or size, so state the option that selects the mode too if you want a fixed value",
+                    rule.condition, join_text(restated, ", ")));
   return {};
 }
 

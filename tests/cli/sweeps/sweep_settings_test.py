@@ -141,7 +141,7 @@ class Hold(Studies):
         ((timeout, _),) = self.setting("agents.replica.raft.election_timeout")
         designs = RAFT + f"designs: {{ derived: {{}}, stated: {{ agents.replica.raft.election_timeout: {timeout} }} }}\n"
         self.assertRegex(self.study(designs), f"{DIFFER}: .*election_spread")
-        self.study(designs + "hold: design = derived")
+        self.assertIn("derives: election_timeout;", self.study(designs + "hold: design = derived"))
         self.assertEqual(self.fingerprints("design = derived"), self.fingerprints("design = stated"))
 
     def test_stated_values_win_and_f_follows_the_size(self) -> None:
