@@ -141,7 +141,8 @@ class SettingLister {
     for (const std::string key : {"at", "from", "until", "when", "after", "kinds"}) {
       std::erase(own, key);
       if (const Value* value = entry.find(key))
-        settings_.push_back({prefix + key, flow_text(*value), "stated", "says when the fault acts"});
+        settings_.push_back(
+            {prefix + key, value->is_scalar() ? value->text : flow_text(*value), "stated", "says when the fault acts"});
     }
     if (table) visit_keys(prefix, own, *table, forms, SettingScope(entry, table, &root, &entry));
     add_other_stated(prefix, &entry);
