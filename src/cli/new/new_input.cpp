@@ -179,7 +179,9 @@ std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
     grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", path,
                          join_text(values, ", "));
   if (std::ranges::any_of(parameters, [](const SuggestedParameter& each) { return each.path.ends_with(".count"); }))
-    grids += "set: { random_streams: by_name }   # an agent gets the same random numbers at every size\n";
+    grids +=
+        fmt::format("{}set: {{ random_streams: by_name }}   # an agent gets the same random numbers at every size\n",
+                    parameters.front().path.ends_with(".count") ? "" : "# ");
   return fmt::format(
       "# `conclave explain sweep` lists all keys, such as `designs` to compare alternatives.\n"
       "scenario: {}\n"
