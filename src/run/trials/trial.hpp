@@ -21,7 +21,7 @@ namespace conclave {
 struct TrialOptions {
   Recording recording{};  ///< nothing is written unless its folder has a name
   RunOptions run{};
-  nlohmann::json* results = nullptr;  ///< borrowed; gets the object of `conclave run --json`
+  nlohmann::json* results = nullptr;          ///< borrowed; gets the object of `conclave run --json`
   std::function<void(const Run&)> inspect{};  ///< It is called when the run is built, before its start.
 };
 
