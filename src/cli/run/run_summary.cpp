@@ -99,11 +99,15 @@ SummaryFigures network_figures(const Report& report, const Placement& placement)
     counts += fmt::format(" ({} by agents to themselves)", metrics.messages_to_self);
   if (metrics.messages_duplicated > 0) counts += " and " + counted(metrics.messages_duplicated, "duplicate");
   counts += fmt::format(": {} delivered", metrics.messages_delivered);
-  if (metrics.messages_to_crashed > 0) counts += fmt::format(" ({} to crashed agents)", metrics.messages_to_crashed);
-  if (metrics.dropped() > 0) counts += fmt::format(", {} dropped", metrics.dropped());
-  if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
+  std::string undelivered;
+  if (metrics.dropped() > 0) undelivered += fmt::format(", {} dropped", metrics.dropped());
+  if (copies > ended) undelivered += fmt::format(", {} in flight", copies - ended);
   SummaryFigures figures;
-  figures.add_key(counts);
+  if (metrics.messages_to_crashed > 0)
+    figures.add(fmt::format("{} ({} to crashed agents){}", counts, metrics.messages_to_crashed, undelivered),
+                fmt::format("{} ({} to crashed){}", counts, metrics.messages_to_crashed, undelivered));
+  else
+    figures.add_key(counts + undelivered);
   figures.add_key(rounded_bytes(metrics.bytes_sent));
   figures.new_line();
   if (metrics.latency.count() > 0)

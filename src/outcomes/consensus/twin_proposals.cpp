@@ -88,7 +88,7 @@ std::optional<Advisory> TwinProposals::note() const {
   if (has_rivals_ || late_votes_ > 0 || (proposals_differ_ && !has_votes_)) return std::nullopt;
   if (!has_led && !(has_twins_ && has_proposals_)) return std::nullopt;
   const std::string_view reason =
-      !has_led            ? "None of them was the leader"
+      !has_led            ? "None was the leader"
       : proposals_differ_ ? "Two values were proposed, but the second one came too late"
       : has_twins_        ? "That needs requests of two clients at once, or `equivocate` with `rival_values`"
                           : "That needs `rival_values`, which edition 4 sets, no `fields`, and in some protocols a "

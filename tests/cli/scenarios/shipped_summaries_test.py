@@ -53,7 +53,7 @@ class ShippedSummaries(unittest.TestCase):
                 completed, offered, *rest = map(int, (*row[:2], *ended))
                 self.assertEqual((work["completed"], work["offered"]), (completed, offered))
                 self.assertEqual(offered, completed + sum(rest))
-            sides = re.search(r"^    network  +([^:]*):([^·\n]*)", summary, re.MULTILINE).groups()
+            sides = re.search(r"^    network  +([^:]*):((?:,\n|[^·\n])*)", summary, re.MULTILINE).groups()
             self.assertEqual(*(sum(map(int, re.findall(r"\d+", re.sub(r"\(.*?\)", "", side)))) for side in sides))
         self.check_each(check)
 
