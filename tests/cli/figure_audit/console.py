@@ -15,6 +15,7 @@ NUMBER = rf"(-?\d+(?:\.\d+)?(?:e[+-]\d+)?)(?: ?({'|'.join(filter(None, SCALES))}
 WORK = ("^<completed> of <offered>", "<failed> failed", "<open> open", "<cancelled> cancelled", "<expired> expired",
         "<refused> refused", "<rate> +<latency_ns.mean> +<latency_ns.p50> +<latency_ns.p99> +<latency_ns.max>",
         r"first completion <later_gap_ns> \(at <later_gap_from_ns>", r"<longest_gap_ns> \(at <longest_gap_from_ns>",
+        "<excused> excused", "<left_out.byzantine> of Byzantine", "<left_out.down> whose", "<left_out.in_flight> in flight",
         "measured? from <>", "<> requests? never offered")  # restate the scenario
 PHRASES = {
     "consensus": (
@@ -73,7 +74,7 @@ PHRASES = {
     "voting": ("<decided> of <polls> polls?", "<unanimous> unanimous, <> of them wrong",  # likewise
                "agreed on <agreed_by_replicas> results?, <> of them wrong"),
     "network": ("<sent> messages? sent", "<duplicated> duplicates?", "<delivered> delivered", "<dropped> dropped",
-                "<in_flight> in flight", "· <bytes>(?= ·|$)",
+                "<to_crashed> to crashed", "<in_flight> in flight", "· <bytes>(?= ·|$)",
                 "mean queueing delay [^·]*", "<> utilised"),  # the trace has no queues
 }
 # Rows that restate the scenario, or measure what is no event.
@@ -91,7 +92,8 @@ def look_up(found, path):
 
 def work_figures(kind, results, after_warm_up):
     timing = results["over_time" if after_warm_up else "work_timing"][kind]
-    return {**timing, **results["work"][kind], "rate": timing["done_per_s" if after_warm_up else "completed_per_s"]}
+    return {**results["work_timing"][kind], **timing, **results["work"][kind],
+            "rate": timing["done_per_s" if after_warm_up else "completed_per_s"]}
 
 
 def read_row(name, text, phrases, found):

@@ -30,6 +30,7 @@ def network(run):
     delivered, dropped = run.events("delivered"), run.events("dropped")
     duplicated = sum("copy" in each for each in delivered + dropped)
     return {"sent": sent, "bytes": size, "delivered": len(delivered), "dropped": len(dropped),
+            "to_crashed": sum(start <= each.t < end for each in delivered for start, end in run.down[each.by]),
             "duplicated": Between(duplicated, duplicated + len(dropped)),
             "in_flight": Between(*(count + duplicated - len(delivered) - len(dropped) for count in sent))}
 

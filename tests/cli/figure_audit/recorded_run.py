@@ -53,7 +53,8 @@ class RecordedRun:
         self.groups = {each["group"]: range(each["first"], each["first"] + each["count"]) for each in header["agents"]}
         self.names = [f"{group}[{rank}]" for group, agents in self.groups.items() for rank in range(len(agents))]
         self.agents = set(range(len(self.names)))
-        self.byzantine = set(header.get("byzantine", ()))
+        self.byzantine_since = dict(header.get("byzantine_since", ()))
+        self.byzantine = set(self.byzantine_since)
         self.down, self.paused = collections.defaultdict(list), collections.defaultdict(list)
         for event in self.events("stopped", "restarted", "fault_injected"):
             self._note_stop(event)
@@ -78,7 +79,7 @@ class RecordedRun:
         return sorted((each for name in names for each in self._events[name] if each.by in self.agents), key=lambda each: each.line)
 
     def honest(self, *names):
-        return [each for each in self.events(*names) if each.by not in self.byzantine]
+        return [each for each in self.events(*names) if each.t < self.byzantine_since.get(each.by, math.inf)]
 
     def group(self, agent):
         """The agent's entry in the scenario."""
