@@ -91,7 +91,7 @@ class BadInput(Sweeps):
 
     def test_full_disk(self):
         self.write("sweep.yaml", SWEEP.replace("repetitions: 3", "repetitions: 20"))
-        result = self.run_sweep(code=USAGE, preexec_fn=limit_files(220_000))
+        result = self.run_sweep(code=USAGE, preexec_fn=limit_files(250_000))
         self.assertIn("is the disk full?", result.stderr)
         there = self.status()["runs"]
         self.assertGreater(there, 0)
