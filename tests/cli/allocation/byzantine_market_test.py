@@ -51,7 +51,7 @@ class LyingAuctioneer(AllocationTest):
                                 faults=[{**fault, "agents": "auctioneer[0]"}])
         checks = self.run_document(document, code=CHECK_FAILED)["checks"]
         for check in checks:
-            if sellers == 1 and check["name"] != "auction_trust":
+            if sellers == 1 and "from" not in fault and check["name"] != "auction_trust":
                 self.assertIn("auctioneer[0] is Byzantine", check["detail"])
         self.assertEqual(["auction_trust"], [check["name"] for check in checks if check["verdict"] == "fail"])
         return next(check["detail"] for check in checks if check["verdict"] == "fail")

@@ -110,7 +110,8 @@ class Check(ConsensusTest):
         for restarts in ({"behaviour": "crash_recover", "at": "19s", "lasts": "10ms"},
                          {"behaviour": "churn", "up": "1s", "down": "1ms"}):
             fault = {**restarts, "agents": "replica[3]", "state": "kept"}
-            scenario = hundred_requests("pbft", CUT_OFF, fault, checks=[{"catch_up": {"within": "4s"}}], stop_at="20s")
+            scenario = hundred_requests("pbft", {**CUT_OFF, "until": "20s"}, fault, checks=[{"catch_up": {"within": "3s"}}],
+                                        stop_at="20s")
             self.assert_behind(scenario, "replica[3]")
 
     def test_only_the_last_members_must_catch_up(self):

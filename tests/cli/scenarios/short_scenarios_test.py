@@ -222,7 +222,7 @@ class PromisedChecks(ShortScenario):
             self.assertEqual(("fail", "vacuous"), states(report)["auction_progress"])
         self.simulate(consensus(workload={"requests": 20}, faults=[crash("client", "1s")]))
         peers = group("peer", "exactly_once traffic", count=2, workload={"requests": 20})
-        silent = {"behaviour": "silent", "agents": "peer[1]", "from": "1s"}
+        silent = {"behaviour": "silent", "agents": "peer", "from": "1s"}
         self.simulate({"edition": 3, "agents": [peers], "faults": [silent]}, code=CHECK_FAILED)
 
     def test_bounds_follow_timers_and_temporary_faults(self):
