@@ -29,6 +29,14 @@ class DistantWorkers(AllocationTest):
         self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 0.4e9)
         self.assertEqual(0, outcome["waste"]["repeated_executions"])
 
+    def test_sold_tasks_do_not_queue_at_near_workers(self) -> None:
+        """An auction takes much longer than any route, so each of the five workers sells one task."""
+        document = short_hierarchy(6, {"structure": "flat"}, {"tasks": 5, "work": "10Mf"}, {"requests": 1}, platform=TWO_REGIONS)
+        document["agents"][0]["stack"].insert(-1, "auctioned")
+        document["agents"].append({"group": "contractor", "count": 10, "stack": ["bidder"]})
+        auctions = self.run_document(document)["outcome"]["auction"]["auctions"]
+        self.assertEqual(5, len({each["auctioneer"] for each in auctions}))
+
     def test_near_spares_are_taken_first(self) -> None:
         outcome = self.outcome(20, {"staffing": "fewest"}, {"tasks": 60, "layers": 12, "work": "50Mf"}, deadline="1500ms")
         self.assertEqual(1, outcome["deadlines"]["met"])

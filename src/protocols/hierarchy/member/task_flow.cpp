@@ -31,7 +31,9 @@ std::uint32_t usable_cores(const MemberOptions& options, const Profile& profile)
 }
 
 Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Scheduler& scheduler, AgentRange electors,
-                       const NetworkEstimate& network) {
+                       const Deployment& deployment) {
+  // A manager's estimates leave out auctions, so it would queue sold tasks at near workers to save a far shorter route.
+  const bool weighs_routes = !sells_work(deployment.estimate, deployment.group);
   // With a task timeout, redundant copies are not recalled, so the timeout exposes a member that only claims to work.
   return {.window = options.window,
           .latency = options.latency,
@@ -44,7 +46,7 @@ Team::Rules team_rules(const MemberOptions& options, const Profile& profile, Sch
           .rebalance = options.rebalance.value_or(true),
           .speculate_after = options.speculate_after,
           .electors = electors,
-          .network = &network};
+          .network = weighs_routes ? &deployment.estimate : nullptr};
 }
 
 }  // namespace
@@ -56,7 +58,7 @@ TaskFlow::TaskFlow(const Context& context, Scheduler& scheduler, const Deploymen
       leadership_(context.leadership),
       place_(context.place),
       member_(member),
-      team_(team_rules(options_, profile_, scheduler, leadership_.electors(), deployment.estimate), kOrderSent),
+      team_(team_rules(options_, profile_, scheduler, leadership_.electors(), deployment), kOrderSent),
       exchange_(options_.data == DataPath::direct),
       caller_(make_caller(options_, deployment)),
       labour_(labour_profile(profile_, deployment), needs_of(options_), usable_cores(options_, profile_),
