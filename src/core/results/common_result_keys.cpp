@@ -15,7 +15,7 @@ std::vector<ResultKeys> performance_keys() {
       {summary_keys("latency_ns"), "latency of the measured work, from its offer to its completion"},
       {"latency_histogram[]{up_to_ns count}", "the same latencies in buckets, if a sweep has this list as a metric"},
       {"completed_per_s", "throughput"},
-      {"completed_share%", "completed units, as a share of those offered"},
+      {"completed_share%", "completed units, as a share of those offered and not excused"},
       {"messages_per_unit", "messages sent in the period of the work, per completed unit"},
       {"bytes_per_unit", "bytes sent in the period of the work, per completed unit"},
       {"cost_per_unit", "cost of all model calls, per completed unit"},

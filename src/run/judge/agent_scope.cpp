@@ -44,8 +44,16 @@ bool loss_affects_later_work(const Scenario& scenario, const Group& group) {
                              may_hold_back);
 }
 
+/// True if the fault makes all agents suppress messages after a while. That is a failure of the network: excusing them
+/// all would let the earlier work pass a system that has stopped.
+bool interrupts_all_agents(const BehaviourFault& fault, const Scenario& scenario) {
+  return fault.agents.size() == scenario.roster.size() && !fault.has_suspects && !fault.leader_only &&
+         fault.behaviour.window.from > kStartOfRun && standing_under(fault.behaviour.name) <= Standing::withholding;
+}
+
 /// The standing that a fault gives the agents of one group.
 Standing standing_in_group(const BehaviourFault& fault, const Group& group, const Scenario& scenario) {
+  if (interrupts_all_agents(fault, scenario)) return Standing::cooperative;
   const BehaviourCatalog::Chosen& behaviour = fault.behaviour;
   const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
   const Standing standing = standing_under(behaviour.name);
@@ -126,7 +134,10 @@ void AgentScope::observe(const Event& event) {
   }
   if (!observed_) return;
   if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent)) {
-    observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
+    const bool is_shared_by_all = std::ranges::any_of(scenario_.faults, [&](const BehaviourFault& fault) {
+      return interrupts_all_agents(fault, scenario_) && fault.behaviour.name == report->behaviour;
+    });
+    if (!is_shared_by_all) observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
     for (auto [next, last] = possible_.equal_range(event.agent); next != last; ++next) {
       const PossibleFault& fault = next->second;
       if (fault.behaviour != report->behaviour || fault.from > event.time) continue;

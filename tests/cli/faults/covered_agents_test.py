@@ -111,6 +111,12 @@ class LossyAgents(ScopeTest):
         for fault in ("silent", "omit, sends: 100%"):
             report = self.passes(PBFT, f"agents: 'client[1]', behaviour: {fault}")
             self.assertEqual({"offered": 30, "completed": 15, "failed": 0, "open": 15, "excused": 15}, report["work"]["requests"])
+            self.assertEqual(1, report["performance"]["completed_share"])
+
+    def test_earlier_work_does_not_pass_a_system_that_falls_silent(self):
+        peers = PEERS.replace("exactly_once, fifo, traffic]", "gossipsub, gossip_peer], overlay: { random_regular: { degree: 8 } }")
+        for fault in ("silent", "omit, sends: 100%"):
+            self.assertIn("coverage", violated(self.fails(peers, f"agents: peer, from: 2s, behaviour: {fault}")))
 
     def test_a_late_order_is_no_new_order(self):
         self.passes(HIERARCHY, "behaviour: delay, agents: 'member[0]', by: 3s, from: 69ms, until: 269ms")

@@ -92,13 +92,16 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
       if (unit.state == WorkState::completed) completed -= unit.count;
       if (unit.state == WorkState::failed) failed -= unit.count;
     });
+  std::uint64_t owed = entry->count.excused > 0 ? 0 : offered;
+  if (entry->count.excused > 0)
+    account.owed().each(end, [&](const WorkUnit& unit) { owed += unit.offered >= after ? unit.count : 0; });
   const Figure& timing = (warm_up ? report.over_time : report.work_timing).at(entry->name);
   report.performance = {{"kind", entry->name},
                         {"offered", offered},
                         {"completed", completed},
                         {"failed", failed},
                         {"not_counted", (warm_up ? account.left_out(end, after) : entry->left_out).not_counted()},
-                        {"completed_share", per_unit(completed, offered)},
+                        {"completed_share", per_unit(completed, owed)},
                         {"completed_per_s", timing.at(warm_up ? "done_per_s" : "completed_per_s")},
                         {"latency_ns", timing.at("latency_ns")},
                         {"longest_gap_ns", timing.at("longest_gap_ns")},
