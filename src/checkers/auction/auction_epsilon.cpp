@@ -2,7 +2,7 @@
 // what a holder gains from its task at the final prices is within epsilon of the most that it could gain from any, or
 // from none; who holds nothing could gain at most epsilon; and a task that nobody holds is still at its reserve. From
 // these three follows that the assignment is within n epsilon of the best. A bidder can gain nothing from a task
-// for which its quality is not accepted.
+// for which its quality is not accepted, or for which the auctioneer has rejected its offer.
 
 #include <fmt/format.h>
 
@@ -11,6 +11,7 @@
 
 #include "checkers/auction/accepted_quality.hpp"
 #include "checkers/auction/no_auction_case.hpp"
+#include "checkers/auction/rejected_offers.hpp"
 #include "checkers/auction_book.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
@@ -29,7 +30,8 @@ class AuctionEpsilon final : public Checker {
   EventKinds interests() const override { return stalls_.interests(); }
 
   bool reads_record(const RecordType& kind) const override {
-    return stalls_.reads_record(kind) || is_kind_among<AuctionOpened, BidPlaced, PricesCutOff, PricesAgreed>(kind);
+    return stalls_.reads_record(kind) ||
+           is_kind_among<AuctionOpened, BidPlaced, BidScored, PricesCutOff, PricesAgreed>(kind);
   }
 
   void observe(const Event& event) override {
@@ -38,6 +40,7 @@ class AuctionEpsilon final : public Checker {
       return void(offers_[{placed->auctioneer, placed->auction}][event.agent][placed->task] =
                       TrueOffer{placed->cost, placed->quality});
     if (!roster_.truthful(event.agent)) return;
+    if (const auto* scored = event.record->as<BidScored>()) rejected_.note(event.agent, *scored);
     if (const auto* opened = event.record->as<AuctionOpened>())
       calls_.try_emplace({event.agent, opened->auction},
                          Call{event, std::static_pointer_cast<const AuctionOpened>(event.record)});
@@ -98,7 +101,9 @@ class AuctionEpsilon final : public Checker {
         const auto offer = offers.find(tasks[at].number);
         if (offer == offers.end()) continue;
         const Millionths gain = agreed.prices[at] - offer->second.cost;
-        if (is_quality_accepted(auction.opened->terms, tasks[at], offer->second.quality)) best = std::max(best, gain);
+        if (is_quality_accepted(auction.opened->terms, tasks[at], offer->second.quality) &&
+            !rejected_.contains({auctioneer, agreed.auction}, bidder, tasks[at].number))
+          best = std::max(best, gain);
         if (agreed.holders[at] == bidder) own = gain;
       }
       if (own + epsilon < best)
@@ -112,6 +117,7 @@ class AuctionEpsilon final : public Checker {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   StallTimeline stalls_;
+  RejectedOffers rejected_;
   std::map<AuctionName, Call> calls_;
   std::map<AuctionName, std::map<AgentId, std::map<std::uint64_t, TrueOffer>>> offers_;
   std::vector<std::pair<EventPlace, std::shared_ptr<const PricesAgreed>>> agreed_;  ///< and where it was said

@@ -16,6 +16,7 @@
 #include "checkers/auction/award_rule.hpp"
 #include "checkers/auction/no_auction_case.hpp"
 #include "checkers/auction/open_auctions.hpp"
+#include "checkers/auction/rejected_offers.hpp"
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
@@ -35,7 +36,8 @@ class AuctionOptimum final : public Checker {
   EventKinds interests() const override { return stalls_.interests(); }
 
   bool reads_record(const RecordType& kind) const override {
-    return stalls_.reads_record(kind) || auctions_.reads_record(kind) || is_kind_among<BidPlaced, PricesAgreed>(kind);
+    return stalls_.reads_record(kind) || auctions_.reads_record(kind) ||
+           is_kind_among<BidPlaced, BidScored, PricesAgreed>(kind);
   }
 
   void observe(const Event& event) override {
@@ -45,6 +47,7 @@ class AuctionOptimum final : public Checker {
       placed_[{placed->auctioneer, placed->auction}].emplace_back(event.agent, placed);
     } else if (roster_.truthful(event.agent)) {
       auctions_.observe(event);
+      if (const auto* scored = event.record->as<BidScored>()) rejected_.note(event.agent, *scored);
       if (const auto* agreed = event.record->as<PricesAgreed>())
         holders_[{event.agent, agreed->auction}] = agreed->holders;
     }
@@ -128,6 +131,9 @@ class AuctionOptimum final : public Checker {
         if (holders == holders_.end() || std::ranges::count(holders->second, bidder) > 0) return;
         continue;
       }
+      const auto awards = auction.awarded.find(bid->task);
+      const bool has_won = awards != auction.awarded.end() && awards->second.front().award->bidder == bidder;
+      if (!has_won && rejected_.contains(name, bidder, bid->task)) continue;
       const AuctionTask* task = auction.task(bid->task);
       if (task && is_quality_accepted(auction.opened->terms, *task, bid->quality))
         at(savings, bidder, auction, bid->task) = task->reserve - bid->cost;
@@ -152,6 +158,7 @@ class AuctionOptimum final : public Checker {
   const Roster& roster_;
   const NoAuctionCase no_case_;
   StallTimeline stalls_;
+  RejectedOffers rejected_;
   OpenAuctions auctions_;  ///< None is forgotten, because they are judged once the stalls are known.
   std::map<AuctionName, std::vector<AgentId>> holders_;  ///< at the agreed prices
   std::map<AuctionName, std::vector<std::pair<AgentId, std::shared_ptr<const BidPlaced>>>> placed_;

@@ -178,6 +178,28 @@ std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringR
   return all;
 }
 
+bool meets_published_limits(const AuctionTerms& terms, const AuctionTask& task, const TaskOffer& offer) {
+  const auto is_met = [&](const Criterion& criterion) {
+    const std::optional<Millionths> said = claimed(criterion.of, offer);
+    return criterion.of == Measure::cost || !said || within(criterion, *said);
+  };
+  return offer.duration <= task.within && offer.quality.value_or(0) >= task.quality_least &&
+         std::ranges::all_of(terms.criteria, is_met);
+}
+
+bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder, const TaskOffer& offer,
+                     const Assessment& assessment, const CustomMeasures& custom) {
+  Evaluated bid;
+  bid.bidder = bidder;
+  bid.offer = offer;
+  for (const Criterion& criterion : terms.criteria)
+    if (criterion.of == Measure::cost) bid.offer.price = std::min(bid.offer.price, criterion.most);
+  if (why_infeasible(terms, task, bid.offer, assessment).first != BidLimit::none) return false;
+  if (!custom.empty()) bid.measured.resize(terms.criteria.size());
+  measure_custom(terms, task, assessment, custom, bid);
+  return bid.infeasible.empty();
+}
+
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer) {
   InnovationArchive::Features at{};
   for (const Criterion& criterion : terms.criteria) {

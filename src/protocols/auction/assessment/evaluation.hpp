@@ -44,6 +44,12 @@ std::vector<Evaluated> evaluate_offers(const AuctionTerms& terms, const ScoringR
                                        const InnovationArchive& archive, const Stream& lots,
                                        const CustomMeasures& custom);
 
+/// Whether an offer meets the limits that its bidder can know from the call, apart from those on the price.
+bool meets_published_limits(const AuctionTerms& terms, const AuctionTask& task, const TaskOffer& offer);
+/// Whether evaluate() would consider the offer at this or a lower price, to which further rounds may lead.
+bool may_enter_round(const AuctionTerms& terms, const AuctionTask& task, AgentId bidder, const TaskOffer& offer,
+                     const Assessment& assessment, const CustomMeasures& custom);
+
 /// Where an offer stands among others, each measure as a share of its criterion's range; 0 where there is none.
 InnovationArchive::Features features(const AuctionTerms& terms, const TaskOffer& offer);
 

@@ -83,9 +83,13 @@ std::optional<Time> AuctionRetries::next_call_without_slack(Time now, const Sess
   return context_.queue.enqueue(now, task.number);
 }
 
-/// In rounds, a cheap bidder that is too slow drives out those that would be in time. The next call leaves it out.
+bool AuctionRetries::calls_again_without_slow_bidders(const Session& session) const {
+  return context_.mechanism.in_rounds() && !context_.options.adaptive_window.has_value() && session.tasks.size() == 1 &&
+         session.states.front().due.has_value();
+}
+
 std::optional<Time> AuctionRetries::next_call_without_slow_bidders(Time now, const Session& session, std::size_t at) {
-  if (!context_.mechanism.in_rounds() || !session.states[at].due) return std::nullopt;
+  if (!calls_again_without_slow_bidders(session)) return std::nullopt;
   const std::uint64_t task = session.tasks[at].number;
   const std::size_t before = context_.schedule.at(task).excluded.size();
   const std::size_t excluded = context_.schedule.exclude(task, too_slow_bidders(now, session, at));

@@ -58,6 +58,9 @@ class AuctionRetries {
                                          Outbox& out);
   /// Drops the budget of a closed task.
   void forget(std::uint64_t task) { failures_.erase(task); }
+  /// True if a bidder that is too slow may enter the rounds, and is left out of the next call. This holds only for a
+  /// single task with a `due` under the defaults before edition 4, whose released scenarios expect that second call.
+  bool calls_again_without_slow_bidders(const Session& session) const;
 
  private:
   /// The part of its budget that a task has used.
