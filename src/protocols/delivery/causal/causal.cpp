@@ -78,7 +78,7 @@ void CausalLayer::on_message(const View& view, AgentId from, const RecordPtr& me
   } else if (const auto* receipt = body.as<CausalReceipt>()) {
     unicasts_.confirm(from, receipt->number, overdue_);
   } else if (const auto* retired = body.as<CausalRetired>()) {
-    for (const CausalCount& count : retired->counts) overdue_.retire(count);
+    overdue_.retire_all(retired->counts);
   } else if (const auto* gone = body.as<CausalGone>()) {
     on_gone(view, {gone->to, gone->receivers, from}, *gone, out);
   } else if (body.as<CausalQuestion>()) {

@@ -141,8 +141,12 @@ void CausalLayer::learn_unicasts(const View& view, const CausalStream& stream, c
 }
 
 void CausalLayer::learn_overdue(const View& view, const CausalCounts& counts) {
-  for (const CausalCount& count : counts)
-    if (count.to != view.self && count.count > knowledge_.life(count.from)) overdue_.add(count);
+  if (counts.empty()) return;
+  CausalCounts current = counts;
+  std::erase_if(current, [&](const CausalCount& count) {
+    return count.to == view.self || count.count <= knowledge_.life(count.from);
+  });
+  overdue_.add_all(current);
 }
 
 void CausalLayer::on_permit(const View& view, AgentId from, const CausalPermit& permit, Outbox& out) {

@@ -2,13 +2,54 @@
 
 #include <algorithm>
 #include <iterator>
+#include <vector>
 
 namespace conclave {
 
 namespace {
 
-std::uint64_t pair_of(const CausalCount& count) {
-  return std::uint64_t{index(count.to)} << 32 | index(count.from);
+[[gnu::always_inline]] inline bool stream_precedes(const CausalCount& one, const CausalCount& other) {
+  if (one.to != other.to) return one.to < other.to;
+  return one.receivers != other.receivers ? one.receivers < other.receivers : one.from < other.from;
+}
+
+CausalCount as_unicast(const CausalCount& count) {
+  return {count.to, 1, count.from, count.count};
+}
+
+/// Moves `at` to the position that the stream of `count` has or would have, and returns whether it is there. This is
+/// fastest if that position is shortly after `at`.
+bool seek_stream(const CausalCounts& counts, std::size_t& at, const CausalCount& count) {
+  std::size_t low = at > 0 && stream_precedes(counts[at - 1], count) ? at : 0, high = low;
+  for (std::size_t step = 1; high < counts.size() && stream_precedes(counts[high], count); step *= 2) {
+    low = high + 1;
+    high = std::min(high + step, counts.size());
+  }
+  const auto is_before = [&](const CausalCount& each) { return stream_precedes(each, count); };
+  at = static_cast<std::size_t>(std::partition_point(counts.data() + low, counts.data() + high, is_before) -
+                                counts.data());
+  return at < counts.size() && !stream_precedes(count, counts[at]);
+}
+
+/// Raises `counts` to at least `others`, which a Byzantine sender may have put in any order.
+void raise_counts(CausalCounts& counts, const CausalCounts& others) {
+  CausalCounts absent;
+  const auto insert_absent = [&] {
+    const auto middle = counts.insert(counts.end(), absent.begin(), absent.end());
+    std::inplace_merge(counts.begin(), middle, counts.end(),
+                       [](const CausalCount& one, const CausalCount& other) { return stream_precedes(one, other); });
+    absent.clear();
+  };
+  std::size_t at = 0;
+  for (const CausalCount& other : others) {
+    if (!absent.empty() && !stream_precedes(absent.back(), other)) insert_absent();
+    if (seek_stream(counts, at, other)) {
+      counts[at].count = std::max(counts[at].count, other.count);
+    } else {
+      absent.push_back(other);
+    }
+  }
+  insert_absent();
 }
 
 }  // namespace
@@ -20,30 +61,44 @@ CausalCounts OverdueUnicasts::sent_by(AgentId sender) const {
   return counts;
 }
 
-CausalCounts::iterator OverdueUnicasts::position_of(const CausalStream& stream) {
-  return std::ranges::lower_bound(counts_, stream, {}, &CausalCount::stream);
-}
-
 void OverdueUnicasts::add(const CausalCount& count) {
-  if (retired(count)) return;
-  const auto known = position_of(count.stream());
-  if (known != counts_.end() && known->stream() == count.stream()) {
-    known->count = std::max(known->count, count.count);
-  } else {
-    counts_.insert(known, count);
-  }
+  add_all({&count, 1});
 }
 
 void OverdueUnicasts::retire(const CausalCount& count) {
-  std::uint64_t& delivered = retired_[pair_of(count)];
-  delivered = std::max(delivered, count.count);
-  const auto known = position_of(count.stream());
-  if (known != counts_.end() && known->stream() == count.stream() && known->count <= delivered) counts_.erase(known);
+  retire_all({&count, 1});
 }
 
 bool OverdueUnicasts::retired(const CausalCount& count) const {
-  const auto delivered = retired_.find(pair_of(count));
-  return delivered != retired_.end() && count.count <= delivered->second;
+  return seek_stream(retired_, retired_hint_, as_unicast(count)) && count.count <= retired_[retired_hint_].count;
+}
+
+void OverdueUnicasts::add_all(std::span<const CausalCount> counts) {
+  CausalCounts news;
+  std::size_t at = 0;
+  for (const CausalCount& count : counts) {
+    const bool is_known = seek_stream(counts_, at, count) && count.count <= counts_[at].count;
+    if (!is_known && !retired(count)) news.push_back(count);
+  }
+  raise_counts(counts_, news);
+}
+
+void OverdueUnicasts::retire_all(std::span<const CausalCount> counts) {
+  CausalCounts unicasts(counts.size());
+  std::ranges::transform(counts, unicasts.begin(), as_unicast);
+  raise_counts(retired_, unicasts);
+  std::vector<std::size_t> ended;
+  std::size_t at = 0;
+  for (const CausalCount& count : counts)
+    if (seek_stream(counts_, at, count) && retired(counts_[at])) ended.push_back(at);
+  if (ended.empty()) return;
+  std::ranges::sort(ended);
+  ended.push_back(counts_.size());
+  CausalCount* kept_end = counts_.data() + ended.front();
+  for (std::size_t i = 1; i < ended.size(); i++)
+    if (ended[i - 1] < ended[i])
+      kept_end = std::copy(counts_.data() + ended[i - 1] + 1, counts_.data() + ended[i], kept_end);
+  counts_.resize(static_cast<std::size_t>(kept_end - counts_.data()));
 }
 
 void OverdueUnicasts::forget_former_lives(const CausalKnowledge& knowledge) {

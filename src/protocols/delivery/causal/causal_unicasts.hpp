@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <span>
 
 #include "core/time.hpp"
 #include "protocols/delivery/causal/causal_counts.hpp"
@@ -24,15 +25,18 @@ class OverdueUnicasts {
   /// The stream has been delivered up to this count.
   void retire(const CausalCount& count);
   bool retired(const CausalCount& count) const;
+  /// Like add() and retire() for each count. Counts in the order of their streams, as in headers, take only one pass.
+  void add_all(std::span<const CausalCount> counts);
+  void retire_all(std::span<const CausalCount> counts);
   /// Removes the messages of lives that are over. Nobody waits for them, because headers name the new life.
   void forget_former_lives(const CausalKnowledge& knowledge);
 
  private:
-  CausalCounts::iterator position_of(const CausalStream& stream);
-
   CausalCounts counts_;
-  /// The highest number that is known to be delivered, for each pair of receiver and sender.
-  std::map<std::uint64_t, std::uint64_t> retired_;
+  /// The highest number that is known to be delivered, for each pair of receiver and sender, in the order of streams.
+  CausalCounts retired_;
+  /// Where the last search of `retired_` ended. It affects only the speed of the next one.
+  mutable std::size_t retired_hint_ = 0;
 };
 
 /// This agent's own unicasts. Each is open until it is confirmed or becomes overdue. Serial numbers count the sends.

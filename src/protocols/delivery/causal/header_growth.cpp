@@ -32,10 +32,14 @@ class HeaderEntryAges {
     if (now < sample.next_at) return;
     Sample later{now + kSamplePeriod, {}};
     std::vector<Time> times;
-    for (const CausalCount& entry : entries) {
-      const auto known = sample.listed_since.find(entry.stream());
-      times.push_back(known == sample.listed_since.end() ? now : known->second);
-      later.listed_since.emplace_hint(later.listed_since.end(), entry.stream(), times.back());
+    later.listed_since.reserve(entries.size());
+    for (const CausalCount& entry : entries) later.listed_since.emplace_back(entry.stream(), now);
+    if (!std::ranges::is_sorted(later.listed_since)) std::ranges::sort(later.listed_since);
+    auto known = sample.listed_since.begin();
+    for (auto& [stream, since] : later.listed_since) {
+      while (known != sample.listed_since.end() && known->first < stream) ++known;
+      if (known != sample.listed_since.end() && known->first == stream) since = known->second;
+      times.push_back(since);
     }
     sample = std::move(later);
     const auto youngest = times.begin() + (kExcessHeaderEntriesLeast - 1);
@@ -51,7 +55,7 @@ class HeaderEntryAges {
 
   struct Sample {
     Time next_at{};
-    std::map<CausalStream, Time> listed_since;
+    std::vector<std::pair<CausalStream, Time>> listed_since;  ///< in the order of the streams
   };
 
   std::map<AgentId, Sample> samples_;
