@@ -51,6 +51,10 @@ class SkippedEvents(ShortScenario):
         self.assertEqual(1, self.causes(agents, {"behaviour": "replay", "agents": "peer"}).count("Byzantine"))
         self.simulate(agents, {"behaviour": "delay", "agents": "peer", "by": "4ms"}, strict=True)
 
+    def test_causal_order_trusts_its_members(self):
+        agents = peers("exactly_once causal traffic", 8, traffic={"pattern": "random"})
+        self.assertRegex(self.causes(agents, {"behaviour": "twins", "agents": "peer[0]"}), r"`causal` assumes .*peer\[0\]")
+
     def test_uncounted_work_is_not_said_to_wait(self):
         result = self.simulate(served("pbft"), {"behaviour": "replay", "agents": "user"}, code=CHECK_FAILED)
         self.assertIn("no requests were counted", str(result["checks"]))

@@ -235,7 +235,9 @@ void CausalLayer::wake(const View& view, const CausalStream& progressed, Outbox&
 
 namespace {
 
-constexpr Assumption kCausalAssumptions[] = {{.condition = Assumed::reliable_links}};
+constexpr Assumption kCausalAssumptions[] = {
+    {.condition = Assumed::reliable_links},
+    {.condition = Assumed::honest_members, .reason = "the dependencies in headers are not verified"}};
 
 const bool registered =
     LayerCatalog::add<CausalLayer>(
