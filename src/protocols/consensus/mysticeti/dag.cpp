@@ -44,8 +44,25 @@ const MysticetiDag::Vertex* MysticetiDag::find(const MysticetiRef& ref) const {
 
 std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t from) const {
   const std::span<const MysticetiRef> parents = block.parents;
-  while (from < parents.size() && (parents[from].round <= collected_ || find(parents[from]))) from++;
+  std::span<const Vertex> vertices;
+  for (std::uint64_t number = 0; from < parents.size(); from++) {
+    const MysticetiRef& parent = parents[from];
+    if (parent.round <= collected_) continue;
+    if (std::exchange(number, parent.round) != parent.round) vertices = round(number);
+    if (search(vertices, parent) == vertices.size()) break;
+  }
   return from;
+}
+
+template <class Visit>
+void MysticetiDag::each_parent(const MysticetiBlock& block, const Visit& visit) {
+  std::uint64_t number = 0;
+  std::span<Vertex> vertices;
+  for (const MysticetiRef& parent : block.parents) {
+    if (parent.round <= collected_) continue;
+    if (std::exchange(number, parent.round) != parent.round) vertices = rounds_[number - discarded_ - 1].vertices;
+    visit(parent, vertices[position(vertices, parent)]);
+  }
 }
 
 std::vector<std::size_t> MysticetiDag::ancestors_in(std::uint64_t number, const MysticetiBlock& from) const {
@@ -94,14 +111,13 @@ std::vector<MysticetiBlockPtr> MysticetiDag::uncollected_blocks() const {
 void MysticetiDag::add(const MysticetiBlockPtr& block) {
   const std::uint64_t number = block->round;
   CONCLAVE_ASSERT(number > collected_ && block->author < stake_.members());
-  for (const MysticetiRef& parent : block->parents) {
-    if (parent.round <= collected_) continue;
-    std::uint64_t& first_child_round = stored(parent).first_child_round;
-    first_child_round = std::min(first_child_round, number);
-  }
+  each_parent(*block, [number](const MysticetiRef&, Vertex& parent) {
+    parent.first_child_round = std::min(parent.first_child_round, number);
+  });
   while (highest() < number) rounds_.push_back({std::vector<Vertex>(stake_.members()), {}});
   Round& own = rounds_[number - discarded_ - 1];
   const bool first = own.authors.add(block->author, stake_);
+  if (!first) equivocators_.add(block->author, stake_.members());
   Vertex& vertex = first ? own.vertices[block->author] : own.vertices.emplace_back();
   vertex.digest = block->ref().digest;
   vertex.block = block;
@@ -118,6 +134,12 @@ const MysticetiDag::Vertex* MysticetiDag::mark_ordered(const MysticetiRef& ref) 
   vertex.ordered = true;
   unordered_with_requests_ -= !vertex.block->requests.empty();
   return &vertex;
+}
+
+void MysticetiDag::mark_parents_ordered(const MysticetiBlock& block, std::vector<MysticetiBlockPtr>& marked) {
+  each_parent(block, [&](const MysticetiRef& ref, const Vertex& parent) {
+    if (!parent.ordered) marked.push_back(mark_ordered(ref)->block);
+  });
 }
 
 void MysticetiDag::mark_executed(const MysticetiRef& ref, std::uint64_t slot) {

@@ -11,6 +11,7 @@
 #include <span>
 #include <vector>
 
+#include "core/quorum.hpp"
 #include "protocols/consensus/mysticeti/block.hpp"
 
 namespace conclave {
@@ -52,7 +53,7 @@ class MysticetiDag {
   const Vertex* find(const MysticetiRef& ref) const;
   /// The position of a block in its round(), which never changes. Requires that it is stored.
   std::size_t position(std::span<const Vertex> vertices, const MysticetiRef& ref) const {
-    return vertices.size() == stake_.members() ? ref.author : search(vertices, ref);
+    return equivocators_.contains(ref.author) ? search(vertices, ref) : ref.author;
   }
   /// The index of the first parent from `from` on that is neither stored nor collected, or the number of parents.
   std::size_t first_missing(const MysticetiBlock& block, std::size_t from = 0) const;
@@ -68,6 +69,8 @@ class MysticetiDag {
   std::vector<MysticetiRef> take_parents(std::uint64_t number, std::uint64_t floor);
   /// Marks a stored block above collected() as ordered. Returns it, or nullptr if it was marked before.
   const Vertex* mark_ordered(const MysticetiRef& ref);
+  /// Marks the parents above collected() of a stored block as ordered, and appends those that were not marked before.
+  void mark_parents_ordered(const MysticetiBlock& block, std::vector<MysticetiBlockPtr>& marked);
   /// Notes that all requests of a stored block are executed after this slot.
   void mark_executed(const MysticetiRef& ref, std::uint64_t slot);
   /// Gives up the rounds up to this one. Returns their blocks with requests that were never ordered.
@@ -86,8 +89,13 @@ class MysticetiDag {
     std::vector<Vertex>& vertices = rounds_[ref.round - discarded_ - 1].vertices;
     return vertices[position(vertices, ref)];
   }
+  /// Calls `visit(ref, vertex)` for each parent above collected(). Requires that none is missing.
+  template <class Visit>
+  void each_parent(const MysticetiBlock& block, const Visit& visit);
 
   Stake stake_;
+  /// The authors that have had several blocks in a round. Any other author's block is found without its digest.
+  VoteSet equivocators_;
   /// The rounds that are kept. The first is `discarded_` + 1.
   std::deque<Round> rounds_;
   std::vector<std::uint64_t> latest_;

@@ -20,15 +20,9 @@ inline std::uint64_t last_collected_round(std::uint64_t leader_round, std::uint3
 /// Requires that the DAG has collected exactly the rounds that this leader leaves out.
 inline std::vector<MysticetiBlockPtr> linearize(MysticetiDag& dag, const MysticetiRef& leader) {
   std::vector<MysticetiBlockPtr> blocks;
-  const auto visit = [&](const MysticetiRef& ref) {
-    if (ref.round <= dag.collected()) return;
-    if (const MysticetiDag::Vertex* vertex = dag.mark_ordered(ref)) blocks.push_back(vertex->block);
-  };
-  visit(leader);
-  for (std::size_t next = 0; next < blocks.size(); next++) {
-    const MysticetiBlock& block = *blocks[next];
-    for (const MysticetiRef& parent : block.parents) visit(parent);
-  }
+  if (leader.round <= dag.collected()) return blocks;
+  if (const MysticetiDag::Vertex* vertex = dag.mark_ordered(leader)) blocks.push_back(vertex->block);
+  for (std::size_t next = 0; next < blocks.size(); next++) dag.mark_parents_ordered(*blocks[next], blocks);
   std::ranges::sort(blocks, [](const MysticetiBlockPtr& one, const MysticetiBlockPtr& other) {
     if (one->round != other->round) return one->round < other->round;
     return one->author != other->author ? one->author < other->author : one->ref() < other->ref();
