@@ -116,6 +116,7 @@ bool Team::note_joined(const View& view, AgentId agent, std::uint32_t members, c
   Report& report = known->second;
   // A second answer to one charter may have crossed the orders that followed the first.
   const bool first = !std::exchange(report.joined, true);
+  workforce_.unmark(index(agent));
   report.members_joined = members;
   report.running.note_joined(view.now);
   // What it had been given and does not have never reached it, or went down with somebody: it waits again.

@@ -113,6 +113,7 @@ std::vector<TaskName> Team::take_offences(const View& view, AgentId agent, Durat
   std::vector<TaskName> names = recall.names;
   for (const TaskName name : names) {
     report.overdue.erase(name);
+    workforce_.unmark(index(agent));
     report.recalled.insert(name);
   }
   if (!names.empty()) out.send(agent, share(std::move(recall)));
@@ -159,6 +160,7 @@ void Team::note_backlog(const View& view, AgentId agent, const std::vector<TaskN
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return;
   Report& report = known->second;
+  if (!report.overdue.empty()) workforce_.unmark(index(agent));
   std::erase_if(report.overdue, [&](const auto& each) { return !std::ranges::binary_search(held, each.first); });
   std::erase_if(report.recalled, [&](TaskName name) { return !std::ranges::binary_search(held, name); });
   const auto is_given = [&](TaskName name) { return report.given.contains(name); };

@@ -81,13 +81,15 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
   Workforce::Work work = work_of(order);
   // Without a priority or several cores, has_room() depends only on the role that a task needs.
   if (now && priority_of(order) == 0 && details_of(order.task).cores == 1) work.room = work.by_role ? work.kind + 2 : 1;
-  std::vector<std::uint32_t> found_full;
+  work.skips_closed = true;
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> found_full;  // each branch with its mark
   const auto arrival = [&](std::uint32_t branch) {
     const AgentId agent = conclave::agent(branch);
     const Report& report = reports_.at(agent);
+    if (!report.accepts_tasks()) found_full.emplace_back(branch, Workforce::kClosed);
     if (agent == but || !report.accepts(order.name)) return kFarFuture;
     if (now && !has_room(report, order)) {
-      found_full.push_back(branch);
+      found_full.emplace_back(branch, work.room);
       return kFarFuture;
     }
     return std::binary_search(near.begin(), near.end(), branch) ? sender_.arrival_time(view.now, order, agent)
@@ -98,7 +100,7 @@ Workforce::Choice Team::soonest(const View& view, const HierarchyDelegate& order
       return workforce_.of(order.only, work, at);
   for (;;) {
     const Workforce::Choice choice = workforce_.soonest(work, near, there, arrival);
-    for (const std::uint32_t branch : std::exchange(found_full, {})) workforce_.mark_full(branch, work.room);
+    for (const auto& [branch, room] : std::exchange(found_full, {})) workforce_.mark_full(branch, room);
     if (!loads_.postpone_if_late(workforce_, view.now, choice)) return choice;
   }
 }

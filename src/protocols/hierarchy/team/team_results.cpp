@@ -26,6 +26,7 @@ bool Team::settle(const View& view, AgentId agent, const HierarchyResult& result
   const auto known = reports_.find(agent);
   if (known == reports_.end()) return true;
   Report& report = known->second;
+  if (!report.overdue.empty()) workforce_.unmark(index(agent));
   if (const auto late = report.overdue.extract(result.name); late && result.completed)
     deadlines_.note_completed(late.mapped(), result.elapsed);
   if (result.completed) deadlines_.note_result(result.name, result.elapsed);
@@ -113,6 +114,7 @@ void Team::recall_job(const View& view, std::uint64_t job, Epoch epoch, Outbox& 
     if (recall.names.empty()) continue;
     if (checks_silence_) silence_of(report)->note_recall(view.now);
     report.overdue.erase(report.overdue.lower_bound({job, 0}), report.overdue.lower_bound({job + 1, 0}));
+    workforce_.unmark(index(agent));
     if (!rules_.recalls) report.recalled.insert(recall.names.begin(), recall.names.end());
     out.send(agent, share(std::move(recall)));
   }

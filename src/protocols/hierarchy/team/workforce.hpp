@@ -57,7 +57,11 @@ class Workforce {
     std::uint32_t room = 0;
     /// These workers qualify only if no other does.
     AgentRange avoided{};
+    /// The search may also skip the branches that are marked with kClosed.
+    bool skips_closed = false;
   };
+  /// The `room` of a branch that accepts no work at all.
+  static constexpr std::uint32_t kClosed = UINT32_MAX;
   struct Choice {
     AgentId worker = kNobody;
     std::uint32_t branch = 0;
@@ -192,6 +196,7 @@ class Workforce {
     if (there == kFarFuture) return best;
     for (const auto& [kind, heap] : alike_.kinds()) {
       if (!able(kind, work) || (work.room != 0 && kind.branch == work.room)) continue;
+      if (work.skips_closed && kind.branch == kClosed) continue;
       Search search{there, time_of(kind, work)};
       descend(alike_[heap], 0, search, best, arrival);
       if (search.first && search.can_match(*search.first, best))
