@@ -27,10 +27,27 @@ class MessageOffers {
   }
 
   /// From the offer to the submission; zero for a message that serves no request.
-  Duration wait(const MessageName& message) const {
-    const auto known = waits_.find({message.author, message.life});
-    return known == waits_.end() ? Duration::zero() : known->second.get(message.number).value_or(Duration::zero());
-  }
+  Duration wait(const MessageName& message) const { return Waits(*this).of(message); }
+
+  /// Gives wait() for many messages, with one search for consecutive ones of an author. It is valid until the next
+  /// event.
+  class Waits {
+   public:
+    explicit Waits(const MessageOffers& offers) : offers_(offers) {}
+    Duration of(const MessageName& message) {
+      if (const std::pair<AgentId, std::uint64_t> life(message.author, message.life); life != life_) {
+        const auto known = offers_.waits_.find(life);
+        table_ = known == offers_.waits_.end() ? nullptr : &known->second;
+        life_ = life;
+      }
+      return table_ ? table_->get(message.number).value_or(Duration::zero()) : Duration::zero();
+    }
+
+   private:
+    const MessageOffers& offers_;
+    std::pair<AgentId, std::uint64_t> life_{kNobody, 0};
+    const PackedTable<Duration>* table_ = nullptr;
+  };
 
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const {
     for (const AgentId id : AgentRange{agent(0), roster_.size()})

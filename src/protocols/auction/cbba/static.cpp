@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 
+#include "core/quorum.hpp"
 #include "protocols/auction/cbba/agents.hpp"
 #include "protocols/auction/cbba/builder.hpp"
 #include "protocols/auction/cbba/bundle_finals.hpp"
@@ -93,7 +94,7 @@ class StaticCbba final : public Protocol {
     }
     catching_up_ = false;
     if (rejoined_ && quiet_.round() - joined_in_ >= kSilentRoundsMost) {
-      finals_.accept_reports(heard_from_, builder_.beliefs());
+      finals_.accept_reports(heard_agents(), builder_.beliefs());
       builder_.give_up_lost();
     }
     builder_.build({.capacity = source_.capacity(), .outbid = !late_});
@@ -126,7 +127,7 @@ class StaticCbba final : public Protocol {
   void reset_quiet(const View& view) {
     rejoined_ = true;
     waiting_rounds_ = 0;
-    heard_from_.clear();
+    heard_from_ = {};
     quiet_.restart(view.now);
     joined_in_ = quiet_.round();
     returned_at_ = view.now;
@@ -158,7 +159,14 @@ class StaticCbba final : public Protocol {
     if (!catching_up_ || quiet_.round() - joined_in_ >= kSilentRoundsMost) return false;
     const std::vector<AgentId> all = graph_.neighbours();
     return std::any_of(all.begin(), all.end(),
-                       [&](AgentId each) { return !heard_from_.contains(each) && !asked_by_.contains(each); });
+                       [&](AgentId each) { return !has_heard(each) && !asked_by_.contains(each); });
+  }
+  bool has_heard(AgentId member) const { return heard_from_.contains(group_.rank(member)); }
+  std::set<AgentId> heard_agents() const {
+    std::set<AgentId> heard;
+    for (const AgentId member : group_)
+      if (has_heard(member)) heard.insert(heard.end(), member);
+    return heard;
   }
   void rejoin(const View& view, Outbox& out) {
     reset_quiet(view);
@@ -189,7 +197,7 @@ class StaticCbba final : public Protocol {
     std::vector<AgentId> open;
     for (const AgentId neighbour : graph_.neighbours())
       if (finals_.has_agreed(neighbour))
-        heard_from_.insert(neighbour);
+        heard_from_.add(group_.rank(neighbour), group_.count);
       else
         open.push_back(neighbour);
     if (!open.empty()) out.multicast(std::move(open), share(BundleQuery()));
@@ -227,7 +235,7 @@ class StaticCbba final : public Protocol {
   bool quiet() const {
     if (options_.quiet && !rejoined_) return quiet_.is_over();
     return quiet_.is_over() &&
-           (heard_from_.size() >= graph_.degree() || quiet_.round() - joined_in_ > kSilentRoundsMost);
+           (heard_from_.count() >= graph_.degree() || quiet_.round() - joined_in_ > kSilentRoundsMost);
   }
 
   /// A retransmission of TCP makes the quiet period many rounds longer. Unchanged tables need not fill those rounds,
@@ -257,7 +265,7 @@ class StaticCbba final : public Protocol {
     latest_tables_[group_.rank(from)] = sent;
     // Nor does a table that has waited for this agent's return.
     if (sent >= returned_at_) {
-      heard_from_.insert(from);
+      heard_from_.add(group_.rank(from), group_.count);
       quiet_.note_delay(view.now - sent);
     }
     take_in(builder_.beliefs(), view.self, group_, from, table, view.now);
@@ -303,7 +311,7 @@ class StaticCbba final : public Protocol {
   bool sends_receipts_;                        ///< the neighbours' own tables may not be enough for a quorum
   std::optional<BundleWitnesses> witnesses_;   ///< with `quorum`
   std::vector<std::size_t> announced_bundle_;  ///< for which it has last requested a receipt
-  std::set<AgentId> heard_from_;
+  VoteSet heard_from_;
   std::set<AgentId> asked_by_;  ///< since it withdrew its bids
   Time round_ends_;
   bool rejoined_ = false;     ///< it has been down or cut off, so neighbours may have agreed without it
