@@ -44,23 +44,33 @@ bool loss_affects_later_work(const Scenario& scenario, const Group& group) {
                              may_hold_back);
 }
 
-/// True if the fault makes all agents suppress messages after a while. That is a failure of the network: excusing them
-/// all would let the earlier work pass a system that has stopped.
-bool interrupts_all_agents(const BehaviourFault& fault, const Scenario& scenario) {
-  return fault.agents.size() == scenario.roster.size() && !fault.has_suspects && !fault.leader_only &&
-         fault.behaviour.window.from > kStartOfRun && standing_under(fault.behaviour.name) <= Standing::withholding;
+/// True for a behaviour that withholds messages, or that omits all of them until the end.
+bool suppresses_messages(const BehaviourCatalog::Chosen& behaviour, const Scenario& scenario) {
+  const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
+  const Standing standing = standing_under(behaviour.name);
+  if (standing != Standing::cooperative) return standing == Standing::withholding;
+  return traits.only_omits && traits.loses_messages && behaviour.window.until >= Time(scenario.stop_at) &&
+         !traits.loses_all_if.empty() && SettingScope(behaviour.options).holds(traits.loses_all_if);
+}
+
+/// The time from which the last agent suppresses messages; kNever if some agent never does. That is a failure of the
+/// network: excusing all agents would let the earlier work pass a system that has stopped.
+Time start_of_total_suppression(const Scenario& scenario) {
+  std::vector<Time> since(scenario.roster.size(), kNever);
+  for (const BehaviourFault& fault : scenario.faults) {
+    if (fault.has_suspects || fault.leader_only || !suppresses_messages(fault.behaviour, scenario)) continue;
+    for (const AgentId id : fault.agents) since[index(id)] = std::min(since[index(id)], fault.behaviour.window.from);
+  }
+  return since.empty() ? kNever : std::ranges::max(since);
 }
 
 /// The standing that a fault gives the agents of one group.
 Standing standing_in_group(const BehaviourFault& fault, const Group& group, const Scenario& scenario) {
-  if (interrupts_all_agents(fault, scenario)) return Standing::cooperative;
   const BehaviourCatalog::Chosen& behaviour = fault.behaviour;
+  if (suppresses_messages(behaviour, scenario)) return Standing::withholding;
   const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
   const Standing standing = standing_under(behaviour.name);
   if (standing != Standing::cooperative || !traits.only_omits || !traits.loses_messages) return standing;
-  if (behaviour.window.until >= Time(scenario.stop_at) && !traits.loses_all_if.empty() &&
-      SettingScope(behaviour.options).holds(traits.loses_all_if))
-    return Standing::withholding;
   const auto has_behaviour = [&](AgentId id) {
     return std::ranges::count(scenario.roster.planned_faults(id), behaviour.name, &PlannedFault::behaviour) > 0;
   };
@@ -87,9 +97,15 @@ void AgentScope::plan(Roster& observed) {
     observed.mark(id, std::min(planned.fault_class(id), FaultClass::benign));
     for (const PlannedFault& fault : planned.planned_faults(id)) observed.plan_fault(id, fault);
   }
+  const Time all_suppress_from = start_of_total_suppression(scenario_);
   for (const BehaviourFault& fault : scenario_.faults) {
     const Time from = fault.behaviour.window.from;
     if (from > Time(scenario_.stop_at)) continue;
+    if (from > kStartOfRun && from >= all_suppress_from && !fault.has_suspects &&
+        suppresses_messages(fault.behaviour, scenario_)) {
+      unexcused_behaviours_.insert(fault.behaviour.name);
+      continue;
+    }
     const Group* group = nullptr;
     Standing standing = Standing::cooperative;
     bool affects_later_work = true;
@@ -134,10 +150,8 @@ void AgentScope::observe(const Event& event) {
   }
   if (!observed_) return;
   if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent)) {
-    const bool is_shared_by_all = std::ranges::any_of(scenario_.faults, [&](const BehaviourFault& fault) {
-      return interrupts_all_agents(fault, scenario_) && fault.behaviour.name == report->behaviour;
-    });
-    if (!is_shared_by_all) observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
+    if (!unexcused_behaviours_.contains(report->behaviour))
+      observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
     for (auto [next, last] = possible_.equal_range(event.agent); next != last; ++next) {
       const PossibleFault& fault = next->second;
       if (fault.behaviour != report->behaviour || fault.from > event.time) continue;

@@ -14,6 +14,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -62,6 +63,8 @@ class AgentScope final : public Observer {
   std::optional<Roster> observed_;       ///< It is empty if all behaviours are benign.
   std::optional<Roster> with_suspects_;  ///< It is empty if the scenario has no suspects.
   std::multimap<AgentId, PossibleFault> possible_;
+  /// The behaviours that silence the last agents of the scenario, and therefore change no standing.
+  std::set<std::string_view> unexcused_behaviours_;
   bool has_later_start_ = false;
 };
 

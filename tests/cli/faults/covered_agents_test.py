@@ -117,6 +117,8 @@ class LossyAgents(ScopeTest):
         peers = PEERS.replace("exactly_once, fifo, traffic]", "gossipsub, gossip_peer], overlay: { random_regular: { degree: 8 } }")
         for fault in ("silent", "omit, sends: 100%"):
             self.assertIn("coverage", violated(self.fails(peers, f"agents: peer, from: 2s, behaviour: {fault}")))
+            halves = f"agents: 'peer[0..4]', behaviour: {fault}", f"agents: 'peer[5..9]', from: 2s, behaviour: {fault}"
+            self.assertIn("coverage", violated(self.fails(peers, *halves)))
 
     def test_a_late_order_is_no_new_order(self):
         self.passes(HIERARCHY, "behaviour: delay, agents: 'member[0]', by: 3s, from: 69ms, until: 269ms")
