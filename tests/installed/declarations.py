@@ -373,11 +373,21 @@ def newest_release():
     return re.search(r"(?m)^NEWEST_RELEASE := (\w+)$", (PROJECT / "Makefile").read_text())[1]
 
 
+def write_forwarding_headers(release, sources):
+    """The build of a release generates these at the former paths of its headers."""
+    table = "src/cmake/moved_files.txt"
+    rows = git("show", f"{release}:{table}").decode() if git("ls-tree", release, table) else ""
+    for former, present in re.findall(r"(?m)^(\S+\.hpp) (\S+)$", rows):
+        (sources / former).parent.mkdir(parents=True, exist_ok=True)
+        (sources / former).write_text(f'#pragma once\n#include "{present}"\n')
+
+
 def incompatibilities_with(release, folders):
     headers = git("show", f"{release}:src/cmake/public_headers.txt").decode().split()
     with tempfile.TemporaryDirectory() as name:
         with tarfile.open(fileobj=io.BytesIO(git("archive", release, "src/*.hpp"))) as archive:
             archive.extractall(name)
+        write_forwarding_headers(release, pathlib.Path(name, "src"))
         return incompatibilities([f"{name}/src", f"{name}/src/compat"], headers, folders)
 
 

@@ -13,10 +13,10 @@ import tarfile
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 # The releases that have `conclave new variant`, newest first.
-RELEASES = {"0.10.0": "8fe675c0", "0.9.0": "eb8a0b53", "0.8.0": "b9649a94"}
+RELEASES = {"0.11.0": "4d5b46ee", "0.10.0": "8fe675c0", "0.9.0": "eb8a0b53", "0.8.0": "b9649a94"}
 REFUSED = 2
-# The names of these files are those of the releases.
-COPIER_FILES = ("variant_names.hpp", "variant_names.cpp", "new_variant.cpp")
+# The names of these files are those of the releases. Before 0.11.0 there is no `variant_files`.
+COPIER_FILES = ("variant_names.hpp", "variant_names.cpp", "variant_files.hpp", "variant_files.cpp", "new_variant.cpp")
 # Stands in for the private headers that they include.
 COPIER_START = """#include <fmt/format.h>
 #include <filesystem>
@@ -96,7 +96,7 @@ class Release:
         archive = subprocess.check_output(["git", "-C", SOURCE, "archive", RELEASES[version], "src", "docs/templates"])
         with tarfile.open(fileobj=io.BytesIO(archive)) as files:
             files.extractall(self.root)
-        code = "".join((self.root / "src" / "cli" / name).read_text() for name in COPIER_FILES)
+        code = "".join(file.read_text() for name in COPIER_FILES for file in (self.root / "src" / "cli").rglob(name))
         code = COPIER_START + re.sub(r'#pragma once|#include "(?!core/).*', "", code) + COPIER_END
         project = folder / f"copier-{hashlib.sha256(code.encode()).hexdigest()[:8]}"
         write_if_changed(project / "copier.cpp", code)

@@ -107,5 +107,9 @@ class RunsOf8fe675c0(RunsOfEb8a0b53):
     commit, version = "8fe675c0", "0.10.0"
 
 
+class RunsOf4d5b46ee(RunsOfEb8a0b53):
+    commit, version = "4d5b46ee", "0.11.0"
+
+
 if __name__ == "__main__":
     unittest.main()

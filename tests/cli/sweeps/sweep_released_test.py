@@ -156,5 +156,9 @@ class HalfDoneBy8fe675c0(ReleasedHalfDone):
     commit = "8fe675c0"
 
 
+class HalfDoneBy4d5b46ee(ReleasedHalfDone):
+    commit = "4d5b46ee"
+
+
 if __name__ == "__main__":
     unittest.main()
