@@ -19,7 +19,7 @@ agents:
     count: 100
     stack: [exactly_once, fifo, witness, committed, auctioned, hierarchy_member]
     hierarchy_member: { span: 10 }
-    auctioned: { auctioneer: { bidders: contractor } }
+    auctioned: { auctioneer: { bidders: contractor, mechanism: confirmed_contract_net } }
     committed: { messages: [award], consensus_client: { replicas: board } }
   - group: contractor
     count: 900
@@ -31,3 +31,5 @@ faults:
   - { link: reorder, probability: 5%, spread: 20ms }
   - { behaviour: crash, agents: contractor, count: 10%, at: 3s }
   - { behaviour: two_faced, agents: "board[0]" }
+  - { behaviour: omit, agents: contractor, count: 5%, sends: 10% }
+  - { behaviour: delay, agents: contractor, count: 5%, by: 5ms, spread: 50ms }
