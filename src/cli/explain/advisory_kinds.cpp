@@ -293,7 +293,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"unsynced_files_kept", AdvisoryLevels::note,
      "An application has lost power, but [none of its writes](application-rules.md#stops-between-writes).", "`group`"},
     {"untested_check", AdvisoryLevels::warning,
-     "A check is untested: it passes [without evidence](fault-rules.md#evidence)."},
+     "A check is untested: it passes [without evidence](checks.md#untested-checks)."},
     {"unused_columns", AdvisoryLevels::warning, "A column of `costs` or `qualities` belongs to no task.", "`group`"},
     {"unused_cores", AdvisoryLevels::note, "Workers use one of several cores.", "`option`, `cores`"},
     {"unused_disk", AdvisoryLevels::note, "The group of an application has a `disk`.", "`group`"},
