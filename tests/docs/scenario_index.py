@@ -1,17 +1,26 @@
 #!/usr/bin/python3
-"""Prints the tables of scenarios/README.md: each shipped scenario with its title and its recorded verdict."""
+"""Prints the index of scenarios/README.md: the gallery with its titles and verdicts, and the names in each other folder."""
 
 import pathlib
 
 import yaml
 
 SCENARIOS = pathlib.Path(__file__).resolve().parents[2] / "scenarios"
+GALLERY = SCENARIOS / "gallery"
 
-for record in sorted(SCENARIOS.glob("*/expected.txt"), key=lambda file: (file.parent.name != "gallery", file)):
-    folder = record.parent
-    print(f"\n## {folder.name}\n\n| file | title | verdict |\n|---|---|---|")
-    for line in record.read_text(encoding="utf-8").splitlines():
-        if line and not line.startswith("#"):
-            name, verdict = line.split()[:2]
-            title = yaml.load((folder / name).read_text(encoding="utf-8"), yaml.CBaseLoader)["title"]
-            print(f"| [{name}]({folder.name}/{name}) | {title} | {verdict} |")
+
+def verdicts(folder: pathlib.Path) -> dict[str, str]:
+    """The recorded verdict of each file."""
+    lines = (folder / "expected.txt").read_text(encoding="utf-8").splitlines()
+    return {line.split()[0]: line.split()[1] for line in lines if line and not line.startswith("#")}
+
+
+print("## gallery\n\n| file | title | verdict |\n|---|---|---|")
+for name, verdict in verdicts(GALLERY).items():
+    title = yaml.load((GALLERY / name).read_text(encoding="utf-8"), yaml.CBaseLoader)["title"]
+    print(f"| [{name}](gallery/{name}) | {title} | {verdict} |")
+
+for folder in sorted({record.parent for record in SCENARIOS.glob("*/expected.txt")} - {GALLERY}):
+    print(f"\n## {folder.name}\n")
+    print(",\n".join(f"[{name.removesuffix('.yaml')}]({folder.name}/{name})" + ("" if verdict == "pass" else f" ({verdict})")
+                     for name, verdict in verdicts(folder).items()))

@@ -64,7 +64,9 @@ def waku(source: str) -> str:
 def bugs_missed() -> str:
     table = rows("bug-tables", "longest time")
     missed = sum(row["schedules"].startswith("none") for row in table)
-    return f"{missed} of {len(table)} missed"
+    sections = (section for section in text("bug-tables").split("\n## ") if "| longest time |" in section)
+    versions = dict.fromkeys(re.findall(r"^Version: (\S+)\.", "\n".join(sections), re.MULTILINE))
+    return f"{missed} of {len(table)} missed, in version {' and '.join(versions)}"
 
 
 def coded_misses() -> str:
@@ -90,7 +92,6 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     yield "TCP transfers", "tcp.md", "ns-3 and Linux", f"{tcp['worst error']}; median {tcp['median error']}", DESIGN
     yield "TCP, mixed traffic", "tcp.md#mixed-and-sustained-traffic", "Linux", between("tcp", "Linux", "Conclave"), DESIGN
     yield "Search", "bug-finding.md", "known bugs, in a short search", bugs_missed(), DESIGN
-    yield "Default options", "generated-scenarios.md", "bounds on generated scenarios", "pass or fail", DESIGN
     yield "Queues", "network.md#queueing-theory", "M/D/1 waits", "within 10%", KNOWN
     yield "Consensus", "consensus.md", "the papers' message counts and complexity", "counts exact, exponents within 0.2", KNOWN
     splits = between("consensus", "split votes by the formula", "simulated split votes")

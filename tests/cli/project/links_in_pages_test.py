@@ -11,7 +11,7 @@ sys.path.insert(0, str(PROJECT / "tests/docs"))
 from pages import all_pages  # noqa: E402
 
 # Files that the reader is told to create.
-EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "test_account.py", "store.py",
+EXAMPLE_FILES = {"ballot.py", "test_ballot.py", "ledger.cpp", "assessment.py", "store.py",
                  "counter.py", "visitor.py", "backfilling.py", "ledger.py", "fit.py"}
 CODE_COLUMNS_MAX = 102  # what the site shows without scrolling
 
