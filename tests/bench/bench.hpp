@@ -19,8 +19,8 @@ namespace conclave::bench {
 struct Measurement {
   double seconds = 0;
   double work = 0;
-  double peak_mib = 0;  ///< of the whole process; filled in by the driver if it is 0
-  double events = 0;    ///< of its last simulation, as events_in() counts them; filled in by the driver
+  double peak_mib = 0;   ///< of the whole process; filled in by the driver if it is 0
+  double events = 0;     ///< of its last simulation, as events_in() counts them; filled in by the driver
   double completed = 0;  ///< units of work that were finished; 0 unless the row compares them
 
   double rate() const { return work / seconds; }
@@ -38,6 +38,9 @@ Case on_one_core(Case free);
 
 /// By case, in the order of the row: of all turns, or of one.
 using Medians = std::vector<Measurement>;
+
+/// In place of a target's limit: the figure is printed, but compared with nothing.
+inline constexpr double kNoAim = std::numeric_limits<double>::quiet_NaN();
 
 struct Target {
   enum class Sense { at_least, at_most };
@@ -115,6 +118,7 @@ std::vector<Row> program_rows();
 std::vector<Row> delivery_rows();
 std::vector<Row> sweep_rows();
 std::vector<Row> thousands_rows();
+std::vector<Row> attacked_rows();
 std::vector<Row> realistic_rows();
 std::vector<Row> steady_rows();
 std::vector<Row> gossip_rows();

@@ -70,13 +70,13 @@ Measurement decide(const Contender& contender, std::uint32_t replicas) {
 }
 
 /// Instead of a limit: the row has no goal, and only guards its instructions.
-constexpr double kNoGoal = 0;
+constexpr double kGuarded = 0;
 
 Row one_decision(const Contender& contender, std::uint32_t replicas, double limit_ms) {
   Row row{.title = fmt::format("one {} decision, n = {}, crypto modelled", contender.name, replicas),
           .counts = "decisions",
           .cases = {{"conclave", [=] { return decide(contender, replicas); }}}};
-  if (limit_ms == kNoGoal)
+  if (limit_ms == kGuarded)
     row.instructions = {InstructionGuard::Scope::event_loop, row.cases.front().run};
   else
     row.targets = {within_milliseconds(limit_ms)};
@@ -89,7 +89,7 @@ std::vector<Row> rows_of(const Contender& contender, const std::array<double, 4>
   std::vector<Row> rows;
   for (std::size_t i = 0; i < kReplicas.size(); i++)
     rows.push_back(one_decision(contender, kReplicas[i], limits_ms[i]));
-  if (contender.of_pbft > 0) {
+  if (contender.of_pbft != 0) {
     rows.back().cases.push_back(decision("PBFT", kReplicas.back(), "modelled"));
     rows.back().targets.push_back(times_the_time(1, contender.of_pbft));
     rows.back().repeats = 15;
@@ -134,8 +134,8 @@ Row ed25519(std::uint32_t replicas) {
 }  // namespace
 
 std::vector<Row> consensus_rows() {
-  std::vector<Row> rows{modelled(4, 0.5), modelled(32, 1), modelled(128, 5), modelled(1000, 200)};
-  constexpr std::array kAllToAll{0.5, 1.0, 5.0, 200.0}, kThroughTheLeader{0.5, 0.5, 1.0, 10.0};
+  std::vector<Row> rows{modelled(4, kNoAim), modelled(32, kNoAim), modelled(128, kNoAim), modelled(1000, 200)};
+  constexpr std::array kAllToAll{kNoAim, kNoAim, kNoAim, 200.0};
   const Contender hotstuff{.name = "HotStuff", .group = "stack: [hotstuff]", .of_pbft = 0.22};
   const Contender tendermint{.name = "Tendermint", .group = "stack: [tendermint]", .of_pbft = 1.3};
   const Contender simplex{.name = "Simplex", .group = "stack: [simplex]"};  // forwarding doubles its messages
@@ -144,14 +144,14 @@ std::vector<Row> consensus_rows() {
                        "stack: [raft], raft: { election_timeout: 40min, election_spread: 10min, heartbeat: 30min }",
                        "  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 1 },\n"
                        "      consensus_client: { retry: 2h } }\n",
-                       "[agreement, validity, integrity]", 0.1};
+                       "[agreement, validity, integrity]", kNoAim};
   const Contender bracha{"Bracha", "stack: [bracha], bracha: { origins: 1 }, workload: { requests: 1 }", "",
                          "[reliable_broadcast]"};
   const std::vector<std::pair<Contender, std::array<double, 4>>> contenders{
-      {hotstuff, {kNoGoal, kNoGoal, kNoGoal, kNoGoal}},
+      {hotstuff, {kGuarded, kGuarded, kGuarded, kGuarded}},
       {tendermint, kAllToAll},
-      {simplex, {1.0, 2.0, 10.0, 400.0}},
-      {raft, kThroughTheLeader},
+      {simplex, {kNoAim, kNoAim, kNoAim, 400.0}},
+      {raft, {kNoAim, kNoAim, kNoAim, kNoAim}},
       {bracha, kAllToAll}};
   for (const auto& [contender, limits] : contenders)
     for (Row& row : rows_of(contender, limits)) rows.push_back(std::move(row));

@@ -102,9 +102,10 @@ using Samples = std::vector<Measurement>;
 
 std::vector<Row> all_rows() {
   std::vector<Row> rows;
-  for (const auto& part : {voting_rows, queue_rows, consensus_rows, hierarchy_rows, scale_rows, program_rows,
-                           delivery_rows, auction_rows, sweep_rows, thousands_rows, realistic_rows, steady_rows,
-                           gossip_rows, movement_rows, model_rows, tcp_rows, peer_rows, command_rows, wait_rows})
+  for (const auto& part :
+       {voting_rows,   queue_rows, consensus_rows, hierarchy_rows, scale_rows,     program_rows, delivery_rows,
+        auction_rows,  sweep_rows, thousands_rows, attacked_rows,  realistic_rows, steady_rows,  gossip_rows,
+        movement_rows, model_rows, tcp_rows,       peer_rows,      command_rows,   wait_rows})
     for (Row& row : part()) rows.push_back(std::move(row));
   return rows;
 }
@@ -233,11 +234,12 @@ void print_row(const Row& row, const std::vector<Samples>& samples, const Median
     const bool met = target.met(figure);
     const char* const verdict = target.guard ? (met ? "guard holds" : "regressed") : (met ? "met" : "not met");
     const std::string limit =
-        fmt::format("{} {} {}", target.sense == Target::Sense::at_least ? "≥" : "≤", target.limit, target.unit);
+        fmt::format("{} {:g} {}", target.sense == Target::Sense::at_least ? "≥" : "≤", target.limit, target.unit);
+    const char* const without_limit = target.guard ? "no record" : "";
     const bool has_limit = !std::isnan(target.limit);
     print_line(subject, subject.empty() ? "" : describe(medians[target.ours]), other,
                fmt::format("{} {}", rounded(figure), target.unit), has_limit ? limit : "",
-               has_limit ? verdict : "no record");
+               has_limit ? verdict : without_limit);
   }
 }
 
@@ -261,6 +263,7 @@ nlohmann::ordered_json json_of(const Row& row, const std::vector<Samples>& sampl
                                {"of", row.cases[target.ours].name},
                                {"guard", target.guard},
                                {"met", target.met(figure)}});
+    if (std::isnan(target.limit)) json["targets"].back().erase("met");
   }
   return json;
 }

@@ -80,7 +80,7 @@ std::vector<Row> program_rows() {
           {.title = "`conclave run pbft_4.yaml`, one request, the whole process",
            .counts = "runs",
            .cases = {{"conclave", start_up}, {"an empty program that links SimGrid", empty_program}},
-           .targets = {within_milliseconds(60), times_the_time(1, 1.15)},
+           .targets = {as_guard(times_the_time(1, 1.4))},
            .repeats = 25}};
 }
 

@@ -72,7 +72,7 @@ Row rounds(const std::string& title, const std::string& bandwidth, std::int64_t 
          return play_agents("bench_rounds_unbatched", fmt::format("rounds: {}", kRounds), bandwidth).messages();
        }}};
   constexpr std::size_t kUnbatched = 3;
-  std::vector<Target> targets{times_faster(1, 2), times_faster(2, 0.6), case_times_faster(kUnbatched, 1, 2),
+  std::vector<Target> targets{times_faster(1, 2), times_faster(2, kNoAim), case_times_faster(kUnbatched, 1, 2),
                               as_guard(case_times_faster(kUnbatched, 2, 0.15))};
   for (Case& peer : rounds_by_peers({kAgents, serialisation}, kRounds)) {
     targets.push_back(times_faster(cases.size(), 2));

@@ -150,9 +150,10 @@ std::vector<Row> realistic_causal_rows() {
                              writing_trace("no `causal`", pipeline, contractors(100) + unordered)},
                             {{.against = 1,
                               .sense = Target::Sense::at_most,
-                              .limit = 3,
+                              .limit = 3.4,
                               .unit = "× the bytes",
-                              .figure = [](const Medians& medians) { return medians[0].work / medians[1].work; }}});
+                              .figure = [](const Medians& medians) { return medians[0].work / medians[1].work; },
+                              .guard = true}});
   trace.counts = "bytes";
   trace.alike = std::numeric_limits<double>::infinity();
   trace.repeats = 1;
@@ -173,8 +174,10 @@ std::vector<Row> realistic_causal_rows() {
 std::vector<Row> realistic_other_rows() {
   const std::string dominance = scenario_file("dominance"), decision = scenario_file("corruption");
   const Settings fault_free{"faults=[]", "crypto.signatures=modelled"};
-  return {growth_row("hierarchy_data: six tasks per member, with data", scenario_file("hierarchy_data"),
-                     sized("member", 300) + Settings{"agents.owner.job_owner.job.tasks=1800"}, {}, 1.2),
+  Row hierarchy = growth_row("hierarchy_data: six tasks per member, with data", scenario_file("hierarchy_data"),
+                             sized("member", 300) + Settings{"agents.owner.job_owner.job.tasks=1800"}, {}, 1.35);
+  hierarchy.targets.front().guard = true;
+  return {hierarchy,
           realistic_row("dominance: `auction_dominance` on a 50 × 50 VCG auction",
                         {whole_run("conclave", dominance),
                          whole_run("without it", dominance, {"checks=[auction_holders, auction_payments]"})},

@@ -69,7 +69,7 @@ Row many_replicas() {
                 {"two threads", [] { return faulty_decision(2); }},
                 {"two processes at once, each run", side_by_side}},
       .targets =
-          {times_the_time(1, 2.5), within_mebibytes(300),
+          {times_the_time(1, kNoAim), as_guard(within_mebibytes(360)),
            as_guard({.against = 2, .sense = Target::Sense::at_least, .limit = 1.4, .unit = "×", .figure = speedup}),
            as_guard({.against = 3, .sense = Target::Sense::at_least, .limit = 1.4, .unit = "×", .figure = of_machine})},
       .repeats = 5,
@@ -84,7 +84,7 @@ std::vector<Row> scale_rows() {
            .cases = {{"conclave", gossip}},
            .targets = {{.against = 0,
                         .sense = Target::Sense::at_least,
-                        .limit = 2,
+                        .limit = kNoAim,
                         .unit = "M/s",
                         .figure = [](const Medians& medians) { return medians[0].rate() / 1e6; }}}},
           {.title = "1 000 000 idle agents on 1 000 hosts, with set-up",

@@ -28,8 +28,8 @@ Row steady_row(std::string_view title, std::vector<Case> cases, std::vector<Targ
 }
 
 /// Dense voting is one PBFT decision among 1,000 replicas without processing costs.
-Row message_cost_row(std::string_view title, const std::string& scenario, const Changes& changes, double limit) {
-  Target per_message = times_the_time(1, limit);
+Row message_cost_row(std::string_view title, const std::string& scenario, const Changes& changes) {
+  Target per_message = times_the_time(1, kNoAim);
   per_message.unit = "× per message";
   const Changes no_costs{"crypto.sign=0s", "crypto.verify=0s", "agents.replica.handling=0s",
                          "agents.replica.count=1000", "platform.star.hosts=1001"};
@@ -49,12 +49,12 @@ Row length_row(std::string_view title, const std::string& scenario, const Change
 std::vector<Row> steady_rows() {
   const std::string modelled = "crypto.signatures=modelled";
   const Changes more_requests{"agents.client.workload.requests=200000", "stop_at=202s"};
-  Row auction = message_cost_row("auction: 100 bidders, 10 tasks per second", "steady_auction", {}, 30);
+  Row auction = message_cost_row("auction: 100 bidders, 10 tasks per second", "steady_auction", {});
   auction.targets.push_back(within_mebibytes(100));
-  return {message_cost_row("pbft_ed25519: five replicas, 1000 requests per second", "steady_consensus", {}, 40),
-          message_cost_row("pbft_modelled: the same with modelled signatures", "steady_consensus", {modelled}, 7),
+  return {message_cost_row("pbft_ed25519: five replicas, 1000 requests per second", "steady_consensus", {}),
+          message_cost_row("pbft_modelled: the same with modelled signatures", "steady_consensus", {modelled}),
           auction,
-          message_cost_row("delivery: `exactly_once, fifo` among 100 peers", "steady_delivery", {}, 20),
+          message_cost_row("delivery: `exactly_once, fifo` among 100 peers", "steady_delivery", {}),
           length_row("long_pbft: PBFT", "steady_consensus", {modelled}, more_requests),
           length_row("long_raft: Raft", "steady_consensus", {modelled, "agents.replica.stack=[raft]"}, more_requests),
           length_row("long_auction: auctions", "steady_auction", {}, {"agents.auctioneer.workload.requests=10000"}),

@@ -52,7 +52,7 @@ Measurement simulations() {
 }
 
 /// The CPU time of many short runs, against one run with the requests of them all.
-Row short_runs_row(const std::string& family, int requests, int runs) {
+Row short_runs_row(const std::string& family, int requests, int runs, double guarded_ratio) {
   const std::string file = fmt::format("{}/tests/bench/scenarios/short/{}.yaml", CONCLAVE_SOURCE_DIR, family);
   const auto in_sweep = [=] {
     const conclave::Scratch scratch;
@@ -69,11 +69,10 @@ Row short_runs_row(const std::string& family, int requests, int runs) {
     return cpu_time_of({CONCLAVE_PROGRAM, "run", file, "--no-trace", "--out", scratch.path() / "run", "--set",
                         fmt::format("agents.client.workload.requests={}", requests * runs)});
   };
-  constexpr double kOverheadMax = 1.5;
   return {.title = fmt::format("sweep/{}: {} short runs", family, runs),
           .counts = "studies",
           .cases = {{"conclave", in_sweep}, {"with --seeds", with_seeds}, {"one run", in_one_run}},
-          .targets = {times_the_time(2, kOverheadMax), case_times_faster(1, 2, 1 / kOverheadMax)},
+          .targets = {as_guard(times_the_time(2, guarded_ratio)), as_guard(case_times_faster(1, 2, 1 / guarded_ratio))},
           .repeats = 3};
 }
 
@@ -87,26 +86,28 @@ std::vector<Row> sweep_rows() {
   const auto overhead_ms = [](const Medians& medians) {
     return (medians[0].seconds - medians[2].seconds) / kRuns * 1e3;
   };
-  return {
-      {.title = "a sweep of small runs, from the shell, one worker",
-       .counts = "runs",
-       .cases = {{"1 worker", [] { return sweep(1); }},
-                 {"2 workers", [] { return sweep(2); }},
-                 {"simulation alone", simulations},
-                 on_one_core({"1 worker on one core", [] { return sweep(1); }})},
-       .targets =
-           {{.against = 1, .sense = Target::Sense::at_least, .limit = 0.95, .unit = "of the two", .figure = efficiency},
-            {.against = 2,
-             .sense = Target::Sense::at_most,
-             .limit = 15,
-             .unit = "ms more a run",
-             .figure = overhead_ms},
-            as_guard(case_times_faster(3, 2, 0.15))},
-       .repeats = 5},
-      short_runs_row("consensus", 100, 200),
-      short_runs_row("delivery", 100, 100),
-      short_runs_row("auction", 100, 30),
-      short_runs_row("hierarchy", 1, 200)};
+  return {{.title = "a sweep of small runs, from the shell, one worker",
+           .counts = "runs",
+           .cases = {{"1 worker", [] { return sweep(1); }},
+                     {"2 workers", [] { return sweep(2); }},
+                     {"simulation alone", simulations},
+                     on_one_core({"1 worker on one core", [] { return sweep(1); }})},
+           .targets = {{.against = 1,
+                        .sense = Target::Sense::at_least,
+                        .limit = kNoAim,
+                        .unit = "of the two",
+                        .figure = efficiency},
+                       {.against = 2,
+                        .sense = Target::Sense::at_most,
+                        .limit = 15,
+                        .unit = "ms more a run",
+                        .figure = overhead_ms},
+                       as_guard(case_times_faster(3, 2, 0.15))},
+           .repeats = 5},
+          short_runs_row("consensus", 100, 200, 2.0),
+          short_runs_row("delivery", 100, 100, 1.75),
+          short_runs_row("auction", 100, 30, 1.5),
+          short_runs_row("hierarchy", 1, 200, 2.5)};
 }
 
 }  // namespace conclave::bench

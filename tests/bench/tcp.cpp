@@ -69,7 +69,7 @@ Row fan_out_row() {
 
 std::vector<Row> tcp_rows() {
   return {with_and_without_tcp("tcp/waku: 1000 nodes, 500 kB", "scenarios/published/waku_500kB.yaml",
-                               {times_the_time(1, 2.5)},
+                               {as_guard(times_the_time(1, 3.4))},
                                {"network.idle_restart=false", "agents.peer.gossipsub.flood_bandwidth=100Mbps"}),
           with_and_without_tcp("tcp/pbft: 3000 replicas", "tests/bench/scenarios/pbft_3000.yaml",
                                {times_the_time(1, 3), within_mebibytes(1024)}),

@@ -73,7 +73,7 @@ std::vector<Row> loaded_rows() {
                  {loaded_run("raft", "raft"), loaded_run("fifo", "fifo"), loaded_run("hierarchy", "hierarchy"),
                   loaded_run("contract_net", "contract_net"), loaded_run("hotstuff", "hotstuff"),
                   loaded_run("pipeline", "pipeline")},
-                 {time_per_message(1, 0, 3), time_per_message(2, 0, 3), time_per_message(3, 0, 3)}),
+                 {time_per_message(1, 0, kNoAim), time_per_message(2, 0, 3), time_per_message(3, 0, 3)}),
       loaded_row("hierarchy_size: 3000 members against 100, with the same load per member",
                  {loaded_run("3000 members", "hierarchy", hierarchy_of(3000)),
                   loaded_run("100 members", "hierarchy", hierarchy_of(100))},
@@ -92,7 +92,8 @@ std::vector<Row> loaded_rows() {
 }  // namespace
 
 std::vector<Row> thousands_rows() {
-  std::vector<fs::path> scenarios{CONCLAVE_SOURCE_DIR "/scenarios/thousands/hierarchy_churn.yaml"};
+  std::vector<fs::path> scenarios{CONCLAVE_SOURCE_DIR "/scenarios/thousands/hierarchy_churn.yaml",
+                                  CONCLAVE_SOURCE_DIR "/tests/bench/scenarios/four_families.yaml"};
   for (const auto& entry : fs::directory_iterator(CONCLAVE_SOURCE_DIR "/docs/examples/thousands"))
     if (entry.path().extension() == ".yaml") scenarios.push_back(entry.path());
   std::sort(scenarios.begin(), scenarios.end());

@@ -52,8 +52,13 @@ Measurement report_large_auction() {
   return cpu_time_of({CONCLAVE_PROGRAM, "report", "run", "-o", "page.html"});
 }
 
+/// A limit in multiples of the fixed loop's time, so that it does not depend on the machine's speed.
+Target within_loops(double limit) {
+  return times_the_time(1, limit);
+}
+
 /// The commands run in an empty folder.
-Row wait_row(std::string_view title, const std::function<Measurement()>& measure, double aim_ms) {
+Row wait_row(std::string_view title, const std::function<Measurement()>& measure, const Target& target) {
   const auto in_empty_folder = [measure] {
     setenv("CONCLAVE_PYTHON", "/usr/bin/python3", 1);
     unsetenv("PYTHONDONTWRITEBYTECODE");  // an installed package has cached bytecode
@@ -63,8 +68,12 @@ Row wait_row(std::string_view title, const std::function<Measurement()>& measure
   };
   return {.title = fmt::format("waits/{}", title),
           .counts = "commands",
-          .cases = {{"conclave", in_empty_folder}},
-          .targets = {within_milliseconds(aim_ms)},
+          .cases = {{"conclave", in_empty_folder},
+                    {"a fixed loop",
+                     [] {
+                       return Measurement{calibration_seconds(), 1};
+                     }}},
+          .targets = {target},
           .repeats = 3};
 }
 
@@ -75,12 +84,12 @@ std::vector<Row> wait_rows() {
   const auto test_all = [] { return test_python_project({"mine/scenarios"}); };
   const auto sweep_in_python = [] { return sweep_of_short_runs("sweep_python"); };
   const auto sweep_on_file = [] { return sweep_of_short_runs("sweep_platform_file"); };
-  return {wait_row("cpp_edit: building a generated C++ project after an edit", rebuild_cpp_project, 4300),
-          wait_row("python_seeds: testing a protocol in Python with 10 seeds", test_seeds, 575),
-          wait_row("python_sweep: 100 short runs in Python", sweep_in_python, 1150),
-          wait_row("python_project: all tests of the generated Python project", test_all, 10800),
-          wait_row("platform_sweep: 100 short runs on a platform file", sweep_on_file, 500),
-          wait_row("auction_report: the page of thousands/auction.yaml", report_large_auction, 3200)};
+  return {wait_row("cpp_edit: building a generated C++ project after an edit", rebuild_cpp_project, within_loops(44)),
+          wait_row("python_seeds: testing a protocol in Python with 10 seeds", test_seeds, within_loops(6)),
+          wait_row("python_sweep: 100 short runs in Python", sweep_in_python, within_loops(14)),
+          wait_row("python_project: all tests of the generated Python project", test_all, within_loops(128)),
+          wait_row("platform_sweep: 100 short runs on a platform file", sweep_on_file, as_guard(within_loops(7.5))),
+          wait_row("auction_report: the page of thousands/auction.yaml", report_large_auction, within_loops(39))};
 }
 
 }  // namespace conclave::bench

@@ -1,5 +1,6 @@
 """The blocks of the README, docs/performance.md and docs/reference/benchmarks.md that quote the record of speeds."""
 
+import re
 from collections.abc import Callable
 
 from speed_record import Rows, current_release, significant
@@ -67,8 +68,8 @@ LOADED = {"raft": ("1,000 Raft replicas", "20 requests per second"),
 
 
 def readme(rows: Rows) -> str:
-    table = Table(rows, "case | CPU time, with all checks | speed relative to a SimPy model that checks nothing | "
-                        "speed relative to SimPy if both simulate that model", "---|--:|--:|--:")
+    table = Table(rows, "case | CPU time, with all checks | speed-up over a simplified SimPy model without checks | "
+                        "speed-up over SimPy, same simplified protocol", "---|--:|--:|--:")
     for label, row, case, model in (
             ("10,000 requests to 5 PBFT replicas", PHASES, "PBFT", "three_phases"),
             ("100 auctions among 1,000 bidders", "peers/contract_net", "conclave", "contract_net"),
@@ -96,6 +97,24 @@ def thousands(rows: Rows) -> str:
     for name in THOUSANDS:
         table.add(f"[`{name}.yaml`](examples/thousands/{name}.yaml)", table.time(f"thousands/{name}."),
                   table.memory(f"thousands/{name}."))
+    return table.text()
+
+
+def attacked(rows: Rows) -> str:
+    table = Table(rows, "protocol | messages | CPU time | memory", "---|--:|--:|--:")
+    for title in rows:
+        if found := re.fullmatch(r"attacked/(\w+): (\d+) agents", title):
+            name, agents = found.groups()
+            table.add(f"`{name}`" + ("" if agents == "1000" else f", **only {agents} agents**"),
+                      number(table.figure(title, "amount")), table.time(title), table.memory(title))
+    return table.text()
+
+
+def primaries(rows: Rows) -> str:
+    table = Table(rows, "faulty PBFT replicas | messages | CPU time", "---|--:|--:")
+    for label, row in (("the first 10 of 100 equivocate", "primaries/equivocating"),
+                       ("the first 20 of 200 are silent", "primaries/silent")):
+        table.add(label, number(table.figure(row, "amount")), table.time(row))
     return table.text()
 
 
@@ -249,4 +268,5 @@ def baselines(rows: Rows) -> str:
 
 BLOCKS: dict[str, Callable[[Rows], str]] = {
     block.__name__: block for block in (readme, peers, thousands, loaded, comparisons, large, search, steady, allocation, tcp,
-                                        tcp_voting, sweep, short_runs, coroutines, reports, waits, decisions, layers, baselines)}
+                                        tcp_voting, sweep, short_runs, coroutines, reports, waits, decisions, layers, baselines,
+                                        attacked, primaries)}
