@@ -79,7 +79,7 @@ Pbft::Pbft(const Options& options, const Deployment& deployment)
       service_(options.reply),
       checkpoints_(options.checkpoint, options.window),
       proposer_({options.batch, options.pipeline, options.batch_delay, ByteBudget(options.batch_bytes)}),
-      held_(options.window),
+      held_(options.window, group_.replicas.first),
       view_timer_(options.view_timeout, options.extend_view_timeout.value_or(false), options.backoff),
       resend_timer_(options.resend),
       restart_query_({kSlotsAgainMax, options.window, options.resend}, /*is_new_instance=*/deployment.instance > 0),

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/assert.hpp"
 #include "protocols/consensus/pbft/messages.hpp"
 
 namespace conclave {
@@ -21,11 +22,17 @@ class PbftHeldMessages {
   };
 
   /// Each sender has room for a proposal and two votes for each slot of the window.
-  explicit PbftHeldMessages(std::uint32_t window) : per_sender_(std::max(kPerSenderMin, std::uint64_t{3} * window)) {}
+  explicit PbftHeldMessages(std::uint32_t window) : PbftHeldMessages(window, AgentId{0}) {}
+  /// Requires that no sender comes before `first_sender`.
+  PbftHeldMessages(std::uint32_t window, AgentId first_sender)
+      : per_sender_(std::max(kPerSenderMin, std::uint64_t{3} * window)), first_sender_(first_sender) {}
 
   /// Returns false if the sender has no room left. The message is then lost, and retransmission repairs that.
   bool add(Held message) {
-    std::uint32_t& count = counts_[message.from];
+    CONCLAVE_ASSERT(message.from >= first_sender_);
+    const std::size_t rank = index(message.from) - index(first_sender_);
+    if (rank >= counts_.size()) counts_.resize(rank + 1);
+    std::uint32_t& count = counts_[rank];
     if (count >= per_sender_) return false;
     count++;
     messages_.push_back(std::move(message));
@@ -33,7 +40,7 @@ class PbftHeldMessages {
   }
   /// In the order of arrival.
   std::vector<Held> take_all() {
-    counts_.clear();
+    counts_ = std::vector<std::uint32_t>();  // frees the memory
     return std::exchange(messages_, {});
   }
 
@@ -41,8 +48,10 @@ class PbftHeldMessages {
   static constexpr std::uint64_t kPerSenderMin = 64;
 
   std::uint64_t per_sender_;
+  AgentId first_sender_;
   std::vector<Held> messages_;
-  std::map<AgentId, std::uint32_t> counts_;
+  /// The number of held messages of each sender, by rank.
+  std::vector<std::uint32_t> counts_;
 };
 
 /// The NEW-VIEW with which the last active view began. Both forms are null in view 0.
