@@ -101,8 +101,10 @@ class PbftViewTimer {
   };
 
   Duration patience() const { return grown_timeout(timeout_, backoff_, std::min(given_up_, kDoublingsMax)); }
+  /// Twice the transfer in the first view change, and `backoff_` times as much in each further one.
   Duration extended(Duration transfer) const {
-    return extends_ ? backed_off(transfer, std::max(given_up_, 1u), kDoublingsMax) : Duration::zero();
+    if (!extends_) return Duration::zero();
+    return grown_timeout(backed_off(transfer, 1), backoff_, std::clamp(given_up_, 1u, kDoublingsMax) - 1);
   }
   void set(Time now, Outbox& out) const {
     out.set_timer({kPbftViewTimer}, std::max(patience(), extended_until_ - now));
