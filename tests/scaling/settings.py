@@ -108,7 +108,7 @@ OWN: dict[str, dict[str, Setting]] = {
 KNOWN: dict[str, str] = {
     **{f"voting/with_{name}": "Each vote takes a step, instead of being counted in a batch."
        for name in ("disk", "clock_drift", "shared_processors")},
-    "voting/with_shared_hosts": "Windows are as short as the loopback latency, so a batch has few votes.",
+    "voting/with_shared_hosts": "The agents of a host take short turns, so a batch has few votes.",
     "delivery/with_disk": "Writes and syncs take time, but do not count as events.",
     "auction/with_lots": "Each message has the bids for all tasks of its lot.",
     "hierarchy/with_overload": "The root simulates the open jobs to predict the makespan of each new one.",

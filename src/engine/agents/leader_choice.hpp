@@ -5,7 +5,7 @@
 // this locally: where leaders rotate, two of them would often both believe that they lead.
 //
 // Only steps up to one lookahead before the given time count. No other agent can have heard of a later step, and all
-// earlier ones are in earlier windows, so the choice is the same in both executors and needs no lock.
+// earlier ones have already been run, so the choice is the same in both executors and needs no lock.
 #pragma once
 
 #include <cstdint>
@@ -22,9 +22,11 @@ namespace conclave {
 
 class LeaderChoice final : public LayerGate {
  public:
-  /// `order` is null unless it is known before the run. Requires a lookahead no shorter than the executor's windows.
+  /// `order` is null unless it is known before the run. Requires that the executor runs no step at or after `at`
+  /// until it has run all steps before `at - lookahead`.
   LeaderChoice(const Group& group, std::unique_ptr<const LeaderOrder> order, Time at, Duration lookahead);
 
+  Time at() const { return at_; }
   /// Requires that the sender is in the group.
   void note_sent(const View& sender, const Meaning& meaning);
   bool bypasses(const View& view) const override;

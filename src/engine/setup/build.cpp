@@ -408,6 +408,7 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
   take_in_changes(uses, *simulation);
   simulation->slow_times = slow_times_of(profiles, uses);
   simulation->routes.loopback = scenario.network.loopback;
+  simulation->routes.remote_lookahead = simulation->routes.smallest_latency;
   if (shared_host) {
     simulation->routes.smallest_latency = std::min(simulation->routes.smallest_latency, scenario.network.loopback);
   }
@@ -423,8 +424,8 @@ std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Pro
                            .down = std::vector<LinkTraffic>(hosts.size())};
   if (scenario.network.tcp()) {
     simulation->tcp = std::make_shared<TcpNetwork>(*simulation);
-    Duration& lookahead = simulation->routes.smallest_latency;
-    lookahead = std::min(lookahead, simulation->tcp->core().lookahead());
+    for (Duration* lookahead : {&simulation->routes.smallest_latency, &simulation->routes.remote_lookahead})
+      *lookahead = std::min(*lookahead, simulation->tcp->core().lookahead());
   }
   derive_options(hosts, placement, *simulation);
   add_agents(HostFacts(scenario, profiles, hosts, placed, simulation->routes), placed, *simulation);

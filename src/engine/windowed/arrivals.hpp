@@ -44,6 +44,7 @@ class Arrivals {
     Found() = default;
     Found(Time begins, std::span<const std::uint64_t> keys) : begins_(begins), keys_(keys) {}
     std::size_t size() const { return keys_.size(); }
+    std::span<const std::uint64_t> keys() const { return keys_; }
     Time time(std::size_t i) const { return begins_ + Duration(static_cast<std::int64_t>(keys_[i] >> 32)); }
     std::uint32_t slot(std::size_t i) const { return static_cast<std::uint32_t>(keys_[i]) & kSlotMask; }
     /// True if a link rule loses it.

@@ -24,7 +24,7 @@ inline std::optional<std::int64_t> sooner(std::optional<std::int64_t> a, std::op
 
 struct WindowState {
   Simulation& simulation;
-  Duration lookahead;  ///< the length of a window, which is the smallest latency
+  Duration lookahead;  ///< the length of a window
   Colocation colocation{simulation};
   std::vector<Lane> lanes{};
   Pool<Broadcast> broadcasts{};
@@ -35,6 +35,9 @@ struct WindowState {
     const std::uint32_t host = simulation.destinations[index(broadcast.id.from)].host;
     return broadcast.first_leaves + colocation.turns_before(to, broadcast.to, host) * turn;
   }
+
+  /// True if a message between two agents of one host can arrive in the window in which it was sent.
+  bool interleaves_agents() const { return lookahead > simulation.routes.smallest_latency; }
 
   /// The number of the window that contains `time`.
   std::int64_t window_of(Time time) const { return nanoseconds(time) / lookahead.count(); }

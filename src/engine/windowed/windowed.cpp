@@ -16,6 +16,20 @@ bool same_kinds(const Record* a, const Record* b) {
   return a && b ? a->type == b->type && same_kinds(a->enclosed(), b->enclosed()) : a == b;
 }
 
+/// Longer than the lookahead if the agents of each host can be interleaved, and that is likely to save time.
+Duration window_length(const Simulation& simulation, unsigned threads) {
+  // The upper limit bounds the memory for a window's arrivals, which are stored until their slices.
+  constexpr std::int64_t kLookaheadsMin = 4, kLookaheadsMax = 128;
+  // Each slice begins with a pass over the agents of its host.
+  constexpr std::int64_t kAgentsPerHostMax = 32;
+  const Duration lookahead = lookahead_of(simulation);
+  // Workers divide the agents regardless of their hosts, and an agent in Python can end the run within a lookahead.
+  if (threads > 1 || !simulation.scenario.python.empty()) return lookahead;
+  const Duration longer = std::min({simulation.routes.remote_lookahead, kLookaheadsMax * lookahead, kLookaheadMax});
+  return longer >= kLookaheadsMin * lookahead && Colocation(simulation).most() <= kAgentsPerHostMax ? longer
+                                                                                                    : lookahead;
+}
+
 }  // namespace
 
 Duration lookahead_of(const Simulation& simulation) {
@@ -43,7 +57,7 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
 }
 
 WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
-    : state_{.simulation = simulation, .lookahead = lookahead_of(simulation)},
+    : state_{.simulation = simulation, .lookahead = window_length(simulation, threads)},
       extremes_(simulation),
       poll_(std::move(poll)) {
   constexpr std::size_t kWorkersPerThread = 16;
@@ -85,9 +99,10 @@ const TrunkLoads& WindowedExecutor::trunk_loads() {
 void WindowedExecutor::run_until(Time horizon) {
   HugePageAdvisor heap;
   while (!interrupted_) {
-    const std::optional<std::int64_t> window = next_window();
-    if (!window || Time(state_.lookahead * *window) > std::min(horizon, state_.simulation.last_instant())) break;
-    run_window(*window);
+    const std::optional<std::int64_t> window = suspended_at_ ? last_window_ : next_window();
+    const Time last = std::min(horizon, state_.simulation.last_instant());
+    if (!window || suspended_at_.value_or(Time(state_.lookahead * *window)) > last) break;
+    run_window(*window, last);
     heap.cover_growth();
     interrupted_ = interrupted_ || (poll_ && poll_(now_));
   }
@@ -109,22 +124,35 @@ std::optional<std::int64_t> WindowedExecutor::next_window() const {
   return next;
 }
 
-void WindowedExecutor::run_window(std::int64_t window) {
+void WindowedExecutor::run_window(std::int64_t window, Time last) {
   last_window_ = window;
   const Time begins(state_.lookahead * window);
   const Time ends = std::min(begins + state_.lookahead, state_.simulation.last_instant() + Duration(1));
   now_ = begins;
-  run_workers(window, begins, ends);
+  state_.interleaves_agents() ? run_interleaved(window, ends, last) : run_workers(window, begins, ends);
   if (PollPace::abandons_window()) {
     interrupted_ = true;
     return state_.simulation.stream.collect();
   }
   merge();
-  if (core_) hand_on_bursts(ends);
+  if (core_) hand_on_bursts(suspended_at_.value_or(ends));
+  if (suspended_at_) return state_.simulation.stream.collect();
   if (now_ >= loads_collected_ + kLoadSlice && !state_.simulation.routes.trunks.empty()) trunk_loads();
   drop_landed(begins + state_.lookahead);
   state_.simulation.stream.collect();
   if (state_.simulation.stream.crowded()) state_.simulation.stream.settle(begins + state_.lookahead);
+}
+
+/// A pause or the choice of a leader needs all agents at one instant, which can lie inside such a window. The window is
+/// then suspended at that instant, and the next call resumes it.
+void WindowedExecutor::run_interleaved(std::int64_t window, Time ends, Time last) {
+  Time until = std::min(ends, last + Duration(1));
+  for (const auto& choice : state_.simulation.leader_choices)
+    if (choice->at() > suspended_at_.value_or(now_)) until = std::min(until, choice->at());
+  WindowWorker& worker = *workers_.front();
+  ran_.assign(1, &worker);
+  suspended_at_ ? worker.resume(until) : worker.run_interleaved(window, now_, ends, until);
+  suspended_at_ = until < ends ? std::optional(until) : std::nullopt;
 }
 
 /// Most windows hold less than it costs to wake the other threads. So after a light one this thread begins alone, and

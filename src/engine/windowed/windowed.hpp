@@ -9,6 +9,8 @@
 //       merge them with its own occurrences (single messages, timers, wake-ups), and handle all in content order
 //     all together: what was sent joins what is in flight
 //
+// On one thread, L can ignore the loopback, because the agents of a host are then interleaved (shared_hosts.hpp).
+//
 // It needs a positive smallest latency, and no SimGrid activities.
 #pragma once
 
@@ -31,7 +33,7 @@ inline constexpr Duration kLookaheadMin = std::chrono::microseconds(1);
 /// Offsets within a window fit 31 bits.
 inline constexpr Duration kLookaheadMax = std::chrono::seconds(2);
 
-/// The length of a window.
+/// The time within which no agent can affect another. The executor can pause at each multiple of it.
 Duration lookahead_of(const Simulation& simulation);
 
 class WindowCrew;
@@ -55,7 +57,8 @@ class WindowedExecutor final : public Executor {
 
  private:
   std::optional<std::int64_t> next_window() const;
-  void run_window(std::int64_t window);
+  void run_window(std::int64_t window, Time last);
+  void run_interleaved(std::int64_t window, Time ends, Time last);
   void run_workers(std::int64_t window, Time begins, Time ends);
   void merge();
   void hand_on_bursts(Time ends);
@@ -74,6 +77,8 @@ class WindowedExecutor final : public Executor {
   Time now_;
   bool interrupted_ = false;
   std::int64_t last_window_ = -1;
+  /// The time up to which the last window has run, if it is unfinished.
+  std::optional<Time> suspended_at_;
   std::vector<SparseBroadcast> sparse_;  ///< sent in this window
   /// Broadcasts that are in no lane, by when they would have arrived everywhere.
   std::multimap<Time, std::uint32_t> fanned_;
