@@ -7,6 +7,7 @@ from consensus_support import COSTS, ConsensusTest, scenario
 from sizes import count, in_both_sizes, only_in_full
 
 COMPACT = {"certificates": "combined", "new_view": "digests"}
+BEHAVIOURS = {"silent": {"behaviour": "silent"}, "no_proposals": {"behaviour": "withhold", "when": {"role": "proposal"}}}
 
 
 def primary_crash(n, slots, faults=(), **arguments):
@@ -62,6 +63,37 @@ class ViewChange(ConsensusTest):
             return self.simulate({**content, "faults": []})["warnings"]
         self.assertIn("extend_view_timeout", "".join(warnings()))
         self.assertNotIn("view_timeout", "".join(warnings(extend_view_timeout=True) + warnings(**COMPACT)))
+
+
+class RepeatedViewChanges(ConsensusTest):
+    def faulty_primaries(self, behaviour: str, *faults: dict, bandwidth: str = "1Gbps", **options: object) -> dict:
+        """The first 8 of 31 replicas are faulty, and they lead in a row."""
+        return self.complete({
+            "edition": 4, "platform": {"star": {"latency": "10ms", "bandwidth": bandwidth}},
+            "agents": [{"group": "replica", "count": 31, "stack": ["pbft"], "pbft": options},
+                       {"group": "client", "count": 1, "stack": ["consensus_client"],
+                        "workload": {"requests": 5, "every": "500ms"}}],
+            "faults": [{"agents": "replica[0..7]", **BEHAVIOURS[behaviour]}, *faults]})
+
+    def test_a_replica_with_a_quorum_of_view_changes_asks_few_peers(self) -> None:
+        result = self.faulty_primaries("silent")
+        self.assertEqual(8, result["consensus"]["highest_view"])
+        self.assertLess(result["sent"]["status"], 8 * 4 * 23 * 30)
+
+    def test_lost_new_views_are_fetched_from_those_peers(self) -> None:
+        loss = {"link": "loss", "kinds": ["new_view"], "senders": "replica[8]", "receivers": "replica[12..30]"}
+        result = self.faulty_primaries("silent", loss)
+        self.assertEqual(8, result["consensus"]["highest_view"])
+
+    def test_the_attempts_in_a_view_do_not_grow_with_its_timeout(self) -> None:
+        result = self.faulty_primaries("no_proposals")
+        self.assertEqual(8, result["consensus"]["highest_view"])
+        self.assertLess(result["sent"]["status"], 8 * 25 * 31 * 30)
+
+    def test_a_backoff_of_1_keeps_the_extended_timeout_constant(self) -> None:
+        result = self.faulty_primaries("silent", bandwidth="2Mbps", backoff=1)
+        self.assertEqual(8, result["consensus"]["highest_view"])
+        self.assertLess(result["performance"]["latency_ns"]["max"] / 1e9, 10 * self.recorded("view_timeout"))
 
 
 class LoneViewChange(ConsensusTest):

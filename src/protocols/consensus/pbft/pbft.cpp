@@ -175,7 +175,8 @@ void Pbft::keep_time(const View& view, Outbox& out) {
   }
   const bool idle = view_.active() && !restart_query_.recovering() && !checkpoints_.target() && !service_.waiting() &&
                     std::max(heard_most_, log_.accepted()) <= log_.executed();
-  if (idle == resend_timer_.running()) watch(!idle, view, out);
+  const bool outdated = resend_timer_.follows_timeout() && resend_timer_.moved_to({view_.number(), log_.executed()});
+  if (idle == resend_timer_.running() || outdated) watch(!idle, view, out);
   if (restart_query_.open()) follow_restart_query(view, idle, out);
 }
 

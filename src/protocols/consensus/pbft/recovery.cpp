@@ -15,6 +15,9 @@
 // Large messages are repeated sparingly (pacing.hpp). Besides the primary only one replica passes them on. A large
 // VIEW-CHANGE is announced instead of repeated, and the replicas that lack it fetch it.
 //
+// After repeated failed views the period grows with the view timeout, and a replica that lacks only the NEW-VIEW asks
+// just the primary and those few. Otherwise retransmissions would be most of the messages of a long timeout.
+//
 // A primary that is stuck for as long as backups would wait gives up on its own view. The paper has no timer for it.
 // But where up to f replicas have executed a slot and want no more, others have given up and f are silent, the primary
 // can be the one that is missing to the f + 1 whom everybody follows.
@@ -68,16 +71,44 @@ void Pbft::resend(const View& view, Outbox& out) {
     give_up(view, out);
     progressed(view);
   } else if (!quiet) {
-    // While the others go on without it, its first STATUS is only a query for their decisions.
-    if (!view_.active() &&
-        (log_.executed() <= executed_at_view_change_ + kSlotsAgainMax || resend_timer_.attempt() > 0))
-      pacing_.broadcast_again(view, view.peers, view_change_again(view, resend_timer_.attempt()), stated_at_, out);
-    tell_status(view, out);
+    ask_again(view, out);
     resend_timer_.on_attempt();
   }
-  // A quorum has just formed this view, so it is reachable. If both timers doubled, each longer timeout would add only
-  // one attempt, and under heavy loss one view after another would fail.
-  resend_timer_.set(pacing_, out, !(view_.active() && view_timer_.has_failed_repeatedly()));
+  // A quorum has asked for this view, so it is reachable. With the usual backoff a short timeout would allow too few
+  // attempts under heavy loss, and a long one far more than are needed.
+  if (view_timer_.has_failed_repeatedly() && (view_.active() || view_timer_.awaits_new_view()))
+    return resend_timer_.set_within(view_timer_.timeout(view.now), view_.active(), pacing_, out);
+  resend_timer_.set(pacing_, out);
+}
+
+/// Sends a STATUS, and repeats its VIEW-CHANGE if it waits for a view.
+void Pbft::ask_again(const View& view, Outbox& out) {
+  const std::uint64_t attempt = resend_timer_.attempt();
+  // While the others go on without it, its first STATUS is only a query for their decisions.
+  const bool repeats = !view_.active() && (log_.executed() <= executed_at_view_change_ + kSlotsAgainMax || attempt > 0);
+  // With a quorum of view changes it lacks only the NEW-VIEW. A replica that lacks the quorum still asks all others.
+  const bool asks_few = view_timer_.awaits_new_view() && view_timer_.has_failed_repeatedly() && pacing_.paced() &&
+                        honest_witness(f_) > kHelpersMax && primary() != view.self && !restart_query_.open();
+  if (!asks_few) {
+    if (repeats) pacing_.broadcast_again(view, view.peers, view_change_again(view, attempt), stated_at_, out);
+    return tell_status(view, out);
+  }
+  std::vector<AgentId> sources = new_view_sources(view);
+  std::erase_if(sources, [&](AgentId peer) { return pacing_.queued(view, peer, stated_at_); });
+  if (sources.empty()) return;
+  stated_at_ = view.now;
+  if (repeats) out.multicast(sources, view_change_again(view, attempt));
+  out.multicast(std::move(sources), current_status());
+}
+
+/// The primary, and the replicas whose turn it is to pass on a NEW-VIEW in answer to this attempt.
+std::vector<AgentId> Pbft::new_view_sources(const View& view) const {
+  std::vector<AgentId> sources;
+  for (const AgentId peer : view.peers) {
+    const Turn turn = turn_of(peer, view.self, resend_timer_.attempt());
+    if (peer != view.self && (peer == primary() || turn.small || turn.large)) sources.push_back(peer);
+  }
+  return sources;
 }
 
 /// Its own VIEW-CHANGE, or a notice of it. Requires that it has one.
@@ -124,7 +155,7 @@ std::vector<PbftStatus::Missing> Pbft::missing_batches(std::size_t most) const {
   return missing;
 }
 
-void Pbft::tell_status(const View& view, Outbox& out) {
+RecordPtr Pbft::current_status() const {
   PbftStatus status{.view = view_.number(),
                     .active = view_.active(),
                     .stable = low(),
@@ -132,7 +163,11 @@ void Pbft::tell_status(const View& view, Outbox& out) {
                     .highest = std::max(log_.accepted(), log_.executed()),
                     .attempt = resend_timer_.attempt()};
   if (!catch_up_.awaits_batches()) status.missing = missing_batches(kSlotsAgainMax);
-  pacing_.broadcast_again(view, view.peers, share(std::move(status)), std::exchange(stated_at_, view.now), out);
+  return share(std::move(status));
+}
+
+void Pbft::tell_status(const View& view, Outbox& out) {
+  pacing_.broadcast_again(view, view.peers, current_status(), std::exchange(stated_at_, view.now), out);
   restart_query_.on_status(view.now, {view_.number(), log_.executed()});
 }
 
@@ -146,8 +181,8 @@ void Pbft::follow_restart_query(const View& view, bool idle, Outbox& out) {
 }
 
 /// What everyone has need not come from everyone. The replicas take turns, so an honest one is soon among them.
-Pbft::Turn Pbft::turn_of(const View& view, AgentId requester, std::uint64_t attempt) const {
-  const std::uint64_t distance = (view.peers.rank(view.self) + n_ - view.peers.rank(requester) - 1) % n_;
+Pbft::Turn Pbft::turn_of(AgentId helper, AgentId requester, std::uint64_t attempt) const {
+  const std::uint64_t distance = (group_.replicas.rank(helper) + n_ - group_.replicas.rank(requester) - 1) % n_;
   const std::uint64_t witnesses = honest_witness(f_);
   Turn turn{.large = rotation_.at(attempt) == distance};
   if (!pacing_.paced() || witnesses <= kHelpersMax) {
@@ -162,7 +197,7 @@ void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, O
   note_heard(view.peers.rank(from), status.highest);
   if (transfer_) reserve_slots(view, from, status.executed);
   if (answers_.withholds(view, from, status.executed, pacing_)) return;
-  const Turn turn = turn_of(view, from, status.attempt);
+  const Turn turn = turn_of(view.self, from, status.attempt);
   ByteBudget budget(pacing_.answer_bytes());
 
   if (status.view < view_.number() || (status.view == view_.number() && !status.active))

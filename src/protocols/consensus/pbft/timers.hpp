@@ -41,6 +41,8 @@ class PbftViewTimer {
   bool awaits_new_view() const { return new_view_due_; }
   /// True if the timeout has been lengthened more than once.
   bool has_failed_repeatedly() const { return given_up_ > 1; }
+  /// The current timeout, including the allowance for a view change that is under way.
+  Duration timeout(Time now) const { return now < extended_until_ ? std::max(patience(), extension_) : patience(); }
   /// True if a timer that was set at `since` would have expired.
   bool overdue(Time now, Time since) const { return now - since >= patience() && now >= extended_until_; }
 
@@ -53,7 +55,7 @@ class PbftViewTimer {
   /// The rest of the view change is estimated to take `transfer`.
   void await_new_view(Time now, Duration transfer, Outbox& out) {
     new_view_due_ = true;
-    extended_until_ = now + extended(transfer);
+    extend(now, transfer);
     set(now, out);
   }
   /// Each abandoned view lengthens the timeout by one step.
@@ -64,7 +66,7 @@ class PbftViewTimer {
   }
   /// The other replicas are estimated to need `transfer` until they have entered too and voted again.
   void enter_view(Time now, Duration transfer, Outbox& out) {
-    extended_until_ = now + extended(transfer);
+    extend(now, transfer);
     stop(out);
   }
   /// Takes back one step of the backoff. A replica that returned to the plain timeout at once would leave the view
@@ -106,6 +108,10 @@ class PbftViewTimer {
     if (!extends_) return Duration::zero();
     return grown_timeout(backed_off(transfer, 1), backoff_, std::clamp(given_up_, 1u, kDoublingsMax) - 1);
   }
+  void extend(Time now, Duration transfer) {
+    extension_ = extended(transfer);
+    extended_until_ = now + extension_;
+  }
   void set(Time now, Outbox& out) const {
     out.set_timer({kPbftViewTimer}, std::max(patience(), extended_until_ - now));
   }
@@ -121,6 +127,8 @@ class PbftViewTimer {
   Factor backoff_;
   /// The timer does not expire before this time, because the view change is still under way.
   Time extended_until_{};
+  /// The length of the wait that ends at `extended_until_`.
+  Duration extension_{};
   /// The steps of the backoff.
   std::uint32_t given_up_ = 0;
   bool new_view_due_ = false;
@@ -148,8 +156,22 @@ class PbftResendTimer {
   /// Sets the timer, with the backoff of the attempts so far if it `backs_off`.
   void set(const RetransmitPacing& pacing, Outbox& out, bool backs_off = true) {
     running_ = true;
+    follows_timeout_ = false;
     pacing.set_timer({kPbftResendTimer}, backed_off(period_, backs_off ? attempt_ : 0, kDoublingsMax), out);
   }
+  /// Sets the timer during a view timeout that has grown. The period backs off to a fixed share of `timeout`, so each
+  /// view has about the same number of attempts. Until the view `has_begun`, it backs off at least as far as usual.
+  void set_within(Duration timeout, bool has_begun, const RetransmitPacing& pacing, Outbox& out) {
+    const Duration longest = std::max(timeout / kPeriodsPerTimeout, backed_off(period_, has_begun ? 0 : kDoublingsMax));
+    const std::uint64_t doublings = attempt_ - (has_begun ? std::min(attempt_, kSteadyAttempts) : 0);
+    const Duration wait = std::min(backed_off(period_, doublings), longest);
+    running_ = true;
+    follows_timeout_ = wait > period_;
+    pacing.set_timer({kPbftResendTimer}, wait, out);
+  }
+  /// True if set_within() has lengthened the running timer. Progress shortens the timeout, so it must restart the
+  /// timer.
+  bool follows_timeout() const { return follows_timeout_ && running_; }
   void cancel(Outbox& out) {
     running_ = false;
     out.cancel_timer({kPbftResendTimer});
@@ -172,8 +194,13 @@ class PbftResendTimer {
 
  private:
   static constexpr std::uint64_t kDoublingsMax = 4;
+  static constexpr std::int64_t kPeriodsPerTimeout = 8;
+  /// The attempts in a view before set_within() backs off. Other replicas can have much shorter timeouts, and under
+  /// heavy loss they would leave the view while this one waits.
+  static constexpr std::uint64_t kSteadyAttempts = 12;
 
   bool running_ = false;
+  bool follows_timeout_ = false;
   Duration period_;
   Position position_;
   Time progressed_at_{};

@@ -183,6 +183,7 @@ void Pbft::enter_view(const View& view, const PbftNewViewPtr& news, const PbftSh
   resend_timer_.end_transfer();
   expect_transfer(view, transfer);
   view_timer_.enter_view(view.now, transfer, out);
+  if (view_timer_.has_failed_repeatedly() && resend_timer_.attempt() > 0) watch(true, view, out);
   out.emit(ViewEntered{.view = view_.number(), .leader = primary()});
   const PbftObligation obliged = obligation(news->view_changes);
   adopt_checkpoint(view, *news, obliged, out);
