@@ -42,9 +42,8 @@ const bool registered = BehaviourCatalog::add<Slow>(
      .about = "Each affected input takes `by` longer: its effects happen that much later, and inputs that arrive "
               "meanwhile wait. This models stragglers, which a quorum protocol should not wait for. With a small "
               "`probability` and a large `by` it models garbage-collection pauses. With `kinds` only those messages "
-              "are slow; otherwise timers and requests are too. Computations keep their speed. A hierarchy's worker "
-              "computes at half the speed with `hierarchy_member: { profiles: [{ first: 5, count: 1, abilities: [0, "
-              "25] }] }`, and any agent on a slower host of a platform file.",
+              "are slow; otherwise timers and requests are too. Computations keep their speed; to slow "
+              "those down, give the group a `host_speed`.",
      .example = "- { behaviour: slow, agents: \"replica[3]\", by: 5ms, from: 1s, until: 4s }",
      .traits = {.fault = {.kind = BenignFault::slowness}, .idle_when_silent = true}});
 const bool kSlowDeclared = declare_fault_options(BehaviourKind::kName, "slow", {.off_if = "by is 0s"});

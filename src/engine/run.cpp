@@ -121,7 +121,7 @@ struct Run::Parts {
     if (energy) enable_energy_plugin();
     const bool shared = scenario.network.model == NetworkModel::flow || scenario.network.tcp();
     warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states,
-                              shared ? RegionLinks::shared : RegionLinks::own);
+                              shared ? RegionLinks::shared : RegionLinks::own, HostSpeeds(scenario));
     hosts = sorted_hosts(*engine);
     simulation = build_simulation(scenario, profiles, hosts);
     if (!has_perfect_clocks(scenario)) with_clock_faults.emplace(*simulation->estimate);

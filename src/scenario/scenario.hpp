@@ -159,6 +159,7 @@ struct WorkloadSection {
 };
 
 struct AccessLinkSection;
+struct HostSpeedSetting;
 struct DiskSection;
 struct ClockSection;
 struct OverlaySection;
@@ -183,6 +184,7 @@ struct GroupSection {
   std::shared_ptr<const OverlaySection> overlay;
   std::shared_ptr<const StakeSection> stake;
   std::shared_ptr<const AccessLinkSection> access_link;
+  std::shared_ptr<const HostSpeedSetting> host_speed;
   std::shared_ptr<const Selection> members;  ///< as written; the roster has the plan
   std::shared_ptr<const ChangeList> changes;
   std::shared_ptr<const PlacesSection> places;

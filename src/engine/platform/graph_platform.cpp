@@ -66,14 +66,14 @@ sg::SplitDuplexLink* add_graph_link(sg::NetZone* zone, const std::string& name, 
 
 }  // namespace
 
-void build_graph_platform(sg::Engine& engine, std::shared_ptr<const PlatformGraph> graph) {
+void build_graph_platform(sg::Engine& engine, std::shared_ptr<const PlatformGraph> graph, const HostSpeeds& speeds) {
   const auto built = std::make_shared<BuiltGraph>(std::move(graph));
   const GraphSection& section = built->graph->section;
   const std::vector<std::string>& names = built->graph->hosts;
   const auto add_zone = names.size() <= kGraphFlowHostsMax ? zones::add_full : zones::add_star;
   sg::NetZone* zone = built->zone = add_zone(zones::outside(engine), "platform.graph");
   for (std::uint32_t node = 0; node < names.size(); node++) {
-    sg::Host* host = zones::add_host(zone, names[node], static_cast<double>(section.speed.flops));
+    sg::Host* host = zones::add_host(zone, names[node], speeds.of(names[node], section.speed));
     host->set_core_count(static_cast<int>(section.cores))->seal();
     host->extension_set(GraphHost::extension(), new GraphHost{built, node});
     built->hosts.push_back(host);

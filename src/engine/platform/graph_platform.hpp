@@ -7,6 +7,7 @@
 #include <memory>
 #include <vector>
 
+#include "engine/platform/host_speeds.hpp"
 #include "scenario/platform_graph.hpp"
 
 namespace conclave {
@@ -14,7 +15,8 @@ namespace conclave {
 /// Nodes of a graph on which flows and transfers are possible: SimGrid needs a table of all pairs for them.
 inline constexpr std::size_t kGraphFlowHostsMax = 2048;
 
-void build_graph_platform(simgrid::s4u::Engine& engine, std::shared_ptr<const PlatformGraph> graph);
+void build_graph_platform(simgrid::s4u::Engine& engine, std::shared_ptr<const PlatformGraph> graph,
+                          const HostSpeeds& speeds);
 
 /// Host::route_to(), also for the hosts of a graph.
 void find_route(const simgrid::s4u::Host& from, const simgrid::s4u::Host& to, std::vector<simgrid::s4u::Link*>& links,

@@ -104,14 +104,20 @@ void place_on_own_hosts(const GroupSection& group, const std::vector<std::string
 }  // namespace
 
 Placement placement_on(const Scenario& scenario, const std::vector<simgrid::s4u::Host*>& hosts) {
+  std::vector<HostInZone> named;
+  named.reserve(hosts.size());
+  for (simgrid::s4u::Host* host : hosts) named.push_back({host->get_name(), host->get_englobing_zone()->get_name()});
+  return placement_among(scenario, named);
+}
+
+Placement placement_among(const Scenario& scenario, const std::vector<HostInZone>& hosts) {
   Placement placement;
   std::map<std::string_view, std::uint32_t> numbers;
-  for (simgrid::s4u::Host* host : hosts) {
-    const std::string& zone = host->get_englobing_zone()->get_name();
+  for (const auto& [name, zone] : hosts) {
     const auto [known, fresh] = numbers.try_emplace(zone, static_cast<std::uint32_t>(numbers.size()));
     if (fresh) placement.zones.names.push_back(zone);
     placement.zones.of_host.push_back(known->second);
-    placement.hosts.push_back(host->get_name());
+    placement.hosts.push_back(name);
   }
   placement.host_of_agent = place_agents(scenario, placement.hosts, placement.zones);
   return placement;

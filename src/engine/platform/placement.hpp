@@ -26,6 +26,8 @@ struct Placement {
 
 /// Applies place_agents() to the result of sorted_hosts().
 Placement placement_on(const Scenario& scenario, const std::vector<simgrid::s4u::Host*>& hosts);
+/// The same for hosts that need not exist yet.
+Placement placement_among(const Scenario& scenario, const std::vector<HostInZone>& hosts);
 
 /// True if `pattern`, in which `*` stands for any text, matches the whole of `name`.
 bool matches(std::string_view pattern, std::string_view name);

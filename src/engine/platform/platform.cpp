@@ -9,6 +9,7 @@
 #include <simgrid/s4u.hpp>
 #include <xbt/config.hpp>
 
+#include "core/assert.hpp"
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/zones.hpp"
 #include "scenario/files/input_files.hpp"
@@ -24,10 +25,20 @@ double bytes_per_second(Bandwidth bandwidth) {
   return static_cast<double>(bandwidth.bits_per_second) / 8;
 }
 
+/// The name of a generated host or rack.
+std::string numbered_name(std::string_view stem, std::uint32_t number) {
+  return fmt::format("{}-{}", stem, number);
+}
+
+std::uint32_t hosts_in_region(const RegionsPlatform& regions, std::size_t region) {
+  return regions.sizes.empty() ? regions.hosts : regions.sizes[region];
+}
+
 /// A host on a link of its own to the centre of its star.
 template <class Generated>
-void add_host(sg::NetZone* star, const std::string& name, const Generated& platform, Duration latency) {
-  sg::Host* host = zones::add_host(star, name, static_cast<double>(platform.speed.flops));
+void add_host(sg::NetZone* star, const std::string& name, const Generated& platform, Duration latency,
+              const HostSpeeds& speeds) {
+  sg::Host* host = zones::add_host(star, name, speeds.of(name, platform.speed));
   host->set_core_count(static_cast<int>(platform.cores))->seal();
   const double upload = bytes_per_second(platform.upload.value_or(platform.bandwidth));
   const double download = bytes_per_second(platform.download.value_or(platform.bandwidth));
@@ -37,24 +48,23 @@ void add_host(sg::NetZone* star, const std::string& name, const Generated& platf
   zones::add_route<sg::Host>(star, host, nullptr, {{link, sg::LinkInRoute::Direction::UP}});
 }
 
-void build(sg::NetZone* outside, const StarPlatform& star) {
+void build(sg::NetZone* outside, const StarPlatform& star, const HostSpeeds& speeds) {
   sg::NetZone* zone = zones::add_star(outside, "star");
   for (std::uint32_t i = 0; i < star.hosts; i++) {
-    add_host(zone, fmt::format("host-{}", i), star, star.latency + star.spread * i);
+    add_host(zone, numbered_name("host", i), star, star.latency + star.spread * i, speeds);
   }
   zone->seal();
 }
 
-void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks between) {
+void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks between, const HostSpeeds& speeds) {
   sg::NetZone* world = zones::add_full(outside, "world");
   std::vector<sg::NetZone*> parts;
   for (std::size_t r = 0; r < regions.names.size(); r++) {
     sg::NetZone* zone = zones::add_star(world, regions.names[r]);
     // Two hosts of a region are two access links apart: a quarter of the round trip each.
     const Duration access = regions.round_trips[r][r] / 4;
-    const std::uint32_t hosts = regions.sizes.empty() ? regions.hosts : regions.sizes[r];
-    for (std::uint32_t i = 0; i < hosts; i++)
-      add_host(zone, fmt::format("{}-{}", regions.names[r], i), regions, access);
+    for (std::uint32_t i = 0; i < hosts_in_region(regions, r); i++)
+      add_host(zone, numbered_name(regions.names[r], i), regions, access, speeds);
     zones::add_gateway(zone);
     zone->seal();
     parts.push_back(zone);
@@ -79,13 +89,13 @@ void build(sg::NetZone* outside, const RegionsPlatform& regions, RegionLinks bet
   world->seal();
 }
 
-void build(sg::NetZone* outside, const ClusterPlatform& cluster) {
+void build(sg::NetZone* outside, const ClusterPlatform& cluster, const HostSpeeds& speeds) {
   sg::NetZone* core = zones::add_star(outside, "cluster");
   for (std::uint32_t r = 0; r < cluster.racks; r++) {
-    const std::string name = fmt::format("rack-{}", r);
+    const std::string name = numbered_name("rack", r);
     sg::NetZone* rack = zones::add_star(core, name);
     for (std::uint32_t i = 0; i < cluster.hosts; i++) {
-      add_host(rack, fmt::format("{}-host-{}", name, i), cluster, cluster.latency);
+      add_host(rack, numbered_name(name + "-host", i), cluster, cluster.latency, speeds);
     }
     zones::add_gateway(rack);
     rack->seal();
@@ -179,16 +189,17 @@ void record_platform_files(const Platform& platform) {
 }
 
 std::vector<std::string> build_platform(sg::Engine& engine, const Platform& platform, KeptProfiles profiles,
-                                        RegionLinks between) {
+                                        RegionLinks between, const HostSpeeds& speeds) {
   try {
     std::vector<std::string> notes;
-    std::visit(Overload{[&](const PlatformFile& file) {
-                          if (file.graph) return build_graph_platform(engine, file.graph);
-                          notes = load(engine, file.path, profiles);
-                        },
-                        [&](const RegionsPlatform& regions) { build(zones::outside(engine), regions, between); },
-                        [&](const auto& generated) { build(zones::outside(engine), generated); }},
-               platform);
+    std::visit(
+        Overload{[&](const PlatformFile& file) {
+                   if (file.graph) return build_graph_platform(engine, file.graph, speeds);
+                   notes = load(engine, file.path, profiles);
+                 },
+                 [&](const RegionsPlatform& regions) { build(zones::outside(engine), regions, between, speeds); },
+                 [&](const auto& generated) { build(zones::outside(engine), generated, speeds); }},
+        platform);
     engine.seal_platform();
     if (sg::NetZone* root = engine.get_netzone_root()) root->seal();  // that seals only a process's first platform
     attach_stations(engine);
@@ -198,6 +209,29 @@ std::vector<std::string> build_platform(sg::Engine& engine, const Platform& plat
   } catch (const std::exception& error) {
     throw PlatformError(error.what());
   }
+}
+
+std::vector<HostInZone> planned_hosts(const Platform& platform) {
+  std::vector<HostInZone> hosts;
+  const auto add_zone = [&hosts](const std::string& zone, const std::string& stem, std::uint32_t count) {
+    for (std::uint32_t i = 0; i < count; i++) hosts.push_back({numbered_name(stem, i), zone});
+  };
+  std::visit(Overload{[&](const PlatformFile& file) {
+                        CONCLAVE_ASSERT(file.graph != nullptr);
+                        for (const std::string& name : file.graph->hosts) hosts.push_back({name, "platform.graph"});
+                      },
+                      [&](const StarPlatform& star) { add_zone("star", "host", star.hosts); },
+                      [&](const RegionsPlatform& regions) {
+                        for (std::size_t r = 0; r < regions.names.size(); r++)
+                          add_zone(regions.names[r], regions.names[r], hosts_in_region(regions, r));
+                      },
+                      [&](const ClusterPlatform& cluster) {
+                        for (std::uint32_t r = 0; r < cluster.racks; r++)
+                          add_zone(numbered_name("rack", r), numbered_name("rack", r) + "-host", cluster.hosts);
+                      }},
+             platform);
+  std::ranges::sort(hosts, natural_before, &HostInZone::name);
+  return hosts;
 }
 
 std::vector<sg::Host*> sorted_hosts(const sg::Engine& engine) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/user_error.hpp"
+#include "engine/platform/host_speeds.hpp"
 #include "engine/platform/platform_file.hpp"
 #include "scenario/scenario.hpp"
 
@@ -27,7 +28,15 @@ enum class RegionLinks { own, shared };
 /// aborts on some broken files: see probe_in_child.
 std::vector<std::string> build_platform(simgrid::s4u::Engine& engine, const Platform& platform,
                                         KeptProfiles profiles = KeptProfiles::without_states,
-                                        RegionLinks between = RegionLinks::own);
+                                        RegionLinks between = RegionLinks::own, const HostSpeeds& speeds = {});
+
+struct HostInZone {
+  std::string name;
+  std::string zone;
+};
+
+/// The hosts that build_platform() creates, in the order of sorted_hosts(). Requires a generated platform or a graph.
+std::vector<HostInZone> planned_hosts(const Platform& platform);
 
 /// What of the file's hosts and links changes while time goes on.
 ProfileKinds profiles_of(const PlatformFile& platform);

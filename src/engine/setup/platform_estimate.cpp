@@ -153,6 +153,9 @@ AgentsEstimate PlatformEstimate::of(AgentRange agents) const {
   const std::scoped_lock lock(mutex_);
   AgentsEstimate costs = summary(span_of(agents)).costs;
   costs.count = agents.count;
+  // A single agent has the speed of its own host, and not that of the slowest host of its group.
+  if (agents.count == 1 && index(agents.first) < placed_.size())
+    costs.speed = {static_cast<std::uint64_t>(hosts_[placed_[index(agents.first)]].speed)};
   return costs;
 }
 

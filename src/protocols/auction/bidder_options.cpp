@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "core/derivation.hpp"
+#include "core/text/wording.hpp"
 #include "words/models/provider_options.hpp"
 
 namespace conclave {
@@ -42,7 +44,8 @@ const ParamTable& BidderMember::params() {
           .only_if("costs is not given and caller is not given")
           .add("quality", &BidderMember::quality, "the quality that it delivers")
           .only_if("qualities is not given and caller is not given")
-          .add("speed", &BidderMember::speed, "the speed that it assumes for its host", {.least = ComputeSpeed{1}})
+          .add("speed", &BidderMember::speed, "the speed that its promises assume; `host_speed` sets the real one",
+               {.least = ComputeSpeed{1}})
           .add("x", &BidderMember::x, "its x coordinate; the distance to a task costs `way_cost` per unit")
           .add("y", &BidderMember::y, "its y coordinate");
   return table;
@@ -132,6 +135,29 @@ BidderTraits BidderOptions::traits_of(std::size_t rank) const {
   if (member.speed) own.speed = member.speed;
   own.place = place_at(member.x, member.y);
   return own;
+}
+
+void note_promised_speeds(const BidderOptions& options, const Deployment& deployment, Derivation& derivation) {
+  if (options.caller) return;  // It computes nothing.
+  std::string first;
+  std::string_view option;
+  std::uint32_t differing = 0;
+  for (const AgentId id : deployment.group.agents) {
+    const std::size_t rank = deployment.group.agents.rank(id);
+    const bool is_individual = rank < options.members.size() && options.members[rank].speed;
+    const std::optional<ComputeSpeed> promised = is_individual ? options.members[rank].speed : options.speed;
+    if (!promised) continue;
+    const ComputeSpeed host = deployment.estimate.of({id, 1}).speed;
+    if (host.flops == 0 || host == *promised) continue;
+    if (differing++ > 0) continue;
+    option = is_individual ? "members.speed" : "speed";
+    first = fmt::format("{} promises {} on a host of {}", deployment.roster.name(id), text(*promised), text(host));
+  }
+  if (differing == 0) return;
+  if (differing > 1) first += fmt::format(", and {} too", counted(differing - 1, "other differs", "others differ"));
+  derivation.note("promised_speed", option,
+                  fmt::format("is only a promise: {}; the group's `host_speed` sets the real speed", first),
+                  {{"bidders", differing}});
 }
 
 }  // namespace conclave

@@ -80,4 +80,7 @@ struct BidderOptions : BidderTraits {
   BidderTraits traits_of(std::size_t rank) const;
 };
 
+/// Notes a `speed` that differs from that of the bidder's host.
+void note_promised_speeds(const BidderOptions& options, const Deployment& deployment, Derivation& derivation);
+
 }  // namespace conclave

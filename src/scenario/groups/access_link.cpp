@@ -56,7 +56,7 @@ void check_access_link(const GroupSection& group, const Value& entry, Draft& dra
                           "file with `hosts`");
 }
 
-void note_replaced_access_links(Draft& draft) {
+void note_replaced_platform_keys(Draft& draft) {
   const Value::Entry& platform = draft.document.find("platform")->entries.front();
   const ParamTable* table =
       std::ranges::find(PlatformSection::params().params(), platform.key, &ParamTable::Param::name)->section;
@@ -64,13 +64,16 @@ void note_replaced_access_links(Draft& draft) {
   for (const ParamTable::Param& param : table->params()) {
     const Value* written = platform.value.find(param.name);
     if (!written || params_detail::inline_text(*written) == param.default_value) continue;
+    const bool is_speed = param.name == "speed";
     const auto replaces = [&](const GroupSection& group) {
+      if (is_speed) return group.host_speed != nullptr;
       return group.access_link && replaces_platform_key(*group.access_link, platform.key, param.name);
     };
     if (!std::ranges::all_of(draft.scenario.groups, replaces)) continue;
     const std::string path = fmt::format("platform.{}.{}", platform.key, param.name);
     draft.diagnostics.note(kNoEffect,
-                           fmt::format("`{}` has no effect: the `access_link` of every group replaces it", path),
+                           fmt::format("`{}` has no effect: the `{}` of every group replaces it", path,
+                                       is_speed ? "host_speed" : "access_link"),
                            {{"option", path}});
   }
 }

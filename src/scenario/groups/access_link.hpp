@@ -37,6 +37,6 @@ struct SectionOf<std::shared_ptr<const AccessLinkSection>> : SectionOf<AccessLin
 void check_access_link(const GroupSection& group, const Value& entry, Draft& draft);
 
 /// Notes the settings of the platform that every group replaces. Requires a valid platform and valid groups.
-void note_replaced_access_links(Draft& draft);
+void note_replaced_platform_keys(Draft& draft);
 
 }  // namespace conclave

@@ -14,6 +14,7 @@
 #include "scenario/groups/clock_drift.hpp"
 #include "scenario/groups/configured_options.hpp"
 #include "scenario/groups/disk_settings.hpp"
+#include "scenario/groups/host_speed.hpp"
 #include "scenario/groups/program_group.hpp"
 #include "scenario/groups/stack_rules.hpp"
 #include "scenario/groups/stake_section.hpp"
@@ -160,6 +161,7 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   read_stack(entry, group, draft);
   check_disk(group, entry, draft.diagnostics);
   check_access_link(group, entry, draft);
+  check_host_speed(group, entry, draft);
   if (group.clock) check_may_have_clock(group.protocol.name, place_of(entry, "clock"), draft.diagnostics);
   for (const std::string& host : group.hosts)
     if (host.empty()) draft.diagnostics.error(place_of(entry, "hosts"), "the name of a host is empty");
@@ -220,7 +222,7 @@ void read_agents(Draft& draft) {
   for (const Value& entry : written->items) complete = read_group(entry, draft, all_resolved) && complete;
   draft.roster_complete = complete;
   if (draft.diagnostics.empty()) check_receiver_stacks(draft.scenario.groups, draft.diagnostics);
-  if (draft.diagnostics.empty()) note_replaced_access_links(draft);
+  if (draft.diagnostics.empty()) note_replaced_platform_keys(draft);
   if (draft.diagnostics.empty()) note_missing_workload(draft);
   draft.section.agents.written = std::move(all_resolved);
 }

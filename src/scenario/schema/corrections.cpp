@@ -27,6 +27,7 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"faults", "failures"},
     {"from", "start begin time"},
     {"group", "name role"},
+    {"host_speed", "speed speeds cpu flops"},
     {"hosts", "nodes count size"},
     {"lasts", "duration for length"},
     {"latency", "delay lag"},
@@ -195,7 +196,7 @@ class KeyCorrector {
   bool keeps_meaning(const KeyHome& home) const {
     if (is_here(home)) return true;
     const auto shared = static_cast<std::size_t>(std::ranges::mismatch(here_, home.written).in1 - here_.begin());
-    // Only the platform sets a speed, and it does so for all groups. The options of that name are assumptions.
+    // The platform's `speed` applies to all groups. The options of that name are only assumptions.
     if (entry_.key == "speed") return item_around(here_).empty() && item_around(home.written).empty();
     if (has_whole_word(kSectionBoundKeys, entry_.key, ' '))
       return shared == here_.size() && item_around(home.written) == item_around(here_);

@@ -9,6 +9,7 @@
 #include "scenario/groups/access_link.hpp"
 #include "scenario/groups/changes_section.hpp"
 #include "scenario/groups/disk_settings.hpp"
+#include "scenario/groups/host_speed.hpp"
 #include "scenario/groups/overlay_section.hpp"
 #include "scenario/groups/places.hpp"
 #include "scenario/groups/stake_section.hpp"
@@ -229,6 +230,10 @@ const ParamTable& GroupSection::params() {
           .add("places", &GroupSection::places, "where the group's agents are, and how they move")
           .add("access_link", &GroupSection::access_link,
                "the access link of the group's hosts, where it differs from that of a generated platform or a graph")
+          .add("host_speed", &GroupSection::host_speed,
+               "speed of one core of the group's hosts, or a list with one speed for each agent; it replaces the "
+               "`speed` of a generated platform or a graph")
+          .only_if("processors is shared or stack reads host")
           .add("workload", &GroupSection::workload, "requests that each agent of the group is given");
   static const WithDerivedKeys keys(table, {"count"});
   return keys;

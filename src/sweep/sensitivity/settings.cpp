@@ -105,6 +105,7 @@ class SettingLister {
       settings_.push_back({prefix + "stack", flow_text(names)});
     }
     visit_keys(prefix, {"count", "handling", "disk", "access_link"}, GroupSection::params(), group, scope);
+    if (group.derived->find("host_speed")) visit_keys(prefix, {"host_speed"}, GroupSection::params(), group, scope);
     if (const SettingForms workload = forms_below(group, "workload"); workload.derived) {
       const char* load = "requests";
       for (const char* key : {"replay", "every", "rate"})

@@ -51,8 +51,11 @@ void add_saturation(const Report& report, const WorkResources& resources, const 
     return (late || use.kind != Kind::cpu) && use.is_saturated_at_times(metrics.period);
   });
   if (most.utilisation == 0) return;
+  const bool has_own_speeds =
+      std::ranges::any_of(scenario.groups, [](const GroupSection& group) { return group.host_speed != nullptr; });
+  const std::string_view computing = has_own_speeds ? "`host_speed`, `cores`" : "`speed`, `cores`";
   const std::string_view options = most.kind == Kind::handling ? handling
-                                   : most.kind == Kind::cpu    ? "`speed`, `cores`"
+                                   : most.kind == Kind::cpu    ? computing
                                                                : "`bandwidth`";
   // It usually explains the outcomes' causes, so it belongs among the three that the short summary shows.
   causes.insert(late && !causes.empty() ? causes.begin() + 1 : causes.end(),
