@@ -159,13 +159,17 @@ void check_column(const CostTable& table, const std::string& task, const Value& 
 
 KnownCosts costs_of(const CostTable& table, std::size_t rank) {
   if (table.empty()) return {};
-  return {.tasks = table[0].names, .costs = table[rank + names_above(table)].costs};
+  return {.tasks = table[0].names,
+          .costs = table[rank + names_above(table)].costs,
+          .task_index = CostColumnIndex(table[0].names)};
 }
 
 std::optional<KnownQualities> qualities_of(const QualityTable& table, std::size_t rank) {
   if (table.empty()) return std::nullopt;
   const std::vector<std::string>& names = table[0].cells.names;
-  return KnownQualities{.tasks = names, .qualities = table[rank + (names.empty() ? 0 : 1)].cells.costs};
+  return KnownQualities{.tasks = names,
+                        .qualities = table[rank + (names.empty() ? 0 : 1)].cells.costs,
+                        .task_index = CostColumnIndex(names)};
 }
 
 void check_one_each(std::size_t entries, std::string_view key, const Deployment& deployment, const Value& written,

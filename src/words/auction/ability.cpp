@@ -9,34 +9,62 @@
 
 namespace conclave {
 
-std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task) {
-  const auto same_letter = [](char a, char b) { return a == b || (is_letter(a) && (a ^ 0x20) == b); };
-  auto found = std::find(columns.begin(), columns.end(), task);
-  if (found == columns.end())
-    found = std::find_if(columns.begin(), columns.end(), [&](const std::string& column) {
-      return std::equal(column.begin(), column.end(), task.begin(), task.end(), same_letter);
-    });
-  return found == columns.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - columns.begin()));
-}
-
 namespace {
 
-std::optional<Millionths> listed_value(const std::vector<std::string>& columns,
+bool is_same_column_name(std::string_view first, std::string_view second) {
+  return std::ranges::equal(first, second, [](char a, char b) { return a == b || (is_letter(a) && (a ^ 0x20) == b); });
+}
+
+/// FNV-1a of the name in lower case.
+std::uint32_t column_name_hash(std::string_view name) {
+  std::uint32_t hash = 2'166'136'261;
+  for (const char letter : name) hash = (hash ^ (static_cast<unsigned char>(letter) | 0x20U)) * 16'777'619U;
+  return hash;
+}
+
+std::optional<Millionths> listed_value(const std::vector<std::string>& columns, const CostColumnIndex& column_index,
                                        const std::vector<std::optional<Millionths>>& row, const std::string& name,
                                        std::uint64_t number) {
   if (columns.empty() || name == kUnnamedTask) return row[(number - 1) % row.size()];
-  const std::optional<std::size_t> column = cost_column(columns, name);
+  const std::optional<std::size_t> column = column_index.find(columns, name);
   return column ? row[*column] : std::nullopt;
 }
 
 }  // namespace
 
+std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task) {
+  auto found = std::find(columns.begin(), columns.end(), task);
+  if (found == columns.end())
+    found = std::ranges::find_if(columns, [&](const std::string& column) { return is_same_column_name(column, task); });
+  return found == columns.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - columns.begin()));
+}
+
+CostColumnIndex::CostColumnIndex(const std::vector<std::string>& columns) {
+  entries_.reserve(columns.size());
+  for (std::uint32_t column = 0; column < columns.size(); column++)
+    entries_.emplace_back(column_name_hash(columns[column]), column);
+  std::ranges::sort(entries_);
+}
+
+std::optional<std::size_t> CostColumnIndex::find(const std::vector<std::string>& columns, std::string_view task) const {
+  if (entries_.size() != columns.size()) return cost_column(columns, task);
+  const std::uint32_t hash = column_name_hash(task);
+  std::optional<std::size_t> similar;
+  auto entry = std::ranges::lower_bound(entries_, std::pair(hash, std::uint32_t{0}));
+  for (; entry != entries_.end() && entry->first == hash; ++entry) {
+    if (columns[entry->second] == task) return entry->second;
+    if (!similar && is_same_column_name(columns[entry->second], task)) similar = entry->second;
+  }
+  return similar ? similar : cost_column(columns, task);  // A caller may have renamed columns since.
+}
+
 std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t number) const {
-  return listed_value(tasks, costs, name, number);
+  return listed_value(tasks, task_index, costs, name, number);
 }
 
 std::optional<Millionths> BidderAbility::quality_at(const AuctionTask& task) const {
-  return by_task ? listed_value(by_task->tasks, by_task->qualities, task.name, task.number) : quality;
+  if (!by_task) return quality;
+  return listed_value(by_task->tasks, by_task->task_index, by_task->qualities, task.name, task.number);
 }
 
 std::optional<Millionths> BidderAbility::cost(const Stream& draws, std::uint64_t auctioneer_key,

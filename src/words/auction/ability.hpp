@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/random.hpp"
@@ -17,11 +18,24 @@ namespace conclave {
 /// The position of a task's column: the one of exactly that name, or else the first that differs only in letter case.
 std::optional<std::size_t> cost_column(const std::vector<std::string>& columns, std::string_view task);
 
+/// Gives the result of cost_column() in logarithmic time. An empty index searches linearly.
+class CostColumnIndex {
+ public:
+  CostColumnIndex() = default;
+  explicit CostColumnIndex(const std::vector<std::string>& columns);
+  std::optional<std::size_t> find(const std::vector<std::string>& columns, std::string_view task) const;
+
+ private:
+  /// Each column's position after a hash of its name that ignores letter case, in ascending order.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> entries_;
+};
+
 /// One agent's costs of tasks, if the scenario lists them instead of having them sampled.
 struct KnownCosts {
   std::vector<std::string> tasks;  ///< the tasks' names; empty if tasks are matched by number
   /// The cost of each task, in the order of `tasks`, or nothing for a task that the agent cannot do.
   std::vector<std::optional<Millionths>> costs;
+  CostColumnIndex task_index{};  ///< The optional index of `tasks` is no part of the record.
   static void fields(auto& self, auto& field) {
     field("tasks", self.tasks);
     field("costs", self.costs);
@@ -37,6 +51,7 @@ struct KnownQualities {
   std::vector<std::string> tasks;  ///< The tasks' names, or none if tasks are matched by number.
   /// The quality at each task, in the order of `tasks`, or nothing for a task that the agent cannot do.
   std::vector<std::optional<Millionths>> qualities;
+  CostColumnIndex task_index{};  ///< The optional index of `tasks` is no part of the record.
   static void fields(auto& self, auto& field) {
     field("tasks", self.tasks);
     field("qualities", self.qualities);

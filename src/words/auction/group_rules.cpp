@@ -75,9 +75,11 @@ void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bid
   if (!table || !tasks || table->items.empty() || !table->items[0].is_list()) return;
   std::vector<std::string> columns;
   for (const Value& name : table->items[0].items) columns.push_back(name.text);
+  const CostColumnIndex column_index(columns);
   for (const Value& task : tasks->items) {
+    if (diagnostics.count() >= kDiagnosticsMax) return;
     const std::string name(option(task, "name"));
-    if (name == "task" || cost_column(columns, name)) continue;
+    if (name == "task" || column_index.find(columns, name)) continue;
     diagnostics.error(bidders.place_of(key),
                       fmt::format("`{}` has no column for the task `{}` of `{}`", key, name, auctioneer.name),
                       suggestion(name, columns));
