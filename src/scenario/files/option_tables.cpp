@@ -7,6 +7,7 @@
 
 #include "core/component.hpp"
 #include "core/options/table_of.hpp"
+#include "scenario/files/agent_tables.hpp"
 #include "scenario/import/recordings/recorded_calls.hpp"
 #include "scenario/import/tables/table_options.hpp"
 
@@ -52,16 +53,25 @@ RecordChoice record_choice(const Value& option, const ParamTable* keys, Diagnost
 
 }  // namespace
 
-Value OptionTables::in_place(const Value& options, const ParamTable& declared, std::size_t agents) {
+Value OptionTables::in_place(const Value& options, const ParamTable& declared, Agents agents,
+                             Diagnostics& diagnostics) {
   if (!options.is_map()) return options;
   Value full = options;
+  std::vector<AgentTable> of_agents;
   for (const ParamTable::Param& param : declared.params()) {
     Value* given = full.find(param.name);
     if (const ComponentInfo* companion = find_component(ProtocolKind::kName, param.name);
         given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
-      *given = in_place(*given, *companion->params, agents);
-    if (given && names_file(*given) && param.type.ends_with(kOrTable)) *given = read_table(*given, param, agents);
+      *given = in_place(*given, *companion->params, agents, diagnostics);
+    if (!given || !names_file(*given) || !param.type.ends_with(kOrTable)) continue;
+    const bool is_about_agents = !param.section || param.name == "members";
+    AgentTable table{.file = (given->is_map() ? given->find("file") : given)->text, .rows = {}, .labels = {}};
+    *given = read_table(*given, param, agents.count, is_about_agents ? &table.labels : nullptr);
+    if (!is_about_agents || given->items.empty()) continue;
+    table.rows = std::span(given->items).subspan(given->items.front().is_list() ? 1 : 0);
+    if (table.rows.size() == agents.count) of_agents.push_back(std::move(table));
   }
+  join_agent_tables(of_agents, agents.group, diagnostics);
   read_recordings(full, declared);
   return full;
 }
@@ -101,14 +111,15 @@ void OptionTables::read_recording(Value& option, RecordingUse use) {
 }
 
 /// Returns an empty list after an error.
-Value OptionTables::read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents) {
+Value OptionTables::read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents,
+                               RowLabels* labels) {
   const ParamTable* keys = declared.section;
   const Value& name = option.is_map() ? *option.find("file") : option;
   Value rows = Value::list({}, name.at);
   files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
     const RecordChoice choice = record_choice(option, keys, messages.diagnostics);
-    rows = keys ? read_record_table(text, *keys, messages, choice)
-                : read_cost_table(text, agents, messages, declared.name);
+    rows = keys ? read_record_table(text, *keys, messages, choice, labels)
+                : read_cost_table(text, agents, messages, declared.name, labels);
     rows.at = name.at;
   });
   return rows;

@@ -6,12 +6,14 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "core/params.hpp"
 #include "scenario/files/data_files.hpp"
 
 namespace conclave {
 
+class RowLabels;
 struct RecordedCalls;
 enum class RecordingUse : std::uint8_t;
 
@@ -20,12 +22,17 @@ class OptionTables {
   /// Borrows `files`.
   explicit OptionTables(DataFiles& files) : files_(files) {}
 
-  /// The options of a component with each named table replaced by its rows. `agents` is the size of the group, which
-  /// is the expected number of rows in a table of costs.
-  Value in_place(const Value& options, const ParamTable& declared, std::size_t agents);
+  struct Agents {
+    std::string_view group;
+    std::size_t count = 0;  ///< It is the expected number of rows in a table of costs.
+  };
+
+  /// The options of a component with each named table replaced by its rows. Matrices and the option `members` have a
+  /// row for each of the agents, and are joined by their labels (agent_tables.hpp).
+  Value in_place(const Value& options, const ParamTable& declared, Agents agents, Diagnostics& diagnostics);
 
  private:
-  Value read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents);
+  Value read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents, RowLabels* labels);
   /// Of a section, a list of sections, or a map of names to sections, at any depth.
   void read_recordings(Value& value, const ParamTable& section);
   void read_recording(Value& option, RecordingUse use);

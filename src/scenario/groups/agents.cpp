@@ -99,7 +99,7 @@ void read_stack(const Value& entry, GroupSection& group, Draft& draft) {
     const Value* given = entry.find(name);
     Value options;
     if (given && component) {
-      options = draft.tables.in_place(*given, *component->params, group.count);
+      options = draft.tables.in_place(*given, *component->params, {group.name, group.count}, draft.diagnostics);
       given = &options;
     }
     if (contains(seen, name)) {

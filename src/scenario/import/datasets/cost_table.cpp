@@ -36,7 +36,7 @@ void regroup_or_library(Sheet& sheet) {
 
 /// Whether the brackets of a title hold a unit, and not a part of a task's name.
 bool is_cost_unit(const std::string& unit) {
-  return is_currency(unit) || standard_unit(QuantityKind::duration, unit).has_value();
+  return is_currency(unit) || unit == "%" || standard_unit(QuantityKind::duration, unit).has_value();
 }
 
 class CostRows {
@@ -130,14 +130,18 @@ class CostRows {
 
 }  // namespace
 
-Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages, std::string_view option) {
+Value read_cost_table(std::string_view text, std::size_t rows, const TableMessages& messages, std::string_view option,
+                      RowLabels* labels) {
   if (holds_json(decoded_text(text)))
     throw TableError("the file is in the format JSON; expected a table with a row for each agent");
   Sheet sheet = read_sheet(text);
   regroup_or_library(sheet);
   const char separator = sheet.separator;
   const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report);
-  return CostRows(matrix, separator, messages, option).read();
+  Value list = CostRows(matrix, separator, messages, option).read();
+  for (std::size_t column = 0; labels && column < std::max(matrix.header.width(), matrix.rows[0].width()); column++)
+    if (!std::ranges::binary_search(matrix.columns, column)) labels->add_column(matrix.header, matrix.rows, column);
+  return list;
 }
 
 }  // namespace conclave

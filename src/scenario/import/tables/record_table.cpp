@@ -112,8 +112,27 @@ std::vector<std::uint32_t> lines_of_empty_rows(std::string_view text, const Tabl
   return lines;
 }
 
+/// The reader of JSON records keeps only declared columns, so they are read again with their other members declared.
+TableRows with_other_members(std::string_view text, const TableRows& rows, std::vector<Column> columns,
+                             const RowFilter& where) {
+  for (const TableRows::Other& other : rows.others)
+    if (!other.first_cell.empty()) columns.push_back({.name = other.title, .titles = {other.title}});
+  FileReport already_reported;
+  return read_rows(text, std::move(columns), already_reported, where);
+}
+
+/// Offers the columns that stand for no key. `taken` has the positions of the rows that became records.
+void collect_row_labels(const TableRows& rows, std::span<const Column> keys, std::span<const std::size_t> taken,
+                        RowLabels& labels) {
+  std::vector<SheetRow> records;
+  records.reserve(taken.size());
+  for (const std::size_t row : taken) records.push_back(rows.rows.at(row));
+  for (std::size_t column = 0; column < std::max(rows.header.width(), records.front().width()); column++)
+    if (match_title(keys, rows.header.cell(column), column).empty()) labels.add_column(rows.header, records, column);
+}
+
 Value read_records(std::string_view text, const ParamTable& keys, const TableMessages& messages,
-                   const RecordChoice& choice) {
+                   const RecordChoice& choice, RowLabels* labels) {
   const std::vector<Column> columns = columns_of_keys(keys, choice);
   const std::string decoded = decoded_text(text);
   const TableRows rows = read_rows(decoded, columns, messages.report, choice.where);
@@ -129,11 +148,14 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
     if (columns[key].chosen) table.require(key);
   Value list = Value::list();
   std::vector<std::uint32_t> lines, empty_lines = lines_of_empty_rows(decoded, rows);
+  std::vector<std::size_t> taken;
   messages.report.taken += empty_lines.size();
   for (std::size_t row = 0; row < table.size(); row++) {
     std::optional<Value> map = read_record(table, row, columns.size(), messages);
     (map ? lines : empty_lines).push_back(table.place(row).line);
-    if (map) list.items.push_back(std::move(*map));
+    if (!map) continue;
+    list.items.push_back(std::move(*map));
+    taken.push_back(row);
   }
   if (list.items.empty()) throw TableError("there are no rows below the header");
   note_defaulted_cells(table, keys, list, lines, messages.report);
@@ -144,14 +166,17 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   }
   check_other_titles(table, columns, messages);
   table.report_columns();
+  if (labels)
+    collect_row_labels(rows.is_sheet() ? rows : with_other_members(decoded, rows, columns, choice.where), columns,
+                       taken, *labels);
   return list;
 }
 
 }  // namespace
 
 Value read_record_table(std::string_view text, const ParamTable& keys, const TableMessages& messages,
-                        const RecordChoice& choice) {
-  const Value list = reporting_position(messages, [&] { return read_records(text, keys, messages, choice); });
+                        const RecordChoice& choice, RowLabels* labels) {
+  const Value list = reporting_position(messages, [&] { return read_records(text, keys, messages, choice, labels); });
   return list.is_list() ? list : Value::list();
 }
 

@@ -16,17 +16,6 @@ namespace conclave {
 
 namespace {
 
-/// Whether a title announces identifiers rather than values.
-bool is_label_title(const std::string& title) {
-  static const std::set<std::string, std::less<>> kTitles{
-      "",     "agent", "bidder", "drone", "from",   "id",    "index", "machine", "member", "name",    "no",    "no.",
-      "node", "nr",    "number", "place", "region", "robot", "row",   "site",    "truck",  "vehicle", "worker"};
-  const std::string name = folded(split_title(title).name);
-  const bool plural = name.size() > 1 && name.ends_with('s') && kTitles.contains(name.substr(0, name.size() - 1));
-  return kTitles.contains(name) || plural || name.ends_with("_id") || name.ends_with(" id") ||
-         name.starts_with("unnamed:") || name.find('\\') != name.npos;
-}
-
 bool are_distinct_integers(const std::vector<std::string>& cells) {
   return !cells.empty() && std::all_of(cells.begin(), cells.end(), is_whole_number) &&
          std::set<std::string_view>(cells.begin(), cells.end()).size() == cells.size();
@@ -93,8 +82,8 @@ class MatrixLayout {
   bool is_numeric(const std::string& cell) const {
     if (is_currency_amount(cell) || is_timedelta(cell)) return true;
     const std::optional<WrittenNumber> number = scan_number(cell);
-    return number &&
-           (number->suffix.empty() || (shape_.square && standard_unit(QuantityKind::duration, number->suffix)));
+    if (!number || number->suffix.empty()) return number.has_value();
+    return shape_.square ? standard_unit(QuantityKind::duration, number->suffix).has_value() : number->suffix == "%";
   }
   bool is_text(const std::string& cell) const { return !is_missing(cell) && !is_infinite(cell) && !is_numeric(cell); }
 
@@ -372,17 +361,66 @@ class MatrixLayout {
   std::set<std::string> first_cells_;  ///< of the data rows of a square table, in lower case
 };
 
+/// A row such as `truck 3,,` looks like a caption. It is a row without values if the table needs it to have `expected`
+/// rows. Rows within the table are taken first, and then the lines directly below and above it.
+void restore_empty_rows(SheetMatrix& matrix, std::size_t expected, FileReport& report) {
+  if (matrix.rows.empty() || matrix.rows.size() >= expected || matrix.label_column != 0u) return;
+  const auto is_candidate = [&](const SheetRow& row) {
+    return !row.is_comment() && row.cells.size() > 1 && row.line > matrix.header.line;
+  };
+  const auto is_missing_rows = [&](const std::set<std::size_t>& lines) {
+    return matrix.rows.size() + lines.size() < expected;
+  };
+  std::set<std::size_t> lines;
+  std::size_t first = matrix.rows.front().line, last = matrix.rows.back().line;
+  for (const SheetRow& row : matrix.notes) {
+    if (!is_candidate(row) || (row.line > last && (row.line > last + 1 || !is_missing_rows(lines)))) continue;
+    lines.insert(row.line);
+    last = std::max(last, row.line);
+  }
+  for (auto row = matrix.preamble.rbegin(); row != matrix.preamble.rend() && is_missing_rows(lines); ++row)
+    if (is_candidate(*row) && row->line + 1 == first) lines.insert(--first);
+  if (lines.empty()) return;
+  if (matrix.rows.size() + lines.size() != expected)
+    throw TableError(fmt::format(
+        "line {}: the row has a label but no values; the table has {} rows with values and {} without, but {} are "
+        "expected; write `-` for a missing value, and begin a comment with `#`",
+        *lines.begin(), matrix.rows.size(), lines.size(), expected));
+  const auto is_restored = [&](const SheetRow& row) { return lines.contains(row.line); };
+  for (std::vector<SheetRow>* remarks : {&matrix.preamble, &matrix.notes}) {
+    for (const SheetRow& row : *remarks) {
+      if (!is_restored(row)) continue;
+      report.notes.push_back(fmt::format("line {}: `{}` is read as a row without any value, because {} rows are needed",
+                                         row.line, row.cells[0], expected));
+      matrix.rows.push_back(row);
+    }
+    std::erase_if(*remarks, is_restored);
+  }
+  std::ranges::stable_sort(matrix.rows, {}, &SheetRow::line);
+}
+
 }  // namespace
 
 SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& report) {
   const char separator = sheet.separator;
   SheetMatrix matrix = MatrixLayout(std::move(sheet), shape, report.warnings).find();
+  if (!shape.square) restore_empty_rows(matrix, shape.rows, report);
   report.count_rows(matrix.rows, matrix.preamble, separator);
   report.count_rows(matrix.rows, matrix.notes, separator);
   for (std::size_t i = 0; !matrix.rows.empty() && i < std::max(matrix.header.width(), matrix.rows[0].width()); i++)
     if (i != matrix.label_column && !std::ranges::binary_search(matrix.columns, i))
       report.unused.push_back(matrix.header.title(i));
   return matrix;
+}
+
+bool is_label_title(const std::string& title) {
+  static const std::set<std::string, std::less<>> kTitles{
+      "",     "agent", "bidder", "drone", "from",   "id",    "index", "machine", "member", "name",    "no",    "no.",
+      "node", "nr",    "number", "place", "region", "robot", "row",   "site",    "truck",  "vehicle", "worker"};
+  const std::string name = folded(split_title(title).name);
+  const bool plural = name.size() > 1 && name.ends_with('s') && kTitles.contains(name.substr(0, name.size() - 1));
+  return kTitles.contains(name) || plural || name.ends_with("_id") || name.ends_with(" id") ||
+         name.starts_with("unnamed:") || name.find('\\') != name.npos;
 }
 
 bool counts_up(const std::vector<std::string>& labels) {

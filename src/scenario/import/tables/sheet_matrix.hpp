@@ -31,6 +31,9 @@ struct SheetMatrix {
 /// The result has no rows if the sheet has no data. Adds a warning wherever the layout is a guess.
 SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& report);
 
+/// Whether a title announces identifiers rather than values.
+bool is_label_title(const std::string& title);
+
 /// Whether the texts are 0, 1, 2, ... or 1, 2, 3, ..., as the default labels of pandas and R are.
 bool counts_up(const std::vector<std::string>& labels);
 

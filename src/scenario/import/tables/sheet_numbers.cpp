@@ -76,7 +76,12 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   if (strict && is_infinite(cell))
     throw TableError(
         fmt::format("`{}` is infinite; write a finite value, or leave the cell empty for the default", cell));
-  const std::optional<WrittenNumber> number = scan_number(cell);
+  std::optional<WrittenNumber> number = scan_number(cell);
+  // A spreadsheet saves the number 0.9 as `90%` if its cell has that format.
+  if (number && kind == QuantityKind::number && number->suffix == "%") {
+    number->suffix.clear();
+    number->exponent -= 2;
+  }
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
   if (!number || (plain && !number->suffix.empty())) return cell;
   const char mark = decimal_mark(*number);

@@ -1,0 +1,72 @@
+#include "scenario/files/agent_tables.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace conclave {
+
+namespace {
+
+RowLabels agent_names_as_labels(std::string_view group, std::size_t count) {
+  std::vector<std::string> names;
+  names.reserve(count);
+  for (std::size_t rank = 0; rank < count; rank++) names.push_back(fmt::format("{}[{}]", group, rank));
+  RowLabels labels;
+  labels.add_column("agent", std::move(names));
+  return labels;
+}
+
+/// `reference` names the table or the agents with which the labels were compared.
+void apply_row_match(const RowMatch& match, AgentTable& table, const std::string& reference, Diagnostics& diagnostics) {
+  const auto note = [&](const std::string& text) {
+    diagnostics.note("input_file", fmt::format("{}: {}", table.file, text), {{"file", table.file}});
+  };
+  if (match.kind == RowMatch::Kind::conflict) {
+    diagnostics.error(table.rows[match.row].at,
+                      fmt::format("the rows are not in the order of {}, and the label `{}` has no unique match there",
+                                  reference, match.label),
+                      match.unused.empty() ? "expected a different label for each agent, or the same order"
+                                           : suggestion(match.label, match.unused));
+  } else if (match.kind == RowMatch::Kind::unrelated) {
+    note(fmt::format("the rows are joined with those of {} by position, because the label `{}` has no match there",
+                     reference, match.label));
+  } else if (!std::ranges::is_sorted(match.order)) {
+    std::vector<Value> rows;
+    rows.reserve(match.order.size());
+    for (const std::size_t row : match.order) rows.push_back(std::move(table.rows[row]));
+    std::ranges::move(rows, table.rows.begin());
+    table.labels.reorder(match.order);
+    note(fmt::format("the rows are put into the order of {}, by their labels", reference));
+  }
+}
+
+}  // namespace
+
+void join_agent_tables(std::span<AgentTable> tables, std::string_view group, Diagnostics& diagnostics) {
+  if (tables.empty()) return;
+  const RowLabels agents = agent_names_as_labels(group, tables.front().rows.size());
+  std::vector<AgentTable*> ordered, remaining;
+  for (AgentTable& table : tables) {
+    const RowMatch match = table.labels.match(agents);
+    const bool names_agents = match.kind >= RowMatch::Kind::conflict;
+    if (names_agents) apply_row_match(match, table, fmt::format("the group `{}`", group), diagnostics);
+    (names_agents ? ordered : remaining).push_back(&table);
+  }
+  for (AgentTable* table : remaining) {
+    RowMatch best;
+    std::string reference;
+    for (const AgentTable* earlier : ordered) {
+      RowMatch match = table->labels.match(earlier->labels);
+      if (match.kind <= best.kind) continue;
+      best = std::move(match);
+      reference = earlier->file;
+    }
+    apply_row_match(best, *table, reference, diagnostics);
+    ordered.push_back(table);
+  }
+}
+
+}  // namespace conclave

@@ -1,0 +1,95 @@
+"""Tables about the same bidders: their labels, empty rows, percentages, and qualities outside the criterion's range."""
+
+import json
+import unittest
+
+from support import USAGE, CliTest
+
+MARKET = """edition: 4
+agents:
+  - group: auctioneer
+    stack: [auctioneer]
+    auctioneer:
+      records: per_task
+      tasks: [{ name: translate, reserve: 60 }, { name: summarise, reserve: 60 }]
+    workload: { requests: 4, every: 1s }
+  - { group: bidder, count: 3, stack: [bidder], bidder: OPTIONS }
+"""
+HEADER = "model,translate,summarise\n"
+COSTS = HEADER + "small,15,15\nmedium,20,20\nlarge,25,25\n"
+QUALITIES = HEADER + "small,0.3,0.35\nmedium,0.6,0.65\nlarge,0.9,0.95\n"
+RANKED = HEADER + "large,0.9,0.95\nsmall,0.3,0.35\nmedium,0.6,0.65\n"
+
+
+def relabelled(table: str, *labels: str) -> str:
+    for old, new in zip(("model", "small", "medium", "large"), labels):
+        table = table.replace(old, new)
+    return table
+
+
+def with_index(table: str) -> str:
+    return "".join(f"{number},{line}\n" for number, line in zip(("", 0, 1, 2), table.splitlines()))
+
+
+class AgentTables(CliTest):
+    def scenario(self, **tables: str) -> str:
+        for option, text in tables.items():
+            self.write(f"{option}.txt", text)
+        return str(self.write("s.yaml", MARKET.replace("OPTIONS", json.dumps({option: f"{option}.txt" for option in tables}))))
+
+    def fingerprint(self, **tables: str) -> str:
+        return self.run_json(self.scenario(**tables), "--strict")["fingerprint"]
+
+    def error(self, **tables: str) -> str:
+        return self.expect(USAGE, self.conclave("validate", self.scenario(**tables))).stderr
+
+    def test_rows_are_matched_by_their_labels(self) -> None:
+        expected = self.fingerprint(costs=COSTS, qualities=QUALITIES)
+        agents, ids = ("agent", "bidder[0]", "bidder[1]", "bidder[2]"), ("id", "1", "2", "3")
+        for costs, qualities in (
+                (COSTS, RANKED),
+                (with_index(COSTS), with_index(RANKED)),
+                (relabelled(COSTS, *ids), relabelled(RANKED, *ids)),
+                (relabelled(COSTS, *ids), relabelled(QUALITIES, "", "0", "1", "2")),
+                (COSTS, relabelled(RANKED, *agents)),
+                (COSTS, "\ufeffScores;;\r\nModel;translate;summarise\r\nLarge ;90%;95,0 %\r\nSmall;30%;35%\r\nMedium;60%;65%\r\n")):
+            with self.subTest(qualities):
+                self.assertEqual(expected, self.fingerprint(costs=costs, qualities=qualities))
+
+    def test_members_give_the_order(self) -> None:
+        records = [{"name": "small", "cost": 15}, {"name": "medium", "cost": 20}, {"name": "large", "cost": 25}]
+        for members in ("name,cost\nsmall,15\nmedium,20\nlarge,25\n", json.dumps(records)):
+            with self.subTest(members):
+                self.assertEqual(self.fingerprint(members=members, qualities=QUALITIES),
+                                 self.fingerprint(members=members, qualities=RANKED))
+
+    def test_labels_that_contradict_the_order_are_an_error(self) -> None:
+        self.assertRegex(self.error(costs=COSTS, qualities=RANKED.replace("medium", "medum")),
+                         r"qualities.txt:4:.*order of costs.txt.*`medum`(?s:.*)did you mean `medium`")
+        self.assertIn("`small` has no unique match", self.error(costs=COSTS, qualities=RANKED.replace("medium", "small")))
+
+    def test_unrelated_labels_are_noted(self) -> None:
+        result = self.run_json(self.scenario(costs=COSTS, qualities=relabelled(RANKED, "model", "a", "b", "c")), "--strict")
+        self.assertIn("joined with those of costs.txt by position", str(result["notes"]))
+
+    def test_a_row_with_only_a_label_is_an_agent_that_can_do_nothing(self) -> None:
+        for costs in ("15,15", "20,20", "25,25"):
+            with self.subTest(costs):
+                self.assertEqual(self.fingerprint(costs=COSTS.replace(costs, "-,-")),
+                                 self.fingerprint(costs="Prices,,\n" + COSTS.replace(costs, ",") + "As of May,,\n"))
+        self.assertIn("line 3: the row has a label but no values", self.error(costs=HEADER + "small,1,2\nlarge,,\n"))
+
+    def test_a_quality_above_the_range_is_a_warning(self) -> None:
+        scenario = self.scenario(costs=COSTS, qualities=RANKED.replace("0.95", "1.2"))
+        self.assertIn("bidder[2] has a quality of 1.2, but the criterion `quality` ranges from 0 to 1",
+                      str(self.run_json(scenario)["warnings"]))
+        self.run_json(scenario, "--strict", "--set=agents.auctioneer.auctioneer.criteria.quality.most=2")
+
+    def test_a_minimum_quality_is_only_noted(self) -> None:
+        result = self.run_json(self.scenario(qualities=QUALITIES), "--strict",
+                               "--set=agents.auctioneer.auctioneer.criteria.quality.least=0.5")
+        self.assertIn("bidder[0] has a quality of 0.3", str(result["notes"]))
+
+
+if __name__ == "__main__":
+    unittest.main()
