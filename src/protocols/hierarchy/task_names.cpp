@@ -6,9 +6,11 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "core/text/utf8.hpp"
 #include "protocols/hierarchy/task_graph.hpp"
 
 namespace conclave {
@@ -21,9 +23,50 @@ bool is_task_name(const Value& reference) {
          (reference.quoted || reference.text.find_first_not_of("-0123456789") != std::string::npos);
 }
 
+/// The entries of a task's `after`, which is a list or a single entry.
+template <class TaskValue>
+std::span<TaskValue> written_predecessors(TaskValue& task) {
+  TaskValue* after = task.is_map() ? task.find("after") : nullptr;
+  if (!after) return {};
+  return after->is_scalar() ? std::span<TaskValue>(after, 1) : std::span<TaskValue>(after->items);
+}
+
 bool has_named_predecessor(const Value& task) {
-  const Value* after = task.is_map() ? task.find("after") : nullptr;
-  return after && std::ranges::any_of(after->items, is_task_name);
+  return std::ranges::any_of(written_predecessors(task), is_task_name);
+}
+
+/// Imported workflows and resolved scenarios write every predecessor as a position. Both quote the names and list
+/// `takes`. In a workflow all values have the place of the file's name, and a resolved task has every option.
+bool is_generated_task(const Value& task) {
+  static const Value defaults = ParamType<TaskSection>::write(TaskSection());
+  const Value *name = task.find("name"), *takes = task.find("takes");
+  const auto is_written = [&](const Value::Entry& option) { return task.find(option.key) != nullptr; };
+  return name && name->quoted &&
+         ((takes && takes->at == name->at) || std::ranges::all_of(defaults.entries, is_written));
+}
+
+/// Warns once about all positions that are also the name of a different task.
+void warn_of_ambiguous_positions(const Value& graph, Diagnostics& diagnostics) {
+  std::map<std::string_view, std::size_t> numbered;
+  for (std::size_t position = 0; position < graph.items.size(); position++) {
+    const Value* name = graph.items[position].is_map() ? graph.items[position].find("name") : nullptr;
+    if (name && !name->text.empty() && is_digit(name->text[0]) && name->text != std::to_string(position))
+      numbered.try_emplace(name->text, position);
+  }
+  const Value* first = nullptr;
+  std::uint64_t count = 0;
+  for (const Value& task : graph.items)
+    for (const Value& reference : written_predecessors(task)) {
+      if (is_task_name(reference) || !numbered.contains(reference.text) || is_generated_task(task)) continue;
+      if (count++ == 0) first = &reference;
+    }
+  if (!first) return;
+  diagnostics.warn("ambiguous_position",
+                   fmt::format("`{0}` in `after` means the task at position {0}, counted from 0, but the task named "
+                               "`{0}` is at position {1}; write `\"{0}\"` in quotes to mean the name{2}",
+                               first->text, numbered.at(first->text),
+                               count > 1 ? fmt::format(" ({} entries are ambiguous)", count) : ""),
+                   {{"count", count}});
 }
 
 class TaskPositions {
@@ -69,12 +112,13 @@ class TaskPositions {
 
 bool read_task_list(const Value& written, void* target, Diagnostics& diagnostics) {
   using TaskList = ParamKindOf<std::vector<TaskSection>>;
+  warn_of_ambiguous_positions(written, diagnostics);
   if (std::ranges::none_of(written.items, has_named_predecessor)) return TaskList::read(written, target, diagnostics);
   const TaskPositions positions(written);
   Value graph = written;
-  for (std::size_t task = 0; task < graph.items.size() && diagnostics.count() < kDiagnosticsMax; task++) {
-    if (!has_named_predecessor(graph.items[task])) continue;
-    for (Value& reference : graph.items[task].find("after")->items) {
+  for (std::size_t task = 0; task < graph.items.size(); task++) {
+    for (Value& reference : written_predecessors(graph.items[task])) {
+      if (diagnostics.count() >= kDiagnosticsMax) return false;
       if (!is_task_name(reference)) continue;
       const std::size_t position = positions.resolve(reference, task, diagnostics).value_or(0);
       reference = Value::scalar(std::to_string(position), false, reference.at);
@@ -97,9 +141,15 @@ const ParamKind& task_list_kind() {
 const ParamKind& predecessor_list_kind() {
   static const ParamKind kind = [] {
     ParamKind list = ParamKindOf<std::vector<std::uint32_t>>::get();
+    list.read = [](const Value& written, void* target, Diagnostics& diagnostics) {
+      const auto read = ParamKindOf<std::vector<std::uint32_t>>::read;
+      return written.is_scalar() ? read(Value::list({written}, written.at), target, diagnostics)
+                                 : read(written, target, diagnostics);
+    };
     list.name = [] { return std::string("list of: integer or text"); };
     list.schema = [] {
-      return std::string(R"({"type":"array","items":{"anyOf":[{"type":"integer","minimum":0},{"type":"string"}]}})");
+      return std::string(R"({"type":["array","integer","string"],)"
+                         R"("items":{"anyOf":[{"type":"integer","minimum":0},{"type":"string"}]}})");
     };
     return list;
   }();
