@@ -34,6 +34,7 @@ class DependencyOrder final : public DeliveryChecker {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       book_.submit(event.agent, *submitted, {.exempt = !scope_.covers(event.agent, submitted->conversation)});
       const MessageName name{event.agent, submitted->life, submitted->number};
+      has_dependencies_ = has_dependencies_ || !submitted->requires_before.empty();
       if (!submitted->requires_before.empty()) required_.emplace(name, requirements_of(event.agent, *submitted));
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
       Copy* copy = book_.find({event.agent, settled->life, settled->number}, settled->to);
@@ -48,6 +49,17 @@ class DependencyOrder final : public DeliveryChecker {
     const std::string detail =
         fmt::format("{} copies of messages received, {} requirements met{}", received_, met_, rule_.clauses());
     return with_comparisons(verdict(detail, received_ + rule_.judged()), {.held = met_ + unmet_ + rule_.judged()});
+  }
+
+  Advisories advisories() const override {
+    Advisories found;
+    if (received_ == 0 || met_ + unmet_ + rule_.judged() > 0) return found;
+    found.note("no_dependencies",
+               has_dependencies_
+                   ? "no message in partial order depended on another one to the same receiver; `traffic: { pattern: "
+                     "all }` gives it such dependencies, with at most 8 `conversations`"
+                   : "no message declared a dependency; `traffic: { requires: 50%, pattern: all }` gives it some");
+    return found;
   }
 
  private:
@@ -102,6 +114,7 @@ class DependencyOrder final : public DeliveryChecker {
   std::uint64_t received_ = 0;
   std::uint64_t met_ = 0;
   std::uint64_t unmet_ = 0;
+  bool has_dependencies_ = false;
 };
 
 const bool registered = CheckerCatalog::add<DependencyOrder>(

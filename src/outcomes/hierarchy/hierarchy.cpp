@@ -305,6 +305,7 @@ class HierarchyOutcome final : public Outcome,
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
     if (role_changes_ > 0) figures.add_key(counted(role_changes_, "role change"));
+    add_vacant_roles(figures);
     waste_.add_figures(figures, wasted_members(), executions_.totals(end));
     return figures;
   }
@@ -591,6 +592,23 @@ class HierarchyOutcome final : public Outcome,
     own.push_back(event.record);
     is_at_work(role) ? attendance_.come(role.holder, event.time) : attendance_.go(role.holder, event.time);
     if (role.epoch == design_) designed_roles_[role.position] = role.role;
+  }
+
+  /// Names the roles that have no holder at the end and are left to the option `fallback`, the most critical first.
+  void add_vacant_roles(SummaryFigures& figures) const {
+    if (unassigned_.empty() || members_.empty()) return;
+    const std::optional<std::string> fallback = option_in<std::string>(member_options(), "fallback");
+    std::set<std::string_view> known;
+    for (const auto& [holder, roles] : roles_)
+      for (const RecordPtr& record : roles) known.insert(record->as<RoleAssigned>()->role);
+    std::multimap<std::uint32_t, std::string_view, std::greater<>> vacant;
+    for (const RecordPtr& record : unassigned_) {
+      const RoleUnassigned& role = *record->as<RoleUnassigned>();
+      if (role.fallback == fallback && known.insert(role.role).second) vacant.emplace(role.criticality, role.role);
+    }
+    for (const auto& [criticality, role] : vacant)
+      figures.add_key(fmt::format("nobody can hold the role `{}` (criticality {}, `fallback: {}`)", role, criticality,
+                                  fallback.value_or("")));
   }
 
   /// A role that a later job needs, and that the design did not plan for, counts as empty places.

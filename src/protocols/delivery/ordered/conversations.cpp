@@ -32,6 +32,8 @@ struct Choices<ConversationOrder> {
       {ConversationOrder::causal, "causal"},
       {ConversationOrder::per_key, "per_key"},
       {ConversationOrder::dependencies, "dependencies"},
+      {ConversationOrder::dependencies, "partial"},
+      {ConversationOrder::dependencies, "dag"},
       {ConversationOrder::none, "none"}};
 };
 
@@ -77,7 +79,8 @@ class Conversations final : public Layer, public RefusalReader {
       static const auto table =
           Params<Options>()
               .add("orders", &Options::orders,
-                   "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones")
+                   "the order of conversations 0, 1, 2 and so on; the last entry applies to all further ones. "
+                   "`partial`, `dependencies` and `dag` are the same order")
               .add("again", &Options::again,
                    "the option `again` of `causal` and `dag`. If not given, it is raised to two round trips",
                    {.least = Duration(1)})

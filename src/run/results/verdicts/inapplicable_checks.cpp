@@ -4,6 +4,7 @@
 #include <span>
 
 #include "core/component.hpp"
+#include "core/promises.hpp"
 
 namespace conclave {
 
@@ -21,6 +22,11 @@ bool could_not_apply(std::string_view check, const Value& resolved) {
       const ComponentInfo* component = find_component(ProtocolKind::kName, name.text);
       if (!component) component = find_component(LayerKind::kName, name.text);
       if (!component || !component->built_in) return false;
+      // A scenario has an ordering layer only for the sake of its order.
+      const StackRole role = component->traits.stack.role;
+      if ((role == StackRole::order || role == StackRole::total_order) &&
+          std::ranges::count(promised_checks(promises_of(name.text)), check, &PromisedCheck::name) > 0)
+        return false;
     }
   return true;
 }
