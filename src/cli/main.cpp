@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -49,7 +50,7 @@ std::string full_name(const CLI::App& command) {
 
 std::vector<std::string> command_names(const CLI::App& command) {
   std::vector<std::string> names;
-  for (const CLI::App* child : command.get_subcommands([](const CLI::App*) { return true; }))
+  for (const CLI::App* child : command.get_subcommands([](const CLI::App* each) { return !each->get_group().empty(); }))
     names.push_back(child->get_name());
   return names;
 }
@@ -64,6 +65,14 @@ std::vector<std::string> option_names(const CLI::App& command) {
 void complain(const std::string& problem, const std::string& hint) {
   fmt::print(stderr, "conclave: error: {}\n", problem);
   if (!hint.empty()) fmt::print(stderr, "      = {}\n", hint);
+}
+
+/// The hint for a word that is none of the commands below `command`. A YAML file is most likely meant to be run.
+std::string command_hint(const CLI::App& command, const std::string& word) {
+  const std::vector<std::string> names = command_names(command);
+  if ((word.ends_with(".yaml") || word.ends_with(".yml")) && std::ranges::count(names, "run") > 0)
+    return fmt::format("did you mean `{} run {}`?", full_name(command), shell_word(word));
+  return suggestion(word, names);
 }
 
 /// Says what was wrong with the arguments, in terms of what was meant: the parser itself suggests nothing.
@@ -81,7 +90,7 @@ void report_bad_usage(const CLI::App& app, const CLI::ParseError& error) {
     complain(fmt::format("unknown option `{}`", unknown[0]),
              hint.empty() ? help : fmt::format("did you mean `{}`?", hint));
   } else if (!command_names(command).empty()) {
-    complain(fmt::format("unknown command `{}`", unknown[0]), suggestion(unknown[0], command_names(command)));
+    complain(fmt::format("unknown command `{}`", unknown[0]), command_hint(command, unknown[0]));
   } else {
     complain(fmt::format("`{}` is one argument too many", unknown[0]), help);
   }
@@ -113,6 +122,7 @@ int run_command_line(int argc, char** argv) {
     arguments.erase(arguments.begin() + 1);
     arguments.push_back("--help");
   }
+  if (argc == 2 && std::string_view(argv[1]) == "version") arguments[1] = "--version";
   try {
     app.parse(argc, arguments.data());
   } catch (const CLI::Success& asked) {  // for help or the version

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/commands.hpp"
+#include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
 #include "run/results/files/output_guard.hpp"
 #include "trace/output.hpp"
@@ -52,14 +53,24 @@ void reject_kind_of_work(const TableCommand& command) {
                   command.list, kWorkTableFile));
 }
 
+/// Returns an unknown name unchanged, for result_table() to report.
+std::string whole_list_path(const TableCommand& command, const nlohmann::ordered_json& results) {
+  const std::vector<std::string> paths = lists_ending_with(results, command.list);
+  if (paths.size() == 1) return paths.front();
+  if (paths.size() > 1)
+    throw UserError(fmt::format("the results have {} lists `{}`\n      = expected one of: {}", paths.size(),
+                                command.list, join_text(paths, ", ")));
+  reject_kind_of_work(command);
+  return command.list;
+}
+
 int print_table(const TableCommand& command) {
   const nlohmann::ordered_json results = stored_results(command.folder);
-  reject_kind_of_work(command);
   std::string text;
   if (command.list.empty())
     for (const std::string& path : table_paths(results)) text += path + '\n';
   else
-    text = result_table(results, command.list);
+    text = result_table(results, whole_list_path(command, results));
   if (command.output != "-") check_output(command.output, OutputKind::other, {}, "-o");
   Output out = command.output == "-" ? Output::to_standard_output() : Output(command.output);
   out.write(text);
@@ -73,7 +84,9 @@ void add_table(const Command& app) {
   const auto options = std::make_shared<TableCommand>();
   const Command table = app.add("table", "print a list from the results of a run as CSV");
   table.option("folder", options->folder, "the run folder").of("DIR").required();
-  table.option("list", options->list, "the path of the list; without it, the paths of all lists are printed")
+  table
+      .option("list", options->list,
+              "the path of the list, or its end if that is unique; without it, all paths are printed")
       .of("LIST");
   table.option("-o,--output,--out", options->output, "the file to write (default: standard output)").of("FILE");
   table.examples(R"(conclave table results/pbft_4-7 outcome.consensus.rounds -o slots.csv

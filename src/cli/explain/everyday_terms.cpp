@@ -13,6 +13,21 @@ const std::vector<EverydayTerm>& everyday_terms() {
        "The option `batch` of a consensus protocol limits the number of requests in one proposal, and `batch_bytes` "
        "limits their size.",
        "batch"},
+      {{"data context"},
+       "The option `context` of a consensus protocol is the rule by which replicas accept or refuse a request. "
+       "`conclave list context` has the rules.",
+       "context"},
+      {{"criteria weights", "criterion weights"},
+       "The option `criteria` of an auctioneer gives each criterion a weight, as in `criteria: { cost: 0.6, quality: "
+       "0.4 }`.",
+       "criteria"},
+      {{"partial order"},
+       "The layer `dag` delivers a message after those on which it depends. For single conversations, list `partial` "
+       "in the `orders` of the layer `conversations`.",
+       "dag"},
+      {{"serves"},
+       "The line `serves` in the description of a component names the kind of work that it does, such as `requests`. A "
+       "run counts the units of that work, and `conclave explain requests` lists their metrics."},
       {{"utilization"}, "The results spell it `utilisation`.", "utilisation"},
       {{"flapping", "flap"},
        "An agent that fails again and again has the behaviour `churn`, and a link the fault `burst_loss`. Both fail at "

@@ -31,6 +31,7 @@
 #include "core/setting_scope.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
+#include "core/text/utf8.hpp"
 #include "core/user_error.hpp"
 #include "scenario/python/python_application.hpp"
 #include "scenario/python/python_files.hpp"
@@ -307,6 +308,57 @@ bool explain_everyday_term(const std::string& name) {
   return explain_name(std::string(term->same_as));
 }
 
+/// The names whose own words or description contain every word of `wanted`. Matches in the name alone come first.
+std::vector<std::string> names_described_by(const std::string& wanted) {
+  const auto words_in = [](std::string_view text) {
+    std::string words = fmt::format(" {} ", as_topic_term(text));
+    std::ranges::replace_if(
+        words, [](char letter) { return !is_letter(letter) && !is_digit(letter); }, ' ');
+    return words;
+  };
+  std::vector<std::string> words, by_name, by_description;
+  std::istringstream stream(words_in(wanted));
+  for (std::string word; stream >> word;) words.push_back(fmt::format(" {} ", word));
+  if (words.empty()) return {};
+  const auto has_all = [&](const std::string& text) {
+    return std::ranges::all_of(words, [&](const std::string& word) { return text.find(word) != std::string::npos; });
+  };
+  const auto consider = [&](const std::string& name, std::string_view description) {
+    if (has_all(words_in(name.substr(name.rfind('.') + 1))))
+      by_name.push_back(name);
+    else if (has_all(words_in(name) + words_in(description)))
+      by_description.push_back(name);
+  };
+  const auto consider_options = [&](std::string_view owner, const ParamTable& table) {
+    if (has_all(words_in(owner))) return;  // The owner itself is listed.
+    for (const Param& param : table.params())
+      consider(&table == &ScenarioSection::params() ? param.name : fmt::format("{}.{}", owner, param.name),
+               param.meaning);
+  };
+  for (const ComponentInfo& component : all_components())
+    consider(std::string(component.name), fmt::format("{} {}", component.summary, component.about));
+  for (const SectionInfo& section : known_sections()) consider_options(section.name, *section.params);
+  for (const ComponentInfo& component : all_components()) consider_options(component.name, *component.params);
+  by_name.insert(by_name.end(), by_description.begin(), by_description.end());
+  return by_name;
+}
+
+void report_unknown_name(const std::string& name) {
+  constexpr std::size_t kListedMax = 8;
+  fmt::print(stderr, "conclave: error: unknown name `{}`\n", name);
+  std::string near = nearest_explained_name(name);
+  std::vector<std::string> described = names_described_by(name);
+  if (near.empty() && described.size() == 1) near = described.front();
+  if (!near.empty()) fmt::print(stderr, "      = did you mean `{}`?\n", near);
+  if (near.empty() && described.empty()) fmt::print(stderr, "      = see `conclave list`\n");
+  std::erase(described, near);
+  if (described.empty()) return;
+  const std::string more =
+      described.size() > kListedMax ? fmt::format(" and {} more", described.size() - kListedMax) : "";
+  described.resize(std::min(described.size(), kListedMax));
+  fmt::print(stderr, "      = it occurs in the name or description of: {}{}\n", join_text(described, ", "), more);
+}
+
 int explain(const std::string& name) {
   if (name == kContracts) {
     fmt::print("{}", contracts_text());
@@ -319,9 +371,7 @@ int explain(const std::string& name) {
                            (keys.size() == 1 || (keys.size() == 2 && std::ranges::count(all_components(), keys[1],
                                                                                         &ComponentInfo::name) > 0));
   if (names_entry && explain_name(keys.back())) return kExitOk;
-  fmt::print(stderr, "conclave: error: unknown name `{}`\n", name);
-  const std::string near = nearest_explained_name(name);
-  fmt::print(stderr, "      = {}\n", near.empty() ? "see `conclave list`" : fmt::format("did you mean `{}`?", near));
+  report_unknown_name(name);
   return kExitUsage;
 }
 

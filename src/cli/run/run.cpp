@@ -265,7 +265,8 @@ void add_run(const Command& app) {
   const Command run = app.add("run", "run a scenario and write its trace, metrics, verdict and fingerprint");
   run.option("FILE", command->file, "the scenario; `-` reads it from standard input").shipped().required();
   run.seed(command->seed, "use this seed instead of the scenario's");
-  run.option("--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)").of("DIR");
+  run.option("-o,--out", command->out, "the run folder (default: results/NAME-SEED, plus a hash of any --set)")
+      .of("DIR");
   run.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   run.flag("--json", command->json, "print one JSON object instead of the summary");
   run.flag("--verbose", command->verbose, "print every result; the default for one seed in edition 1");

@@ -54,7 +54,7 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
 
 void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vector<std::string>& lines) {
   const SummaryJson &check = *group.first, &faults = test.at("faults");
-  if (check.at("result") == "undecided") return;
+  if (check.at("result") == "undecided" || (faults.empty() && check.contains("vacuous"))) return;
   const bool several = group.names.size() > 1;
   const std::string fail = join_text(group.names, ", ") + (!check.contains("vacuous") ? (several ? " fail" : " fails")
                                                            : several                  ? " are untested"

@@ -9,7 +9,9 @@
 
 #include "core/component.hpp"
 #include "core/options/keyed_list.hpp"
+#include "core/text/join_text.hpp"
 #include "scenario/document/yaml.hpp"
+#include "scenario/schema/sections.hpp"
 
 namespace conclave {
 
@@ -191,6 +193,27 @@ void remove_options_of_replaced(Value& group, const Value& old_stack, const Valu
   });
 }
 
+/// The whole paths for one that begins with the name of a group, or that is only `count`. `key` is its first key. The
+/// loader finds the place of any other misplaced key.
+std::vector<std::string> paths_below_agents(const Value& document, const std::string& key, std::string_view path) {
+  const Value* groups = document.is_map() && !document.find(key) ? document.find("agents") : nullptr;
+  if (!groups || std::ranges::count(ScenarioSection::params().names(), key) > 0) return {};
+  std::vector<std::string> paths;
+  for (const Value& group : groups->items) {
+    const Value* name = group.is_map() ? group.find("group") : nullptr;
+    if (name && name->text == key) {
+      // A group often has the name of its protocol, as in `bidder.capacity`.
+      const std::string_view rest = path.substr(std::min(path.size(), key.size() + 1));
+      const std::string_view next = rest.substr(0, rest.find_first_of(".["));
+      const ParamTable* options = options_below(nullptr, key);
+      const bool is_option = options && std::ranges::count(options->names(), next) > 0;
+      return {fmt::format("agents.{}{}", is_option ? key + "." : "", path)};
+    }
+    if (name && path == "count") paths.push_back(fmt::format("agents.{}.count", name->text));
+  }
+  return paths;
+}
+
 }  // namespace
 
 bool overrides_include(std::string_view assignment) {
@@ -202,6 +225,9 @@ void apply_override(Value& document, std::string_view assignment, Location at, D
   const std::vector<Step> steps = parse_path(assignment.substr(0, equals));
   if (equals == std::string_view::npos || steps.empty())
     return diagnostics.error(at, "this is not of the form `path=value`", std::string(kForm));
+  if (const auto meant = paths_below_agents(document, steps[0].key, assignment.substr(0, equals)); !meant.empty())
+    return diagnostics.error(at, unknown_key(steps[0].key),
+                             fmt::format("did you mean `{}`?", join_text(meant, "` or `")));
   std::optional<Value> value = parse_value(assignment.substr(equals + 1), at, diagnostics);
   if (!value) return;
   Value* target = &document;

@@ -104,7 +104,41 @@ void collect_tables(const TableJson& from, const std::string& path, std::set<std
   for (const TableJson& entry : from) collect_tables(entry, path + "[]", paths);
 }
 
+/// Also collects empty lists, and those of plain values.
+void collect_all_lists(const TableJson& from, const std::string& path, std::set<std::string>& paths) {
+  if (from.is_object())
+    for (const auto& [key, member] : from.items())
+      if (member.is_structured()) collect_all_lists(member, joined_path(path, key), paths);
+  if (!from.is_array()) return;
+  paths.insert(path);
+  for (const TableJson& entry : from)
+    if (entry.is_object()) collect_all_lists(entry, path + "[]", paths);
+}
+
+/// The keys of a path, each after a dot.
+std::string dotted_keys(std::string_view path) {
+  std::string keys = fmt::format(".{}", path);
+  std::erase_if(keys, [](char letter) { return letter == '[' || letter == ']'; });
+  return keys;
+}
+
 }  // namespace
+
+std::vector<std::string> lists_ending_with(const nlohmann::ordered_json& results, std::string_view name) {
+  std::set<std::string> paths;
+  collect_all_lists(results, "", paths);
+  const std::string ending = dotted_keys(name);
+  std::vector<std::string> all, of_outcomes;
+  for (const std::string& path : paths) {
+    const std::string keys = dotted_keys(path);
+    if (keys == ending) return {path};
+    if (!keys.ends_with(ending)) continue;
+    all.push_back(path);
+    if (path.starts_with("outcome.") && std::ranges::count(keys, '.') == std::ranges::count(ending, '.') + 2)
+      of_outcomes.push_back(path);
+  }
+  return of_outcomes.empty() ? all : of_outcomes;
+}
 
 std::string result_table(const nlohmann::ordered_json& results, std::string_view path) {
   ListFlattener table;

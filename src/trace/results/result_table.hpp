@@ -14,6 +14,10 @@ namespace conclave {
 /// shortened one.
 std::string result_table(const nlohmann::ordered_json& results, std::string_view path);
 
+/// The paths of the lists that a short name such as `rounds` can mean. A whole path takes precedence, and then a path
+/// below `outcome.FAMILY`, which is how the manual writes them.
+std::vector<std::string> lists_ending_with(const nlohmann::ordered_json& results, std::string_view name);
+
 /// The paths of the lists of objects in the results, in the order of the alphabet.
 std::vector<std::string> table_paths(const nlohmann::ordered_json& results);
 
