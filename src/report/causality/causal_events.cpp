@@ -6,6 +6,7 @@
 #include "core/faults/fault_events.hpp"
 #include "core/user_error.hpp"
 #include "report/causality/abbreviation.hpp"
+#include "report/causality/member_start.hpp"
 #include "trace/format/line_fields.hpp"
 
 namespace conclave {
@@ -27,7 +28,7 @@ constexpr std::string_view kProgramMessage = "node_message";
 /// The kind of the innermost message in a body of this kind.
 std::string_view innermost_kind(std::string_view kind, std::string_view body) {
   while (body.find("body\"") != std::string_view::npos) {  // far cheaper than a pass over the fields
-    body = LineFields::find(body, "body");
+    body = member_start(body, "body");
     const std::string_view inner = LineFields::find_text(body, kind == kProgramMessage ? "type" : "name");
     if (inner.empty()) return kind;
     if (kind == kProgramMessage) return inner;
@@ -48,7 +49,10 @@ void CausalEventsBuilder::add(CausalTraceRow& row, std::string_view subject, std
   if (!text.empty()) text = keep_text(row, subject, text);
   row.subject = number_of(row.kind == EventKind::sent ? innermost_kind(subject, text) : subject);
   find_cause(row);
-  if (row.kind == EventKind::emitted && subject == FaultInjected::kName) note_fault(row, text);
+  const bool is_injection = row.kind == EventKind::emitted && subject == FaultInjected::kName;
+  if (is_injection) note_fault(row, text);
+  if (is_injection || row.kind == EventKind::stopped || row.kind == EventKind::restarted)
+    events_.process_faults.push_back(static_cast<std::uint32_t>(events_.rows.size()));
   note_downtime(row);
   events_.rows.push_back(row);
 }
@@ -99,23 +103,26 @@ void CausalEventsBuilder::find_cause(CausalTraceRow& row) {
   } else if (state.last_input != kNoRow && !row.input()) {
     row.cause = state.last_input;
   }
-  if (row.kind == EventKind::sent) state.sent.push_back(at);
+  if (row.kind == EventKind::sent) {
+    state.has_gaps = state.has_gaps || row.message != state.sent.size();
+    state.sent.push_back({at, row.subject});
+  }
   if (row.input()) state.last_input = at, state.last_input_ignored = false;
 }
 
 /// False if the message has not left yet. An agent numbers its messages in the order in which they leave, and mostly
 /// without gaps.
 bool CausalEventsBuilder::link(CausalTraceRow& arrival) const {
-  const std::vector<std::uint32_t>& sent = agents_[arrival.peer].sent;
-  const auto number_at = [this](std::uint32_t row) { return events_.rows[row].message; };
-  const auto holds = [&](std::size_t rank) { return rank < sent.size() && number_at(sent[rank]) == arrival.message; };
+  const std::vector<SentMessage>& sent = agents_[arrival.peer].sent;
   std::size_t rank = arrival.message;
-  if (!holds(rank)) {
-    rank = static_cast<std::size_t>(std::ranges::lower_bound(sent, arrival.message, {}, number_at) - sent.begin());
-    if (!holds(rank)) return false;
+  const auto number_of_sent = [this](SentMessage one) { return events_.rows[one.row].message; };
+  if (agents_[arrival.peer].has_gaps && (rank >= sent.size() || number_of_sent(sent[rank]) != arrival.message)) {
+    rank = static_cast<std::size_t>(std::ranges::lower_bound(sent, arrival.message, {}, number_of_sent) - sent.begin());
+    if (rank < sent.size() && number_of_sent(sent[rank]) != arrival.message) return false;
   }
-  arrival.cause = sent[rank];
-  arrival.subject = events_.rows[arrival.cause].subject;
+  if (rank >= sent.size()) return false;
+  arrival.cause = sent[rank].row;
+  arrival.subject = sent[rank].subject;
   return true;
 }
 

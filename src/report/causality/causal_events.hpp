@@ -19,8 +19,9 @@ struct CausalEvents {
   std::vector<std::string> names{""};
   PackedTexts texts;
   std::vector<std::vector<std::string>> behaviours;  ///< by agent: those that have injected a fault
+  std::vector<std::uint32_t> process_faults;         ///< See CausalTrace::process_faults().
 
-  void members(auto& each) { each(rows), each(names), each(texts), each(behaviours); }
+  void members(auto& each) { each(rows), each(names), each(texts), each(behaviours), each(process_faults); }
 };
 
 class CausalEventsBuilder {
@@ -34,11 +35,15 @@ class CausalEventsBuilder {
 
  private:
   static constexpr std::uint32_t kNoRow = UINT32_MAX;
+  struct SentMessage {
+    std::uint32_t row, subject;
+  };
   struct AgentState {
     std::uint32_t last_input = kNoRow;
     bool last_input_ignored = false;
     std::optional<FaultSources> crash;
-    std::vector<std::uint32_t> sent;  ///< rows
+    bool has_gaps = false;  ///< Whether the number of some message differs from its position in `sent`.
+    std::vector<SentMessage> sent;
   };
 
   std::string_view keep_text(CausalTraceRow& row, std::string_view subject, std::string_view text);

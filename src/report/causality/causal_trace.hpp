@@ -46,6 +46,8 @@ class CausalTrace {
   std::string_view glance(const CausalTraceRow& row) const;
   /// What the row does to its agent's process.
   FaultEffect effect(const CausalTraceRow& row) const;
+  /// The positions of the only rows that can have an effect(), in ascending order.
+  const std::vector<std::uint32_t>& process_faults() const { return events_.process_faults; }
   /// The time of the last event.
   std::int64_t end_ns() const { return rows().empty() ? 0 : rows()[rows().size() - 1].time_ns; }
 

@@ -129,8 +129,9 @@ std::vector<ExplanationStep> fault_steps(const CausalTrace& trace, const std::ve
   std::map<AnomalyKind, Occurrences> kinds;
   bool close_fault = false;
   for (std::size_t i = 0; i < relevance.size(); i++) {
+    if (relevance[i] == Relevance::none) continue;
     const CausalTraceRow& row = trace.rows()[i];
-    const std::optional<AnomalyKind> kind = relevance[i] == Relevance::none ? std::nullopt : anomaly_of(trace, row);
+    const std::optional<AnomalyKind> kind = anomaly_of(trace, row);
     if (!kind) continue;
     // Jitter delays every message, so a delay alone does not rule out the other faults.
     close_fault = close_fault || (relevance[i] > Relevance::possible && kind->anomaly < Anomaly::timed_out &&

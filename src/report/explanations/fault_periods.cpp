@@ -27,12 +27,15 @@ std::vector<TimeWindow> merged_periods(std::vector<TimeWindow> periods) {
 std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& trace, const KnownFaults& faults) {
   std::vector<std::vector<TimeWindow>> effects(faults.size());
   std::map<std::pair<std::size_t, std::uint32_t>, std::size_t> open;  // by fault and agent
-  for (const CausalTraceRow& row : trace.rows()) {
+  const CausalRows& rows = trace.rows();
+  for (std::size_t i = 0; i < rows.size() && faults.size() > 0; i++) {
+    if (rows[i].faults.empty() && rows[i].kind != EventKind::dropped && rows[i].kind != EventKind::stopped) continue;
+    const CausalTraceRow row = rows[i];
     const Time at{Duration(row.time_ns)};
     for (const std::size_t source : faults.sources_of(row)) {
       std::vector<TimeWindow>& own = effects[source];
       if (row.arrival()) {
-        if (faults[source].selective) own.push_back({Time(Duration(trace.rows()[row.cause].time_ns)), at});
+        if (faults[source].selective) own.push_back({Time(Duration(rows[row.cause].time_ns)), at});
       } else if (benign_fault(faults[source].name) != BenignFault::storage) {
         own.push_back({at, at});
       } else if (const auto begun = open.extract({source, row.agent})) {

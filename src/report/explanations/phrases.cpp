@@ -11,6 +11,7 @@
 #include "core/text/utf8.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "report/causality/member_start.hpp"
 #include "report/explanations/job_result.hpp"
 #include "run/results/verdicts/shown_verdict.hpp"
 #include "trace/format/line_fields.hpp"
@@ -98,8 +99,8 @@ std::string event_words(std::string_view name, std::string_view json, const Rost
 
 std::string_view value_at(std::string_view object, std::string_view path) {
   const std::size_t dot = path.find('.');
-  const std::string_view value = LineFields::find(object, path.substr(0, dot));
-  return dot == path.npos ? value : value_at(value, path.substr(dot + 1));
+  if (dot == path.npos) return LineFields::find(object, path);
+  return value_at(member_start(object, path.substr(0, dot)), path.substr(dot + 1));
 }
 
 std::string agents_text(const std::set<std::uint32_t>& agents, const Roster& roster) {

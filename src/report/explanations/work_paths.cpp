@@ -31,6 +31,7 @@ bool is_stage_record(const CausalTrace& trace, const WorkStage& stage, const Cau
 }
 
 std::uint32_t stage_owner(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
+  if (stage.owner.empty()) return row.agent;
   const std::string_view written = value_at(trace.glance(row), stage.owner);
   std::uint32_t owner = row.agent;  // stays if there is no number
   if (!written.empty()) std::from_chars(written.data(), written.data() + written.size(), owner);
@@ -55,6 +56,15 @@ std::vector<std::string> stage_numbers(const CausalTrace& trace, const WorkStage
   return numbers;
 }
 
+/// By position in the trace's names: whether such a record can begin or end a unit.
+std::vector<char> stage_subjects(const CausalTrace& trace, const WorkPath& path) {
+  std::vector<char> is_marking(trace.names().size());
+  for (const WorkStage* stage : {&path.stages.front(), &path.beginning(), &path.stages.back()})
+    for (std::size_t i = 0; i < is_marking.size(); i++)
+      if (stage->mark == StageMark::failure || trace.names()[i] == stage->record) is_marking[i] = 1;
+  return is_marking;
+}
+
 /// Follows the units of a path through the rows, and keeps the slowest.
 class SlowestUnit {
  public:
@@ -65,9 +75,11 @@ class SlowestUnit {
     const WorkStage& first = path_.stages.front();
     // A further attempt continues its unit, and so does the start of an offered one. Any other beginning reuses the
     // number, as after a restart without state.
-    if (first.mark != StageMark::each_attempt)
-      for (const Key& key : keys_of(first, row)) open_[key] = {at};
-    for (const Key& key : keys_of(path_.beginning(), row)) open_.try_emplace(key, OpenUnit{at});
+    const bool replaces = first.mark != StageMark::each_attempt;
+    if (replaces)
+      for (const Key& key : keys_of(first, row)) open_[key.first][key.second] = {at};
+    if (!replaces || &path_.beginning() != &first)
+      for (const Key& key : keys_of(path_.beginning(), row)) open_[key.first].try_emplace(key.second, OpenUnit{at});
     for (const Key& key : keys_of(path_.stages.back(), row)) end(key, row);
   }
 
@@ -80,6 +92,8 @@ class SlowestUnit {
     std::set<std::uint32_t> receivers{};  ///< The agents that the unit has reached.
   };
 
+  using OpenUnits = std::map<std::string, OpenUnit>;  ///< The key is the unit's number.
+
   /// The units for which the row marks this stage.
   std::vector<Key> keys_of(const WorkStage& stage, const CausalTraceRow& row) const {
     std::vector<Key> keys;
@@ -90,20 +104,21 @@ class SlowestUnit {
   }
 
   void end(const Key& key, const CausalTraceRow& row) {
-    const auto found = open_.find(key);
-    if (found == open_.end() || !found->second.receivers.insert(row.agent).second) return;
+    OpenUnits& open = open_[key.first];
+    const auto found = open.find(key.second);
+    if (found == open.end() || !found->second.receivers.insert(row.agent).second) return;
     const CausalTraceRow first = trace_.rows()[found->second.row];
     if (const std::int64_t latency_ns = row.time_ns - first.time_ns; !slowest_ || latency_ns > longest_ns_) {
       longest_ns_ = latency_ns;
       slowest_ = TracedUnit{&path_, first.agent, key.second, found->second.row};
       if (path_.has_receiver()) slowest_->receiver = row.agent;
     }
-    if (!path_.has_receiver()) open_.erase(found);
+    if (!path_.has_receiver()) open.erase(found);
   }
 
   const CausalTrace& trace_;
   const WorkPath& path_;
-  std::map<Key, OpenUnit> open_;
+  std::map<std::uint32_t, OpenUnits> open_;  ///< The key is the owner.
   std::optional<TracedUnit> slowest_;
   std::int64_t longest_ns_ = 0;
 };
@@ -149,8 +164,10 @@ std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path)
 std::optional<TracedUnit> slowest_unit(const CausalTrace& trace, const WorkPath& path) {
   SlowestUnit slowest(trace, path);
   const CausalRows& rows = trace.rows();
+  const std::vector<char> is_marking = stage_subjects(trace, path);
   for (std::size_t i = 0; i < rows.size(); i++)
-    if (rows[i].kind == EventKind::emitted || rows[i].kind == EventKind::requested) slowest.observe(i);
+    if (rows[i].kind == EventKind::emitted ? is_marking[rows[i].subject] != 0 : rows[i].kind == EventKind::requested)
+      slowest.observe(i);
   return slowest.unit();
 }
 
@@ -209,6 +226,7 @@ void UnitProgress::find_slot() {
     digest_ = LineFields::find(trace_.text(row), "digest");
   };
   for (std::size_t i = 0; i < rows.size(); i++) {
+    if (rows[i].kind != EventKind::emitted && rows[i].kind != EventKind::sent) continue;
     if (marks(executed, i)) return take(rows[i]);
     if (rows[i].kind == EventKind::emitted && trace_.subject(rows[i]) == "proposed") proposal = rows[i];
     if (slot_.empty() && proposal && proposal->cause == rows[i].cause && carries_request(rows[i])) take(*proposal);

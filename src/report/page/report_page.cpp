@@ -16,13 +16,15 @@ constexpr std::string_view kTemplate =
 
 std::string base64(std::string_view bytes) {
   constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string out;
-  out.reserve((bytes.size() + 2) / 3 * 4);
-  for (std::size_t i = 0; i < bytes.size(); i += 3) {
-    std::uint32_t group = 0;
-    for (std::size_t j = 0; j < 3; j++)
-      group = group << 8 | (i + j < bytes.size() ? static_cast<unsigned char>(bytes[i + j]) : 0u);
-    for (std::size_t j = 0; j < 4; j++) out += i + j <= bytes.size() ? kDigits[group >> 6 * (3 - j) & 63] : '=';
+  std::string out((bytes.size() + 2) / 3 * 4, '=');
+  char* at = out.data();
+  const auto byte = [bytes](std::size_t i) { return i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0u; };
+  for (std::size_t i = 0; i < bytes.size(); i += 3, at += 4) {
+    const std::uint32_t group = byte(i) << 16 | byte(i + 1) << 8 | byte(i + 2);
+    at[0] = kDigits[group >> 18];
+    at[1] = kDigits[group >> 12 & 63];
+    if (i + 1 < bytes.size()) at[2] = kDigits[group >> 6 & 63];
+    if (i + 2 < bytes.size()) at[3] = kDigits[group & 63];
   }
   return out;
 }

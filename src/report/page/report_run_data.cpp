@@ -137,6 +137,8 @@ void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std:
                                                           row.copy,
                                                           row.text_size,
                                                           cause};
+    // Unrolled, each column has its own branches, which are far easier to predict.
+#pragma GCC unroll 12
     for (std::size_t i = 0; i < values.size(); i++) numbers[i].add(values[i]);
     if (!row.arrival()) text_bytes += row.text_size;
   }

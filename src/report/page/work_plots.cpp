@@ -23,17 +23,18 @@ constexpr std::uint64_t kLatencyDotsMax = 20'000;
 constexpr std::uint64_t kUnitsPerPlotStep = 6, kPlotStepsMin = 8, kPlotStepsMax = 60;
 
 nlohmann::ordered_json records_by_step(const CausalTrace& trace, const std::vector<Time>& borders) {
-  std::map<std::string_view, std::vector<std::uint64_t>> counts;
+  std::vector<std::vector<std::uint64_t>> counts(trace.names().size());
   for (const CausalTraceRow& row : trace.rows()) {
     const Time at{Duration(row.time_ns)};
     if (row.kind != EventKind::emitted || borders.size() < 2 || at < borders.front() || at > borders.back()) continue;
-    std::vector<std::uint64_t>& of_name = counts[trace.subject(row)];
+    std::vector<std::uint64_t>& of_name = counts[row.subject];
     of_name.resize(borders.size() - 1);
     of_name[step_containing(borders, at - Duration(1))]++;
   }
-  auto out = nlohmann::ordered_json::object();
-  for (const auto& [name, of_name] : counts) out[std::string(name)] = of_name;
-  return out;
+  std::map<std::string, std::vector<std::uint64_t>> by_name;
+  for (std::size_t i = 0; i < counts.size(); i++)
+    if (!counts[i].empty()) by_name.emplace(trace.names()[i], std::move(counts[i]));
+  return by_name;
 }
 
 /// The units are final, so no fault timeline changes them.

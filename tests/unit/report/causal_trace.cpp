@@ -14,6 +14,7 @@
 
 #include "core/random.hpp"
 #include "report/causality/abbreviation.hpp"
+#include "report/causality/member_start.hpp"
 #include "report/explanations/explanation.hpp"
 #include "report/explanations/phrases.hpp"
 #include "report/explanations/space_time_svg.hpp"
@@ -88,6 +89,13 @@ TEST_CASE("line fields: members as they are written") {
     CAPTURE(damaged);
     CHECK_FALSE(LineFields(damaged).next());
   }
+}
+
+TEST_CASE("member start: only the object's own members are found") {
+  const std::string_view object = R"({"ab":{"a":1},"a":{"x":2},"y":3})";
+  CHECK(member_start(object, "a") == R"({"x":2},"y":3})");
+  CHECK(value_at(object, "a.x") == "2");
+  for (const char* path : {"a.y", "a.y.x", "x.a", "y.a"}) CHECK(value_at(object, path).empty());
 }
 
 TEST_CASE("causal_trace: what led to what") {
