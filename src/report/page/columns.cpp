@@ -13,8 +13,8 @@ namespace conclave {
 
 namespace {
 
-/// Twice as fast as the default, and hardly larger.
-constexpr int kLevel = 3;
+/// Nearly twice as fast as level 3, and mostly smaller on the texts of a trace.
+constexpr int kLevel = 1;
 
 Columns::Stream stream_of(std::string bytes) {
   const std::size_t size = bytes.size();
