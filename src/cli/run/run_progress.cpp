@@ -28,7 +28,8 @@ std::string wall_time_estimate(double time_s) {
 }  // namespace
 
 RunProgressLine::RunProgressLine(const Scenario& scenario, const Run& run, RunOptions& options)
-    : forecast_{std::min(end_of_plan(scenario, run.estimate()), Time(scenario.stop_at)), Time(scenario.stop_at)} {
+    : forecast_{std::min(end_of_plan(scenario, run.estimate()), Time(scenario.stop_at)), Time(scenario.stop_at)},
+      solver_notice_(line_, scenario.network.model == NetworkModel::flow || scenario.network.flow_above) {
   // SimGrid has installed its own handlers by now.
   hear_interrupts();
   report_out_of_memory_on_terminate();

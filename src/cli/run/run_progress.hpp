@@ -4,6 +4,7 @@
 #include <string>
 
 #include "cli/progress.hpp"
+#include "cli/run/solver_notice.hpp"
 #include "engine/run.hpp"
 #include "run/judge/decided_end.hpp"
 
@@ -21,8 +22,11 @@ class RunProgressLine final : public Observer, public EndForecastReader {
   void observe(const Event&) override {}
   void note_forecast(const EndForecast& forecast) override { forecast_ = forecast; }
 
-  /// Takes the line away from the terminal.
-  void clear() { line_.clear(); }
+  /// Takes the line away from the terminal, at the end of the run.
+  void clear() {
+    line_.clear();
+    SolverNotice::stop();
+  }
 
  private:
   void poll(Time now);
@@ -30,6 +34,7 @@ class RunProgressLine final : public Observer, public EndForecastReader {
 
   Progress line_{std::chrono::seconds(1)};
   EndForecast forecast_;
+  SolverNotice solver_notice_;
   double polled_s_ = 0;
   double logged_s_ = 0;
 };

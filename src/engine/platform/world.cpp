@@ -13,6 +13,7 @@
 #include "engine/platform/platform.hpp"
 #include "engine/platform/simgrid_clock.hpp"
 #include "engine/system/process_reuse.hpp"
+#include "engine/system/solver_watch.hpp"
 
 namespace conclave {
 
@@ -40,12 +41,14 @@ class World {
       : hosts_(hosts), executor_(executor), meter_(simulation.host_meter), links_(simulation) {}
 
   FlowLinks& links() { return links_; }
+  std::size_t flows() const { return flows_; }
   FlowCorrections& corrections() { return corrections_; }
   void read_energy(const sg::Host& host) { meter_.read_energy(host, simgrid_time()); }
 
   /// What is still going on when the run is over is called off. True if there was anything.
   bool call_off() {
     tickets_.clear();
+    flows_ = 0;
     for (const auto& [ticket, live] : std::exchange(live_, {})) {
       if (live.computes) executor_.finished(ticket, kNever, false, flops_left(live));
       live.activity->cancel();
@@ -114,6 +117,7 @@ class World {
 
   void remember(Ticket ticket, Live&& live) {
     tickets_.emplace(live.activity.get(), ticket);
+    if (!live.computes) flows_++;
     live_.emplace(ticket, std::move(live));
   }
 
@@ -122,6 +126,7 @@ class World {
     Live live = std::move(live_.extract(ticket).mapped());
     tickets_.erase(live.activity.get());
     links_.give_back(live.links);
+    if (!live.computes) flows_--;
     if (live.computes) meter_.change_load(live.host, -live.threads, simgrid_time());
     return *ended_.emplace_back(std::move(live.activity));
   }
@@ -199,6 +204,7 @@ class World {
   FlowLinks links_;
   FlowCorrections corrections_;
   std::map<Ticket, Live> live_;
+  std::size_t flows_ = 0;                          ///< The number of flows in `live_`.
   std::map<const sg::Activity*, Ticket> tickets_;  // only looked up
   std::vector<sg::ActivityPtr> ended_;
 };
@@ -215,6 +221,16 @@ class MessageModel final : public simgrid::kernel::resource::Model {
 
   double next_occurring_event(double delta) override {
     if (retired_) return delta;
+    if (SolverWatch::current) SolverWatch::current->end_round();
+    const double step = advance(delta);
+    if (SolverWatch::current) SolverWatch::current->begin_round(world_.flows());
+    return step;
+  }
+
+  void update_actions_state(double, double) override {}
+
+ private:
+  double advance(double delta) {
     world_.let_go_of_ended();
     const double clock = sg::Engine::get_clock();
     const Time horizon = delta < 0 ? kNever : to_time(clock + delta);
@@ -232,9 +248,6 @@ class MessageModel final : public simgrid::kernel::resource::Model {
     }
   }
 
-  void update_actions_state(double, double) override {}
-
- private:
   Executor& executor_;
   World& world_;
   const Simulation& simulation_;
