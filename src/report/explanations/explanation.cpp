@@ -20,9 +20,6 @@ constexpr std::string_view kBeginnings[] = {"request_issued",  "message_submitte
                                             "job_submitted",   "auction_opened",    "bundles_begun",
                                             "operation_begun", "gossip_published"};
 
-/// Messages on the way to a piece of evidence that are told at most.
-constexpr std::size_t kWayMax = 3;
-
 /// Pieces of evidence, and kinds of faults, that are told at most.
 constexpr std::size_t kEvidenceMax = 6;
 constexpr std::size_t kFaultKindsMax = 3;
@@ -248,6 +245,8 @@ std::optional<ExplanationStep> onset_of(const CausalTrace& trace, const KnownFau
 }
 
 void Explanation::add_arrow(const CausalTrace& trace, std::size_t arrival) {
+  // All lost messages have one colour, so their kinds need no key in the legend.
+  if (trace.rows()[arrival].kind == EventKind::dropped) return arrows.push_back({arrival, UINT32_MAX});
   const std::string kind = spoken(trace.subject(trace.rows()[arrival]));
   const auto known = std::find(sides.begin(), sides.end(), kind);
   arrows.push_back({arrival, static_cast<std::uint32_t>(known - sides.begin())});
@@ -259,10 +258,10 @@ void Explanation::sort_steps(const CausalTrace& trace) {
                            [&](const ExplanationStep& step) { return std::pair(step.time_in(trace), step.row); });
 }
 
-std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row) {
+std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row, std::size_t limit) {
   const CausalRows& rows = trace.rows();
   std::vector<std::size_t> arrivals;
-  for (std::size_t at = rows[row].cause; arrivals.size() < kWayMax && rows[at].cause != at; at = rows[at].cause)
+  for (std::size_t at = rows[row].cause; arrivals.size() < limit && rows[at].cause != at; at = rows[at].cause)
     if (rows[at].kind == EventKind::delivered) arrivals.push_back(at);
   return arrivals;
 }

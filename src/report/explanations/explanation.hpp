@@ -30,8 +30,8 @@ struct Stall {
     std::string waits_for;
     std::int64_t from_ns = 0;
     std::int64_t length_ns = 0;
-    bool open = false;  ///< it lasted until the end of the run
-    std::vector<std::string> between{};
+    bool open = false;          ///< it lasted until the end of the run
+    bool has_obstacle = false;  ///< Whether a step says what held the unit up.
   };
   std::string unit;
   std::int64_t from_ns = 0;
@@ -42,7 +42,7 @@ struct Stall {
 /// A message of the story, by the row of its arrival.
 struct ExplanationArrow {
   std::size_t row = 0;
-  std::uint32_t side = 0;  ///< position in `sides`
+  std::uint32_t side = 0;  ///< position in `sides`; a lost message needs none
 };
 
 struct Explanation {
@@ -116,8 +116,8 @@ Explanation tell_of_gossip(const CausalTrace& trace, std::size_t from = 0);
 /// The messages that left in that time, and what was decided; no steps.
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);
 
-/// The arrivals that led to a row, the last first: three at most, and none from before a timer.
-std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row);
+/// The arrivals that led to a row, the last first: `limit` at most, and none from before a timer.
+std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row, std::size_t limit = 3);
 
 /// Rows that a row's step has led to, in messages and reactions.
 std::vector<char> consequences(const CausalTrace& trace, std::size_t row);

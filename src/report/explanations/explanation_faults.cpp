@@ -80,27 +80,48 @@ std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTrac
   return std::nullopt;
 }
 
+/// Names up to three ranges of agents, as in `replica[2..3] and client[0]`, and counts more.
+std::string agents_in_sentence(const std::set<std::uint32_t>& agents, const Roster& roster) {
+  std::string names = agents_text(agents, roster);
+  if (std::ranges::count(names, ',') > 2) return fmt::format("{} agents", agents.size());
+  if (const std::size_t last = names.rfind(','); last != std::string::npos) names.replace(last, 1, " and");
+  return names;
+}
+
 ExplanationStep message_step(const CausalTrace& trace, const AnomalyKind& kind, const Occurrences& found) {
-  const std::string to = agents_text(found.agents, trace.roster()), from = agents_text(found.peers, trace.roster());
-  const bool several = found.messages.size() > 1;
-  const std::string what = several ? fmt::format("{} messages", found.count) : spoken(*found.messages.begin());
-  const std::string times = found.count > 1 && !several ? fmt::format(" ({} times)", found.count) : "";
-  if (kind.anomaly == Anomaly::dropped && found.agents == found.peers && found.agents.size() > 1)
-    return {found.first, fmt::format("{} among {}: {}{}", what, to, kind.what, times), "lost"};
-  if (kind.anomaly == Anomaly::dropped)
-    return {found.first,
-            fmt::format("{} from {} {} not reach {}: {}{}", what, from, several ? "do" : "does", to, kind.what, times),
-            "lost"};
-  const std::string subject = fmt::format("{} from {} to {} {}", what, from, to, several ? "are" : "is");
-  if (kind.anomaly == Anomaly::duplicated) return {found.first, subject + " duplicated" + times, "duplicated"};
+  const std::string to = agents_in_sentence(found.agents, trace.roster());
+  const std::string route = found.agents == found.peers && found.agents.size() > 1
+                                ? "among " + to
+                                : fmt::format("from {} to {}", agents_in_sentence(found.peers, trace.roster()), to);
+  const std::string name = found.messages.size() > 1 ? "" : fmt::format("“{}” ", spoken(*found.messages.begin()));
+  const std::string subject = found.count > 1 ? fmt::format("{} {}messages {} are", found.count, name, route)
+                                              : fmt::format("{}{} is", name, route);
+  if (kind.anomaly == Anomaly::dropped) return {found.first, subject + " " + kind.what, "lost"};
+  if (kind.anomaly == Anomaly::duplicated) return {found.first, subject + " duplicated", "duplicated"};
   return {found.first,
-          fmt::format("{} delayed by {}{}{}", subject, found.count > 1 ? "up to " : "",
-                      rounded(Duration(static_cast<std::int64_t>(found.longest_delay_ns))), times),
+          fmt::format("{} delayed by {}{}", subject, found.count > 1 ? "up to " : "",
+                      rounded(Duration(static_cast<std::int64_t>(found.longest_delay_ns)))),
           "delayed"};
 }
 
+/// What a fault does to one agent or to several, to follow their names. A behaviour's own text follows a colon.
+std::string injection_predicate(std::string_view what, bool is_one) {
+  const std::string restarts = is_one ? " restarts" : " restart";
+  const FaultEffect effect = effect_of(what);
+  switch (effect_text(effect) == what ? effect : FaultEffect::other) {
+    case FaultEffect::crashed: return is_one ? " crashes" : " crash";
+    case FaultEffect::paused: return is_one ? " pauses" : " pause";
+    case FaultEffect::restarted_with_state: return restarts + " with all state";
+    case FaultEffect::restarted_from_disk: return restarts + " from disk";
+    case FaultEffect::restarted_without_state: return restarts + " without state";
+    default: return fmt::format(": {}", shown_fault(what));
+  }
+}
+
 ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const Occurrences& found) {
-  const std::string who = agents_text(found.agents, trace.roster());
+  const std::string who = agents_in_sentence(found.agents, trace.roster());
+  const bool is_one = found.agents.size() == 1;
+  const std::string_view ending = is_one ? "s" : "";
   const std::string times = found.count > found.agents.size() ? fmt::format(" ({} times)", found.count) : "";
   const std::size_t row = found.first;
   switch (kind.anomaly) {
@@ -111,13 +132,17 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
               : " (" + spoken(kind.message) + ")";
       const bool is_one_crash = found.count == 1 && effect_of(kind.what) == FaultEffect::crashed;
       const std::string place = is_one_crash ? place_of_crash(trace, row) : "";
-      return {row, fmt::format("{}: {}{}{}{}", who, shown_fault(kind.what), place, about, times), kind.behaviour};
+      return {row, fmt::format("{}{}{}{}{}", who, injection_predicate(kind.what, is_one), place, about, times),
+              kind.behaviour};
     }
-    case Anomaly::host_off: return {row, fmt::format("{}: host down", who), "host off"};
-    case Anomaly::timed_out: return {row, fmt::format("{} timed out: {}{}", who, kind.what, times), {}};
+    case Anomaly::host_off:
+      return {row, fmt::format("the {} of {} {} down", is_one ? "host" : "hosts", who, is_one ? "goes" : "go"),
+              "host off"};
+    case Anomaly::timed_out:
+      return {row, fmt::format("{} time{} out in the phase “{}”{}", who, ending, spoken(kind.what), times), {}};
     case Anomaly::dead_lettered:
-      return {row, fmt::format("{} dead-lettered a {}: {}{}", who, spoken(kind.message), kind.what, times), {}};
-    case Anomaly::refused: return {row, fmt::format("{} rejected a proposal: {}{}", who, kind.what, times), {}};
+      return {row, fmt::format("{} dead-letter{} “{}”: {}{}", who, ending, spoken(kind.message), kind.what, times), {}};
+    case Anomaly::refused: return {row, fmt::format("{} reject{} a proposal: {}{}", who, ending, kind.what, times), {}};
     case Anomaly::suspected: return {row, in_words(trace, trace.rows()[row]), {}};
     default: return message_step(trace, kind, found);
   }

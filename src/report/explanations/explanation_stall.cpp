@@ -28,6 +28,7 @@ constexpr std::int64_t kWaitShareLeast = 5;
 constexpr std::size_t kObstaclesMax = 4;
 constexpr std::size_t kArrowsOfKindMax = 8;
 constexpr std::size_t kStallArrowsMax = 32;
+constexpr std::size_t kChainArrowsMax = 8;
 
 bool is_about_stuck_work(std::string_view kind) {
   return kind == kLateWork || kind == kUnfinishedWork || kind == kFailedWork || kind == kUnstartedWork;
@@ -105,7 +106,11 @@ class StallTelling {
     if (rows_[first].time_ns < rows_[waits.front().from].time_ns) add_event(first);
     if (progress.ended()) add_event(last);
     if (!check.evidence.empty() && check.evidence.back() > waits.front().from) add_event(check.evidence.back());
-    if (!forwarded_) add_unit_messages(waits.front().from, last);
+    if (has_last_task_) {
+      add_causal_chains();
+    } else if (!forwarded_) {
+      add_unit_messages(waits.front().from, last);
+    }
     for (const std::size_t arrival : arrows_) story_.add_arrow(trace, arrival);
   }
 
@@ -147,24 +152,54 @@ class StallTelling {
     return found;
   }
 
+  std::string wait_sentence(const StageWait& wait) const {
+    const TracedUnit& unit = progress_.unit();
+    // The sentence of such a record ends with the unit's name, as in "issues request 51".
+    const bool names_unit = wait.stage->record == "request_issued" || wait.stage->record == "message_submitted";
+    return fmt::format("{}{} waits {} for {}", in_words(trace_, rows_[wait.from]),
+                       names_unit ? ", which" : "; " + unit.name(trace_.roster()),
+                       wait.until == rows_.size() ? "until the end" : rounded(Duration(wait.length_ns)),
+                       wait.stage->waits_for);
+  }
+
+  /// The steps by which the unit got on despite its obstacles.
+  void add_progress(const StageWait& wait) {
+    const WaitObstacles between(trace_, check_, progress_, wait);
+    const std::vector<ExplanationStep> last_task = between.last_task();
+    has_last_task_ = has_last_task_ || !last_task.empty();
+    for (const std::vector<ExplanationStep>& steps : {between.retry(), between.new_leader(), last_task})
+      for (const ExplanationStep& step : steps) {
+        if (!told_.insert(step.row).second) continue;
+        // A retry says more than the step of its timer.
+        const std::size_t cause = rows_[step.row].cause;
+        if (rows_[cause].kind == EventKind::timer)
+          std::erase_if(story_.steps, [&](const ExplanationStep& other) { return other.row == cause; });
+        story_.steps.push_back(step);
+      }
+  }
+
+  /// The messages that led to the unit's steps. A job's first messages would show only its first instants.
+  void add_causal_chains() {
+    for (const ExplanationStep& step : story_.steps)
+      if (step.fault.empty())
+        for (const std::size_t arrival : way_to(trace_, step.row, kChainArrowsMax))
+          if (arrival > progress_.reached().front().row) arrows_.insert(arrival);
+  }
+
   void add_wait(const StageWait& wait) {
     const bool open = wait.until == rows_.size();
     Stall::Wait told{std::string(wait.stage->waits_for), rows_[wait.from].time_ns, wait.length_ns, open};
-    story_.steps.push_back({wait.from,
-                            fmt::format("{}; {} waits for {}, {}", in_words(trace_, rows_[wait.from]),
-                                        progress_.unit().name(trace_.roster()), told.waits_for,
-                                        open ? "until the end" : "for " + rounded(Duration(wait.length_ns))),
-                            {}});
+    story_.steps.push_back({wait.from, wait_sentence(wait), {}});
     for (ExplanationStep& step : obstacles_of(wait)) {
       if (std::optional<ExplanationStep> onset = onset_of(trace_, check_.faults, step)) {
-        told.between.push_back(fmt::format("{} at {}", onset->text, rounded(Duration(*onset->time_ns))));
         if (std::ranges::find(story_.steps, onset->text, &ExplanationStep::text) == story_.steps.end())
           story_.steps.push_back(std::move(*onset));
       }
       if (rows_[step.row].arrival() && rows_[step.row].cause != step.row) arrows_.insert(step.row);
-      told.between.push_back(step.text);
+      told.has_obstacle = true;
       story_.steps.push_back(std::move(step));
     }
+    add_progress(wait);
     story_.stall->waits.push_back(std::move(told));
   }
 
@@ -189,6 +224,7 @@ class StallTelling {
   std::set<std::size_t> told_;    ///< the rows of obstacles
   std::set<std::size_t> arrows_;  ///< arrivals that the picture shows
   bool forwarded_ = false;        ///< the unit is a gossip message
+  bool has_last_task_ = false;    ///< Whether the steps follow the last task of a job.
   Explanation story_;
 };
 

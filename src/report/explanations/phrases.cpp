@@ -121,10 +121,10 @@ std::string in_words(const CausalTrace& trace, const CausalTraceRow& row, const 
     case EventKind::sent: return fmt::format("{} sends {} to {}", who, what, other);
     case EventKind::delivered: return fmt::format("{} processes {} from {}", who, what, other);
     case EventKind::dropped:
-      return fmt::format("{} from {} does not reach {}: {}", what, other, who,
-                         in_words(static_cast<DropReason>(row.reason)));
+      return fmt::format("“{}” from {} to {} is {}", what, other, who, in_words(static_cast<DropReason>(row.reason)));
     case EventKind::timer: return fmt::format("a timer of {} fires", who);
-    case EventKind::worked: return fmt::format("work of {} {}", who, row.amount ? "is done" : "has failed");
+    case EventKind::worked:
+      return fmt::format("a computation or transfer of {} {}", who, row.amount ? "finishes" : "fails");
     case EventKind::emitted:
       if (trace.subject(row) == "job_accepted") return who + " " + job_result_words(trace, row);
       if (const std::string_view phrase = trace.phrase(row); !phrase.empty())
@@ -169,14 +169,14 @@ std::vector<std::string> what_happened(const CausalTrace& trace, std::int64_t ti
 
 std::string_view in_words(DropReason reason) {
   switch (reason) {
-    case DropReason::host_off: return "its host is down";
-    case DropReason::link_off: return "a link is down";
+    case DropReason::host_off: return "lost because a host is down";
+    case DropReason::link_off: return "lost because a link is down";
     case DropReason::loss: return "lost in transit";
     case DropReason::partition: return "blocked by a partition";
-    case DropReason::undecodable: return "its bytes were corrupted";
-    case DropReason::range: return "out of range";
+    case DropReason::undecodable: return "corrupted in transit";
+    case DropReason::range: return "lost because the receiver is out of range";
   }
-  return "the receiver has crashed";  // CausalTraceRow::ignored()
+  return "lost because the receiver has crashed";  // CausalTraceRow::ignored()
 }
 
 std::string spoken(std::string_view name) {

@@ -22,21 +22,31 @@ namespace conclave {
 
 namespace {
 
-constexpr double kWidth = 1000, kNarrowWidth = 500;
 constexpr double kLeft = 120, kRight = 24, kNumbers = 60,  // room for numbers behind the last event
     kLegend = 26, kLane = 44, kBottom = 34, kNumberRadius = 9;
 constexpr double kLine = 24;  ///< height of a line of words
-constexpr std::size_t kColours = 6;
+constexpr std::size_t kColours = 12;
+/// More lanes than this stand closer together.
+constexpr std::size_t kSpaciousLanesMax = 8;
+constexpr double kDenseLane = 30;
 
-// Colour-blind safe (Okabe and Ito, 2008).
+// The first five sides are colour-blind safe (Okabe and Ito, 2008). web/src/space_time.js has the same order.
 struct DiagramPalette {
   std::string_view paper, ink, bad, warning;
   std::array<std::string_view, kColours> sides;
 };
-constexpr DiagramPalette kLightPalette{
-    "#fff", "#1b1f23", "#b3261e", "#8a5a00", {"#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#777"}};
-constexpr DiagramPalette kDarkPalette{
-    "#15181b", "#e8eaed", "#ff8a80", "#f0c04a", {"#56b4e9", "#ff9248", "#2fc79a", "#e39cc6", "#f0c04a", "#bbb"}};
+constexpr DiagramPalette kLightPalette{"#fff",
+                                       "#1b1f23",
+                                       "#b3261e",
+                                       "#8a5a00",
+                                       {"#0072b2", "#c25400", "#008a65", "#b35c90", "#a87400", "#6a3d9a", "#00a3b8",
+                                        "#7a9a01", "#1b2f7a", "#d11fc4", "#5e3a1a", "#777"}};
+constexpr DiagramPalette kDarkPalette{"#15181b",
+                                      "#e8eaed",
+                                      "#ff8a80",
+                                      "#f0c04a",
+                                      {"#56b4e9", "#ff9248", "#2fc79a", "#e39cc6", "#f0c04a", "#b89cf0", "#7fe9f2",
+                                       "#b9dc4a", "#7084ff", "#ff6bef", "#c79a73", "#bbb"}};
 
 /// Without CSS variables, which converters to PDF do not support.
 std::string colour_rules(const DiagramPalette& palette) {
@@ -61,7 +71,11 @@ std::string diagram_style() {
 /// To the microsecond, like the list of steps on the page: with fewer digits, close events late in a run look equal.
 std::string time_label(std::int64_t time_ns) {
   const auto ns = static_cast<double>(time_ns);
-  return ns < 1e9 ? fmt::format("{:.3f} ms", ns / 1e6) : fmt::format("{:.6f} s", ns / 1e9);
+  const bool is_short = time_ns > 0 && ns < 1e9;
+  std::string number = is_short ? fmt::format("{:.3f}", ns / 1e6) : fmt::format("{:.6f}", ns / 1e9);
+  number.erase(number.find_last_not_of('0') + 1);
+  if (number.ends_with('.')) number.pop_back();
+  return number + (is_short ? " ms" : " s");
 }
 
 /// Where times stand on the picture.
@@ -116,12 +130,12 @@ struct LegendKey {
 class Drawing {
  public:
   Drawing(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down, bool words,
-          double width = kWidth)
+          DiagramWidth width = DiagramWidth::page)
       : trace_(trace),
         story_(story),
         words_(words),
-        width_(width),
-        scale_(times(trace, story), idle(trace, story), width),
+        width_(static_cast<double>(width)),
+        scale_(times(trace, story), idle(trace, story), width_),
         shown_(diagram_lanes(trace, story)) {
     for (const DiagramLane& lane : shown_)
       for (const std::uint32_t agent : lane.agents) lanes_[agent] = 0;
@@ -133,9 +147,9 @@ class Drawing {
     double y = top() + kLane / 2 + 8;
     for (const DiagramLane& lane : shown_) {
       for (const std::uint32_t agent : lane.agents) lanes_[agent] = y;
-      y += kLane;
+      y += shown_.size() > kSpaciousLanesMax ? kDenseLane : kLane;
     }
-    axis_ = y - kLane / 2 + kBottom - 10;
+    axis_ = y - kLane / 2 + kBottom - 10 + (shown_.size() > kSpaciousLanesMax ? kLane - kDenseLane : 0);
   }
 
   /// `footer` has lines to go below the steps.
@@ -194,6 +208,10 @@ class Drawing {
   /// The sides, then the signs and fault classes that occur, in as many rows as they need.
   void lay_out_legend() {
     for (const std::string& side : story_.sides) legend_.push_back({side, ""});
+    if (legend_.size() > kColours) {
+      legend_.resize(kColours);
+      legend_.back().text = "others";
+    }
     const auto lost = [&](const ExplanationArrow& arrow) { return row(arrow.row).kind == EventKind::dropped; };
     if (std::ranges::any_of(story_.arrows, lost)) legend_.push_back({"lost", "loss"});
     if (!story_.decisions.empty()) legend_.push_back({"decided", "decision"});
@@ -207,7 +225,7 @@ class Drawing {
     for (LegendKey& key : legend_) {
       const double width = 46 + 7.5 * static_cast<double>(key.text.size());
       if (x + width > width_) {
-        x = kLeft;
+        x = words_ ? kLeft : 4;
         legend_rows_++;
       }
       key.x = std::exchange(x, x + width);
@@ -337,13 +355,9 @@ class Drawing {
 
 }  // namespace
 
-std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
-  return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, down, false).svg();
-}
-
-std::string draw_narrow(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down) {
-  if (story.steps.empty() && story.arrows.empty()) return {};
-  return Drawing(trace, story, down, false, kNarrowWidth).svg();
+std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,
+                 DiagramWidth width) {
+  return story.steps.empty() && story.arrows.empty() ? std::string() : Drawing(trace, story, down, false, width).svg();
 }
 
 std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,

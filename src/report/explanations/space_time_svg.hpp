@@ -1,6 +1,7 @@
 // Draws an explanation as a space-time diagram: one line per agent, one arrow per message, and numbered steps.
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string>
 
@@ -9,11 +10,13 @@
 
 namespace conclave {
 
+/// A drawing is laid out for its room, so that its texts stay readable. `column` leaves room for the steps beside it.
+enum class DiagramWidth : std::uint16_t { phone = 500, column = 660, page = 1000 };
+
 /// An SVG drawing, light or dark as its reader likes it. Long times in which nothing happens are cut short, and marked.
 /// Empty when the story has neither steps nor messages.
-std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down = {});
-/// The same at half the width, so that its texts stay readable on a narrow screen.
-std::string draw_narrow(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down);
+std::string draw(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down = {},
+                 DiagramWidth width = DiagramWidth::page);
 /// Like draw(), with the sentence above it and the steps in words below, followed by a counterexample's `causes`.
 std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,
                             std::span<const std::string> causes);

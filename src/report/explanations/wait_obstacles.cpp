@@ -152,9 +152,62 @@ std::vector<ExplanationStep> WaitObstacles::last_activity() const {
   }
   if (last == CausalTrace::kNone) return {};
   return {{last,
-           fmt::format("it gets as far as {}, sent by {}", spoken(trace_.subject(rows_[last])),
+           fmt::format("the last new kind of message for it is “{}”, from {}", spoken(trace_.subject(rows_[last])),
                        agents_text(senders[rows_[last].subject], trace_.roster())),
            {}}};
+}
+
+std::vector<ExplanationStep> WaitObstacles::retry() const {
+  const TracedUnit& unit = progress_.unit();
+  if (unit.path->thing != "request") return {};
+  std::optional<CausalTraceRow> original;
+  for (std::size_t i = rows_[progress_.reached().front().row].cause; i < wait_.until; i++) {
+    if (rows_[i].agent != unit.owner || !progress_.carries_request(rows_[i])) continue;
+    const CausalTraceRow row = rows_[i];
+    if (!original) original = row;
+    if (i < wait_.from || row.cause == original->cause || row.subject != original->subject) continue;
+    if (rows_[row.cause].kind == EventKind::timer)
+      return {{i, trace_.roster().name(agent(unit.owner)) + " times out and sends the request again", {}}};
+  }
+  return {};
+}
+
+std::vector<ExplanationStep> WaitObstacles::new_leader() const {
+  if (!progress_.has_slot()) return {};
+  std::map<std::uint32_t, std::size_t> entered;  // The row of each agent's latest view.
+  bool has_timeout = false;
+  for (std::size_t i = wait_.from + 1; i <= wait_.until && i < rows_.size(); i++) {
+    if (rows_[i].kind != EventKind::emitted) continue;
+    const CausalTraceRow row = rows_[i];
+    const std::string& name = trace_.subject(row);
+    has_timeout = has_timeout || name == "phase_timed_out";
+    if (has_timeout && name == "view_entered") entered[row.agent] = i;
+    if (name != "proposed" || !entered.contains(row.agent) || !progress_.in_slot(row)) continue;
+    const std::size_t view = entered.at(row.agent);
+    return {{view, in_words(trace_, rows_[view]) + " as its leader, and then proposes the request", {}}};
+  }
+  return {};
+}
+
+std::vector<ExplanationStep> WaitObstacles::last_task() const {
+  if (open() || wait_.stage->record != "task_started") return {};
+  const auto field = [&](std::size_t row, std::string_view key) {
+    return LineFields::find(trace_.text(rows_[row]), key);
+  };
+  const auto is_of_job = [&](std::size_t row, std::string_view record) {
+    return rows_[row].kind == EventKind::emitted && trace_.subject(rows_[row]) == record &&
+           field(row, "job") == progress_.unit().number;
+  };
+  std::size_t settled = wait_.until;
+  while (settled > wait_.from && !is_of_job(settled, "task_settled")) settled--;
+  std::vector<ExplanationStep> steps;
+  for (std::size_t i = settled; i > wait_.from && steps.size() < 2; i--) {
+    if (!is_of_job(i, steps.empty() ? "task_finished" : "task_started")) continue;
+    if (field(i, "task") != field(settled, "task") || std::to_string(rows_[i].agent) != field(settled, "worker"))
+      continue;
+    steps.push_back({i, in_words(trace_, rows_[i]) + (steps.empty() ? "" : ", whose result arrives last"), {}});
+  }
+  return steps;
 }
 
 }  // namespace conclave

@@ -35,6 +35,12 @@ class WaitObstacles {
   std::vector<ExplanationStep> unsettled_task() const;
   /// The unit's last messages if the wait never ended, or else the timer or computation that ended it.
   std::vector<ExplanationStep> last_activity() const;
+  /// The first time that a request's client sends it again.
+  std::vector<ExplanationStep> retry() const;
+  /// The view whose leader proposed a request, if that view began during the wait and after a timeout.
+  std::vector<ExplanationStep> new_leader() const;
+  /// The start and the end of a job's last task, if the wait ends with the job's tasks.
+  std::vector<ExplanationStep> last_task() const;
 
  private:
   bool open() const { return wait_.until == rows_.size(); }

@@ -55,10 +55,11 @@ class UnitProgress {
   bool has_slot() const { return !slot_.empty(); }
   /// Whether the record is about the slot and the value that contain the request.
   bool in_slot(const CausalTraceRow& row) const;
+  /// Whether the row sends a message that contains the request.
+  bool carries_request(const CausalTraceRow& row) const;
 
  private:
   bool marks(const WorkStage& stage, std::size_t row) const;
-  bool carries_request(const CausalTraceRow& row) const;
   void find_slot();
 
   const CausalTrace& trace_;

@@ -309,7 +309,7 @@ Json stall_json(const Stall& stall) {
                      {"from", wait.from_ns},
                      {"length", wait.length_ns},
                      {"open", wait.open},
-                     {"between", wait.between}});
+                     {"has_obstacle", wait.has_obstacle}});
   return {{"unit", stall.unit},
           {"from", stall.from_ns},
           {"until", stall.until_ns ? Json(*stall.until_ns) : Json()},
@@ -335,7 +335,8 @@ Json story_json(const ExplainedRun& run, const std::optional<CausalTrace>& trace
           {"agents", story.agents},
           {"stuck", story.stall ? stall_json(*story.stall) : Json()},
           {"picture", trace ? draw(*trace, story, run.down) : ""},
-          {"narrow_picture", trace ? draw_narrow(*trace, story, run.down) : ""}};
+          {"column_picture", trace ? draw(*trace, story, run.down, DiagramWidth::column) : ""},
+          {"narrow_picture", trace ? draw(*trace, story, run.down, DiagramWidth::phone) : ""}};
 }
 
 /// Each period is the agent, the beginning, and the end or null.

@@ -13,7 +13,7 @@ class Models(Pages):
         self.open(self.report(FALLBACK, "--set", "faults=[]"))
         self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*admits call 1 of user\[0\].*ends conversation 1")
         self.open(self.report(FALLBACK))
-        self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*provider\[0\]: crashed.*ends conversation 1")
+        self.assertRegex(self.text(".causes"), r"(?s)begins conversation 1.*provider\[0\] crashes.*ends conversation 1")
         for wanted in ("cost per correct result", "which is an input", "waiting time", "concurrency", "backup",
                        "Latency of model requests"):
             self.assertIn(wanted, self.text("main"))

@@ -97,9 +97,9 @@ class Causes(Pages):
     def timeline(self):
         return self.text("[aria-label='fault timeline']").split("\n")
 
-    def test_the_cause_comes_first(self):
+    def test_the_cause_follows_the_first_picture(self):
         self.open(self.report(self.write("a.yaml", CRASH), "--cause-runs", 0))
-        self.assertEqual("Possible causes", self.text("h2"))
+        self.assertEqual("Possible causes", self.text(".lead + section h2"))
         self.assertIn("tolerates 1", self.text("[aria-label='possible causes'] li"))
         self.assertRegex(self.text(".setup + p"), r"progress requires: .*within: 1s")
         self.assertEqual(["crash of replica[0]: from 50 ms until the end", "crash of replica[1]: from 70 ms until the end"],
@@ -118,14 +118,14 @@ class Causes(Pages):
         lost = drawing.findall(SVG + "g[@class='lost']")
         self.assertTrue(lost)
         for message in lost:
-            receiver = re.search(r"does not reach (\S+):", message.findtext(SVG + "title"))[1]
+            receiver = re.search(r" to (\S+) is lost", message.findtext(SVG + "title"))[1]
             self.assertEqual(lanes[receiver], float(message.find(SVG + "line").get("y2")))
             self.assertIsNotNone(message.find(SVG + "path[@class='cross']"))
         self.assertIn("lost", [text.text for text in drawing.iter(SVG + "text")])
 
     def test_a_partition_is_one_interval_and_the_dag_opens_there(self):
         self.open(self.report(self.write("a.yaml", PARTITION)))
-        self.assertRegex(self.text(".setup + p + p"), "^The failure needs: partition between")
+        self.assertRegex(self.text(".setup + p + dl"), "necessary\npartition between")
         self.assertEqual(["jitter: the whole run", "partition between replica[0..1] and replica[2..3]: from 1 s until 5 s"],
                          self.timeline())
         plot = ElementTree.fromstring(self.browser.run(SAVED_SVG))

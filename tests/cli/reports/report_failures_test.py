@@ -45,37 +45,38 @@ class Stalls(CliTest):
         told = self.assert_steps(
             SMALL + 'faults: [{ link: jitter, mean: 1ms }, { behaviour: crash, agents: "replica[3]", at: 50ms },\n'
                     '  { link: partition, between: ["replica[2]", "replica[0..1]"], from: 80ms }]\n',
-            r"replica\[3\]: crashed", r"80.000 ms\npartition between replica\[2\] and replica\[0..1\] begins",
-            r"request 2 of client\[0\] waits for a quorum of votes, until the end", "blocked by a partition")
+            r"replica\[3\] crashes", r"80 ms\npartition between replica\[2\] and replica\[0..1\] begins",
+            r"request 2 of client\[0\] waits until the end for a quorum of votes", "blocked by a partition")
         self.assertNotIn("delayed", told)  # the failure does not need the jitter
         self.assertEqual(2, len(self.drawing.findall(SVG + "rect[@class='down']")))  # the legend and replica[3]
 
     def test_a_request_waits_in_its_client(self):
         busy = SMALL.replace("requests: 3, every: 100ms", "requests: 40, every: 1ms")
         self.assert_steps(busy.replace("within: 1s", "within: 50ms"),
-                          "waits for its turn in the client", r"request \d+ of client\[0\] ends \(the last of \d+ ahead of it\)")
+                          r"waits [\w. ]+ for its turn in the client",
+                          r"request \d+ of client\[0\] ends \(the last of \d+ ahead of it\)")
 
     def test_a_broadcast_waits_for_withheld_votes(self):
         self.assert_steps(PROJECT / "scenarios/consensus/bracha_votes_withheld.yaml",
-                          r"broadcast 1 of replica\[0\] waits for a quorum", r"replica\[2..3\]: withheld")
+                          r"broadcast 1 of replica\[0\] waits [\w. ]+ for a quorum", r"replica\[2..3\]: withheld")
 
     def test_a_task_waits_for_bids(self):
         self.assert_steps(
             scenario(["{ group: seller, count: 1, stack: [auctioneer], workload: { requests: 4, every: 500ms } }",
                       "{ group: bidder, count: 3, stack: [bidder] }"],
                      "{ link: partition, between: [seller, bidder], from: 800ms }", "{ auction_progress: { done: 100% } }"),
-            "800.000 ms\npartition between seller and bidder begins", r"task 3 of seller\[0\] waits for a feasible bid",
-            r"call for bids from seller\[0\] does not reach bidder\[0..2\]")
+            "800 ms\npartition between seller and bidder begins", r"task 3 of seller\[0\] waits [\w. ]+ for a feasible bid",
+            r"“call for bids” messages from seller\[0\] to bidder\[0..2\]")
 
     def test_a_job_waits_for_an_earlier_one_and_not_for_a_crash(self):
         told = self.assert_steps(jobs(2, '{ behaviour: crash, agents: "member[4]", at: 4s }', "5s"),
-                                 r"job 2 of owner\[0\] waits for a free worker",
+                                 r"job 2 of owner\[0\] waits [\w. ]+ for a free worker",
                                  r"job 1 of owner\[0\] ends; job 2 of owner\[0\] has been behind it for 2.9\d* s")
         self.assertNotIn("crash", told)
 
     def test_a_job_waits_for_its_lost_result(self):
         self.assert_steps(jobs(1, "{ link: partition, between: [owner, member], from: 1s }", "7s"),
-                          "waits for its result to reach the owner", r"does not reach owner\[0\]: blocked by a partition")
+                          r"waits [\w. ]+ for its result to reach the owner", r"to owner\[0\] (is|are) blocked by a partition")
 
     def test_a_job_waits_for_a_task_that_fits_no_worker(self):
         text = jobs(1, "", "7s").replace("work: 1Gf", "work: 1Gf, memory: 8GB")
@@ -87,7 +88,7 @@ class Stalls(CliTest):
             scenario(["{ group: a, count: 1, stack: [at_least_once, traffic], traffic: { to: b }, "
                       "workload: { requests: 2, every: 1s } }", "{ group: b, count: 1, stack: [at_least_once, traffic] }"],
                      "{ link: partition, between: [a, b], from: 800ms, until: 4s }", "{ conservation: { within: 1s } }"),
-            r"message 2 of a\[0\] waits for its arrival", "blocked by a partition", r"a timer of a\[0\] fires",
+            r"a\[0\] submits message 2, which waits [\w. ]+ for its arrival", "blocked by a partition", r"a timer of a\[0\] fires",
             "delivers message 2")
 
     def test_a_message_waits_in_the_queue_of_a_link(self):
@@ -95,11 +96,11 @@ class Stalls(CliTest):
             scenario(["{ group: a, count: 1, stack: [at_most_once, traffic], traffic: { to: b }, "
                       "workload: { requests: 20, every: 1ms, payload: 10MB } }",
                       "{ group: b, count: 1, stack: [at_most_once, traffic] }"], "", "{ conservation: { within: 1s } }"),
-            "waits for its arrival", "the rest is queueing and transmission")
+            r"waits [\w. ]+ for its arrival", "the rest is queueing and transmission")
 
     def test_a_bundle_waits_for_agreement(self):
         self.assert_steps(scenario(["{ group: robot, count: 4, stack: [cbba], cbba: { tasks: 8, capacity: 2 } }"], "",
-                                   "cbba_bundles", stop_at="3ms"), r"the bundle of robot\[0\] waits for agreement")
+                                   "cbba_bundles", stop_at="3ms"), r"the bundle of robot\[0\] waits [\w. ]+ for agreement")
 
     def test_a_missed_peer_is_shown_with_what_its_neighbours_did(self):
         told = self.explained(scenario(
@@ -113,7 +114,7 @@ class Stalls(CliTest):
     def test_a_detection_waits_for_a_suspicion_to_time_out(self):
         self.assert_steps(scenario(["{ group: node, count: 8, stack: [swim] }"], '{ behaviour: crash, agents: "node[2]", at: 2s }',
                                    "{ failure_detection: { within: 2s } }"),
-                          r"the failure of node\[2\] waits for the suspicion to time out", r"lists node\[2\] as dead")
+                          r"the failure of node\[2\] waits [\w. ]+ for the suspicion to time out", r"lists node\[2\] as dead")
 
     def test_a_conversation_waits_for_a_lost_reply(self):
         self.assert_steps(
@@ -123,7 +124,7 @@ class Stalls(CliTest):
                       "model_client: { calls: { input_tokens: 10, output_tokens: 10 } } }"],
                      "{ link: partition, between: [user, provider], at: 500ms, lasts: 5s }",
                      "{ model_progress: { within: 10s } }", stop_at="1h"),
-            r"conversation 1 of user\[0\] waits for the replies", "blocked by a partition")
+            r"conversation 1 of user\[0\] waits [\w. ]+ for the replies", "blocked by a partition")
 
     def test_a_passing_run_follows_one_slot(self):
         told = self.explained(SMALL.replace("pbft", "raft").replace("every: 100ms", "every: 50ms"))
@@ -162,7 +163,7 @@ class Page(Pages):
             split.value = 0; split.dispatchEvent(new Event("change"))""")
         self.assertGreater(sum(name.startswith("○") for name in self.lanes()[0]), shaded + 5)
         self.assertIn("fails without any fault", self.text("[aria-label='cause test']"))
-        self.assertIn("request 1 of client[0]", self.text("[aria-label='stuck work']"))
+        self.assertIn("request 1 of client[0]", self.text(".stuck"))
         self.assertNotIn("were down after a crash", self.text("main"))
 
     def test_the_gantt_chart_has_a_bar_for_each_attempt_and_time_slice(self):

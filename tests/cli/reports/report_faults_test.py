@@ -68,9 +68,9 @@ class Faults(Pages):
 
     def test_the_slowest_request_meets_the_crash_and_both_faults_are_marked(self):
         worst_ns = self.open_run(CONSENSUS + FAULTS)
-        self.assertEqual("The messages of the slowest request", self.text(".lead strong"))
+        self.assertEqual("The slowest request, step by step", self.text(".lead h2"))
         self.assertAlmostEqual(worst_ns, self.explained_latency_ns(), delta=2000)
-        self.assertRegex("\n".join(self.steps()), r"replica\[0\]: crashe")
+        self.assertRegex("\n".join(self.steps()), r"replica\[0\] crashes")
         self.assertIn("reached view 1 · detected as Byzantine: replica[0]", self.text(".summaries"))
         self.assertIn(self.text(".summaries dd"), self.console)
         plot = ElementTree.fromstring(self.exported("Request latency", "SVG"))
@@ -83,12 +83,12 @@ class Faults(Pages):
 
     def test_without_faults_the_first_request_is_explained(self):
         self.open_run(CONSENSUS)
-        self.assertEqual("The messages of the first request", self.text(".lead strong"))
+        self.assertEqual("The first request, step by step", self.text(".lead h2"))
         self.assertNotIn("fault-start", self.exported("Request latency", "SVG"))
 
     def test_the_slowest_message_was_lost(self):
         self.assertAlmostEqual(self.open_run(DELIVERY), self.explained_latency_ns(), delta=2000)
-        self.assertRegex("\n".join(self.steps()), "does not reach .*: lost")
+        self.assertRegex("\n".join(self.steps()), "(is|are) lost in transit")
         self.assertIn("[exactly_once, traffic]", self.text(".setup"))
 
     def test_each_contractor_that_is_awarded_the_task_has_its_bid(self):

@@ -34,16 +34,16 @@ class Overview(Pages):
         return self.browser.run(f"document.querySelector({selector!r}).getBoundingClientRect().top")
 
     def test_the_family_picture_follows_the_setup_and_precedes_the_work(self):
-        for name, titles in (("consensus/pbft_4", ["The messages of the first request"]),
+        for name, titles in (("consensus/pbft_4", ["The first request, step by step"]),
                              ("auction/overclaiming", ["Task assignment over time"]),
                              ("hierarchy/flat", ["Reporting structure", "Task execution"]),
                              ("gossip/advertise_only", ["Coverage over time", "Receipts by hop count"])):
             with self.subTest(name):
                 self.open(self.report(PROJECT / f"scenarios/{name}.yaml"))
-                self.assertEqual(titles, self.texts(".lead strong"))
+                self.assertEqual(titles, self.texts(".lead :is(strong, h2)"))
                 tops = [self.top(selector) for selector in ("h1", ".setup", ".lead", "#work")]
                 self.assertEqual(sorted(tops), tops)
-                self.assertLess(tops[2], 200)
+                self.assertLess(tops[2], 250)
                 self.assertTrue(self.browser.run("""(table => table.scrollWidth <= table.clientWidth)(
                     document.querySelector("[aria-label=work]"))"""))
 
@@ -60,7 +60,7 @@ class Overview(Pages):
     def test_the_setup_names_protocols_agents_network_and_faults(self):
         faults = 'network: { transport: tcp }\nfaults: [{ behaviour: crash, agents: "replica[3]", at: 50ms }]\n'
         self.open(self.report(self.write("a.yaml", SMALL + faults)))
-        self.assertEqual(["4 × replica [pbft]", "1 × client [consensus_client]", "star, latency 500us, bandwidth 1Gbps, TCP",
+        self.assertEqual(["4 × replica [pbft]", "1 × client [consensus_client]", "star, latency 500 µs, bandwidth 1 Gbps, TCP",
                           "crash of replica[3] at 50 ms", "3 of 3 slots decided"], self.texts(".setup dd"))
         self.assertEqual(["5 agents", "network", "faults", "consensus"], self.texts(".setup dt"))
         self.assertEqual("verdict good", self.browser.run("document.querySelector('.verdict').className"))
@@ -125,7 +125,7 @@ class Overview(Pages):
         self.assertEqual([["? untested", "0", "5", "7"], ["✔ pass", "2", "5", "7"]],
                          [[row[key] for key in ("verdict", "cases checked", "skipped", "undecided")]
                           for row in self.rows("checks")[:2]])
-        self.assertIn("Never offered: 9 requests of client.", self.text("section"))
+        self.assertIn("Never offered: 9 requests of client.", self.text("[aria-labelledby=work]"))
 
 
 if __name__ == "__main__":

@@ -101,7 +101,7 @@ class Run(Pages):
         for key in "++n":
             self.browser.press(key)
         first = self.text(".details h3")
-        self.assertRegex(first, r"(receives|does not reach)")
+        self.assertRegex(first, r"(receives|is lost)")
         self.browser.press("n")
         self.assertNotEqual(first, self.text(".details h3"))
         self.assertRegex(self.browser.run("location.hash"), r"^#event=\d+\.\d+$")

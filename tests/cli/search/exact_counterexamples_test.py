@@ -307,7 +307,7 @@ class Exact(Case):
         self.write("lender.py", LENDER)
         late = LENT.replace(", clock: { drift: 8% }", "") + "faults: [{ link: slow, by: 500ms, when: { nth_on_link: 1 } }]\n"
         self.expect(OK, self.conclave("report", self.write("s.yaml", late), "-o", "late.svg"))
-        self.assertIn("grant from node[0] to node[1] is delayed by 500 ms", (self.folder / "late.svg").read_text())
+        self.assertIn("grant” from node[0] to node[1] is delayed by 500 ms", (self.folder / "late.svg").read_text())
 
 
 class Selectors(Case):

@@ -110,7 +110,7 @@ TEST_CASE("causal_trace: what led to what") {
   for (const std::size_t row : {1, 2, 3}) CHECK(trace.rows()[row].cause == row - 1);
   CHECK(trace.rows()[4].cause == 3);
   CHECK(trace.text(trace.rows()[2]) == R"({"name":"ping"})");
-  CHECK(in_words(trace, trace.rows()[4]) == "pong from replica[1] does not reach replica[0]: lost in transit");
+  CHECK(in_words(trace, trace.rows()[4]) == "“pong” from replica[1] to replica[0] is lost in transit");
   CHECK(trace.find(3, 1, 1) == 3);
   CHECK(trace.find(3, 1, 2) == CausalTrace::kNone);
 }
@@ -209,8 +209,8 @@ TEST_CASE("story: what became of a request that nobody answered") {
   CHECK(story.sentence == "request 1 never completed.");
   REQUIRE(story.steps.size() == 2);  // the lost vote has nothing to do with it
   CHECK(story.steps[0].text ==
-        "client[0] issues request 1; request 1 of client[0] waits for a leader to propose it, until the end");
-  CHECK(story.steps[1].text == "request from client[0] does not reach replica[1]: its host is down");
+        "client[0] issues request 1, which waits until the end for a leader to propose it");
+  CHECK(story.steps[1].text == "“request” from client[0] to replica[1] is lost because a host is down");
   CHECK(story.steps[1].fault == "lost");
 }
 
@@ -275,7 +275,7 @@ TEST_CASE("story: a duplicate shows both deliveries and only losses that can be 
   CHECK(steps ==
         "replica[1] sends data to replica[2]\n"
         "replica[2] delivers message 1 of replica[1]\n"
-        "ack from replica[2] does not reach replica[1]: lost in transit\n"
+        "“ack” from replica[2] to replica[1] is lost in transit\n"
         "replica[1] sends data to replica[2]\n"
         "replica[2] delivers message 1 of replica[1]\n");
 }

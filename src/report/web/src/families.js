@@ -14,12 +14,16 @@ import { overlay } from "./overlay.js";
 import { inSeconds, points, rates, recordPlot, seconds, shortenedNote, timeAxis, whole } from "./plots.js";
 import { routeMap } from "./route_map.js";
 import { table } from "./table.js";
-import { duration, moment, rounded } from "./units.js";
+import { byteSize, duration, moment, rounded } from "./units.js";
+import { awardReason } from "./wording.js";
 
 const BELOW_SPECIFICATION = 5; // of ContractEnd in words/auction/events.hpp
 
 /** A column of durations. Its cells show their units; the CSV file has nanoseconds. */
 const ms = (name, ns) => ({ name, unit: "ns", value: (row) => ns(row) ?? null, show: (row) => (ns(row) == null ? "–" : duration(ns(row))) });
+
+/** A column of real numbers. The CSV file has all their digits. */
+const real = (name, value) => ({ name, value, show: (row) => (value(row) == null ? "" : rounded(value(row), 4)) });
 
 function highestView(trace, word, faults) {
   const views = [];
@@ -89,7 +93,10 @@ function welfareText({ paid, welfare, gap, optimum_is_bound: isBound, optimum_of
 
 function auction(outcome, { trace, faults, lead }) {
   const tasks = outcome.auctions.flatMap((one) => one.tasks.map((task) => ({ auction: one.auction_id, auctioneer: one.auctioneer, ...task })));
-  const bids = outcome.auctions.flatMap((one) => (one.bids || []).map((bid) => ({ auction: one.auction_id, ...bid })));
+  const bids = outcome.auctions.flatMap((one) => (one.bids || []).map((bid) => ({ auction: one.auction_id, auctioneer: one.auctioneer, ...bid })));
+  // Each auctioneer numbers its own auctions and tasks.
+  const auctioneer = new Set(tasks.map((task) => task.auctioneer)).size > 1 ? [{ name: "auctioneer", value: (row) => row.auctioneer }] : [];
+  const scores = (bid, text) => Object.entries(bid.scores || {}).map(([name, value]) => `${name} ${text(value)}`).join(", ");
   let paid = 0;
   const payments = [];
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
@@ -101,23 +108,25 @@ function auction(outcome, { trace, faults, lead }) {
     h("h3", {}, "Tasks"),
     shortenedNote(outcome, "auctions", "auctions"),
     table([
+      ...auctioneer,
       { name: "auction", value: (task) => task.auction },
       { name: "task", value: (task) => task.task },
-      { name: "name", value: (task) => task.name },
+      { name: "name", value: (task) => task.name, onlyInCsv: tasks.every((task) => task.name === "task") },
       { name: "winner", value: (task) => task.winner },
-      { name: "payment", value: (task) => task.payment },
+      real("payment", (task) => task.payment),
       { name: "status", value: (task) => task.status },
-      { name: "reason", value: (task) => task.reason },
+      { name: "reason", value: (task) => task.reason, show: (task) => awardReason(task.reason ?? "") },
     ], tasks, "tasks"),
     bids.length > 0 && h("h3", {}, "Bids"),
     outcome.auctions.some((one) => one.shortened?.bids) && h("p", { class: "note" }, "The table leaves out some losing bids of large auctions. A run with --tables lists all."),
     bids.length > 0 && table([
+      ...auctioneer,
       { name: "auction", value: (bid) => bid.auction },
       { name: "task", value: (bid) => bid.task },
       { name: "bidder", value: (bid) => bid.bidder },
-      { name: "price", value: (bid) => bid.price },
-      { name: "score", value: (bid) => bid.score },
-      { name: "score by criterion", value: (bid) => Object.entries(bid.scores || {}).map(([name, value]) => `${name} ${value}`).join(", ") },
+      real("price", (bid) => bid.price),
+      real("score", (bid) => bid.score),
+      { name: "score by criterion", value: (bid) => scores(bid, String), show: (bid) => scores(bid, (value) => rounded(value, 4)) },
       { name: "why infeasible", value: (bid) => bid.infeasible },
     ], bids, "bids"));
 }
@@ -136,13 +145,14 @@ function bundles(outcome, { trace, faults, lead }) {
 /** A job's id holds its owner in the upper 32 bits and its number in the lower. */
 const jobName = (id, trace) => (trace ? `${id % 2 ** 32} of ${trace.nameOf(Math.floor(id / 2 ** 32))}` : String(id));
 
-function hierarchy(outcome, { trace, faults, lead }) {
+function hierarchy(outcome, { trace, faults, lead, failed }) {
   const bars = trace?.hasAll(EXECUTION_RECORDS) ? executionBars(trace) : [];
   const { reviews, rejections } = outcome.changes ?? {};
+  const tree = whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace));
+  const chart = whole(trace, EXECUTION_RECORDS, "Task execution", () => gantt("Task execution", trace, bars, faults));
   return section("Hierarchy",
     reviews > 0 && h("p", {}, `Reviews: ${reviews}. Rejections: ${rejections}. The table of jobs counts the reviews of a task as one more task.`),
-    lead(whole(trace, ["member_joined", "place_left"], "Reporting structure", () => organisation(trace)),
-      whole(trace, EXECUTION_RECORDS, "Task execution", () => gantt("Task execution", trace, bars, faults))),
+    failed && chart ? [lead(chart), tree] : lead(tree, chart),
     bars.length > 1 && load(bars, faults),
     table([
       { name: "job", value: (job) => jobName(job.job, trace) },
@@ -234,7 +244,7 @@ function maelstrom(outcome, { trace, faults, work, lead }) {
 /** The plain values of an outcome, and its objects of durations such as percentiles. */
 function facts(outcome) {
   const shown = (name, value) => {
-    if (typeof value === "number") return name.endsWith("_ns") ? duration(value) : rounded(value, 4);
+    if (typeof value === "number") return name.endsWith("_ns") ? duration(value) : /(^|_)bytes$/.test(name) ? byteSize(value) : rounded(value, 4);
     if (value === null || Array.isArray(value)) return null;
     if (typeof value !== "object") return String(value);
     const parts = name.endsWith("_ns") ? Object.entries(value).filter(([key, part]) => key !== "count" && key !== "variance" && typeof part === "number") : [];
@@ -251,7 +261,7 @@ const VIEWS = { hierarchy, auction, bundles, maelstrom, consensus, broadcast, me
  * The picture with which a page is `leading`, if there is one, and the `others`: a section for each family. `work` is the data
  * of the work ledger by kind, or null if the run folder has no work_units.csv.
  */
-export function families(outcomes, trace, faults, work) {
+export function families(outcomes, trace, faults, work, failed) {
   let leading = null;
   // A view passes its own pictures through this function, which keeps those of the first view.
   const lead = (...content) => {
@@ -261,6 +271,6 @@ export function families(outcomes, trace, faults, work) {
     return null;
   };
   const present = Object.keys(VIEWS).filter((family) => family in outcomes);
-  const sections = new Map(present.map((family) => [family, VIEWS[family](outcomes[family], { trace, faults, work, lead })]));
+  const sections = new Map(present.map((family) => [family, VIEWS[family](outcomes[family], { trace, faults, work, lead, failed })]));
   return { leading, others: Object.entries(outcomes).map(([family, outcome]) => sections.get(family) ?? section(`Outcome: ${family}`, facts(outcome))) };
 }

@@ -8,22 +8,24 @@ const LABEL_LENGTH_MAX = 28;
 const PERIODS_NAMED = 3;
 const REPLICAS_NAMED = 4;
 
-const throughout = ([from, until], end) => from === 0 && (until ?? end) >= end;
+const neverEnds = ([, until], end) => (until ?? end) >= end;
+const throughout = (period, end) => period[0] === 0 && neverEnds(period, end);
 
 /**
  * What plots show of the faults, in ns: the `spans` [from, until], in order and apart, and the `starts` { time, label }, in order.
- * A fault that lasts the whole run would hide the others, so it has neither.
+ * A period that never ends has only a start, and a fault that lasts the whole run has neither.
  */
 export function faultIntervals(faults = [], end = 0) {
   const timed = faults.filter(({ periods }) => !throughout(periods[0], end));
-  const all = timed.flatMap(({ periods }) => periods).map(([from, until]) => [from, Math.min(until ?? end, end)]).sort((a, b) => a[0] - b[0]);
+  const all = timed.flatMap(({ periods }) => periods).filter((period) => !neverEnds(period, end)).map((period) => [...period]).sort((a, b) => a[0] - b[0]);
   const spans = [];
   for (const span of all) {
     const last = spans[spans.length - 1];
     if (last && span[0] <= last[1]) last[1] = Math.max(last[1], span[1]);
     else spans.push(span);
   }
-  const starts = timed.slice(0, FAULTS_MAX).map(({ fault, kind, periods }) => ({ time: periods[0][0], label: fault.length > LABEL_LENGTH_MAX ? kind : fault }));
+  const starts = timed.slice(0, FAULTS_MAX).flatMap(({ fault, kind, periods }) => periods.filter((period, i) => i === 0 || neverEnds(period, end))
+    .map(([time]) => ({ time, label: fault.length > LABEL_LENGTH_MAX ? kind : fault })));
   return { spans, starts: starts.sort((a, b) => a.time - b.time) };
 }
 
@@ -52,6 +54,6 @@ export function faultTimeline(faults, trace, changes = []) {
     h("ul", { class: `timeline ${noun}s`, "aria-label": `${noun} timeline` }, all.slice(0, FAULTS_MAX).map(row)),
     all.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(all.length)} ${noun}s are listed.`)];
   return section(changes.length ? "Timeline of faults and member changes" : "Fault timeline",
-    h("p", { class: "quiet" }, `Each bar is the run of ${duration(end)}. The plots mark the start of each fault and shade its periods, except for faults that last the whole run.`),
+    h("p", { class: "quiet" }, `Each bar covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded.`),
     list("fault", faults), list("change", changes.map(changeInterval)));
 }

@@ -1,8 +1,9 @@
 // The report of one run.
 import { badge } from "./badge.js";
 import { commandLine } from "./command.js";
+import { contents } from "./contents.js";
 import { h, section, withCode } from "./dom.js";
-import { failureCause, possibleCauses, stuckWork } from "./failure.js";
+import { failureSummary, faultEffects, possibleCauses, stuckWork } from "./failure.js";
 import { families } from "./families.js";
 import { faultIntervals, faultTimeline } from "./fault_intervals.js";
 import { instancesSection } from "./instances.js";
@@ -11,34 +12,35 @@ import { legendOf, picture } from "./picture.js";
 import { SpaceTime } from "./space_time.js";
 import { table } from "./table.js";
 import { Trace } from "./trace.js";
-import { count, counted, duration, moment } from "./units.js";
+import { byteSize, count, counted, duration, moment } from "./units.js";
+import { withMicro, withUnits } from "./wording.js";
 import { plottedWork, workSections } from "./work.js";
 
 /** The agents, beside the network, the faults and the console's line for each family. Older runs lack those lines. */
 function setup({ agents, groups, network, faults }, summaries = {}) {
   // A line breaks between its items, unless one is too long.
   const items = (text) => text.replace(/(;| ·) /g, "$1\n").split("\n").map((item, i) => [i > 0 && " ", h("span", {}, withCode(item))]);
-  const entry = ([name, text]) => [h("dt", {}, name), h("dd", {}, items(text))];
+  const entry = ([name, text]) => [h("dt", {}, name), h("dd", {}, items(withUnits(text)))];
   return h("div", { class: "setup", role: "group", "aria-label": "setup" },
     h("dl", {}, h("dt", {}, counted(agents, "agent")), groups.map((group) => h("dd", {}, group))),
     h("dl", {}, Object.entries({ network, faults }).map(entry)),
     Object.keys(summaries).length > 0 && h("dl", { class: "summaries" }, Object.entries(summaries).map(entry)));
 }
 
-/** The events that explain the verdict. A click shows one in the space-time diagram. */
+/** The events that explain the verdict, beside their diagram. A click shows one in the space-time diagram. */
 function causes(story, passed, pick) {
   if (!story.steps.length) return null;
   const step = (one) => h("li", { class: one.fault ? "fault" : null },
     h("time", {}, moment(one.time)),
-    h("button", { type: "button", onclick: () => pick(one.row) }, one.text, one.fault && h("span", { class: "mark" }, one.fault.replaceAll("_", " "))));
+    h("button", { type: "button", onclick: () => pick(one.row) }, withMicro(one.text), one.fault && h("span", { class: "mark" }, one.fault.replaceAll("_", " "))));
   return section(passed ? `The ${story.which} ${story.work}, step by step` : "Events leading to the failure",
-    h("ol", { class: "causes" }, story.steps.map(step)),
-    story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")),
-    story.picture && picture(story));
+    story.stuck && stuckWork(story.stuck),
+    h("div", { class: "explanation" },
+      picture(story, story.column_picture),
+      h("div", {},
+        h("ol", { class: "causes" }, story.steps.map(step)),
+        story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")))));
 }
-
-const firstDiagram = (story) => h("div", { class: "lead" },
-  h("strong", {}, `The messages of the ${story.which} ${story.work}`), h("span", { class: "quiet" }, " (its numbered steps are explained below)"), picture(story));
 
 function checksOf(checks) {
   if (!checks.length) return null;
@@ -51,7 +53,7 @@ function checksOf(checks) {
     { name: "verdict", value: state, show: mark },
     ...(checks.some((check) => checked(check) !== undefined) ? [{ name: "cases checked", value: checked }] : []),
     ...unjudged.map((name) => ({ name: name === "excused" ? "skipped" : name, value: (check) => check.cases?.[name] })),
-    { name: "detail", value: (check) => check.shown },
+    { name: "detail", value: (check) => check.shown, show: (check) => withMicro(check.shown) },
   ], checks, "checks"));
 }
 
@@ -71,7 +73,7 @@ function numbers(metrics, verdict) {
     ["messages", messageCounts(metrics)],
     dropped.length && ["dropped, by reason", dropped.map(([reason, value]) => `${reason.replaceAll("_", " ")}: ${count(value)}`).join(", ")],
     latency.count && ["message latency", `median about ${duration(latency.p50)}, 99th percentile about ${duration(latency.p99)}, maximum ${duration(latency.max)}`],
-    ["bytes sent", count(metrics.bytes_sent)],
+    ["bytes sent", byteSize(metrics.bytes_sent)],
     tcp && ["TCP", `${count(tcp.segments)} segments, ${count(tcp.lost_segments)} lost, ${count(tcp.timeouts)} timeouts`],
     tcp && ["mean wait in TCP", `${duration(tcp.waited_ns.for_window)} for the congestion window, ${duration(tcp.waited_ns.for_repair)} for retransmissions, ${duration(tcp.waited_ns.at_core_links)} at core links`],
     disk && ["disks", `${count(disk.writes)} writes, ${count(disk.syncs)} syncs, ${count(disk.writes_lost)} writes lost`],
@@ -165,22 +167,27 @@ export function runReport(about) {
     view.canvas.scrollIntoView({ block: "center" });
   };
   const { movement: travel, ...outcomes } = about.outcome;
-  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about));
+  const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about), failed);
   const map = about.map && travel && movement(travel, about.map, faults);
-  // Without a chart, the picture of an agreement or an auction is its pattern of messages.
-  const leadsWithDiagram = !failed && !leading && story.picture && ["request", "broadcast", "auction", "auctioned"].includes(story.work.split(" ")[0]);
-  const lead = leadsWithDiagram ? firstDiagram(story) : leading;
   const work = workSections(about, trace, faults);
-  const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${note}`));
-  const explanation = [story.stuck && stuckWork(story.stuck), causes(leadsWithDiagram ? { ...story, picture: null } : story, verdict.verdict === "pass", goTo), about.lost && noReturn(about.lost)];
-  const results = [work.main, instancesSection(verdict.instances)];
-  return [
+  const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${withUnits(note)}`));
+  const steps = causes(story, verdict.verdict === "pass", goTo);
+  // A Gantt chart shows where late work lost its time. Without a chart, the picture of an agreement or an auction is its pattern of messages.
+  const leadsWithSteps = steps && (failed ? !(story.stuck && leading?.querySelector(".bar"))
+    : !leading && ["request", "broadcast", "auction", "auctioned"].includes(story.work.split(" ")[0]));
+  const [first, second] = leadsWithSteps ? [h("div", { class: "lead" }, steps), leading] : [leading, steps];
+  const evidence = [failed && faultEffects(about.effects), possibleCauses(verdict), about.lost && noReturn(about.lost)];
+  const results = [work.main, instancesSection(verdict.instances), notes];
+  const head = [
     h("p", { class: "title" }, verdict.title),
-    h("h1", {}, badge(verdict), " ", story.sentence),
+    h("h1", {}, badge(verdict), " ", withMicro(story.sentence)),
     setup(about.setup, failed ? {} : verdict.summaries), // the cause of a failure needs the room
-    failed && failureCause(about),
-    verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${warning}`)),
-    ...(failed ? [notes, explanation, lead, results, map] : [lead, results, notes, possibleCauses(verdict), map, explanation]),
+    failed && failureSummary(about),
+    verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${withUnits(warning)}`)),
+  ];
+  const body = [
+    first,
+    failed ? [leadsWithSteps ? [evidence, second] : [second, evidence], results, map] : [results, evidence, map, second],
     trace && faultTimeline(about.faults, trace, about.outcome?.consensus?.changes),
     work.other,
     section("Reproduce this run", commandLine(about.command),
@@ -193,4 +200,5 @@ export function runReport(about) {
     section("Metrics", numbers(about.metrics, verdict)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];
+  return [head, contents(body), body];
 }

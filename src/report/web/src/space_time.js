@@ -8,7 +8,8 @@ import { count, moment, timeTicks } from "./units.js";
 const ARROWS_MAX = 3000; // drawn one by one
 const TOP = 26;
 const [LEFT, LEFT_OF_SHARED] = [96, 180];
-const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c7"];
+/** The colours of explanations/space_time_svg.cpp, in the same order. Grey is last. */
+const COLOURS = ["--c1", "--c2", "--c3", "--c4", "--c5", "--c6", "--c8", "--c9", "--c10", "--c11", "--c12", "--c7"];
 const SIGNS = { fault: ["!", "--bad"], decision: ["◆", "--good"], stopped: ["■", "--bad"], restarted: ["▶", "--good"] };
 const DROPPED = KINDS.indexOf("dropped");
 /** The path of the sign for a lost message. */
@@ -29,8 +30,6 @@ export class SpaceTime {
         "Messages between agents over time. Arrow keys move, plus and minus zoom, n and p go to the next and the previous message.",
     });
     this.kinds = this.kindsInOrder(legend);
-    // The other diagram has five colours and grey.
-    this.colours = legend.length > 5 ? COLOURS.filter((name) => name !== "--c6") : COLOURS;
     this.chosen = { agents: null, kind: "", faults: false, opened: new Set() };
     this.laneList = h("p", { class: "quiet lanes" });
     this.status = h("p", { class: "quiet", role: "status" });
@@ -50,7 +49,7 @@ export class SpaceTime {
   }
 
   colourOf(subject) {
-    return this.colours[Math.min(this.kinds.indexOf(subject), this.colours.length - 1)];
+    return COLOURS[Math.min(this.kinds.indexOf(subject), COLOURS.length - 1)];
   }
 
   /** Shows only what is chosen: `agents` a set or null, `kind` a name or "", `faults` only what was lost or forged.
@@ -450,9 +449,9 @@ export class SpaceTime {
       },
     });
     const button = (label, title, act) => h("button", { type: "button", title, onclick: act }, label);
-    const legend = this.kinds.slice(0, this.colours.length).map((kind, i) => h("span", { class: "key" },
-      h("i", { style: `background: var(${this.colours[i]})` }),
-      i === this.colours.length - 1 && this.kinds.length > this.colours.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
+    const legend = this.kinds.slice(0, COLOURS.length).map((kind, i) => h("span", { class: "key" },
+      h("i", { style: `background: var(${COLOURS[i]})` }),
+      i === COLOURS.length - 1 && this.kinds.length > COLOURS.length ? "others" : this.trace.names[kind].replaceAll("_", " ")));
     const faults = [...new Set([...this.trace.faulty, ...this.trace.down.keys()].map((agent) => this.trace.troubleOf(agent)))].sort().map((fault) => {
       const [sign, ink] = agentStyle(fault);
       return h("span", { class: "class", style: `color: var(${ink})` }, sign + fault);

@@ -5,7 +5,8 @@ export const NOBODY = 4294967295;
 export const BENIGN = "benign fault";
 export const KINDS = ["started", "stopped", "restarted", "requested", "sent", "delivered", "dropped", "timer", "worked", "emitted"];
 const KIND = Object.fromEntries(KINDS.map((name, i) => [name, i]));
-const REASONS = ["its host is down", "a link is down", "lost in transit", "blocked by a partition", "corrupted", "out of range", "the receiver has crashed"];
+const REASONS = ["lost because a host is down", "lost because a link is down", "lost in transit", "blocked by a partition", "corrupted in transit",
+  "lost because the receiver is out of range", "lost because the receiver has crashed"];
 
 const decoder = new TextDecoder();
 
@@ -161,7 +162,7 @@ export class Trace {
       case "requested": return `the workload gives request ${this.message[row]} to ${who}`;
       case "sent": return `${who} sends ${what} to ${other}`;
       case "delivered": return `${who} receives ${what} from ${other}`;
-      case "dropped": return `${what} from ${other} does not reach ${who}: ${REASONS[this.reason[row]]}`;
+      case "dropped": return `“${what}” from ${other} to ${who} is ${REASONS[this.reason[row]]}`;
       case "timer": return `a timer of ${who} fires`;
       case "worked": return this.amount[row] ? `${who} finishes a computation or transfer` : `a computation or transfer of ${who} fails`;
       default: return `${who}: ${what}`;

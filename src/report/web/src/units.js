@@ -18,9 +18,16 @@ export function duration(ns) {
 }
 
 /** A moment, exact enough to tell it from its neighbours. */
-export const moment = (ns) => (ns < 1e9 ? `${(ns / 1e6).toFixed(3)} ms` : `${(ns / 1e9).toFixed(6)} s`);
+export const moment = (ns) => (ns > 0 && ns < 1e9 ? `${Number((ns / 1e6).toFixed(3))} ms` : `${Number((ns / 1e9).toFixed(6))} s`);
 
-export const count = (value) => String(Number(value.toFixed(3))).replace(/\d(?=(\d{3})+(\.|$))/g, (digit) => digit + " ");
+/** Digits are not grouped, as on the console, whose sentences the page also shows. */
+export const count = (value) => String(Number(value.toFixed(3)));
+
+/** `214.6 MB` */
+export function byteSize(bytes) {
+  const { unit, factor } = inSuitableUnit({ value: bytes, unit: "B", factor: 1 });
+  return `${rounded(bytes / factor, 4)} ${unit}`;
+}
 
 /** Steps for an axis: about `wanted` of them, at round numbers. */
 export function ticks(from, until, wanted) {
@@ -39,13 +46,17 @@ export function timeTicks(from, until, wanted) {
   return ticks(from / factor, until / factor, wanted).map((value) => [value * factor, `${trimmed(value, 14)} ${unit}`]);
 }
 
-/** `12 345` or `0.1235`: `digits` significant digits, but never fewer than the integer part has. */
+/** `12345` or `0.1235`: `digits` significant digits, but never fewer than the integer part has. */
 export function rounded(value, digits) {
   return Math.abs(value) >= 10 ** (digits - 1) ? count(Math.round(value)) : trimmed(value, digits);
 }
 
 /** The label of a tick, without the noise of floating-point arithmetic. */
 export const tickLabel = (value) => (Math.abs(value) >= 1e4 ? count(value) : trimmed(value, 10));
+
+/** A sweep's figure stands alone, and its axes often span many powers of ten. */
+export const groupedTickLabel = (value) =>
+  (Math.abs(value) >= 1e4 ? count(value).replace(/\d(?=(\d{3})+(\.|$))/g, (digit) => digit + " ") : tickLabel(value));
 
 const UNITS = {
   "": 1, "%": 0.01,

@@ -3,7 +3,7 @@ import { h, section } from "./dom.js";
 import { olderPlots } from "./older_runs.js";
 import { latencyPlot, throughputPlot } from "./plots.js";
 import { table } from "./table.js";
-import { counted, duration, rounded } from "./units.js";
+import { byteSize, counted, duration, rounded } from "./units.js";
 
 const inWords = (kind) => kind.replaceAll("_", " ");
 
@@ -46,6 +46,7 @@ const valueAt = (object, path) => path.split(".").reduce((inner, key) => inner?.
 
 function figureText({ unit, share }, value) {
   if (share) return `${rounded(100 * value, 4)}%`;
+  if (unit === "B") return byteSize(value);
   if (unit === "1/s" && value > 0 && value < 0.001) return `${rounded(value * 3600, 4)}/h`; // as on the console
   return unit === "ns" ? duration(value) : rounded(value, 4) + ({ "1/s": "/s", s: " s" }[unit] ?? "");
 }

@@ -1,5 +1,5 @@
 // A metric as the colour of a cell for each pair of values of two parameters.
-import { rounded, tickLabel } from "../units.js";
+import { rounded, groupedTickLabel } from "../units.js";
 import { exactly, grouped } from "./axes.js";
 import { node } from "./markup.js";
 import { scaleOf, tenths } from "./scale.js";
@@ -14,7 +14,7 @@ export function cellAxis(axis, points) {
   const firsts = grouped(points, (point) => axis.ranks[point]).map(([point]) => point)
     .sort((a, b) => axis.estimates[a].mean - axis.estimates[b].mean);
   const ranks = firsts.map((point) => axis.ranks[point]);
-  const label = (point) => (axis.numeric ? tickLabel(Number(axis.estimates[point].mean.toPrecision(4))) : axis.texts[point]);
+  const label = (point) => (axis.numeric ? groupedTickLabel(Number(axis.estimates[point].mean.toPrecision(4))) : axis.texts[point]);
   return {
     ...axis, numeric: false, log: false, estimates: axis.ranks.map((rank) => exactly(ranks.indexOf(rank))),
     values: firsts.map((point, i) => (axis.numeric && i % Math.ceil(firsts.length / LABELS_MAX) ? "" : label(point))),

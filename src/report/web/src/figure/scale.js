@@ -1,5 +1,5 @@
 // The range, the ticks and the coordinates of one axis.
-import { tickLabel, ticks } from "../units.js";
+import { groupedTickLabel, ticks } from "../units.js";
 import { exactly, grouped } from "./axes.js";
 
 const TICKED_VALUES_MAX = 8; // of a parameter; with more, the ticks are at round numbers
@@ -46,7 +46,7 @@ export function scaleOf(axis, estimates, start, end) {
   const unclipped = (value) => start + ((forth(value) - from) / span) * (end - start);
   const at = (value) => tenths(unclipped(Math.min(Math.max(value, low), high)));
   const own = grouped(axis.numeric && !axis.isParameter ? [] : estimates.map(({ mean }) => mean), String).map(([mean]) => mean).sort((a, b) => a - b);
-  const apart = own.every((value, i) => tickLabel(value).length <= 6 && (i === 0 || at(value) - at(own[i - 1]) >= TICK_GAP / 1.5));
+  const apart = own.every((value, i) => groupedTickLabel(value).length <= 6 && (i === 0 || at(value) - at(own[i - 1]) >= TICK_GAP / 1.5));
   const wanted = Math.min(8, Math.abs(end - start) / TICK_GAP);
   const values = !axis.numeric || (axis.isParameter && own.length <= TICKED_VALUES_MAX && apart) ? own
     : (axis.log ? logarithmicTicks : ticks)(low, high, wanted);
@@ -59,6 +59,6 @@ export function scaleOf(axis, estimates, start, end) {
     valueAt: (place) => back(from + ((place - start) / (end - start)) * span),
     /** The distance between two categories. */
     step: (end - start) / span,
-    marks: values.map((value) => [value, axis.numeric ? tickLabel(value) : axis.values[value]]),
+    marks: values.map((value) => [value, axis.numeric ? groupedTickLabel(value) : axis.values[value]]),
   };
 }

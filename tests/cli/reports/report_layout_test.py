@@ -1,0 +1,74 @@
+"""A run's page reads at a glance: a picture comes first, its steps stand beside it, and nothing is said twice."""
+
+import re
+import unittest
+
+from report_faults_test import CONSENSUS, FAULTS
+from report_test import Pages
+
+LATE_JOB = """\
+edition: 4
+seed: 7
+platform: { star: { latency: 5ms } }
+agents:
+  - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 12, layers: 2, work: 200Mf } }, workload: { requests: 1 } }
+  - group: member
+    count: 7
+    stack: [auctioned, hierarchy_member]
+    hierarchy_member: { span: 2 }
+    auctioned: { auctioneer: { bidders: contractor, mechanism: confirmed_contract_net } }
+  - { group: contractor, count: 6, stack: [bidder] }
+faults: [{ link: loss, probability: 13% }]
+checks: [{ completion: { within: 2s } }]
+stop_at: 10s
+"""
+
+
+class Layout(Pages):
+    def each(self, selector: str, expression: str) -> list:
+        return self.browser.run(f"[...document.querySelectorAll({selector!r})].map(one => {expression})")
+
+    def box(self, selector: str) -> dict[str, float]:
+        return self.each(selector, "one.getBoundingClientRect().toJSON()")[0]
+
+    def test_the_steps_of_a_view_change_stand_beside_their_diagram(self) -> None:
+        self.open(self.report(self.write("a.yaml", CONSENSUS + FAULTS)))
+        self.assertRegex(self.text(".causes"), r"(?s)^5 s\n.*are lost because the receiver has crashed.*"
+                         r"client\[0\] times out and sends the request again.*replica\[1\] enters view 1 as its leader")
+        diagram, steps = self.box(".lead .picture"), self.box(".causes")
+        self.assertEqual(diagram["top"], steps["top"])
+        self.assertLess(diagram["right"], steps["left"])
+        colours = self.each(".story > line[stroke-width='3']", "getComputedStyle(one).stroke")
+        self.assertGreater(len(colours), 6)
+        self.assertCountEqual(set(colours), colours)
+
+    def test_only_a_fault_that_ends_is_shaded(self) -> None:
+        for ending in ("", ", until: 3s"):
+            self.open(self.report(self.write("a.yaml", CONSENSUS + FAULTS.replace("from: 2s", "from: 2s" + ending))))
+            plot = self.exported("Request latency", "SVG")
+            self.assertEqual((2, bool(ending)), (plot.count("fault-start"), "a fault is in force" in plot))
+
+    def test_the_contents_lead_to_every_section(self) -> None:
+        self.open(self.report(self.write("a.yaml", CONSENSUS)))
+        self.assertEqual(self.each("h2", "one.textContent"), self.each("nav a", "document.querySelector(one.hash).textContent"))
+
+    def test_numbers_have_one_format(self) -> None:
+        self.open(self.report(self.write("a.yaml", CONSENSUS.replace("2/s", "10/s"))))
+        self.assertRegex(self.text(".main-figures"), r"messages sent \d{4} · bytes sent [\d.]+ kB")
+        self.assertIn("links of 500 µs and 1 Gbps", self.text("main"))
+        self.assertEqual([], re.findall(r"\d ?us\b|\.\d*0 m?s\b", self.text("main")))
+
+    def test_a_late_job_opens_with_its_chart_and_says_each_thing_once(self) -> None:
+        self.open(self.report(self.write("a.yaml", LATE_JOB)))
+        self.assertEqual("Task execution", self.text("figcaption strong"))
+        self.assertLess(self.box("figure")["top"], 450)
+        for sentence in ["loss of 13% (faults[0])", *self.each(".causes button", "one.firstChild.data")]:
+            self.assertEqual(1, self.text("main").count(sentence), sentence)
+        self.assertIn("whose result arrives last", self.text(".causes"))
+        tasks = self.rows("tasks")
+        self.assertEqual(len(tasks), len({(task["auctioneer"], task["auction"], task["task"]) for task in tasks}))
+        self.assertRegex(self.text("[aria-label=tasks]"), r"chosen from \d remaining bids: score [\d.]+ at [\d.]+ EUR; the best")
+
+
+if __name__ == "__main__":
+    unittest.main()
