@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/options/number_range.hpp"
 #include "core/params.hpp"
 #include "core/results/metric_catalogue.hpp"
 #include "core/results/result_units.hpp"
@@ -80,27 +81,6 @@ std::optional<ExpectedRange> exact_number(std::string_view text, const ExpectedP
   return {{number, number, plain ? Quantity::Kind::number : quantity->kind}};
 }
 
-/// A number, a bound or a range, without spaces.
-std::optional<ExpectedRange> numbers_in(std::string_view text, const ExpectedPath& path) {
-  constexpr ExpectedRange kAll;
-  if (text.starts_with('<') || text.starts_with('>')) {
-    const bool inclusive = text.substr(1).starts_with('=');
-    const auto bound = exact_number(text.substr(inclusive ? 2 : 1), path);
-    if (!bound) return std::nullopt;
-    const double open_end = text.front() == '<' ? kAll.low : kAll.high;
-    const double end = inclusive ? bound->low : std::nextafter(bound->low, open_end);
-    return {{std::min(end, open_end), std::max(end, open_end), bound->kind}};
-  }
-  const std::size_t dots = text.find("..");
-  if (dots == text.npos || text == "..") return exact_number(text, path);
-  const auto end = [&](std::string_view side) { return side.empty() ? kAll : exact_number(side, path); };
-  const auto low = end(text.substr(0, dots)), high = end(text.substr(dots + 2));
-  if (!low || !high) return std::nullopt;
-  const bool low_needs_unit = std::isfinite(low->low) && low->low != 0, has_high = std::isfinite(high->high);
-  if (low_needs_unit && has_high && low->kind != high->kind) return std::nullopt;
-  return {{low->low, high->high, has_high ? high->kind : low->kind}};
-}
-
 /// Why the range cannot say what its author means; empty if it can.
 std::string range_problem(const ExpectedRange& range, const ExpectedPath& path) {
   const bool in_time = path.unit() == "ns" || path.unit() == "s";
@@ -148,7 +128,8 @@ ExpectedValue read_expected_value(const Value::Entry& entry, Diagnostics& diagno
   } else if (entry.value.is_scalar()) {
     std::string compact = entry.value.text;
     std::erase(compact, ' ');
-    value.range = numbers_in(compact, path);
+    value.range =
+        read_number_range<ExpectedRange>(compact, [&](std::string_view number) { return exact_number(number, path); });
   } else {
     return reject("found " + entry.value.describe());
   }
