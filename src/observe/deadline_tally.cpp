@@ -20,7 +20,7 @@ Timeliness timeliness_of(const WorkUnit& unit, Time due, Time end) {
     return due > end ? Timeliness::not_due : Timeliness::overdue;
   }
   if (unit.ended > due) return Timeliness::late;
-  if (unit.state != WorkState::completed) return Timeliness::stopped;
+  if (!unit.served()) return Timeliness::stopped;
   return due == kNever ? Timeliness::excused : Timeliness::on_time;
 }
 
@@ -65,7 +65,7 @@ Timeliness DeadlineTally::add(const WorkUnit& unit, Time due, Time end) {
     cases_.undecided += unit.count;
     if (due != kNever) cases_.decided_at = std::max(cases_.decided_at, due);
   }
-  has_shed_ = has_shed_ || unit.state == WorkState::expired || unit.state == WorkState::refused;
+  has_shed_ = has_shed_ || unit.state == WorkState::expired || (unit.state == WorkState::refused && !unit.answered);
   if (unit.state == WorkState::completed && unit.ended >= last_completed_.until)
     last_completed_ = {unit.offered, unit.ended};
   return timeliness;

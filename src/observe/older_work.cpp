@@ -9,7 +9,7 @@ Time OlderWork::served_until(Time offered, Time ended) {
   if (!completions_) {
     std::vector<OfferAndEnd>& all = completions_.emplace();
     units_(end_, [&all](const WorkUnit& unit) {
-      if (unit.state == WorkState::completed) all.emplace_back(unit.offered, unit.ended);
+      if (unit.served()) all.emplace_back(unit.offered, unit.ended);
     });
     std::ranges::sort(all);
     std::size_t kept = 0;

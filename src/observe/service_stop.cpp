@@ -50,7 +50,7 @@ class RecentLatencies {
 };
 
 bool is_undone_unit(const WorkUnit& unit) {
-  return unit.state != WorkState::completed && unit.state != WorkState::cancelled;
+  return !unit.served() && unit.state != WorkState::cancelled;
 }
 
 /// Units that show no service.

@@ -17,7 +17,11 @@ std::vector<ResultKeys> consensus_result_keys() {
   const std::string detected =
       "byzantine_detected[]{agent type detected_by view sequence transferable evidence[]{kind digest}}";
   return {
-      {"requests_offered requests_issued requests_completed reads_completed", "requests of clients"},
+      {"requests_offered requests_issued requests_completed requests_refused reads_completed", "requests of clients"},
+      {"proposals_offered proposals_decided proposals_refused", "named proposals of clients"},
+      {"proposals[]{name$ client request status$ consensus_reached reason$ round_id participants[] confidence% "
+       "byzantine_detected[]{agent type}}",
+       "each offered proposal"},
       {summary_keys("request_latency_ns") + " " + summary_keys("read_latency_ns") + " " +
            summary_keys("write_latency_ns"),
        "latency of all requests, of reads and of writes"},

@@ -4,10 +4,12 @@
 // It is the protocol itself without its context, so it needs to know nothing of how one proposes. For the whole run it
 // is made without one; for a period, the context is suspended during each step.
 
+#include <optional>
 #include <utility>
 
 #include "core/behaviour.hpp"
 #include "words/consensus/data_context.hpp"
+#include "words/consensus/false_refusals.hpp"
 
 namespace conclave {
 namespace {
@@ -15,25 +17,31 @@ namespace {
 class IgnoreContext final : public Behaviour {
  public:
   struct Options : WindowOptions {
+    std::optional<bool> refuse_valid;
     static const ParamTable& params() {
-      static const auto table = window_params<Options>();
+      static const auto table = window_params<Options>().add(
+          "refuse_valid", &Options::refuse_valid, "also refuse each valid request that is sent to the replica");
       return table;
     }
   };
   IgnoreContext(const Options& options, const Deployment& deployment)
-      : Behaviour("ignore_context", deployment, options.window()) {}
+      : Behaviour("ignore_context", deployment, options.window()), refuses_valid_(options.refuse_valid == true) {}
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (!acts(view)) return forward(view, input, out);
     const WithoutContext meanwhile;
     const bool whole_run = window().from == kStartOfRun && window().until == kNever;
-    if (whole_run && std::holds_alternative<Start>(input)) replace_inner(another_inner());
+    if (whole_run && !refuses_valid_ && std::holds_alternative<Start>(input)) replace_inner(another_inner());
     if (!std::exchange(begun_, true)) inject(out, "orders anything");
+    const auto* message = refuses_valid_ ? std::get_if<Message>(&input) : nullptr;
+    std::optional<InvertedContext> inverted;
+    if (message && message->body->innermost().meaning().role == MessageRole::request) inverted.emplace();
     forward(view, input, out);
   }
 
  private:
+  const bool refuses_valid_;
   bool begun_ = false;
 };
 

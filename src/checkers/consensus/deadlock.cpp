@@ -26,6 +26,7 @@
 #include "observe/work_recorder.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/refusals.hpp"
 
 namespace conclave {
 namespace {
@@ -77,6 +78,8 @@ class Deadlock final : public Checker {
       add_open({{event.agent, issued->request}, event}, event.time);
     } else if (const auto* completed = event.record->as<RequestCompleted>()) {
       completed_ += open_.erase({event.agent, completed->request});
+    } else if (const auto* refusal = event.record->as<RefusalAccepted>()) {
+      completed_ += open_.erase({event.agent, refusal->request});
     } else if (event.record->as<PhaseTimedOut>()) {
       note(event.time, false);
       backs_off_ = true;

@@ -287,6 +287,8 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"unmeasured_work", AdvisoryLevels::warning, "The run has no work of the kind in `measure`.", "`work`"},
     {"unmet_expectation", AdvisoryLevels::note, "A result differs from `expect.values`.", "`path`"},
     {"unmetered_hosts", AdvisoryLevels::note, "The energy leaves out hosts without wattages.", "`count`"},
+    {"unoffered_proposals", AdvisoryLevels::note, "A client has more `proposals` than requests.",
+     "`group`, `offered`, `proposals`"},
     {"unpriced_models", AdvisoryLevels::note, "The cost leaves out models without prices.", "`models`"},
     {"unreached_code", AdvisoryLevels::note, "Python code [never ran](python-api.md#code-that-never-runs)."},
     {"unsafe_option", AdvisoryLevels::warning, "An option gives up a guarantee of the protocol.", "`option`"},

@@ -7,6 +7,7 @@
 #include "observe/served_work.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/refusals.hpp"
 #include "words/consensus/request_queued.hpp"
 
 namespace conclave {
@@ -57,6 +58,7 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
   }
   if (const auto* completed = event.record->as<RequestCompleted>())
     if (const auto request = incomplete_.extract({event.agent, completed->request})) return {nullptr, request.mapped()};
+  if (const auto* refusal = event.record->as<RefusalAccepted>()) incomplete_.erase({event.agent, refusal->request});
   return {};
 }
 

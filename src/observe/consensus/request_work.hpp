@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <set>
+#include <vector>
 
 #include "core/containers/packed_table.hpp"
 #include "observe/consensus/request_ledger.hpp"
@@ -47,7 +48,9 @@ class RequestWork final : public Observer {
   Time loops_run_until(Time end) const;
   bool submits(AgentId id) const;
   void note_byzantine_request(const Event& event);
-  void each_completed(const WorkAccount::Visit& visit) const;
+  void note_refusal(const Event& event, std::uint64_t number);
+  /// Visits the completed requests, and then the refused ones.
+  void each_answered(const WorkAccount::Visit& visit) const;
   void each_open(Time end, const WorkAccount::Visit& visit) const;
 
   const Roster& roster_;
@@ -59,6 +62,7 @@ class RequestWork final : public Observer {
   std::set<AgentId> submitting_groups_;
   std::map<AgentId, Loop> loops_;  ///< The closed loops without a declared period, by the first agent of their group.
   PackedTable<Completed> completed_;
+  std::vector<WorkUnit> refused_;
   /// When Byzantine clients issued the requests that no schedule of offers shows.
   std::map<RequestLedger::Name, Time> of_byzantine_clients_;
   Duration worst_{};

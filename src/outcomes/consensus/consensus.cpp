@@ -46,6 +46,7 @@
 #include "outcomes/consensus/diagnosis.hpp"
 #include "outcomes/consensus/issued_requests.hpp"
 #include "outcomes/consensus/leader_slots.hpp"
+#include "outcomes/consensus/proposal_results.hpp"
 #include "outcomes/consensus/request_summary.hpp"
 #include "outcomes/consensus/retried_requests.hpp"
 #include "outcomes/consensus/stake_results.hpp"
@@ -54,6 +55,7 @@
 #include "outcomes/values.hpp"
 #include "words/consensus/configured.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/refusals.hpp"
 
 namespace conclave {
 namespace {
@@ -79,7 +81,8 @@ class ConsensusOutcome final : public StreamedOutcome {
         retries_(facts, workload_.timeline()),
         lagging_(facts.roster, workload_.timeline(), *changes_),
         twins_(facts.roster),
-        batch_limits_(facts) {}
+        batch_limits_(facts),
+        proposals_(facts, workload_.account()) {}
 
   EventKinds interests() const override {
     return RequestLedger::kInterests | EventKinds{EventKind::dropped} |
@@ -89,7 +92,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   bool reads_record(const RecordType& kind) const override {
     return is_kind_among<RequestIssued, Proposed, Voted, Certified, Decided, Executed, RequestCompleted>(kind) ||
            is_kind_among<ProposalRefused, PhaseTimedOut, ViewEntered, Checkpointed, Accused, DagLeaderDecided>(kind) ||
-           is_kind_among<DiskRecovered, BatchLimitChanged>(kind) || TimerCosts::reads_record(kind) ||
+           is_kind_among<DiskRecovered, BatchLimitChanged, RefusalAccepted>(kind) || TimerCosts::reads_record(kind) ||
            workload_.reads_record(kind) || changes_.reads_record(kind);
   }
   bool follows_agent(AgentId id) const override { return timers_.has_retry_timer(id); }
@@ -101,6 +104,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     changes_.observe(event);
     if (event.kind != EventKind::emitted) return;
     twins_.observe(event);
+    if (proposals_.active()) proposals_.observe(event);
     const Record& record = *event.record;
     if (const auto* issued = record.as<RequestIssued>()) {
       requests_.issue(event, *issued);
@@ -110,6 +114,9 @@ class ConsensusOutcome final : public StreamedOutcome {
     } else if (const auto* completed = record.as<RequestCompleted>()) {
       if (const auto ordering = requests_.complete({event.agent, completed->request}))
         retries_.add(event.agent, {ordering->from, event.time}, ordering->until);
+      timers_.set_open(!requests_.open().empty(), event.time);
+    } else if (const auto* refusal = record.as<RefusalAccepted>()) {
+      requests_.refuse({event.agent, refusal->request});
       timers_.set_open(!requests_.open().empty(), event.time);
     } else if (const auto* limit = record.as<BatchLimitChanged>()) {
       batch_limits_.observe(event, *limit);
@@ -128,6 +135,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     OrderedJson out{{"requests_offered", workload_.account().count(end.at).offered},
                     {"requests_issued", requests_.issued()},
                     {"requests_completed", requests_.completed()}};
+    if (requests_.refused() > 0 || proposals_.active()) out["requests_refused"] = requests_.refused();
+    if (proposals_.active()) add_proposals(out, end.at);
     workload_.add_figures(out, end.at);
     add_open_requests(out);
     out["rounds_total"] = rounds_total_;
@@ -170,7 +179,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (empty()) return {};
     const WorkCount work = workload_.account().count(end.at);
     // Pipelined protocols always end with some slots begun. These matter only if a request or the group waits for them.
-    const bool stuck = work.completed < work.offered || rounds_decided_ == 0;
+    const bool stuck = work.completed + work.refused < work.offered || rounds_decided_ == 0;
     const bool spare = rounds_decided_ < rounds_total_ && !stuck;
     const std::string decided = spare
                                     ? counted(rounds_decided_, "slot") + " decided"
@@ -180,7 +189,10 @@ class ConsensusOutcome final : public StreamedOutcome {
                 decided);
     if (!leaders_.empty()) figures.add_key(leaders_.summary());
     if (spare) figures.add(fmt::format("{} more begun, for which no request waits", rounds_total_ - rounds_decided_));
-    if (!refused_.empty()) figures.add_key("refused: " + refused_.begin()->second);
+    if (proposals_.active())
+      proposals_.add_figures(figures, end.at);
+    else if (!refused_.empty())
+      figures.add_key("refused: " + refused_.begin()->second);
     if (work.completed > 0) {
       workload_.add_latencies(figures, end.at);
     } else if (const DurationSummary slots = round_latency(true); slots.count > 0) {  // empty ones wait for others
@@ -238,7 +250,10 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (empty() && workload_.account().count(end.at).offered == 0) return {};
     std::vector<std::string> causes = diagnosis_.causes(end.at);
     std::map<std::string, std::size_t> refusals;
-    for (const auto& [digest, reason] : refused_) refusals[reason]++;
+    std::set<Digest> open;
+    for (const auto& [name, digest] : requests_.open()) open.insert(digest);
+    for (const auto& [digest, reason] : refused_)
+      if (requests_.refused() == 0 || open.contains(digest)) refusals[reason]++;  // An answered request is no cause.
     for (const auto& [reason, count] : refusals)
       causes.push_back(fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
                                    requests_.issued(), reason));
@@ -510,9 +525,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     return DurationSummary(std::move(latencies));
   }
 
-  double confidence(const Group& replicas, std::uint64_t slot, const Round& round, Time end) const {
-    if (!round.decision) return 0;
-    const VoteSet& deciders = round.deciders.at(*round.decision);
+  double confidence(const Group& replicas, std::uint64_t slot, const VoteSet& deciders, Time end) const {
+    if (deciders.count() == 0) return 0;
     const AgentRange group = replicas.agents;
     const PlanStage stage = replicas.plan ? changes_->stage_for(replicas, slot).stage : 0;
     const auto expected = std::count_if(group.begin(), group.end(), [&](AgentId id) {
@@ -521,6 +535,17 @@ class ConsensusOutcome final : public StreamedOutcome {
              (member && (roster_.honest(id) || workload_.timeline().live(id, end)));
     });
     return static_cast<double>(deciders.count()) / static_cast<double>(expected);
+  }
+
+  void add_proposals(OrderedJson& out, Time end) const {
+    const auto add_support = [&](OrderedJson& row, const Group& group, std::uint64_t slot, const VoteSet& replicas) {
+      std::vector<AgentId> agents;
+      for (const AgentId replica : group.agents)
+        if (replicas.contains(group.agents.rank(replica))) agents.push_back(replica);
+      row["participants"] = ranges(std::move(agents));
+      row["confidence"] = confidence(group, slot, replicas, end);
+    };
+    proposals_.add_results(out, end, result_detail(), add_support);
   }
 
   OrderedJson round_json(const Slot& slot, const Round& round, Time end) const {
@@ -551,7 +576,7 @@ class ConsensusOutcome final : public StreamedOutcome {
       all["reason"] = failure(round);
     }
     add_accusations(all, sequence);
-    all["confidence"] = confidence(group, sequence, round, end);
+    all["confidence"] = round.decision ? confidence(group, sequence, round.deciders.at(*round.decision), end) : 0.0;
     return all;
   }
 
@@ -638,6 +663,7 @@ class ConsensusOutcome final : public StreamedOutcome {
   LaggingReplicas lagging_;
   TwinProposals twins_;
   BatchLimits batch_limits_;
+  ProposalResults proposals_;
   LeaderSlots leaders_;
   IssuedRequests requests_;
   std::map<Digest, std::string> refused_;             ///< requests that replicas would not keep, and the first reason

@@ -38,6 +38,13 @@ std::optional<TimeWindow> IssuedRequests::complete(const Name& name) {
   return known.executed ? std::optional(TimeWindow{known.issued, *known.executed}) : std::nullopt;
 }
 
+void IssuedRequests::refuse(const Name& name) {
+  const auto open = open_.extract(name);
+  if (!open) return;
+  refused_++;
+  unsettled_.erase(digest_hash(open.mapped()));
+}
+
 std::optional<Time> IssuedRequests::execute(const Executed& executed, Time now) {
   const std::uint64_t hash = digest_hash(executed.request_digest);
   if (const auto request = unsettled_.find(hash); request != unsettled_.end()) {

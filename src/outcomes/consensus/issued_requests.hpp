@@ -20,12 +20,15 @@ class IssuedRequests {
   void issue(const Event& event, const RequestIssued& issued);
   /// Returns the period from its issue to its first execution, if the request was open and has been executed.
   std::optional<TimeWindow> complete(const Name& name);
+  /// The client has accepted a refusal, so the request is no longer open.
+  void refuse(const Name& name);
   /// Notes an honest replica's execution. Returns when the request was first issued, if a client was seen to issue it.
   std::optional<Time> execute(const Executed& executed, Time now);
 
   std::uint64_t issued() const { return issued_; }
   std::uint64_t completed() const { return completed_; }
-  /// The requests that have not completed, each with the digest that it was last issued with.
+  std::uint64_t refused() const { return refused_; }
+  /// The requests that have no answer, each with the digest that it was last issued with.
   const std::map<Name, Digest>& open() const { return open_; }
   /// Requires the digest of an open request.
   bool executed(const Digest& digest) const;
@@ -54,6 +57,7 @@ class IssuedRequests {
   std::map<AgentId, PackedTable<Row>> rows_;  ///< by client and number
   std::uint64_t issued_ = 0;
   std::uint64_t completed_ = 0;
+  std::uint64_t refused_ = 0;
 };
 
 }  // namespace conclave

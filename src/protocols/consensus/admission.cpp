@@ -3,13 +3,18 @@
 #include <string>
 #include <utility>
 
+#include "words/consensus/refusals.hpp"
+
 namespace conclave {
 
 bool admit_request(const View& view, AgentId from, const ClientRequestPtr& request, std::uint64_t view_number,
                    const std::shared_ptr<const DataContext>& context, Service& service, Accusations& accusations,
                    Outbox& out) {
   if (std::string reason = refusal(context, *request); !reason.empty()) {
-    out.emit(refused_request(*request, view_number, std::move(reason)));
+    out.emit(refused_request(*request, view_number, reason));
+    if (from == request->client && client_accepts_refusals(*context, from))
+      out.send(from, view.crypto.sign(ConsensusRefusal{
+                         .number = request->number, .request_digest = request->digest(), .reason = std::move(reason)}));
     return false;
   }
   const Service::Admission admission = service.admit(view, request, out);

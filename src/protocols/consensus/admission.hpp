@@ -18,8 +18,9 @@ namespace conclave {
 
 /// Hands the service a request that `from` has sent or passed on. Returns true if the request now waits.
 ///
-/// A request that the context rejects is refused in the view `view_number`, before its signature is verified. The
-/// sender of a forged request is accused. `context` is null if every request is valid.
+/// A request that the context rejects is refused in the view `view_number`, before its signature is verified. A
+/// client that accepts refusals gets one for each copy that it has sent. The sender of a forged request is accused.
+/// `context` is null if every request is valid.
 bool admit_request(const View& view, AgentId from, const ClientRequestPtr& request, std::uint64_t view_number,
                    const std::shared_ptr<const DataContext>& context, Service& service, Accusations& accusations,
                    Outbox& out);

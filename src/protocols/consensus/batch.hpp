@@ -56,8 +56,9 @@ using BatchPtr = std::shared_ptr<const Batch>;
 
 /// Why the context refuses the request; empty if it does not, or if there is no context.
 inline std::string refusal(const std::shared_ptr<const DataContext>& context, const ClientRequest& request) {
-  return context ? context->refusal({request.client, ClientSession::plain(request.number), request.operation.bytes})
-                 : std::string();
+  if (!context) return {};
+  return context->refusal({request.client, ClientSession::plain(request.number), request.operation.bytes,
+                           request.subject ? &*request.subject : nullptr});
 }
 /// Why it refuses one of the requests; empty if it takes them all.
 inline std::string refusal(const std::shared_ptr<const DataContext>& context, const Batch& batch) {

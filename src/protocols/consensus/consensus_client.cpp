@@ -20,6 +20,9 @@
 // quorum for writes too: f + 1 replicas that have executed a write need not meet the quorum of a read. For
 // protocols that answer no unordered reads, the client has every read ordered at once. Raft's leader can answer a read
 // alone, so there it goes to the leader and is retried like a write.
+//
+// With `proposals`, each request carries the digest of the next one. A replica whose context rejects a request says so
+// at once, without consensus. The client then asks all replicas, and f + 1 equal refusals end the request.
 
 #include <optional>
 #include <utility>
@@ -31,6 +34,7 @@
 #include "protocols/consensus/client/settings.hpp"
 #include "protocols/consensus/client_messages.hpp"
 #include "words/consensus/events.hpp"
+#include "words/consensus/refusals.hpp"
 #include "words/consensus/request_queued.hpp"
 
 namespace conclave {
@@ -60,7 +64,8 @@ class ConsensusClient final : public Protocol {
           if (settings_.reports_queue && sessions_.has_waiting()) out.emit(RequestQueued{.request = wanted.number});
         },
         [&](const Message& message) {
-          if (const auto reply = reply_in(message.body)) on_reply(view, message, *reply, out);
+          if (const auto reply = reply_in(message.body)) return on_reply(view, message, *reply, out);
+          if (const auto* refusal = message.body->as<ConsensusRefusal>()) on_refusal(view, message.from, *refusal, out);
           if (const auto* hint = message.body->as<CongestionHint>(); hint && settings_.replicas.contains(message.from))
             hints_.on_hint(view.now, settings_.replicas.rank(message.from), {hint->bits_per_second});
         },
@@ -92,13 +97,16 @@ class ConsensusClient final : public Protocol {
         routing_(std::move(parts.routing)),
         hints_(std::move(parts.hints)),
         retries_(parts.retries),
-        pacing_(std::move(parts.pacing)) {}
+        pacing_(std::move(parts.pacing)),
+        proposals_(std::move(parts.proposals)),
+        refusals_(std::move(parts.refusals)) {}
 
   // Sending.
 
   void issue_waiting(const View& view, Outbox& out) {
     while (OpenRequest* request = sessions_.open_next()) {
       retries_.on_new_request();
+      if (proposals_) attach(proposals_->of_request(request->wanted.number), request->wanted, out);
       const bool reads =
           settings_.read_only != Probability() && !request->wanted.subject && view.random.hits(settings_.read_only);
       if (reads && settings_.unordered_reads)
@@ -106,6 +114,12 @@ class ConsensusClient final : public Protocol {
       else
         order(view, *request, out, reads);
     }
+  }
+
+  static void attach(const NamedProposal& proposal, Request& wanted, Outbox& out) {
+    wanted.subject = proposal.digest;
+    out.emit(
+        ProposalAttached{.request = wanted.number, .proposal = proposal.name, .operation_bytes = wanted.payload_bytes});
   }
 
   /// How replicas know the request that the session wants.
@@ -176,6 +190,30 @@ class ConsensusClient final : public Protocol {
     issue_waiting(view, out);
   }
 
+  // Waiting for equal refusals.
+
+  void on_refusal(const View& view, AgentId from, const ConsensusRefusal& refusal, Outbox& out) {
+    if (!refusals_ || !settings_.replicas.contains(from)) return;
+    const OpenRequest* request = sessions_.find(ClientSession::of(view.self, refusal.number).rank);
+    const auto* sent = request ? request->message->as<ClientRequest>() : nullptr;
+    if (!sent || sent->digest() != refusal.request_digest || !view.crypto.verify(refusal, from)) return;
+    const RefusalVotes::Tally tally = refusals_->add(request->attempt, settings_.replicas.rank(from), refusal.reason);
+    if (tally == RefusalVotes::Tally::accepted) return accept_refusal(view, *request, refusal, out);
+    if (tally == RefusalVotes::Tally::first && !routing_.asks_all())
+      out.broadcast(settings_.replicas, request->message);
+  }
+
+  void accept_refusal(const View& view, const OpenRequest& request, const ConsensusRefusal& refusal, Outbox& out) {
+    const std::uint32_t session = request.attempt.session;
+    routing_.on_refused(request.attempt);
+    for (const std::uint32_t woken : retries_.on_refused(session)) out.set_timer(retry_of(woken), Duration::zero());
+    out.cancel_timer(retry_of(session));
+    out.emit(RefusalAccepted{
+        .request = request.wanted.number, .request_digest = refusal.request_digest, .reason = refusal.reason});
+    sessions_.close(session);
+    issue_waiting(view, out);
+  }
+
   // Retrying.
 
   void on_timeout(const View& view, OpenRequest& request, Outbox& out) {
@@ -212,6 +250,8 @@ class ConsensusClient final : public Protocol {
   CongestionHints hints_;
   RetryPolicy retries_;
   RetransmitPacing pacing_;
+  const std::optional<ProposalList> proposals_;
+  const std::unique_ptr<RefusalVotes> refusals_;
 };
 
 constexpr EditionOption kConsensusClientEditionOptions[] = {{4, "follow_failover", "true"}};
@@ -228,7 +268,8 @@ const bool registered =
                                                       .edition_options = kConsensusClientEditionOptions,
                                                       .known_peers = true,
                                                       .finite_work = true}}) &&
-    declare_promises("consensus_client", {.checks = "progress"});
+    declare_promises("consensus_client", {.checks = "progress, external_validity if accept_refusals is given, "
+                                                    "justified_refusal if accept_refusals is true"});
 
 }  // namespace
 }  // namespace conclave

@@ -1,11 +1,14 @@
 """For consensus protocols: quorum sizes, the events that the family's checkers read, the replicated service and its client."""
 
 import functools
-from typing import TYPE_CHECKING, Any, ClassVar, Iterable, NamedTuple
+from typing import TYPE_CHECKING, Any, Callable, ClassVar, Iterable, NamedTuple
 
 from ._components._agent import Agent
+from ._components._component import Component, Entry, require_method
 from ._components._plan import Plan as Plan  # noqa: F401
+from ._declarations import _registry
 from ._declarations._records import BuiltIn
+from ._declarations._registry import ClassT
 from ._declarations._types import Digest, Record
 from ._interpreter._warnings import note
 from ._native import native
@@ -92,6 +95,11 @@ class RequestCompleted(BuiltIn, kind="request_completed"):
     result: Digest
 
 
+class RefusalAccepted(BuiltIn, kind="refusal_accepted"):
+    request: int
+    reason: str
+
+
 class CommandSubmitted(BuiltIn, kind="command_submitted"):
     """A Client has called submit() with a command. Executed names that client and this `request`."""
     request: int
@@ -171,3 +179,48 @@ class Client(Agent):
         future = self._conclave_submitted.get(request)
         if future is not None and not future.done():
             self._conclave_own_loop().step(future.set_result, bytes(state))
+
+
+def context(name: str) -> Callable[[ClassT], ClassT]:
+    """Registers a subclass of DataContext, for `pbft: { context: NAME }` and the other Byzantine protocols."""
+    return _registry.component("context", DataContext, name, "consensus")
+
+
+class ClientProposal(NamedTuple):
+    """A request as a context sees it. That of a client without `proposals` has no name and no facts."""
+    name: str | None
+    facts: dict[str, Any]  # Each is a bool, an int, a float or a str. Durations are in seconds, and sizes in bytes.
+    client: int
+    request: int
+    payload_bytes: int
+
+
+class DataContext(Component):
+    """The validity predicate of a group. Replicas and checkers have their own instances, which must all judge alike."""
+
+    def refusal(self, proposal: ClientProposal) -> str | None:
+        """Returns the reason why the proposal is invalid, or None. It may depend only on the proposal and the options."""
+        raise NotImplementedError
+
+    @classmethod
+    def _entry(cls) -> Entry:
+        return _DataContextEntry(cls)
+
+
+class _DataContextEntry(Entry):
+    def __init__(self, cls: type[DataContext]) -> None:
+        super().__init__(cls)
+        require_method(cls, "refusal")
+
+    @staticmethod
+    def fact(name: str, text: str, number: float | None) -> tuple[str, object]:
+        if number is None:
+            return name, {"true": True, "false": False}.get(text, text)
+        return name, int(text) if text.removeprefix("-").isdigit() else number
+
+    def refusal(self, instance: DataContext, name: str | None, facts: Iterable[tuple[str, object]], client: int, request: int,
+                payload_bytes: int) -> str:
+        reason = instance.refusal(ClientProposal(name, dict(facts), client, request, payload_bytes))
+        if reason is not None and not isinstance(reason, str):
+            raise TypeError(f"refusal() must return a reason as a str, or None for a valid proposal, not {reason!r}")
+        return reason or ""

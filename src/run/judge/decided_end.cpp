@@ -132,7 +132,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
     if (unit.state != WorkState::open) {
       if (!is_planned || unit.ended >= now) return;
       survey.last_end = std::max(survey.last_end, unit.ended);
-      if (unit.state == WorkState::completed) survey.last_completion = std::max(survey.last_completion, unit.ended);
+      if (unit.served()) survey.last_completion = std::max(survey.last_completion, unit.ended);
       return;
     }
     if (!is_planned && (unit.in_flight || unit.offered > planned_until_ + bound_)) return;

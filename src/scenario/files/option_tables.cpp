@@ -6,9 +6,11 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/options/other_columns.hpp"
 #include "core/options/table_of.hpp"
 #include "scenario/files/agent_tables.hpp"
 #include "scenario/import/recordings/recorded_calls.hpp"
+#include "scenario/import/tables/open_table.hpp"
 #include "scenario/import/tables/table_options.hpp"
 
 namespace conclave {
@@ -41,7 +43,7 @@ RecordChoice record_choice(const Value& option, const ParamTable* keys, Diagnost
       params_detail::wrong_type(entry.value, "options with their titles, such as `{ name: Task }`", diagnostics);
     } else {
       for (const Value::Entry& column : entry.value.entries) {
-        if (std::ranges::count(keys->names(), column.key) == 0)
+        if (std::ranges::count(keys->names(), column.key) == 0 && !key_for_other_columns(*keys))
           diagnostics.error(column.at, fmt::format("unknown key `{}`", column.key),
                             suggestion(column.key, keys->names()));
         choice.titles[column.key] = ParamType<std::string>::read(column.value, diagnostics).value_or("");
@@ -118,8 +120,11 @@ Value OptionTables::read_table(const Value& option, const ParamTable::Param& dec
   Value rows = Value::list({}, name.at);
   files_.read(name.text, name.at, [&](std::string_view text, const TableMessages& messages) {
     const RecordChoice choice = record_choice(option, keys, messages.diagnostics);
-    rows = keys ? read_record_table(text, *keys, messages, choice, labels)
-                : read_cost_table(text, agents, messages, declared.name, labels);
+    if (keys && key_for_other_columns(*keys))
+      rows = read_open_table(text, *keys, messages, choice);
+    else
+      rows = keys ? read_record_table(text, *keys, messages, choice, labels)
+                  : read_cost_table(text, agents, messages, declared.name, labels);
     rows.at = name.at;
   });
   return rows;

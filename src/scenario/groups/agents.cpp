@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/group_rules.hpp"
+#include "core/options/scenario_defaults.hpp"
 #include "host/clock_options.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
@@ -146,6 +147,22 @@ Value resolved(const GroupSection& group) {
   return map;
 }
 
+void add_scenario_defaults(Value& entry, const Draft& draft) {
+  const Value* stack = entry.find("stack");
+  if (!stack || stack->items.empty()) return;
+  const Value name = stack->items.back();
+  const ComponentInfo* protocol = find_component(ProtocolKind::kName, name.text);
+  for (const auto& [option, value, applies] : scenario_defaults()) {
+    if (!protocol || !contains(protocol->params->names(), option)) continue;
+    const Value* given = entry.find(name.text);
+    Value options = given && given->kind != Value::Kind::null ? *given : Value::map(name.at);
+    if (!options.is_map() || options.find(option)) continue;
+    if (!applies(*protocol, options, *draft.document.find("agents"), draft.scenario.edition)) continue;
+    options.set(std::string(option), Value::scalar(std::string(value), false, options.at));
+    entry.set(name.text, std::move(options));
+  }
+}
+
 bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   if (!written.is_map()) {
     params_detail::wrong_type(written, "a group, such as `{ group: replica, count: 4, stack: [pbft] }`",
@@ -154,8 +171,9 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   }
   const std::size_t errors_before = draft.diagnostics.count();
   const Value full = in_full(with_count_of_graph(written, draft), draft.files.folder(written.at), draft.diagnostics);
-  const Value entry = with_edition_options(
+  Value entry = with_edition_options(
       with_electors(with_tasks_of_file(with_application(full, draft), draft), draft.document), draft.scenario);
+  add_scenario_defaults(entry, draft);
   GroupSection group = read_keys(entry, draft.diagnostics);
   complete_workload(entry, group, draft);
   read_stack(entry, group, draft);

@@ -2,31 +2,75 @@
 
 #include <fmt/format.h>
 
+#include <mutex>
+
+#include "words/consensus/false_refusals.hpp"
+#include "words/consensus/proposing_clients.hpp"
+
 namespace conclave {
 
 namespace {
 
-/// A context that refuses nothing during a step that runs within a WithoutContext.
-class SuspendableContext final : public DataContext {
+/// The context of one replica. It gives the chosen context each request's proposal, and applies Byzantine behaviours.
+class DeployedContext final : public DataContext {
  public:
-  explicit SuspendableContext(std::unique_ptr<DataContext> context) : context_(std::move(context)) {}
+  DeployedContext(std::unique_ptr<DataContext> context, std::shared_ptr<const ProposingClients> clients)
+      : context_(std::move(context)), clients_(std::move(clients)) {}
+
   std::string refusal(const RequestFacts& request) const override {
-    return WithoutContext::any() ? std::string() : context_->refusal(request);
+    if (InvertedContext::any()) return honest_refusal(request).empty() ? "an invented objection" : "";
+    return WithoutContext::any() ? std::string() : honest_refusal(request);
+  }
+  const ProposingClients& clients() const { return *clients_; }
+
+ private:
+  std::string honest_refusal(RequestFacts request) const {
+    if (const auto* group = request.subject ? clients_->find(request.client) : nullptr)
+      request.proposal = group->proposals.find(*request.subject);
+    return context_->refusal(request);
+  }
+
+  const std::unique_ptr<DataContext> context_;
+  const std::shared_ptr<const ProposingClients> clients_;
+};
+
+/// Lets the replicas of one group in one run share the proposals, whose table can be long.
+class SharedProposingClients {
+ public:
+  std::shared_ptr<const ProposingClients> of(const Deployment& deployment) {
+    const std::lock_guard lock(mutex_);
+    auto clients = estimate_ == &deployment.estimate && group_ == &deployment.group ? latest_.lock() : nullptr;
+    if (!clients)
+      clients = std::make_shared<const ProposingClients>(deployment.roster, deployment.estimate, &deployment.group);
+    estimate_ = &deployment.estimate;
+    group_ = &deployment.group;
+    latest_ = clients;
+    return clients;
   }
 
  private:
-  const std::unique_ptr<DataContext> context_;
+  std::mutex mutex_;
+  const NetworkEstimate* estimate_ = nullptr;
+  const Group* group_ = nullptr;
+  std::weak_ptr<const ProposingClients> latest_;
 };
 
-DataContextCatalog::Chosen suspendable(DataContextCatalog::Chosen chosen) {
+DataContextCatalog::Chosen deployed_context(DataContextCatalog::Chosen chosen) {
   if (!chosen.make) return chosen;
-  chosen.make = [make = std::move(chosen.make)](const Deployment& deployment) -> std::unique_ptr<DataContext> {
-    return std::make_unique<SuspendableContext>(make(deployment));
+  chosen.make = [make = std::move(chosen.make), clients = std::make_shared<SharedProposingClients>()](
+                    const Deployment& deployment) -> std::unique_ptr<DataContext> {
+    return std::make_unique<DeployedContext>(make(deployment), clients->of(deployment));
   };
   return chosen;
 }
 
 }  // namespace
+
+bool client_accepts_refusals(const DataContext& context, AgentId client) {
+  const auto* deployed = dynamic_cast<const DeployedContext*>(&context);
+  const auto* group = deployed ? deployed->clients().find(client) : nullptr;
+  return group && group->accepts_refusals;
+}
 
 thread_local int WithoutContext::alive_ = 0;
 
@@ -50,7 +94,7 @@ std::optional<DataContextChoice> ParamType<DataContextChoice>::read(const Value&
     return std::nullopt;
   }
   const Value options = with_options ? value.entries[0].value : Value::map(at);
-  return DataContextChoice{suspendable(DataContextCatalog::configure(wanted, options, diagnostics))};
+  return DataContextChoice{deployed_context(DataContextCatalog::configure(wanted, options, diagnostics))};
 }
 Value ParamType<DataContextChoice>::write(const DataContextChoice& choice) {
   if (choice.chosen.options.entries.empty()) return Value::scalar(choice.chosen.name);

@@ -4,6 +4,7 @@
 //
 //   pbft: { context: any }
 //   pbft: { context: { payload_max: { bytes: 1KiB } } }
+//   pbft: { context: { facts: { missing_share: "<= 0.05", region: [eu, us] } } }
 //
 // A context is a pure function, and the same at all honest replicas of a group. So if one of them rejects a proposal,
 // all do, and the proposer has violated the protocol.
@@ -16,6 +17,7 @@
 #include <string_view>
 
 #include "core/component.hpp"
+#include "words/consensus/named_proposal.hpp"
 
 namespace conclave {
 
@@ -24,6 +26,10 @@ struct RequestFacts {
   AgentId client;
   std::uint64_t number;
   std::uint32_t operation_bytes;
+  /// The digest of the request's content, or null if it has none. Both pointers are valid only during the call.
+  const Digest* subject = nullptr;
+  /// The client's proposal with that digest, or null if there is none. A DataContextChoice's context looks it up.
+  const NamedProposal* proposal = nullptr;
 };
 
 class DataContext {
@@ -32,6 +38,9 @@ class DataContext {
   /// Returns a short reason if the request is invalid, and otherwise an empty string.
   virtual std::string refusal(const RequestFacts& request) const = 0;
 };
+
+/// True if this client takes a refusal for an answer. It is false unless a DataContextChoice has made the context.
+bool client_accepts_refusals(const DataContext& context, AgentId client);
 
 struct DataContextKind {
   static constexpr std::string_view kName = "context";

@@ -30,6 +30,19 @@ std::string replica_protocols() {
   return names;
 }
 
+void check_proposal_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
+                            Diagnostics& diagnostics) {
+  for (const Value::Entry& entry : written.entries) {
+    const bool needs_own_workload = entry.key == kProposalsOption || entry.key == kAcceptRefusalsOption;
+    if (needs_own_workload && deployment.group.protocol != kConsensusClientName)
+      diagnostics.error(entry.at, fmt::format("`{}` does not apply to a client inside another component", entry.key),
+                        fmt::format("use a group with `stack: [{}]`", kConsensusClientName));
+    if (entry.key == "read_only" && options.read_only != Probability() && !options.proposals.empty())
+      diagnostics.error(entry.at, "a client with `proposals` sends no reads",
+                        "give `read_only` to another group of clients");
+  }
+}
+
 }  // namespace
 
 const ParamTable& ClientOptions::params() {
@@ -78,13 +91,24 @@ const ParamTable& ClientOptions::params() {
           .only_if("read_only is not 0%")
           .add("quorum_replies", &Options::quorum_replies,
                "accept a result after a quorum of equal replies instead of f + 1; if any client reads, all clients "
-               "need this"));
+               "need this")
+          .add(kProposalsOption, &Options::proposals,
+               "contents of the requests, which each client of the group offers in turn; the list repeats if the "
+               "workload has more requests")
+          .add(kAcceptRefusalsOption, &Options::accept_refusals,
+               "replicas answer a request that their `context` rejects, and f + 1 equal refusals end it; otherwise it "
+               "stays open. By default true if they have a `context`, but before edition 3 only with `proposals`"));
   return table;
 }
 
 std::optional<ClientOptions> client_options_of(const NetworkEstimate& estimate, const Group& group) {
   const Value* options = estimate.options(group.name, kConsensusClientName);
-  return options ? std::optional(resolved_options<ClientOptions>(*options)) : std::nullopt;
+  if (!options) return std::nullopt;
+  if (!options->find(kProposalsOption)) return resolved_options<ClientOptions>(*options);
+  Value others = Value::map();
+  for (const Value::Entry& entry : options->entries)
+    if (entry.key != kProposalsOption) others.entries.push_back(entry);
+  return resolved_options<ClientOptions>(others);
 }
 
 bool is_client_of(const NetworkEstimate& estimate, const Group& group, const Group& replicas) {
@@ -95,6 +119,7 @@ bool is_client_of(const NetworkEstimate& estimate, const Group& group, const Gro
 
 void check_client_options(const ClientOptions& options, const Deployment& deployment, const Value& written,
                           Diagnostics& diagnostics) {
+  check_proposal_options(options, deployment, written, diagnostics);
   const Group* group = deployment.roster.find(options.replicas);
   const Value* key = written.find("replicas");
   if (!group) {

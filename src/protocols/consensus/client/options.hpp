@@ -10,6 +10,7 @@
 #include "core/component.hpp"
 #include "core/params.hpp"
 #include "protocols/consensus/pacing.hpp"
+#include "words/consensus/proposal_list.hpp"
 
 namespace conclave {
 
@@ -43,10 +44,12 @@ struct ClientOptions {
   std::optional<bool> closed_loop;  ///< read by observe/consensus/request_ledger.hpp
   std::optional<bool> extend_retry;
   std::optional<bool> follow_failover;
+  ProposalList proposals;
+  std::optional<bool> accept_refusals;
   static const ParamTable& params();
 };
 
-/// The options of a group that runs `consensus_client`, and nothing for any other group.
+/// The options of a group that runs `consensus_client`, and nothing for any other group. They lack the proposals.
 std::optional<ClientOptions> client_options_of(const NetworkEstimate& estimate, const Group& group);
 
 /// True if the group runs `consensus_client` with these replicas. It is much cheaper than reading all options.

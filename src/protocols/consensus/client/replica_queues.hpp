@@ -18,6 +18,7 @@ class ReplicaQueues {
       : patience_(repeated(retry, kPatienceInRetries)), lengths_(replicas), served_(replicas) {}
 
   void sent(std::uint32_t rank) { lengths_[rank]++; }
+  void refused(std::uint32_t rank) { lengths_[rank]--; }
   void timed_out(std::uint32_t rank) {
     lengths_[rank]--;
     disturbed_ = true;

@@ -131,6 +131,15 @@ std::vector<std::uint32_t> RetryPolicy::on_result(Time now, const RequestAttempt
   return woken;
 }
 
+std::vector<std::uint32_t> RetryPolicy::on_refused(std::uint32_t session) {
+  std::erase(suspended_, session);
+  if (probe_ != session) return {};
+  std::vector<std::uint32_t> woken(suspended_.begin(), suspended_.end());
+  probe_.reset();
+  suspended_.clear();
+  return woken;
+}
+
 void RetryPolicy::on_restart() {
   probe_.reset();
   suspended_.clear();

@@ -91,6 +91,8 @@ class RetryPolicy {
   void on_stale_reply(Time now, std::uint32_t session, std::uint64_t number, std::uint32_t replica) {
     storm_.on_stale_reply(now, session, number, replica);
   }
+  /// The session has ended with a refusal, which says nothing about the replicas' queue. Returns the sessions to wake.
+  std::vector<std::uint32_t> on_refused(std::uint32_t session);
   void on_new_request() { untested_before_ = {}; }
   /// The caller sets the timers of all open sessions again.
   void on_restart();

@@ -42,7 +42,12 @@ class RequestRouting {
   void on_reply(std::uint32_t replica, Time now);
   /// The request has completed with a reply from this view.
   void on_result(const RequestAttempt& attempt, std::uint64_t view, Time now);
+  /// The request has ended with a refusal.
+  void on_refused(const RequestAttempt& attempt) {
+    if (queues_ && attempt.chosen) queues_->refused(*attempt.chosen);
+  }
 
+  bool asks_all() const { return rules_.ask == Asked::all; }
   CopyPosition position(const RequestAttempt& attempt, Time now) const;
 
  private:

@@ -188,6 +188,13 @@ void warn_about_peers(const ClientOptions& options, const Deployment& deployment
   }
 }
 
+/// A refusal depends on no state, so it needs no quorum even if results do.
+std::unique_ptr<RefusalVotes> refusal_votes(const Group& replicas, ReplyQuorum::Rules rules) {
+  rules.needs_quorum = false;
+  const Stake stake(replicas);
+  return std::make_unique<RefusalVotes>(ReplyQuorum(stake, replicas.plan, rules));
+}
+
 }  // namespace
 
 ClientParts resolve_client(const ClientOptions& options, const Deployment& deployment) {
@@ -215,7 +222,9 @@ ClientParts resolve_client(const ClientOptions& options, const Deployment& deplo
           .routing = routing_to(replicas, retries, deployment),
           .hints = CongestionHints(Stake(replicas), quorum.trusts_replicas),
           .retries = retries,
-          .pacing = RetransmitPacing(options.retransmit, options.retry, deployment, replicas)};
+          .pacing = RetransmitPacing(options.retransmit, options.retry, deployment, replicas),
+          .proposals = options.proposals.empty() ? std::nullopt : std::optional(options.proposals),
+          .refusals = options.accept_refusals == true ? refusal_votes(replicas, quorum) : nullptr};
 }
 
 void derive_client_options(ClientOptions& options, const Deployment& deployment, Derivation& derivation) {

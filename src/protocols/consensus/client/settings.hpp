@@ -3,10 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 
 #include "core/derivation.hpp"
 #include "protocols/consensus/client/congestion_hints.hpp"
 #include "protocols/consensus/client/options.hpp"
+#include "protocols/consensus/client/refusal_votes.hpp"
 #include "protocols/consensus/client/reply_quorum.hpp"
 #include "protocols/consensus/client/retry_policy.hpp"
 #include "protocols/consensus/client/routing.hpp"
@@ -38,6 +41,9 @@ struct ClientParts {
   CongestionHints hints;
   RetrySettings retries;
   RetransmitPacing pacing;
+  std::optional<ProposalList> proposals;
+  /// It is null unless the client accepts refusals.
+  std::unique_ptr<RefusalVotes> refusals;
 };
 
 /// Both functions require options that check_client_options() accepts.

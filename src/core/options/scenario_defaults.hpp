@@ -1,0 +1,30 @@
+// Defaults of a protocol's options that depend on the edition and on other groups. Unlike an edition's plain default,
+// such an option is absent from every scenario that it does not concern, so the hashes of those stay the same.
+#pragma once
+
+#include <vector>
+
+#include "core/component.hpp"
+
+namespace conclave {
+
+struct ScenarioDefault {
+  std::string_view option;
+  std::string_view value;
+  /// It is asked for each group whose protocol has the option and does not set it. `options` are those of that
+  /// protocol, and `agents` is the scenario's list. Both are as the user wrote them, and may be invalid.
+  bool (*applies)(const ComponentInfo& protocol, const Value& options, const Value& agents, int edition);
+};
+
+inline std::vector<ScenarioDefault>& scenario_defaults() {
+  static std::vector<ScenarioDefault> all;
+  return all;
+}
+
+/// Call it before main(). Returns true.
+inline bool declare_scenario_default(const ScenarioDefault& declared) {
+  scenario_defaults().push_back(declared);
+  return true;
+}
+
+}  // namespace conclave

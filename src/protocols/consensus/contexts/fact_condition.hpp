@@ -1,0 +1,51 @@
+// A condition on one fact of a proposal: a value, a bound, a range, a value with a tolerance, or a list of these.
+#pragma once
+
+#include <limits>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/diagnostics.hpp"
+#include "words/consensus/named_proposal.hpp"
+
+namespace conclave {
+
+class FactCondition {
+ public:
+  /// The entry's key is the name of the fact. Reports a condition that nothing can meet.
+  FactCondition(const Value::Entry& entry, Diagnostics& diagnostics);
+
+  /// Returns an empty text if the proposal meets the condition. `proposal` is null if the request has none.
+  std::string refusal(const NamedProposal* proposal) const;
+  /// True if the fact is a number, and the condition has only numbers with other kinds of units.
+  bool has_other_unit(const ProposalFact& fact) const;
+  const std::string& text() const { return text_; }
+
+ private:
+  /// Both ends are included.
+  struct Range {
+    double low = -std::numeric_limits<double>::infinity();
+    double high = std::numeric_limits<double>::infinity();
+    /// The unit, as in ProposalFact.
+    std::string_view kind{};
+  };
+  struct Alternative {
+    std::string text;
+    std::optional<Range> range;
+
+    bool shares_unit(const ProposalFact& fact) const;
+    bool allows(const ProposalFact& fact) const;
+  };
+
+  static std::optional<Range> exact(std::string_view written);
+  void add(const Value& value, Diagnostics& diagnostics);
+  void add_tolerant(const Value& value, Diagnostics& diagnostics);
+
+  std::string fact_;
+  std::string text_;
+  std::vector<Alternative> alternatives_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,60 @@
+// A proposal is valid if its facts meet all conditions. The keys of this context are the user's names of facts, so it
+// reads its options itself.
+
+#include <fmt/format.h>
+
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "protocols/consensus/contexts/fact_condition.hpp"
+#include "words/consensus/data_context.hpp"
+
+namespace conclave {
+namespace {
+
+class FactsContext final : public DataContext {
+ public:
+  explicit FactsContext(std::vector<FactCondition> conditions) : conditions_(std::move(conditions)) {}
+
+  std::string refusal(const RequestFacts& request) const override {
+    std::string reasons;
+    for (const FactCondition& condition : conditions_)
+      if (const std::string reason = condition.refusal(request.proposal); !reason.empty())
+        reasons += (reasons.empty() ? "" : "; ") + reason;
+    return reasons;
+  }
+
+ private:
+  const std::vector<FactCondition> conditions_;
+};
+
+constexpr ComponentInfo kFactsContextInfo{
+    .name = "facts",
+    .family = "consensus",
+    .summary = "the facts of a proposal must meet conditions",
+    .about =
+        "Each key names a fact of the clients' `proposals`. Its condition is a value, a list of allowed values, or "
+        "a bound, a range or a tolerance as in `expect`. A request that lacks the fact is refused.",
+    .example = "pbft: { context: { facts: { missing_share: \"<= 0.05\", region: [eu, us] } } }",
+    .built_in = true};
+
+DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& diagnostics) {
+  if (written.entries.empty())
+    diagnostics.error(written.at, fmt::format("the context `{}` has no conditions", kFactsContextInfo.name),
+                      "expected facts with their conditions, such as `{ region: [eu, us] }`");
+  std::vector<FactCondition> conditions;
+  conditions.reserve(written.entries.size());
+  for (const Value::Entry& entry : written.entries) conditions.emplace_back(entry, diagnostics);
+  DataContextCatalog::Chosen chosen;
+  chosen.name = kFactsContextInfo.name;
+  chosen.options = written;
+  chosen.make = [conditions](const Deployment&) { return std::make_unique<FactsContext>(conditions); };
+  chosen.check = [](const Deployment&, Diagnostics&) {};  // proposal_rules.cpp compares it with the proposals.
+  return chosen;
+}
+
+const bool registered = (DataContextCatalog::declare(kFactsContextInfo, NoOptions::params(), configure_facts), true);
+
+}  // namespace
+}  // namespace conclave
