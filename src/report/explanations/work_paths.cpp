@@ -30,6 +30,12 @@ bool is_stage_record(const CausalTrace& trace, const WorkStage& stage, const Cau
   return effect == FaultEffect::crashed || effect == FaultEffect::host_off;
 }
 
+/// A request that its replicas refuse ends without its last stage.
+bool is_refusal_instead_of(const CausalTrace& trace, const WorkStage& last, const CausalTraceRow& row) {
+  return row.kind == EventKind::emitted && trace.subject(row) == "refusal_accepted" &&
+         last.record == "request_completed";
+}
+
 std::uint32_t stage_owner(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
   if (stage.owner.empty()) return row.agent;
   const std::string_view written = value_at(trace.glance(row), stage.owner);
@@ -145,7 +151,7 @@ std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path)
   const WorkStage& last = path.stages.back();
   for (std::size_t i = 0; i < trace.rows().size(); i++) {
     const CausalTraceRow& row = trace.rows()[i];
-    const bool ends = is_stage_record(trace, last, row);
+    const bool ends = is_stage_record(trace, last, row) || is_refusal_instead_of(trace, last, row);
     if (!ends && !is_stage_record(trace, path.beginning(), row)) continue;
     const WorkStage& stage = ends ? last : path.beginning();
     for (const std::string& number : stage_numbers(trace, stage, row)) {

@@ -34,12 +34,27 @@ function highestView(trace, word, faults) {
   return points(`Highest ${word}`, word, views, faults);
 }
 
+function proposals(outcome) {
+  if (!outcome.proposals) return null;
+  return h("div", {}, shortenedNote(outcome, "proposals", "proposals"), table([
+    { name: "proposal", value: (one) => one.name },
+    { name: "client", value: (one) => one.client },
+    { name: "status", value: (one) => one.status },
+    { name: "reason", value: (one) => one.reason },
+    { name: "slot", value: (one) => one.round_id },
+    { name: "participants", value: (one) => one.participants.join(", ") },
+    { name: "confidence", value: (one) => one.confidence, show: (one) => `${Math.round(100 * one.confidence)}%` },
+    { name: "detected as Byzantine", value: (one) => one.byzantine_detected.map((each) => `${each.agent} (${each.type})`).join(", ") },
+  ], outcome.proposals, "proposals"));
+}
+
 function consensus(outcome, { trace, faults, work, lead }) {
   const rounds = outcome.rounds;
   const words = new Set(trace?.groups.map((group) => group.view_word).filter(Boolean));
   const word = words.size === 1 ? [...words][0] : "view";
   const phases = (round) => Object.entries(round.phases || {}).map(([name, count]) => `${name} ${count}`).join(", ");
   return section("Consensus",
+    proposals(outcome),
     h("div", { class: "figures" },
       recordPlot("Decisions", work?.requests, { decided: "decisions of all replicas" }, faults),
       whole(trace, ["view_entered"], `Highest ${word}`, () => highestView(trace, word, faults))),
