@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <cstdio>
+#include <set>
 
 #include "engine/stage.hpp"
 
@@ -359,9 +360,9 @@ TEST_CASE("no windows are spent on waiting for a broadcast that crosses an ocean
   const auto announce = [](const View& view, const Input& input, Outbox& out) {
     if (std::holds_alternative<Start>(input) && index(view.self) == 0) out.broadcast(view.peers, parcel(100));
   };
-  int windows = 0;
-  const auto count = [&](Time) {
-    windows++;
+  std::set<Time> windows;  // a suspended window is polled more than once
+  const auto count = [&](Time begins) {
+    windows.insert(begins);
     return false;
   };
   const Recording run = play(
@@ -370,7 +371,7 @@ TEST_CASE("no windows are spent on waiting for a broadcast that crosses an ocean
           agents(8),
       announce, count);
   CHECK(run.result.metrics.messages_delivered == 7);
-  CHECK(windows == 3);  // the start with the sender's host; its region, the other one
+  CHECK(windows.size() == 3);  // the start with the sender's host; its region, the other one
 }
 
 TEST_CASE("windows are refused where they cannot work") {
