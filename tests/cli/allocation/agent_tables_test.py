@@ -65,7 +65,7 @@ class AgentTables(CliTest):
 
     def test_labels_that_contradict_the_order_are_an_error(self) -> None:
         self.assertRegex(self.error(costs=COSTS, qualities=RANKED.replace("medium", "medum")),
-                         r"qualities.txt:4:.*order of costs.txt.*`medum`(?s:.*)did you mean `medium`")
+                         r"qualities.txt, line 4,.*order of costs.txt.*`medum`(?s:.*)did you mean `medium`")
         self.assertIn("`small` has no unique match", self.error(costs=COSTS, qualities=RANKED.replace("medium", "small")))
 
     def test_unrelated_labels_are_noted(self) -> None:
