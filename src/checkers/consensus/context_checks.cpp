@@ -49,7 +49,7 @@ class RequestJudge {
     if (!context) return std::nullopt;
     const NamedProposal* proposal = group->proposals.empty() ? nullptr : &group->proposals.of_request(issued->request);
     const std::optional<std::uint32_t> bytes =
-        proposal ? attached_bytes_[event.agent] : scheduled_bytes(event.agent, group->agents, issued->request);
+        proposal ? attached_bytes_[event.agent] : scheduled_bytes(event.agent, issued->request);
     if (!bytes) return std::nullopt;
     const RequestFacts request{event.agent, issued->request, *bytes, proposal ? &proposal->digest : nullptr};
     return Judgement{event, issued->request, proposal, context->refusal(request)};
@@ -61,10 +61,10 @@ class RequestJudge {
   }
 
  private:
-  /// A workload without a pace samples each size during the run, so its schedule does not have them.
-  std::optional<std::uint32_t> scheduled_bytes(AgentId client, AgentRange group, std::uint64_t number) const {
+  /// A workload without a pace can sample each size during the run, so its schedule does not have them.
+  std::optional<std::uint32_t> scheduled_bytes(AgentId client, std::uint64_t number) const {
     const OfferSchedule offers = offer_schedule(facts_.estimate, client);
-    if (is_unpaced(offers) && facts_.estimate.of(group).payload_bytes != offers.payload) return std::nullopt;
+    if (is_unpaced(offers)) return std::nullopt;
     return offers.payload_bytes(number);
   }
 
@@ -128,7 +128,7 @@ class ExternalValidity final : public Checker {
     cases.held = judged - cases.violated;
     if (first) return with_cases(violation(invalid_.at(first->first), first->second, judged), cases);
     std::string detail =
-        fmt::format("{}, of which the {} invalid were not executed", counted(judged, "request"), invalid_.size());
+        fmt::format("{}, {} of them invalid and not executed", counted(judged, "request"), invalid_.size());
     if (cases.excused > 0) detail += fmt::format("; {} others could not be judged", cases.excused);
     return with_cases({true, std::move(detail), judged + cases.excused}, cases);
   }

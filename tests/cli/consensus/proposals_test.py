@@ -117,6 +117,8 @@ class Answers(BoardTest):
         result = self.simulate(text=SIZES)
         self.assertEqual(1, result["work"]["requests"]["refused"])
         self.assertNotIn("proposals", result["outcome"]["consensus"])
+        closed = self.simulate(*(f"agents.{group}.consensus_client.closed_loop=true" for group in ("small", "large")), text=SIZES)
+        self.assertEqual(1, closed["work"]["requests"]["refused"])
         unanswered = self.simulate("agents.large.consensus_client.accept_refusals=false", text=SIZES, code=CHECK_FAILED)
         self.assertEqual("violated", states(unanswered)["progress"])
 
