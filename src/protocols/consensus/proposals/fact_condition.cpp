@@ -1,4 +1,4 @@
-#include "protocols/consensus/contexts/fact_condition.hpp"
+#include "protocols/consensus/proposals/fact_condition.hpp"
 
 #include <fmt/format.h>
 

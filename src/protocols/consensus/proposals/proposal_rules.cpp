@@ -10,7 +10,7 @@
 #include "core/group_rules.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/options/scenario_defaults.hpp"
-#include "protocols/consensus/contexts/fact_condition.hpp"
+#include "protocols/consensus/proposals/fact_condition.hpp"
 #include "words/consensus/proposing_clients.hpp"
 
 namespace conclave {

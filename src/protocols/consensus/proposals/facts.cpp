@@ -1,5 +1,5 @@
 // A proposal is valid if its facts meet all conditions. The keys of this context are the user's names of facts, so it
-// reads its options itself.
+// reads its options itself. `conclave new variant` cannot rename such a component, so it is not in contexts/.
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/consensus/contexts/fact_condition.hpp"
+#include "protocols/consensus/proposals/fact_condition.hpp"
 #include "words/consensus/data_context.hpp"
 
 namespace conclave {
