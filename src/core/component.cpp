@@ -7,6 +7,7 @@
 
 #include "core/catalog.hpp"
 #include "core/new_checkers.hpp"
+#include "core/replaceable_components.hpp"
 #include "core/roster.hpp"
 #include "core/user_error.hpp"
 #include "core/variants.hpp"
@@ -55,18 +56,36 @@ std::map<std::string_view, NewChecker>& new_checkers() {
   return all;
 }
 
-bool takes_name_of_new_checker(const ComponentInfo& info) {
-  return info.kind == CheckerKind::kName && !info.built_in && NewCheckerCatalog::yield_name(info.name);
+/// The function that withdraws each replaceable component, by its kind and name.
+auto& replaceable_components() {
+  static std::map<std::pair<std::string_view, std::string_view>, void (*)(std::string_view)> all;
+  return all;
+}
+
+bool takes_name_of_new_component(const ComponentInfo& info) {
+  if (info.built_in) return false;
+  if (info.kind == CheckerKind::kName) return NewCheckerCatalog::yield_name(info.name);
+  // A component that a scenario declares is withdrawn after its run, and later runs would then lack the built-in one.
+  if (!info.source.empty()) return false;
+  const auto replaced = replaceable_components().extract({info.kind, info.name});
+  if (!replaced) return false;
+  replaced.mapped()(info.name);
+  forget_component(info.kind, info.name);
+  return true;
 }
 
 }  // namespace
+
+void allow_replacement(std::string_view kind, std::string_view name, void (*withdraw)(std::string_view name)) {
+  replaceable_components()[{kind, name}] = withdraw;
+}
 
 const std::vector<ComponentInfo>& all_components() {
   return components();
 }
 
 void note_component(const ComponentInfo& info) {
-  if (find_component(info.kind, info.name) && !takes_name_of_new_checker(info)) {
+  if (find_component(info.kind, info.name) && !takes_name_of_new_component(info)) {
     fmt::print(stderr, "internal error: two components are the {} \"{}\"\n", info.kind, info.name);
     std::abort();
   }
@@ -79,7 +98,7 @@ void note_component(const ComponentInfo& info) {
 }
 
 void note_declared_component(const ComponentInfo& info, bool taken) {
-  if (taken && !takes_name_of_new_checker(info)) {
+  if (taken && !takes_name_of_new_component(info)) {
     const std::string_view source = find_component(info.kind, info.name)->source;
     throw UserError(fmt::format("there already is a {} named `{}`, {}{}", info.kind, info.name,
                                 source.empty() ? "which is built in" : "declared in ", source));

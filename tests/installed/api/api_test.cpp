@@ -13,6 +13,7 @@
 #include "core/reporting.hpp"
 #include "protocols/delivery/causal_unicasts.hpp"
 #include "run/experiment.hpp"
+#include "words/consensus/data_context.hpp"
 
 using namespace conclave;
 using namespace std::chrono_literals;
@@ -28,6 +29,12 @@ struct OrderPlaced : RecordOf<OrderPlaced> {
   std::uint64_t order = 0;
   static void fields(auto& self, auto& field) { field("order", self.order); }
 };
+
+struct OwnFacts final : DataContext {
+  std::string refusal(const RequestFacts&) const override { return "the user's own reason"; }
+};
+const bool own_facts_registered =
+    DataContextCatalog::add<OwnFacts>({.name = "facts", .family = "consensus", .summary = "refuses everything"});
 
 class Shop final : public Protocol {
  public:
@@ -122,6 +129,10 @@ TEST_CASE("a user's events get time series and warnings") {
   CHECK(result.all.at("over_time").at("orders").at("begun") == 3);
   CHECK(result.warnings == std::vector<std::string>{"3 orders are open"});
   CHECK(result.advisories.at(0).at("kind") == "other");
+}
+
+TEST_CASE("a user's context keeps a name that a later release has built in") {
+  CHECK(contains(pbft().set("agents.replica.pbft.context", "facts").run().all.dump(), "the user's own reason"));
 }
 
 TEST_CASE("a run folder is written on request") {

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/replaceable_components.hpp"
 #include "protocols/consensus/proposals/fact_condition.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -54,7 +55,14 @@ DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& di
   return chosen;
 }
 
-const bool registered = (DataContextCatalog::declare(kFactsContextInfo, NoOptions::params(), configure_facts), true);
+bool declare_facts_context() {
+  if (DataContextCatalog::has(kFactsContextInfo.name)) return false;
+  DataContextCatalog::declare(kFactsContextInfo, NoOptions::params(), configure_facts);
+  allow_replacement(DataContextKind::kName, kFactsContextInfo.name, &DataContextCatalog::withdraw);
+  return true;
+}
+
+const bool registered = declare_facts_context();
 
 }  // namespace
 }  // namespace conclave

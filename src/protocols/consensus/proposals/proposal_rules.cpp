@@ -11,6 +11,7 @@
 #include "core/groups/group_stack.hpp"
 #include "core/options/scenario_defaults.hpp"
 #include "protocols/consensus/proposals/fact_condition.hpp"
+#include "words/consensus/data_context.hpp"
 #include "words/consensus/proposing_clients.hpp"
 
 namespace conclave {
@@ -41,7 +42,7 @@ void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const Conf
                            Diagnostics& diagnostics) {
   const Value* context = context_in(replicas.protocol, replicas.options);
   const Value* conditions = context && context->is_map() ? context->find("facts") : nullptr;
-  if (!conditions) return;
+  if (!conditions || !find_component(DataContextKind::kName, "facts")->built_in) return;
   std::vector<ProposalList> lists;
   for (const ConfiguredGroup& clients : groups)
     if (option_in<std::string>(&clients.options, "replicas") == replicas.name)
