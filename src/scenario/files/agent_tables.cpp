@@ -43,6 +43,18 @@ void apply_row_match(const RowMatch& match, AgentTable& table, const std::string
   }
 }
 
+void warn_of_possible_labels(const AgentTable& table, const AgentTable& earlier, Diagnostics& diagnostics) {
+  const std::string title = table.labels.permuted_first_column(earlier.labels);
+  if (title.empty()) return;
+  diagnostics.warn(
+      "input_file",
+      fmt::format("{}: the rows are joined with those of {} by position, but the column `{}` has the same "
+                  "numbers in another order; if they are labels, call it `id` in both tables, and otherwise "
+                  "write them with decimals",
+                  table.file, earlier.file, title),
+      {{"file", table.file}});
+}
+
 }  // namespace
 
 void join_agent_tables(std::span<AgentTable> tables, std::string_view group, Diagnostics& diagnostics) {
@@ -64,6 +76,8 @@ void join_agent_tables(std::span<AgentTable> tables, std::string_view group, Dia
       best = std::move(match);
       reference = earlier->file;
     }
+    if (best.kind < RowMatch::Kind::conflict)
+      for (const AgentTable* earlier : ordered) warn_of_possible_labels(*table, *earlier, diagnostics);
     apply_row_match(best, *table, reference, diagnostics);
     ordered.push_back(table);
   }

@@ -52,6 +52,7 @@ class AgentTables(CliTest):
                 (relabelled(COSTS, *ids), relabelled(RANKED, *ids)),
                 (relabelled(COSTS, *ids), relabelled(QUALITIES, "", "0", "1", "2")),
                 (COSTS, relabelled(RANKED, *agents)),
+                (relabelled(COSTS, "id", "001", "002", "003"), relabelled(RANKED, *ids)),
                 (COSTS, "\ufeffScores;;\r\nModel;translate;summarise\r\nLarge ;90%;95,0 %\r\nSmall;30%;35%\r\nMedium;60%;65%\r\n")):
             with self.subTest(qualities):
                 self.assertEqual(expected, self.fingerprint(costs=costs, qualities=qualities))
@@ -67,6 +68,12 @@ class AgentTables(CliTest):
         self.assertRegex(self.error(costs=COSTS, qualities=RANKED.replace("medium", "medum")),
                          r"qualities.txt, line 4,.*order of costs.txt.*`medum`(?s:.*)did you mean `medium`")
         self.assertIn("`small` has no unique match", self.error(costs=COSTS, qualities=RANKED.replace("medium", "small")))
+
+    def test_numbers_that_may_be_labels_are_not_joined_in_silence(self) -> None:
+        numbers = "Supplier", "101", "205", "309"
+        for qualities, warnings in (QUALITIES, 0), (RANKED, 1):
+            result = self.run_json(self.scenario(costs=relabelled(COSTS, *numbers), qualities=relabelled(qualities, *numbers)))
+            self.assertEqual(warnings, str(result["warnings"]).count("`Supplier` has the same numbers in another order"))
 
     def test_unrelated_labels_are_noted(self) -> None:
         result = self.run_json(self.scenario(costs=COSTS, qualities=relabelled(RANKED, "model", "a", "b", "c")), "--strict")

@@ -17,18 +17,24 @@ namespace {
 /// All pairs of columns are compared, so only this many columns of a table can label its rows.
 constexpr std::size_t kLabelColumnsMax = 16;
 
+/// A spreadsheet drops the leading zeros of a number.
+std::string label_key(const std::string& cell) {
+  if (cell.empty() || !is_whole_number(cell)) return folded(cell);
+  return cell.substr(std::min(cell.find_first_not_of('0'), cell.size() - 1));
+}
+
 RowMatch match_label_cells(const std::vector<std::string>& own, const std::vector<std::string>& reference) {
   CONCLAVE_ASSERT(own.size() == reference.size());
   std::map<std::string, std::size_t> positions;
-  for (std::size_t row = 0; row < reference.size(); row++) positions.try_emplace(folded(reference[row]), row);
+  for (std::size_t row = 0; row < reference.size(); row++) positions.try_emplace(label_key(reference[row]), row);
   const std::size_t none = own.size();
   std::vector<std::size_t> order(own.size(), none);
   std::optional<std::size_t> unmatched;
   bool is_moved = false, is_equal = true;
   for (std::size_t row = 0; row < own.size(); row++) {
-    const std::string label = folded(own[row]);
+    const std::string label = label_key(own[row]);
     const auto known = label.empty() ? positions.end() : positions.find(label);
-    const bool stays = label == folded(reference[row]);
+    const bool stays = label == label_key(reference[row]);
     is_equal = is_equal && stays;
     is_moved = is_moved || (known != positions.end() && !stays);
     if (known != positions.end() && order[known->second] == none)
@@ -65,6 +71,19 @@ void RowLabels::add_column(const SheetRow& header, std::span<const SheetRow> row
   add_column(header.cell(column), std::move(cells));
 }
 
+void RowLabels::set_first_column(const SheetRow& header, std::span<const SheetRow> rows) {
+  first_title_ = header.cell(0);
+  first_cells_.clear();
+  for (const SheetRow& row : rows) first_cells_.push_back(row.cell(0));
+  if (!std::ranges::all_of(first_cells_, is_whole_number)) first_cells_.clear();
+}
+
+std::string RowLabels::permuted_first_column(const RowLabels& reference) const {
+  if (first_cells_.size() != reference.first_cells_.size() || folded(first_title_) != folded(reference.first_title_))
+    return {};
+  return std::ranges::is_sorted(match_label_cells(first_cells_, reference.first_cells_).order) ? "" : first_title_;
+}
+
 RowMatch RowLabels::match(const RowLabels& reference) const {
   RowMatch best;
   for (const LabelColumn& own : columns_)
@@ -80,6 +99,7 @@ RowMatch RowLabels::match(const RowLabels& reference) const {
 }
 
 void RowLabels::reorder(std::span<const std::size_t> order) {
+  first_cells_.clear();
   for (LabelColumn& column : columns_) {
     CONCLAVE_ASSERT(order.size() == column.cells.size());
     std::vector<std::string> cells;

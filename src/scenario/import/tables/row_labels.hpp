@@ -35,6 +35,12 @@ class RowLabels {
   /// The same for a column of a sheet.
   void add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column);
 
+  /// Notes the first column, whose integers can be labels or values.
+  void set_first_column(const SheetRow& header, std::span<const SheetRow> rows);
+  /// Returns the title of the first column if the reference has that title and the same distinct integers in another
+  /// order, and otherwise an empty text.
+  std::string permuted_first_column(const RowLabels& reference) const;
+
   /// Letter case is ignored, and texts take precedence over numbers. Requires equally many rows.
   RowMatch match(const RowLabels& reference) const;
   /// Applies RowMatch::order.
@@ -48,6 +54,8 @@ class RowLabels {
   };
 
   std::vector<LabelColumn> columns_;  ///< Columns of text come first.
+  std::string first_title_;
+  std::vector<std::string> first_cells_;  ///< It is empty unless all cells are integers.
 };
 
 }  // namespace conclave
