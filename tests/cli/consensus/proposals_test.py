@@ -182,7 +182,8 @@ class Conditions(BoardTest):
 
     def test_a_condition_that_cannot_be_meant_is_an_error(self) -> None:
         for condition, message in (("'=< 1'", "no number, bound or range"), ("5..1", "an empty range"), ("[]", "allows no value"),
-                                   ("'< 5ms'", "cannot be compared with")):
+                                   ("'< 5ms'", "cannot be compared with"), ("0-1", "such as `1..5`"), ("true", "list the values"),
+                                   ("['>= 0', '<= 1']", "allows every number"), ("'0.20'", "remove the quotes")):
             self.assertIn(message, self.error(f"{CONTEXT}.facts.missing_share={condition}"))
         self.assertIn("has no conditions", self.error(f"{CONTEXT}=facts"))
         self.assertIn("sends no reads", self.error(f"{CLIENT}.read_only=50%"))
@@ -225,6 +226,14 @@ class Tables(BoardTest):
                       "c;20;90 s;2.000,50 €;FALSE;;-;05.03.2024\n"):
             with self.subTest(table):
                 self.assertEqual(expected, self.reasons(table, context))
+
+    def test_a_percentage_needs_a_bound_in_percent(self) -> None:
+        self.write("p.csv", "name,Gaps (%)\na,3\nb,20\n")
+        self.assertIn("with `%` too", self.error(f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{gaps: '<= 5'}}}}"))
+
+    def test_the_accounting_format(self) -> None:
+        self.assertEqual(["profit is -1200, but must be >= 0", None],
+                         self.reasons('name,profit\na,"($1,200.00)"\nb,$-\n', f"{CONTEXT}={{facts: {{profit: '>= 0'}}}}"))
 
     def test_columns_and_rows_can_be_chosen(self) -> None:
         option = "{file: p.csv, columns: {name: Plan, missing_share: Gaps}, where: {region: eu}}"

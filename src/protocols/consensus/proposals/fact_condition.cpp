@@ -31,6 +31,18 @@ FactCondition::FactCondition(const Value::Entry& entry, Diagnostics& diagnostics
   for (const Value& item : entry.value.items) add(item, diagnostics);
   for (const Alternative& each : alternatives_) text_ += (text_.empty() ? "" : ", ") + each.text;
   if (alternatives_.size() > 1) text_.insert(0, "one of ");
+  if (allows_every_number())
+    diagnostics.error(entry.value.at, "the list allows every number, because one of its conditions suffices",
+                      "write two bounds as a range, such as `1..5`");
+}
+
+bool FactCondition::allows_every_number() const {
+  Range gap;
+  for (const Alternative& each : alternatives_) {
+    if (each.range && std::isinf(each.range->low)) gap.low = std::max(gap.low, each.range->high);
+    if (each.range && std::isinf(each.range->high)) gap.high = std::min(gap.high, each.range->low);
+  }
+  return alternatives_.size() > 1 && gap.low >= gap.high;
 }
 
 std::optional<FactCondition::Range> FactCondition::exact(std::string_view written) {
@@ -97,10 +109,27 @@ std::string FactCondition::refusal(const NamedProposal* proposal) const {
   return fmt::format("{} is {}, but must be {}", fact_, fact->text, text_);
 }
 
-bool FactCondition::has_other_unit(const ProposalFact& fact) const {
-  return fact.number && !alternatives_.empty() && std::ranges::all_of(alternatives_, [&](const Alternative& each) {
-           return each.range && !each.shares_unit(fact);
-         });
+std::string_view FactCondition::mismatch(const ProposalFact& fact, bool has_only_numbers) const {
+  const auto all = [&](const auto& holds) {
+    return !alternatives_.empty() && std::ranges::all_of(alternatives_, holds);
+  };
+  const auto is_truth_value = [](const auto& value) { return value.text == "true" || value.text == "false"; };
+  if (all(is_truth_value) && !is_truth_value(fact)) return "list the values that are allowed, as in `[true, Yes]`";
+  if (!fact.number) return {};
+  if (all([&](const Alternative& each) { return each.range && !each.shares_unit(fact); }))
+    return "give both a unit of the same kind";
+  if (has_only_numbers && all([](const Alternative& each) { return !each.range && !exact(each.text); }))
+    return kFactConditionForms;
+  const auto exceeds_one = [](double bound) { return std::isfinite(bound) && std::abs(bound) > 1; };
+  for (const Alternative& each : alternatives_) {
+    if (each.range && fact.text.ends_with('%') && each.text.find('%') == std::string::npos &&
+        (exceeds_one(each.range->low) || exceeds_one(each.range->high)))
+      return "write the condition with `%` too, because 1 means 100%";
+    const std::optional<Range> quoted = each.range || each.text == fact.text ? std::nullopt : exact(each.text);
+    if (quoted && quoted->low == *fact.number)
+      return "the fact is a number and the condition a text; remove the quotes, or begin both with a letter";
+  }
+  return {};
 }
 
 }  // namespace conclave

@@ -19,8 +19,9 @@ class FactCondition {
 
   /// Returns an empty text if the proposal meets the condition. `proposal` is null if the request has none.
   std::string refusal(const NamedProposal* proposal) const;
-  /// True if the fact is a number, and the condition has only numbers with other kinds of units.
-  bool has_other_unit(const ProposalFact& fact) const;
+  /// Says how to write the two if their comparison could not be what the user means; otherwise returns an empty text.
+  /// `has_only_numbers` is true if the fact is a number in every proposal that has it.
+  std::string_view mismatch(const ProposalFact& fact, bool has_only_numbers) const;
   const std::string& text() const { return text_; }
 
  private:
@@ -40,6 +41,7 @@ class FactCondition {
   };
 
   static std::optional<Range> exact(std::string_view written);
+  bool allows_every_number() const;
   void add(const Value& value, Diagnostics& diagnostics);
   void add_tolerant(const Value& value, Diagnostics& diagnostics);
 

@@ -21,15 +21,22 @@ void check_fact_condition(const Value::Entry& entry, std::span<const ProposalLis
                           Diagnostics& diagnostics) {
   const FactCondition condition(entry, diagnostics);
   std::set<std::string> names;
+  std::vector<const NamedProposal*> holders;
   for (const ProposalList& list : lists)
     for (const NamedProposal& proposal : list.all()) {
       for (const ProposalFact& fact : proposal.facts) names.insert(fact.name);
-      if (const ProposalFact* fact = proposal.find(entry.key); fact && condition.has_other_unit(*fact))
-        return diagnostics.error(at,
-                                 fmt::format("`{}` of the proposal `{}` is `{}`, which cannot be compared with `{}`",
-                                             entry.key, proposal.name, fact->text, condition.text()),
-                                 "give both a unit of the same kind");
+      if (proposal.find(entry.key)) holders.push_back(&proposal);
     }
+  const bool has_only_numbers = std::ranges::all_of(
+      holders, [&](const NamedProposal* proposal) { return proposal->find(entry.key)->number.has_value(); });
+  for (const NamedProposal* proposal : holders) {
+    const ProposalFact& fact = *proposal->find(entry.key);
+    if (const std::string_view remedy = condition.mismatch(fact, has_only_numbers); !remedy.empty())
+      return diagnostics.error(at,
+                               fmt::format("`{}` of the proposal `{}` is `{}`, which cannot be compared with `{}`",
+                                           entry.key, proposal->name, fact.text, condition.text()),
+                               std::string(remedy));
+  }
   if (names.contains(entry.key)) return;
   diagnostics.error(at, fmt::format("no proposal has the fact `{}`", entry.key),
                     names.empty() ? fmt::format("give a client of this group proposals, as in `consensus_client: "

@@ -28,8 +28,16 @@ struct OpenAmount {
   std::string currency;
 };
 
+/// The accounting format of spreadsheets writes a negative amount in parentheses, and zero as a dash.
+std::string without_accounting_format(const std::string& cell) {
+  if (cell.starts_with('(') && cell.ends_with(')')) return "-" + cell.substr(1, cell.size() - 2);
+  const std::string currency = cell.ends_with('-') ? trimmed(cell.substr(0, cell.size() - 1)) : "";
+  return !currency.empty() && is_currency(currency) ? currency + "0" : cell;
+}
+
 /// Returns nothing for a cell that is no number with an optional unit or currency, such as `3rd` or a date.
-std::optional<OpenAmount> open_amount(const std::string& cell) {
+std::optional<OpenAmount> open_amount(const std::string& written) {
+  const std::string cell = without_accounting_format(written);
   const std::size_t sign = cell.starts_with('-') ? 1 : 0, digit = cell.find_first_of("0123456789");
   if (digit == cell.npos || scan_timestamp(cell)) return std::nullopt;
   if (digit > sign && is_currency_amount(cell.substr(sign)))
