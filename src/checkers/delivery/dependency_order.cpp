@@ -34,6 +34,8 @@ class DependencyOrder final : public DeliveryChecker {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       book_.submit(event.agent, *submitted, {.exempt = !scope_.covers(event.agent, submitted->conversation)});
       const MessageName name{event.agent, submitted->life, submitted->number};
+      has_messages_ = true;
+      has_ordered_messages_ = has_ordered_messages_ || scope_.covers(event.agent, submitted->conversation);
       has_dependencies_ = has_dependencies_ || !submitted->requires_before.empty();
       if (!submitted->requires_before.empty()) required_.emplace(name, requirements_of(event.agent, *submitted));
     } else if (const auto* settled = event.record->as<MessageSettled>(); settled && settled->state != "delivered") {
@@ -53,6 +55,10 @@ class DependencyOrder final : public DeliveryChecker {
 
   Advisories advisories() const override {
     Advisories found;
+    if (has_messages_ && !has_ordered_messages_)
+      found.note("no_dependencies",
+                 "no message belonged to a conversation in partial order; `conversations` of `traffic` sets how many "
+                 "are used");
     if (received_ == 0 || met_ + unmet_ + rule_.judged() > 0) return found;
     found.note("no_dependencies",
                has_dependencies_
@@ -114,6 +120,8 @@ class DependencyOrder final : public DeliveryChecker {
   std::uint64_t received_ = 0;
   std::uint64_t met_ = 0;
   std::uint64_t unmet_ = 0;
+  bool has_messages_ = false;
+  bool has_ordered_messages_ = false;
   bool has_dependencies_ = false;
 };
 

@@ -41,6 +41,7 @@ class UnmetSettings(CliTest):
             summary = self.summary(scenario)
             self.assertIn("- untested: dependency_order", summary)
             self.assertIn(advice, summary)
+        self.assertIn("sets how many are used", self.summary(PEERS.replace("dependencies", "none, " * 8 + "partial")))
         for order in ("dependencies", "partial", "dag"):
             summary = self.summary(PEERS.replace("50%", "50%, pattern: all").replace("dependencies", order))
             self.assertIn("dependency_order", summary)
