@@ -33,6 +33,9 @@ def hierarchy_roles() -> Roles:
     for name, rank in {"root": 0, "elector": 1, "manager": 4, "worker": 5}.items():
         yield name, HIERARCHY, f"member[{rank}]"
     yield "owner", HIERARCHY, "owner[0]"
+    teams = [group("member", 13, "hierarchy_member", hierarchy_member={"structure": "teams"}), HIERARCHY[1]]
+    yield "root of teams", teams, "member[0]"
+    yield "leaders of teams", teams, "member[1..4]"
 
 
 def delivery_roles() -> Roles:
@@ -79,6 +82,19 @@ class Corruption(CliTest):
     @in_both_sizes
     def test_delivery(self) -> None:
         self.check_roles(delivery_roles())
+
+    def test_a_charter_names_only_members_as_peers(self) -> None:
+        groups = [group("member", 20, "hierarchy_member", hierarchy_member={"structure": "hybrid"}),
+                  group("owner", 1, "job_owner", job_owner={"job": {"tasks": 6, "layers": 3}}, workload={"requests": 6})]
+        fault = {"behaviour": "corrupt_bytes", "agents": "member[3..19]", "kinds": ["hierarchy_charter"]}
+        self.run_to_verdict({"edition": 4, "agents": groups, "stop_at": "1s", "faults": [fault]}, "--seeds=10", "--jobs=1")
+
+    def test_the_root_is_not_blamed_for_a_corrupted_job_number(self) -> None:
+        groups = [group("member", 4, "hierarchy_member"),
+                  group("owner", 2, "job_owner", job_owner={"job": {"tasks": 1, "work": "1Mf"}}, workload={"requests": 100})]
+        fault = {"behaviour": "corrupt_bytes", "agents": "owner[1]", "probability": "50%"}
+        report = self.run_to_verdict({"edition": 4, "agents": groups, "stop_at": "12s", "faults": [fault]}, "--cause-runs=0")
+        self.assertNotIn("nobody has submitted", str(report["checks"]))
 
     def test_a_later_leader_of_raft_does_not_answer_a_corrupted_client(self) -> None:
         groups = [group("replica", 5, "raft", raft={"first_leader": 0}),

@@ -26,6 +26,8 @@ bool is_well_formed(const View& view, AgentId from, const HierarchyCharter& char
   for (std::size_t i = 1; i < nodes.size(); i++)
     if (nodes[i].parent >= i || !nodes[nodes[i].parent].appointment || !view.peers.contains(nodes[i].holder))
       return false;
+  const auto is_other_member = [&](AgentId peer) { return view.peers.contains(peer) && peer != view.self; };
+  if (!std::ranges::all_of(charter.peers, is_other_member)) return false;
   const AppointmentPtr& manager = charter.manager;
   return nodes[0].holder == view.self && manager && manager->holder == from && manager->epoch == charter.epoch;
 }
