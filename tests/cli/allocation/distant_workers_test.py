@@ -29,6 +29,17 @@ class DistantWorkers(AllocationTest):
         self.assertLess(outcome["jobs"][0]["measured"]["makespan_ns"], 0.4e9)
         self.assertEqual(0, outcome["waste"]["repeated_executions"])
 
+    def test_waiting_for_a_nearer_worker_costs_its_round_trips(self) -> None:
+        """Four tasks at the worker in b and two at each in c take 230 ms, or 440 ms with one task at a time."""
+        trips = [["1ms", "100ms", "200ms"], ["100ms", "1ms", "200ms"], ["200ms", "200ms", "1ms"]]
+        platform = {"regions": {"names": ["a", "b", "c"], "round_trips": trips, "hosts": 4}}
+        for window, best_ns in (2, 230e6), (1, 440e6):
+            document = short_hierarchy(6, {"structure": "flat", "window": window}, {"tasks": 12, "work": "10Mf"},
+                                       {"requests": 1, "start": "2s"}, platform=platform)
+            document["agents"][0]["hosts"] = ["a-0", "b-0", "c-0", "c-1", "c-2", "c-3"]
+            job = self.run_document(document)["outcome"]["hierarchy"]["jobs"][0]
+            self.assertAlmostEqual(best_ns, job["measured"]["makespan_ns"], delta=5e6)
+
     def test_sold_tasks_do_not_queue_at_near_workers(self) -> None:
         """An auction takes much longer than any route, so each of the five workers sells one task."""
         document = short_hierarchy(6, {"structure": "flat"}, {"tasks": 5, "work": "10Mf"}, {"requests": 1}, platform=TWO_REGIONS)

@@ -88,6 +88,7 @@ Workforce::Choice SimulatedManager::choose(Time now, const SimulatedOrder& order
   best = or_idle(order.work, arrivals, best);
   if (has_room(room_in(best.branch, order.work))) return best;
   const Workforce::Choice other = soonest(now, order.work, arrivals, true);
+  if (arrivals.refill_period) best.done = std::max(best.done, best.free + arrivals.refill_period(best, window_));
   return Workforce::hardly_later(other, best, now) ? other : best;
 }
 

@@ -38,6 +38,8 @@ class SimulatedManager {
     Time elsewhere;
     /// The branches that have some of the task's inputs.
     std::vector<std::uint32_t> near{};
+    /// See BranchRoutes::refill_period(). Without it, waiting for room costs no time.
+    std::function<Duration(const Workforce::Choice& choice, std::uint32_t window)> refill_period{};
   };
   struct Callbacks {
     std::function<Arrivals(std::uint32_t task)> arrivals;

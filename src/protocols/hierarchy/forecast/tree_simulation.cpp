@@ -236,6 +236,9 @@ class TreeSimulation {
       const auto own = held.find(branch);
       return network_.now() + routes.delay(nodes_[branch].holder, traffic(own == held.end() ? all : all - own->second));
     };
+    arrivals.refill_period = [this, &routes](const Workforce::Choice& choice, std::uint32_t window) {
+      return routes.refill_period(nodes_[choice.branch].holder, choice.takes, window);
+    };
     return arrivals;
   }
 

@@ -154,7 +154,10 @@ bool Team::has_room_for(const Workforce::Choice& choice, const HierarchyDelegate
 Workforce::Choice Team::or_now(const View& view, const HierarchyDelegate& order, const Workforce::Choice& best) {
   if (follows_plan(order)) return best;
   const Workforce::Choice other = soonest(view, order, kNobody, true);
-  return Workforce::hardly_later(other, best, view.now) ? other : best;
+  Workforce::Choice awaited = best;
+  awaited.done =
+      std::max(best.done, best.free + sender_.routes().refill_period(agent(best.branch), best.takes, rules_.window));
+  return Workforce::hardly_later(other, awaited, view.now) ? other : awaited;
 }
 
 /// Lets the configured scheduler choose among the workers that can take the task now. Chooses kNobody if there is none.

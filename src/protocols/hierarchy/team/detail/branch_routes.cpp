@@ -59,6 +59,11 @@ Duration BranchRoutes::delay(AgentId head, const Bytes& bytes) const {
   return latency_ + transfer_time(bytes.ahead + bytes.input, bandwidth_);
 }
 
+Duration BranchRoutes::refill_period(AgentId head, Duration takes, std::uint32_t window) const {
+  const auto route = routes_.find(head);
+  return route == routes_.end() || window == 0 ? Duration() : (delay_on(route->second, {}) + takes) / window;
+}
+
 Duration BranchRoutes::least_delay(const Bytes& bytes) const {
   return routes_.empty() ? delay(kNobody, bytes) : delay_on(least_, bytes);
 }

@@ -35,6 +35,9 @@ class BranchRoutes {
   Duration delay(AgentId head, const Bytes& bytes) const;
   /// No branch with workers has a shorter delay.
   Duration least_delay(const Bytes& bytes) const;
+  /// The mean time between two results of a core, if each order must wait for room in the `window`. A task holds its
+  /// place there for a whole round trip. Returns zero on an even network, or without a window.
+  Duration refill_period(AgentId head, Duration takes, std::uint32_t window) const;
 
  private:
   struct Route {
