@@ -43,7 +43,7 @@ class Overview(Pages):
                 self.assertEqual(titles, self.texts(".lead :is(strong, h2)"))
                 tops = [self.top(selector) for selector in ("h1", ".setup", ".lead", "#work")]
                 self.assertEqual(sorted(tops), tops)
-                self.assertLess(tops[2], 250)
+                self.assertLess(tops[2], 200)
                 self.assertTrue(self.browser.run("""(table => table.scrollWidth <= table.clientWidth)(
                     document.querySelector("[aria-label=work]"))"""))
 

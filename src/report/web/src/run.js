@@ -200,5 +200,5 @@ export function runReport(about) {
     section("Metrics", numbers(about.metrics, verdict)),
     section("Resolved scenario", h("details", {}, h("summary", {}, "Show the scenario with all defaults"), h("pre", { tabindex: 0 }, about.scenario))),
   ];
-  return [head, contents(body), body];
+  return [head, first, contents(body), body.slice(1)];
 }
