@@ -53,7 +53,7 @@ class SkippedEvents(ShortScenario):
 
     def test_causal_order_trusts_its_members(self):
         agents = peers("exactly_once causal traffic", 8, traffic={"pattern": "random"})
-        self.assertRegex(self.causes(agents, {"behaviour": "twins", "agents": "peer[0]"}), r"`causal` assumes .*peer\[0\]")
+        self.assertIn("`causal` assumes honest members", self.causes(agents, {"behaviour": "corrupt_bytes", "agents": "peer[0]"}))
 
     def test_uncounted_work_is_not_said_to_wait(self):
         result = self.simulate(served("pbft"), {"behaviour": "replay", "agents": "user"}, code=CHECK_FAILED)
