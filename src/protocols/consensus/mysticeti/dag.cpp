@@ -49,7 +49,9 @@ std::size_t MysticetiDag::first_missing(const MysticetiBlock& block, std::size_t
     const MysticetiRef& parent = parents[from];
     if (parent.round <= collected_) continue;
     if (std::exchange(number, parent.round) != parent.round) vertices = round(number);
-    if (search(vertices, parent) == vertices.size()) break;
+    if (vertices.empty()) break;
+    const Vertex& first = vertices[parent.author];
+    if (!(first.block && first.digest == parent.digest) && search(vertices, parent) == vertices.size()) break;
   }
   return from;
 }

@@ -19,7 +19,7 @@ CausalCount as_unicast(const CausalCount& count) {
 
 /// Moves `at` to the position that the stream of `count` has or would have, and returns whether it is there. This is
 /// fastest if that position is shortly after `at`.
-bool seek_stream(const CausalCounts& counts, std::size_t& at, const CausalCount& count) {
+bool search_stream(const CausalCounts& counts, std::size_t& at, const CausalCount& count) {
   std::size_t low = at > 0 && stream_precedes(counts[at - 1], count) ? at : 0, high = low;
   for (std::size_t step = 1; high < counts.size() && stream_precedes(counts[high], count); step *= 2) {
     low = high + 1;
@@ -29,6 +29,18 @@ bool seek_stream(const CausalCounts& counts, std::size_t& at, const CausalCount&
   at = static_cast<std::size_t>(std::partition_point(counts.data() + low, counts.data() + high, is_before) -
                                 counts.data());
   return at < counts.size() && !stream_precedes(count, counts[at]);
+}
+
+/// The same, but without a search if the stream is the next one, as it mostly is in a header.
+[[gnu::always_inline]] inline bool seek_stream(const CausalCounts& counts, std::size_t& at, const CausalCount& count) {
+  if (at + 1 >= counts.size()) return search_stream(counts, at, count);
+  const CausalCount& next = counts[at + 1];
+  if (next.from == count.from && next.to == count.to && next.receivers == count.receivers) {
+    at++;
+    return true;
+  }
+  const bool is_in_same_gap = at > 0 && stream_precedes(count, counts[at]) && stream_precedes(counts[at - 1], count);
+  return !is_in_same_gap && search_stream(counts, at, count);
 }
 
 /// Raises `counts` to at least `others`, which a Byzantine sender may have put in any order.
