@@ -90,6 +90,14 @@ class RepeatedViewChanges(ConsensusTest):
         self.assertEqual(8, result["consensus"]["highest_view"])
         self.assertLess(result["sent"]["status"], 8 * 25 * 31 * 30)
 
+    def test_heavy_loss_gets_more_attempts_in_a_longer_view(self) -> None:
+        for seed in range(1, 5):
+            self.complete({"edition": 4, "seed": seed,
+                           "agents": [{"group": "replica", "count": 10, "stack": ["pbft"]},
+                                      {"group": "client", "count": 1, "stack": ["consensus_client"], "workload": {"requests": 3}}],
+                           "faults": [{"behaviour": "crash", "agents": "replica[0..2]", "at": "0s"},
+                                      {"link": "loss", "probability": "55%"}]})
+
     def test_a_backoff_of_1_keeps_the_extended_timeout_constant(self) -> None:
         result = self.faulty_primaries("silent", bandwidth="2Mbps", backoff=1)
         self.assertEqual(8, result["consensus"]["highest_view"])

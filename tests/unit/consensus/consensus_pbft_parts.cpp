@@ -9,6 +9,7 @@
 
 #include "protocols/consensus/pbft/detail/catch_up.hpp"
 #include "protocols/consensus/pbft/detail/restart_query.hpp"
+#include "protocols/consensus/pbft/detail/shared_stall.hpp"
 #include "protocols/consensus/pbft/detail/slot_log.hpp"
 #include "protocols/consensus/pbft/detail/view.hpp"
 
@@ -214,4 +215,22 @@ TEST_CASE("pbft's recovery ends with the first period without progress, or after
   }
   CHECK_FALSE(query.on_resend(true));
   CHECK_FALSE(query.recovering());
+}
+
+TEST_CASE("pbft parts: attempts are futile only if the statuses of nearly a quorum keep arriving") {
+  PbftSharedStall stall(10);
+  const auto hear_for_12_periods = [&](std::uint32_t peers) {
+    for (int period = 0; period < 12; period++) {
+      for (std::uint32_t copy = 0; copy < 20; copy++) stall.on_status(copy % peers);
+      stall.on_attempt();
+    }
+  };
+  hear_for_12_periods(5);
+  CHECK(stall.futile_attempts() == 0);
+  hear_for_12_periods(6);
+  CHECK(stall.futile_attempts() == 1);
+  stall.on_attempt();
+  CHECK(stall.futile_attempts() == 2);
+  stall.on_progress();
+  CHECK(stall.futile_attempts() == 0);
 }

@@ -72,13 +72,15 @@ void Pbft::resend(const View& view, Outbox& out) {
     progressed(view);
   } else if (!quiet) {
     ask_again(view, out);
+    const bool has_asked = resend_timer_.attempt() > 0 && view_.active() && pacing_.paced();
+    has_asked ? shared_stall_.on_attempt() : shared_stall_.on_progress();
     resend_timer_.on_attempt();
   }
-  // A quorum has asked for this view, so it is reachable. With the usual backoff a short timeout would allow too few
-  // attempts under heavy loss, and a long one far more than are needed.
-  if (view_timer_.has_failed_repeatedly() && (view_.active() || view_timer_.awaits_new_view()))
-    return resend_timer_.set_within(view_timer_.timeout(view.now), view_.active(), pacing_, out);
-  resend_timer_.set(pacing_, out);
+  if (!view_.active() || !view_timer_.has_failed_repeatedly()) return resend_timer_.set(pacing_, out);
+  // A quorum has just formed this view, so it is reachable. If both timers doubled, each longer timeout would add only
+  // one attempt, and under heavy loss one view after another would fail. So it backs off only if the links work.
+  const std::uint64_t doublings = resend_timer_.attempt() > 0 ? shared_stall_.futile_attempts() : 0;
+  resend_timer_.set_within(view_timer_.timeout(view.now), doublings, pacing_, out);
 }
 
 /// Sends a STATUS, and repeats its VIEW-CHANGE if it waits for a view.
@@ -195,6 +197,7 @@ Pbft::Turn Pbft::turn_of(AgentId helper, AgentId requester, std::uint64_t attemp
 
 void Pbft::on_status(const View& view, AgentId from, const PbftStatus& status, Outbox& out) {
   note_heard(view.peers.rank(from), status.highest);
+  shared_stall_.on_status(view.peers.rank(from));
   if (transfer_) reserve_slots(view, from, status.executed);
   if (answers_.withholds(view, from, status.executed, pacing_)) return;
   const Turn turn = turn_of(view.self, from, status.attempt);

@@ -159,12 +159,10 @@ class PbftResendTimer {
     follows_timeout_ = false;
     pacing.set_timer({kPbftResendTimer}, backed_off(period_, backs_off ? attempt_ : 0, kDoublingsMax), out);
   }
-  /// Sets the timer during a view timeout that has grown. The period backs off to a fixed share of `timeout`, so each
-  /// view has about the same number of attempts. Until the view `has_begun`, it backs off at least as far as usual.
-  void set_within(Duration timeout, bool has_begun, const RetransmitPacing& pacing, Outbox& out) {
-    const Duration longest = std::max(timeout / kPeriodsPerTimeout, backed_off(period_, has_begun ? 0 : kDoublingsMax));
-    const std::uint64_t doublings = attempt_ - (has_begun ? std::min(attempt_, kSteadyAttempts) : 0);
-    const Duration wait = std::min(backed_off(period_, doublings), longest);
+  /// Sets the timer during a view timeout that has grown. The period doubles so often, up to a fixed share of
+  /// `timeout`.
+  void set_within(Duration timeout, std::uint64_t doublings, const RetransmitPacing& pacing, Outbox& out) {
+    const Duration wait = std::min(backed_off(period_, doublings), std::max(timeout / kPeriodsPerTimeout, period_));
     running_ = true;
     follows_timeout_ = wait > period_;
     pacing.set_timer({kPbftResendTimer}, wait, out);
@@ -195,9 +193,6 @@ class PbftResendTimer {
  private:
   static constexpr std::uint64_t kDoublingsMax = 4;
   static constexpr std::int64_t kPeriodsPerTimeout = 8;
-  /// The attempts in a view before set_within() backs off. Other replicas can have much shorter timeouts, and under
-  /// heavy loss they would leave the view while this one waits.
-  static constexpr std::uint64_t kSteadyAttempts = 12;
 
   bool running_ = false;
   bool follows_timeout_ = false;
