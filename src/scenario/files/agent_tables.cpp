@@ -20,7 +20,8 @@ RowLabels agent_names_as_labels(std::string_view group, std::size_t count) {
 }
 
 /// `reference` names the table or the agents with which the labels were compared.
-void apply_row_match(const RowMatch& match, AgentTable& table, const std::string& reference, Diagnostics& diagnostics) {
+void apply_row_match(const RowMatch& match, LabelledTable& table, const std::string& reference,
+                     Diagnostics& diagnostics) {
   const auto note = [&](const std::string& text) {
     diagnostics.note("input_file", fmt::format("{}: {}", table.file, text), {{"file", table.file}});
   };
@@ -43,7 +44,7 @@ void apply_row_match(const RowMatch& match, AgentTable& table, const std::string
   }
 }
 
-void warn_of_possible_labels(const AgentTable& table, const AgentTable& earlier, Diagnostics& diagnostics) {
+void warn_of_possible_labels(const LabelledTable& table, const LabelledTable& earlier, Diagnostics& diagnostics) {
   const std::string title = table.labels.permuted_first_column(earlier.labels);
   if (title.empty()) return;
   diagnostics.warn(
@@ -57,27 +58,27 @@ void warn_of_possible_labels(const AgentTable& table, const AgentTable& earlier,
 
 }  // namespace
 
-void join_agent_tables(std::span<AgentTable> tables, std::string_view group, Diagnostics& diagnostics) {
+void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, Diagnostics& diagnostics) {
   if (tables.empty()) return;
   const RowLabels agents = agent_names_as_labels(group, tables.front().rows.size());
-  std::vector<AgentTable*> ordered, remaining;
-  for (AgentTable& table : tables) {
+  std::vector<LabelledTable*> ordered, remaining;
+  for (LabelledTable& table : tables) {
     const RowMatch match = table.labels.match(agents);
     const bool names_agents = match.kind >= RowMatch::Kind::conflict;
     if (names_agents) apply_row_match(match, table, fmt::format("the group `{}`", group), diagnostics);
     (names_agents ? ordered : remaining).push_back(&table);
   }
-  for (AgentTable* table : remaining) {
+  for (LabelledTable* table : remaining) {
     RowMatch best;
     std::string reference;
-    for (const AgentTable* earlier : ordered) {
+    for (const LabelledTable* earlier : ordered) {
       RowMatch match = table->labels.match(earlier->labels);
       if (match.kind <= best.kind) continue;
       best = std::move(match);
       reference = earlier->file;
     }
     if (best.kind < RowMatch::Kind::conflict)
-      for (const AgentTable* earlier : ordered) warn_of_possible_labels(*table, *earlier, diagnostics);
+      for (const LabelledTable* earlier : ordered) warn_of_possible_labels(*table, *earlier, diagnostics);
     apply_row_match(best, *table, reference, diagnostics);
     ordered.push_back(table);
   }

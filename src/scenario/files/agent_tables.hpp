@@ -10,7 +10,7 @@
 
 namespace conclave {
 
-struct AgentTable {
+struct LabelledTable {
   std::string file;       ///< The file's name as the scenario writes it.
   std::span<Value> rows;  ///< The borrowed rows, without a header.
   RowLabels labels;
@@ -19,6 +19,6 @@ struct AgentTable {
 /// Puts the rows into the order of the agents. A row with a label such as `bidder[2]` belongs to that agent of the
 /// `group`. Otherwise a table follows the first one that has the same labels. Reports labels that differ. Requires one
 /// row for each agent in every table.
-void join_agent_tables(std::span<AgentTable> tables, std::string_view group, Diagnostics& diagnostics);
+void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, Diagnostics& diagnostics);
 
 }  // namespace conclave

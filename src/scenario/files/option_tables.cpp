@@ -59,7 +59,7 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, A
                              Diagnostics& diagnostics) {
   if (!options.is_map()) return options;
   Value full = options;
-  std::vector<AgentTable> of_agents;
+  std::vector<LabelledTable> of_agents;
   for (const ParamTable::Param& param : declared.params()) {
     Value* given = full.find(param.name);
     if (const ComponentInfo* companion = find_component(ProtocolKind::kName, param.name);
@@ -67,7 +67,7 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, A
       *given = in_place(*given, *companion->params, agents, diagnostics);
     if (!given || !names_file(*given) || !param.type.ends_with(kOrTable)) continue;
     const bool is_about_agents = !param.section || param.name == "members";
-    AgentTable table{.file = (given->is_map() ? given->find("file") : given)->text, .rows = {}, .labels = {}};
+    LabelledTable table{.file = (given->is_map() ? given->find("file") : given)->text, .rows = {}, .labels = {}};
     *given = read_table(*given, param, agents.count, is_about_agents ? &table.labels : nullptr);
     if (!is_about_agents || given->items.empty()) continue;
     table.rows = std::span(given->items).subspan(given->items.front().is_list() ? 1 : 0);
