@@ -145,7 +145,7 @@ class Installed(Prefix):
         project = self.home / "api"
         shutil.copytree(pathlib.Path(SOURCE, "tests/installed/api"), project)
         build(project, self.prefix)
-        self.assertRegex(call(project / "build/api_test", cwd=self.home), r"test cases: +5 \| +5 passed")
+        self.assertRegex(call(project / "build/api_test", cwd=self.home), r"test cases: +6 \| +6 passed")
         symbols = call("nm", "--defined-only", "--demangle", self.prefix / "lib/libconclave.a", cwd=self.home)
         self.assertNotRegex(symbols, r"(?m) (main|operator new\(unsigned long\))$")
 
