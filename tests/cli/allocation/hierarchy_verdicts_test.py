@@ -64,6 +64,18 @@ class HierarchyVerdicts(AllocationTest):
         result = self.conclave("run", self.write("a.yaml", json.dumps(document)), "--no-trace", "--cause-runs=0")
         self.assertIn(result.returncode, (0, 1), result.stderr)
 
+    def test_a_spare_leaves_a_manager_that_has_lost_its_memory(self) -> None:
+        """The partition gives member[1] a place below the root. The next root knows nothing of that tree."""
+        faults = [{"link": "partition", "senders": "member[4]", "receivers": "member[0]", "from": "2808ms", "until": "3160ms"},
+                  *({"behaviour": "crash_recover", "agents": agent, "state": "lost", "at": at, "lasts": "2ms"}
+                    for agent, at in (("member[2]", "3501ms"), ("member[0]", "3710ms")))]
+        document = short_hierarchy(6, {"staffing": "fewest", "span": 2, "on_failure": "stop_job", "worker_loss_limit": 2},
+                                   {"tasks": 6, "layers": 2, "work": "100Mf", "fails": "5%", "attempts": 1},
+                                   {"requests": 6, "every": "1s"}, faults=faults, platform={"star": {"latency": "1ms"}})
+        document["agents"][1]["job_owner"]["deadline"] = "500ms"
+        checks = self.run_document({**document, "checks": [{"tree": {"orphaned": "5s"}}], "stop_at": "20s"})["checks"]
+        self.assertEqual(["holds"], [check["kind"] for check in checks if check["name"] == "tree"])
+
 
 if __name__ == "__main__":
     unittest.main()

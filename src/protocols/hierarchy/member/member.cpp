@@ -162,7 +162,13 @@ void HierarchyMember::on_timer(const View& view, TimerKey key, Outbox& out) {
 void HierarchyMember::hear(const View& view, const Message& message, Outbox& out) {
   const AgentId from = message.from;
   if (!team().empty()) out.spend(lead_delay(profile_.abilities[kLead], options_.lead_needs, options_.message_cost));
-  if (oversight_.heard(view, from, out) && from == place_.manager()) out.cancel_timer({.name = MemberTimer::kOrphan});
+  // A manager of an earlier term that has lost its memory keeps asking the electors for a place. That must not keep one
+  // of them below it, because the new root may have no place for either.
+  const auto* request = message.body->as<HierarchyProfile>();
+  const bool is_former_manager = request && request->restarted && from == place_.manager() &&
+                                 oversight_.suspects(from) && place_.epoch().term < leadership_.known().term;
+  if (!is_former_manager && oversight_.heard(view, from, out) && from == place_.manager())
+    out.cancel_timer({.name = MemberTimer::kOrphan});
   if (from == place_.manager() && !message.body->as<HierarchyReleased>())
     contact_.on_message(view.now, options_.heartbeat);
   const bool known = dispatch<HierarchyDelegate, HierarchyResult, HierarchyBeat, HierarchyCharter, HierarchyJoined,
