@@ -50,6 +50,16 @@ def client_times(run):
     return {"_client_wait": max(waits), "_read_latency": median(latencies[True]), "_write_latency": median(latencies[False])}
 
 
+def proposals(run):
+    """Requires that every offered proposal has got its answer."""
+    refused, decided = (first(run.honest(name), "by", "request") for name in ("refusal_accepted", "request_completed"))
+    offered = first(run.honest("proposal_attached"), "by", "request")
+    rows = [{"name": each.proposal, "consensus_reached": key in decided, "reason": refused[key].reason if key in refused else None}
+            for key, each in offered.items()]
+    return {"proposals": rows, "proposals_offered": len(rows), "proposals_decided": len(offered.keys() & decided),
+            "proposals_refused": len(offered.keys() & refused)} if rows else {}
+
+
 def figures(run):
     events = [each for each in run.events("proposed") + run.honest("proposal_refused", "phase_timed_out", "decided")
               if each.sequence]
@@ -61,5 +71,5 @@ def figures(run):
             "highest_view": max((each.view for each in run.honest("view_entered") if each.leader != NOBODY), default=0),
             "byzantine_detected": [{"agent": run.names[each.accused], "type": OFFENCES[each.offence]}
                                    for each in run.honest("accused")],
-            **leader_slots(run), **client_times(run),
+            **leader_slots(run), **client_times(run), **proposals(run),
             "_conflicts": sum(len({each.digest for each in found if each.name == "decided"}) > 1 for found in slots)}

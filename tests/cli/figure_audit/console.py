@@ -21,6 +21,7 @@ PHRASES = {
     "consensus": (
         "<rounds_decided> of <rounds_total> slots? decided", "<rounds_decided> slots? decided",
         "(?:reached view|leader had term) <highest_view>",
+        "<proposals_offered> proposals?: <proposals_decided> decided, <proposals_refused> refused", r"refused \w+: [^·]*",
         "<_conflicts> slots? with conflicting decisions",
         *(rf"<leader_slots.{how}.total> {how}(?: \(<leader_slots.{how}.direct> directly, <leader_slots.{how}.indirect> indirectly)?"
           for how in ("committed", "skipped")),
@@ -42,6 +43,7 @@ PHRASES = {
         "managers moved <> scheduled tasks?",  # recounted by stated_schedules_test.py
         r"<jobs_stopped_by_failure> of <_offered> jobs? \(<_abandoned_share>\) stopped at a failure",
         "<role_changes> role changes?",
+        "nobody can hold the role [^·]*",  # restates the scenario
         "<reorganisations> reorganisations?", r"<waste.accusations> accusations?(?: \(<waste.false_accusations> false\))?",
         r"<waste.repeated_executions> repeated executions?(?: \(<_repeated_ns>\))?",
         r"<_stopped> executions? for stopped jobs \(<_stopped_ns>\)", "<_unplaced> members? outside the tree",

@@ -11,7 +11,8 @@ from figure_audit.scenarios import generated, group, scenario
 from sizes import count, in_both_sizes
 from support import CHECK_FAILED, OK, PROJECT, CliTest
 
-SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report")
+SHIPPED = ("auction/contract_net", "auction/cbba", "byzantine/two_faced_primary", "delivery/asking", "hierarchy/fallback_report",
+           "gallery/invalid_proposal")
 ALSO_IN_FULL = ("auction/|hierarchy/(f|p|r|s|w)|delivery/(amnesia|at_|dead|fifo|false|per_key)|byzantine/.*(two_faced|twins)|"
                 "consensus/(pbft_reads|raft_5|simplex_4|bracha_7)|gossip/flood|gallery/specialists|"
                 "coded/slices|membership/crash|models/(vote_of_five|timeouts)|programs/broadcast|pipeline/bare")
