@@ -11,7 +11,8 @@ from .recorded_run import Between, RecordedRun
 
 FAMILIES = {"auction": auction.figures, "consensus": consensus.figures, "delivery": delivery.figures,
             "hierarchy": hierarchy.figures, **other_families.FIGURES}
-IDENTITY = ("group", "round_id", "auctioneer", "auction_id", "job", "task", "bidder", "agent", "role", "type", "attempts")
+IDENTITY = ("client", "request", "group", "round_id", "auctioneer", "auction_id", "job", "task", "bidder", "agent", "role",
+            "type", "attempts")
 
 
 class Audit:

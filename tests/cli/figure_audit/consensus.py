@@ -54,7 +54,8 @@ def proposals(run):
     """Requires that every offered proposal has got its answer."""
     refused, decided = (first(run.honest(name), "by", "request") for name in ("refusal_accepted", "request_completed"))
     offered = first(run.honest("proposal_attached"), "by", "request")
-    rows = [{"name": each.proposal, "consensus_reached": key in decided, "reason": refused[key].reason if key in refused else None}
+    rows = [{"client": run.names[each.by], "request": each.request, "name": each.proposal, "consensus_reached": key in decided,
+             "reason": refused[key].reason if key in refused else None}
             for key, each in offered.items()]
     return {"proposals": rows, "proposals_offered": len(rows), "proposals_decided": len(offered.keys() & decided),
             "proposals_refused": len(offered.keys() & refused)} if rows else {}

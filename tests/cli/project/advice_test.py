@@ -49,7 +49,7 @@ ADVICE = [
     ("consensus", "election_timeout", "consensus", RAFT + "agents.replica.raft.@=2s", WORST, (2 * S, 4.1 * S)),
     ("questions", "start: 2s", "consensus", RAFT + f"{LOAD}={{rate: 2/s, duration: 5s, @}}", WORST, (40 * MS, 61 * MS)),
     ("questions", "first_leader: 0", "consensus", RAFT + "agents.replica.raft={@}", WORST, (40 * MS, 81 * MS)),
-    ("questions", "{ every: 1s, after: 5s }", "consensus", RAFT + "over_time=@", WORST, near(40 * MS)),
+    ("workloads", "{ every: 1s, after: 5s }", "consensus", RAFT + "over_time=@", WORST, near(40 * MS)),
     ("concepts", "[{ progress: { within: 500ms } }]", "consensus", "checks=@; platform.star.latency=51ms", "verdict", "fail"),
     ("concepts", "[{ progress: { within: 500ms } }]", "consensus", "checks=@; platform.star.latency=49ms", "verdict", "pass"),
     ("faults", "heal_at", "consensus", "checks=[{progress: {within: 3s}}]; @=8s; "
@@ -87,8 +87,8 @@ ADVICE = [
     ("hierarchies", "deadline: 8s", "hierarchy", JOB % (3, 1, "1Gf") + f"{OWNER}={{job: {{tasks: 4, work: 1Gf}}, @}}; "
      "agents.owner.workload={requests: 6, every: 10ms}", "work.jobs.completed", 3),
     ("hierarchies", "cancel_after", "hierarchy", JOB % (3, 1, "2Gf") + f"{OWNER}.@=1s", "work.jobs.cancelled", 1),
-    ("faults", "{ profiles: [{ first: 5, count: 1, abilities: [0, 25] }] }", "hierarchy",
-     JOB % (6, 5, "10Gf") + f"{MEMBER}=@; {MEMBER}.scheduler=least_loaded; {MEMBER}.speculate=false", WORST, near(20 * S)),
+    ("faults", "[1Gf, 1Gf, 500Mf]", "hierarchy", JOB % (3, 2, "10Gf")
+     + f"agents.member.host_speed=@; {MEMBER}.scheduler=least_loaded; {MEMBER}.speculate=false", WORST, near(20 * S)),
     ("questions", "electors", "hierarchy", f"{MEMBER}.@=5; faults=[{{behaviour: crash, agents: 'member[0..1]', at: 2s}}]",
      SHARE, 1),
     ("questions", 'agents: "member[3..9]"', "hierarchy", "faults=[{behaviour: crash, @, at: 2s}]", SHARE, 1),

@@ -99,7 +99,7 @@ class Causes(Pages):
 
     def test_the_cause_follows_the_first_picture(self):
         self.open(self.report(self.write("a.yaml", CRASH), "--cause-runs", 0))
-        self.assertEqual("Possible causes", self.text(".lead + section h2"))
+        self.assertEqual("Possible causes", self.text(".lead + nav + section h2"))
         self.assertIn("tolerates 1", self.text("[aria-label='possible causes'] li"))
         self.assertRegex(self.text(".setup + p"), r"progress requires: .*within: 1s")
         self.assertEqual(["crash of replica[0]: from 50 ms until the end", "crash of replica[1]: from 70 ms until the end"],

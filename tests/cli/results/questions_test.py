@@ -12,8 +12,12 @@ SCENARIOS = {
     "consensus.md": """
 platform: { star: { hosts: 5 } }
 agents:
-  - { group: replica, count: 4, stack: [pbft] }
-  - { group: client, count: 1, stack: [consensus_client], workload: { requests: 3, every: 100ms } }
+  - { group: replica, count: 4, stack: [pbft], pbft: { context: { facts: { rows: "> 0" } } } }
+  - group: client
+    count: 1
+    stack: [consensus_client]
+    consensus_client: { proposals: [{ name: full, facts: { rows: 9 } }, { name: empty, facts: { rows: 0 } }] }
+    workload: { requests: 5, every: 100ms }
 faults: [{ behaviour: equivocate, agents: "replica[0]" }]
 """,
     "auctions.md": """
@@ -51,7 +55,8 @@ faults: [{ link: loss, probability: 30% }]
 }
 
 TERMS = {
-    "consensus.md": ["consensus reached", "decision", "participating agents", "Byzantine agents detected", "confidence"],
+    "consensus.md": ["consensus reached", "decision", "proposal", "participating agents", "Byzantine agents detected",
+                     "confidence"],
     "auctions.md": ["winner", "winning bid", "evaluation scores", "risk assessment", "welfare"],
     "hierarchies.md": ["structure", "role assignments", "unassigned agents", "coordination protocols", "expected performance",
                        "assignment efficiency", "load distribution"],

@@ -56,11 +56,13 @@ class SingleEdits(CliTest):
         self.assertIn("with `operations: 500Mf`", self.errors(MARKET, "agents.seller.auctioneer.tasks=[{duration: 500ms}]"))
 
     def test_no_key_is_moved_to_another_meaning(self):
-        for text, mistake in ((TEAM, f"{JOB}.count=60"), (TEAM, "agents.member.speed=2Gf"), (TEAM, f"{JOB}.payload=1kB"),
-                              (TEAM, "agents.owner.job_owner.duration=2s"), (MARKET, "agents.bidder.speed=2Gf"),
+        for text, mistake in ((TEAM, f"{JOB}.count=60"), (TEAM, f"{JOB}.payload=1kB"),
+                              (TEAM, "agents.owner.job_owner.duration=2s"),
                               (MARKET, "agents.seller.auctioneer.tasks=[{count: 60}]"), (MARKET, "agents.seller.requests=9")):
             with self.subTest(mistake):
                 self.assertNotIn("replace", self.errors(text, mistake))
+        for text, group in (TEAM, "member"), (MARKET, "bidder"):
+            self.assertIn("with `host_speed: 2Gf`", self.errors(text, f"agents.{group}.speed=2Gf"))
         self.assertIn("with `tasks: 60`", self.errors(TEAM.replace("tasks: 1", "count: 60")))
 
     def test_anchors_under_a_key_of_their_own(self):

@@ -208,8 +208,7 @@ TEST_CASE("story: what became of a request that nobody answered") {
   const Explanation story = tell(trace, {{1}, "request 1 never completed"});
   CHECK(story.sentence == "request 1 never completed.");
   REQUIRE(story.steps.size() == 2);  // the lost vote has nothing to do with it
-  CHECK(story.steps[0].text ==
-        "client[0] issues request 1, which waits until the end for a leader to propose it");
+  CHECK(story.steps[0].text == "client[0] issues request 1, which waits until the end for a leader to propose it");
   CHECK(story.steps[1].text == "“request” from client[0] to replica[1] is lost because a host is down");
   CHECK(story.steps[1].fault == "lost");
 }
