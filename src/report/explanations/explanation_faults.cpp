@@ -139,6 +139,8 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
       return {row, fmt::format("the {} of {} {} down", is_one ? "host" : "hosts", who, is_one ? "goes" : "go"),
               "host off"};
     case Anomaly::timed_out:
+      if (kind.what == "leader" || kind.what == "quorum")
+        return {row, fmt::format("{} time{} out waiting for a {}{}", who, ending, kind.what, times), {}};
       return {row, fmt::format("{} time{} out in the phase “{}”{}", who, ending, spoken(kind.what), times), {}};
     case Anomaly::dead_lettered:
       return {row, fmt::format("{} dead-letter{} “{}”: {}{}", who, ending, spoken(kind.message), kind.what, times), {}};

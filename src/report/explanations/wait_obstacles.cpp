@@ -184,7 +184,9 @@ std::vector<ExplanationStep> WaitObstacles::new_leader() const {
     if (has_timeout && name == "view_entered") entered[row.agent] = i;
     if (name != "proposed" || !entered.contains(row.agent) || !progress_.in_slot(row)) continue;
     const std::size_t view = entered.at(row.agent);
-    return {{view, in_words(trace_, rows_[view]) + " as its leader, and then proposes the request", {}}};
+    const Duration wait(row.time_ns - rows_[view].time_ns);
+    const std::string when = wait > Duration::zero() ? rounded(wait) + " later" : "at once";
+    return {{view, in_words(trace_, rows_[view]) + " as its leader, and proposes the request " + when, {}}};
   }
   return {};
 }

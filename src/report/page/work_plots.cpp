@@ -37,6 +37,21 @@ nlohmann::ordered_json records_by_step(const CausalTrace& trace, const std::vect
   return by_name;
 }
 
+/// A run can wait for stuck work much longer than it has served. That wait gets further steps, because a few long ones
+/// would blur the moment at which the service stopped.
+std::int64_t wanted_plot_steps(const std::vector<WorkUnit>& units, Time until) {
+  constexpr std::int64_t kStepsWithWaitMax = 480;
+  const auto steps = static_cast<std::int64_t>(
+      std::clamp<std::uint64_t>(units.size() / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
+  Time first = kNever, last = kStartOfRun;
+  for (const WorkUnit& unit : units) {
+    first = std::min(first, unit.offered);
+    last = std::max(last, unit.state == WorkState::completed ? unit.ended : unit.offered);
+  }
+  if (last <= first) return steps;
+  return steps * std::clamp<std::int64_t>((until - first) / (last - first), 1, kStepsWithWaitMax / steps);
+}
+
 /// The units are final, so no fault timeline changes them.
 nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, const CausalTrace* trace) {
   const Roster nobody;
@@ -45,11 +60,10 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
     for (const WorkUnit& unit : units) visit(unit);
   });
   const WorkCount count = account.count(end);
-  const auto parts =
-      static_cast<std::int64_t>(std::clamp(count.offered / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
+  const Time until = account.active_until(end);
   std::vector<Time> offers(units.size());
   std::ranges::transform(units, offers.begin(), &WorkUnit::offered);
-  const std::vector<Time> borders = plot_step_borders(std::move(offers), account.active_until(end), parts);
+  const std::vector<Time> borders = plot_step_borders(std::move(offers), until, wanted_plot_steps(units, until));
   nlohmann::ordered_json steps = work_steps(account, borders, end), latencies;
   if (count.completed <= kLatencyDotsMax) {
     latencies = nlohmann::ordered_json::array();

@@ -1,5 +1,6 @@
 """A run's page reads at a glance: a picture comes first, its steps stand beside it, and nothing is said twice."""
 
+import csv
 import re
 import unittest
 
@@ -21,6 +22,14 @@ agents:
 faults: [{ link: loss, probability: 13% }]
 checks: [{ completion: { within: 2s } }]
 stop_at: 10s
+"""
+
+HALTED = """\
+edition: 4
+agents:
+  - { group: replica, count: 4, stack: [pbft] }
+  - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
+faults: [{ behaviour: crash, agents: "replica[2..3]", at: 2s }]
 """
 
 
@@ -47,6 +56,16 @@ class Layout(Pages):
             self.open(self.report(self.write("a.yaml", CONSENSUS + FAULTS.replace("from: 2s", "from: 2s" + ending))))
             plot = self.exported("Request latency", "SVG")
             self.assertEqual((2, bool(ending)), (plot.count("fault-start"), "a fault is in force" in plot))
+
+    def test_the_throughput_falls_when_the_service_stops(self) -> None:
+        self.open(self.report(self.write("a.yaml", HALTED)))
+        _, *rows = csv.reader(self.exported("Throughput", "CSV").splitlines())
+        self.assertEqual({10}, {float(row[-1]) for row in rows if float(row[0]) < 1.6})
+        self.assertEqual({0}, {float(row[-1]) for row in rows if float(row[0]) > 2.4})
+
+    def test_the_table_of_checks_does_not_repeat_the_headline(self) -> None:
+        self.open(self.report(self.write("a.yaml", HALTED)))
+        self.assertEqual(1, self.text("main").count("missed their deadline"))
 
     def test_the_contents_lead_to_every_section(self) -> None:
         self.open(self.report(self.write("a.yaml", CONSENSUS)))

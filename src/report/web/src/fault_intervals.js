@@ -54,6 +54,6 @@ export function faultTimeline(faults, trace, changes = []) {
     h("ul", { class: `timeline ${noun}s`, "aria-label": `${noun} timeline` }, all.slice(0, FAULTS_MAX).map(row)),
     all.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(all.length)} ${noun}s are listed.`)];
   return section(changes.length ? "Timeline of faults and member changes" : "Fault timeline",
-    h("p", { class: "quiet" }, `Each bar covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded.`),
+    h("p", { class: "quiet" }, `The timeline covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded.`),
     list("fault", faults), list("change", changes.map(changeInterval)));
 }

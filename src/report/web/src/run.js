@@ -42,18 +42,19 @@ function causes(story, passed, pick) {
         story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")))));
 }
 
-function checksOf(checks) {
+function checksOf(checks, headline) {
   if (!checks.length) return null;
   const state = (check) => (check.kind === "vacuous" ? "untested" : check.verdict);
   const mark = (check) => h("span", { class: state(check) === "pass" ? "good" : "bad" }, `${{ pass: "✔", fail: "✘" }[state(check)] ?? "?"} ${state(check)}`);
   const checked = ({ cases, judged }) => (cases ? cases.held + cases.violated : judged);
+  const isHeadline = ({ shown }) => `${shown}.`.toLowerCase() === headline.toLowerCase();
   const unjudged = ["excused", "undecided"].filter((name) => checks.some((check) => check.cases?.[name] > 0));
   return section("Checks", table([
     { name: "check", value: (check) => check.name },
     { name: "verdict", value: state, show: mark },
     ...(checks.some((check) => checked(check) !== undefined) ? [{ name: "cases checked", value: checked }] : []),
     ...unjudged.map((name) => ({ name: name === "excused" ? "skipped" : name, value: (check) => check.cases?.[name] })),
-    { name: "detail", value: (check) => check.shown, show: (check) => withMicro(check.shown) },
+    { name: "detail", value: (check) => check.shown, show: (check) => (isHeadline(check) ? "see the headline" : withMicro(check.shown)) },
   ], checks, "checks"));
 }
 
@@ -170,7 +171,7 @@ export function runReport(about) {
   const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about), failed);
   const map = about.map && travel && movement(travel, about.map, faults);
   const work = workSections(about, trace, faults);
-  const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${withUnits(note)}`));
+  const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${withUnits(note).replace(/^assumed: /, "the run assumes ")}`));
   const steps = causes(story, verdict.verdict === "pass", goTo);
   // A Gantt chart shows where late work lost its time. Without a chart, the picture of an agreement or an auction is its pattern of messages.
   const leadsWithSteps = steps && (failed ? !(story.stuck && leading?.querySelector(".bar"))
@@ -192,7 +193,7 @@ export function runReport(about) {
     work.other,
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
-    checksOf(verdict.checks),
+    checksOf(verdict.checks, story.sentence),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
     others,
