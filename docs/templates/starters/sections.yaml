@@ -46,6 +46,15 @@ crypto: { sign: 20us, verify: 50us }
 ---
 edition: 4
 agents:
+  - { group: replica, count: 4, stack: [pbft], pbft: { context: { facts: { rows: "> 0" } } } }
+  - group: client
+    stack: [consensus_client]
+    consensus_client:
+      proposals: [{ name: full, facts: { rows: 9 } }, { name: empty, facts: { rows: 0 } }]
+    workload: { requests: 2 }
+---
+edition: 4
+agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 faults:

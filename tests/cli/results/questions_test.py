@@ -55,7 +55,7 @@ faults: [{ link: loss, probability: 30% }]
 }
 
 TERMS = {
-    "consensus.md": ["consensus reached", "decision", "proposal", "participating agents", "Byzantine agents detected",
+    "consensus.md": ["consensus reached", "decision", "proposal refused", "participating agents", "Byzantine agents detected",
                      "confidence"],
     "auctions.md": ["winner", "winning bid", "evaluation scores", "risk assessment", "welfare"],
     "hierarchies.md": ["structure", "role assignments", "unassigned agents", "coordination protocols", "expected performance",
