@@ -445,7 +445,7 @@ OF_COMPONENT = {
     "certificates": [consensus("raft", count=5), consensus(count=7), consensus("hotstuff", count=6)],
     **{check: [with_fault(with_twin(delivery(f"exactly_once {layer}", options={"exactly_once": {"confirm": True}},
                                              traffic={"pattern": "all", "requires": "50%"}, count=4), "peer"),
-                          "delay", "peer[0]", by="1ms"), *OF_FAMILY["delivery"],
+                          "replay", "peer[0]"), *OF_FAMILY["delivery"],
                delivery("exactly_once", [{**LOSS, "probability": "50%"}], {"exactly_once": {"attempts": 1}}),
                with_check(delivery("exactly_once", [], star=NARROW), "conservation", within="200ms"),
                delivery("exactly_once", [{"link": "partition", "agents": "peer[0]"}], stop_at="15s"),

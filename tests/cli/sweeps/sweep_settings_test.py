@@ -132,7 +132,8 @@ class Hold(Studies):
                 self.expect(OK, self.conclave("new", "scenario", family))
                 self.study(f"scenario: {family}.yaml\ndesigns: {{ a: {{}}, b: {{ title: b }} }}\nhold: design = a\n"
                            "metrics: [verdict]")
-                self.assertIn("held", {row["origin"] for row in self.rows("--settings")})
+                derives_options = family not in ("gossip", "models")
+                self.assertEqual(derives_options, "held" in {row["origin"] for row in self.rows("--settings")})
                 first, second = ((row["fingerprint"], row["warnings"]) for row in self.rows("--wide"))
                 self.assertEqual(first, second)
 
