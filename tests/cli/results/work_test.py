@@ -34,7 +34,7 @@ class Work(CliTest):
         report = self.run_json(self.write("s.yaml", STALLS))
         self.assertEqual({"offered": 3, "completed": 1, "failed": 0, "open": 2}, report["work"]["requests"])
         self.assertEqual(["only 1 of 3 requests completed: 2 still open at the end"], report["warnings"])
-        self.assertTrue(any("by a partition" in cause for cause in report["causes"]), report["causes"])
+        self.assertTrue(any("were dropped by a partition" in cause for cause in report["causes"]), report["causes"])
         text = self.expect(OK, self.conclave("run", "s.yaml")).stdout
         self.assertRegex(text, r"requests +1 of 3 .*\n +2 open")
         self.assertIn("PASS with 1 warning", text)

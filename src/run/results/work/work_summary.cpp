@@ -102,10 +102,12 @@ void add_drops(const Metrics& metrics, std::vector<std::string>& causes) {
   std::vector<std::string> parts;
   for (std::size_t reason = 0; reason < metrics.messages_dropped.size(); reason++)
     if (const std::uint64_t count = metrics.messages_dropped[reason]; count > 0)
-      parts.push_back(fmt::format("{} {}", count, kReasons[reason]));
+      parts.push_back(count == metrics.dropped() ? std::string(kReasons[reason])
+                                                 : fmt::format("{} {}", count, kReasons[reason]));
   if (!parts.empty())
-    causes.push_back(fmt::format("{} of {} messages were dropped: {}", metrics.dropped(),
-                                 metrics.messages_sent + metrics.messages_duplicated, join_text(parts, ", ")));
+    causes.push_back(fmt::format("{} of {} messages were dropped{} {}", metrics.dropped(),
+                                 metrics.messages_sent + metrics.messages_duplicated, parts.size() > 1 ? ":" : "",
+                                 join_text(parts, ", ")));
 }
 
 /// A cause ends with the options that concern it, and outcomes do not know whether the scenario has a `stop_at`. One
