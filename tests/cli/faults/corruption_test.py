@@ -95,7 +95,7 @@ class Corruption(CliTest):
         fault = {"behaviour": "corrupt_bytes", "agents": "owner[1]", "probability": "50%"}
         report = self.run_to_verdict({"edition": 4, "agents": groups, "stop_at": "12s", "faults": [fault]}, "--cause-runs=0")
         self.assertNotIn("nobody has submitted", str(report["checks"]))
-        self.assertRegex(str(report["notes"]), r"the root ended \d+ jobs? that no honest owner had submitted")
+        self.assertRegex(str(report["notes"]), r"the root ended \d+ jobs? whose number names the wrong owner")
 
     def test_a_later_leader_of_raft_does_not_answer_a_corrupted_client(self) -> None:
         groups = [group("replica", 5, "raft", raft={"first_leader": 0}),
