@@ -4,7 +4,37 @@
 #include <map>
 #include <utility>
 
+#include "core/behaviour.hpp"
+#include "core/component.hpp"
+#include "core/faults/fault_traits.hpp"
+
 namespace conclave {
+
+namespace {
+
+/// A user's behaviour may pause its agent at any time of its window.
+bool pauses_throughout(const ListedFault& fault) {
+  const ComponentInfo* behaviour = find_component(BehaviourKind::kName, fault.name);
+  return behaviour && behaviour->built_in && !fault.selective && benign_fault(fault.name) == BenignFault::pause;
+}
+
+/// The event of a pause comes with the first input that it holds back. The pause began as planned, unless the agent has
+/// sent something since then, as a leader that was elected later has.
+void backdate_pauses(const CausalTrace& trace, const KnownFaults& faults, std::vector<DownPeriod>& periods) {
+  const CausalRows& rows = trace.rows();
+  std::map<std::uint32_t, std::int64_t> last_sent_ns;
+  std::size_t next = 0;
+  for (DownPeriod& period : periods) {
+    const std::vector<std::size_t> sources = faults.sources_of(rows[period.row]);
+    if (sources.empty() || !pauses_throughout(faults[sources.front()])) continue;
+    for (; next < period.row; next++)
+      if (rows[next].kind == EventKind::sent) last_sent_ns[rows[next].agent] = rows[next].time_ns;
+    const std::int64_t planned_ns = nanoseconds(faults[sources.front()].window.from);
+    if (last_sent_ns[period.agent] <= planned_ns) period.from_ns = std::min(period.from_ns, planned_ns);
+  }
+}
+
+}  // namespace
 
 std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults& faults) {
   std::vector<DownPeriod> periods;
@@ -36,6 +66,7 @@ std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults
     paused++;
     periods.back().until_ns = nanoseconds(faults.planned_end(row));
   }
+  backdate_pauses(trace, faults, periods);
   return periods;
 }
 

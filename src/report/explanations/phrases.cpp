@@ -173,7 +173,7 @@ std::string_view in_words(DropReason reason) {
     case DropReason::link_off: return "lost because a link is down";
     case DropReason::loss: return "lost in transit";
     case DropReason::partition: return "blocked by a partition";
-    case DropReason::undecodable: return "corrupted in transit";
+    case DropReason::undecodable: return "discarded as corrupted";
     case DropReason::range: return "lost because the receiver is out of range";
   }
   return "lost because the receiver has crashed";  // CausalTraceRow::ignored()

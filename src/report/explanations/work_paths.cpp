@@ -202,7 +202,7 @@ UnitProgress::UnitProgress(const CausalTrace& trace, TracedUnit unit)
 bool UnitProgress::marks(const WorkStage& stage, std::size_t at) const {
   const CausalTraceRow& row = trace_.rows()[at];
   if (!is_stage_record(trace_, stage, row)) return false;
-  if (stage.mark == StageMark::of_slot) return in_slot(row);
+  if (stage.mark == StageMark::of_slot) return at == first_proposal_ || in_slot(row);
   const bool elsewhere = unit_.receiver && row.agent != *unit_.receiver;
   if (stage.mark == StageMark::consequence) return led_[at] && !elsewhere;
   if (stage.mark == StageMark::at_receiver && elsewhere) return false;
@@ -226,7 +226,7 @@ void UnitProgress::find_slot() {
   request_text_ = fmt::format(R"("client":{},"number":{},)", unit_.owner, unit_.number);
   const CausalRows& rows = trace_.rows();
   const WorkStage& executed = *std::ranges::find(unit_.path->stages, "executed", &WorkStage::record);
-  std::optional<CausalTraceRow> proposal;
+  std::optional<std::size_t> proposal;
   const auto take = [&](const CausalTraceRow& row) {
     slot_ = LineFields::find(trace_.text(row), "sequence");
     digest_ = LineFields::find(trace_.text(row), "digest");
@@ -234,8 +234,11 @@ void UnitProgress::find_slot() {
   for (std::size_t i = 0; i < rows.size(); i++) {
     if (rows[i].kind != EventKind::emitted && rows[i].kind != EventKind::sent) continue;
     if (marks(executed, i)) return take(rows[i]);
-    if (rows[i].kind == EventKind::emitted && trace_.subject(rows[i]) == "proposed") proposal = rows[i];
-    if (slot_.empty() && proposal && proposal->cause == rows[i].cause && carries_request(rows[i])) take(*proposal);
+    if (rows[i].kind == EventKind::emitted && trace_.subject(rows[i]) == "proposed") proposal = i;
+    if (slot_.empty() && proposal && rows[*proposal].cause == rows[i].cause && carries_request(rows[i])) {
+      first_proposal_ = *proposal;
+      take(rows[*proposal]);
+    }
   }
 }
 

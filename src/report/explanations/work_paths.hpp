@@ -66,6 +66,8 @@ class UnitProgress {
   TracedUnit unit_;
   std::string request_text_;  ///< in the body of each message that carries the request; empty for other work
   std::string_view slot_, digest_;
+  /// The row that first proposed the request. A later leader may propose it again in another batch.
+  std::size_t first_proposal_ = CausalTrace::kNone;
   std::vector<Reached> reached_;
   std::vector<char> led_;
 };

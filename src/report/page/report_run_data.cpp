@@ -202,17 +202,20 @@ std::optional<CausalTrace> trace_of(const RunResults& run) {
   return std::nullopt;
 }
 
+bool is_applicable_check(const Json& check, const Value& resolved) {
+  const Json cases = check.value("cases", Json::object());
+  const bool is_idle = check.value("kind", "") == "vacuous" &&
+                       std::all_of(cases.begin(), cases.end(), [](const Json& count) { return count == 0; });
+  return !is_idle || !could_not_apply(check.value("name", ""), resolved);
+}
+
 /// The checks of a passing run, without those that could not apply.
 Json applicable_checks(const Json& verdict, const std::string& scenario) {
   Diagnostics none;  // it has been read before
   const Value resolved = parse_yaml(scenario, none).value_or(Value());
   Json checks = Json::array();
-  for (const Json& check : verdict.at("checks")) {
-    const Json cases = check.value("cases", Json::object());
-    const bool is_idle = check.value("kind", "") == "vacuous" &&
-                         std::all_of(cases.begin(), cases.end(), [](const Json& count) { return count == 0; });
-    if (!is_idle || !could_not_apply(check.value("name", ""), resolved)) checks.push_back(check);
-  }
+  for (const Json& check : verdict.at("checks"))
+    if (is_applicable_check(check, resolved)) checks.push_back(check);
   return checks;
 }
 
@@ -259,15 +262,16 @@ TracedFailure traced_check(const Json& check, const CausalTrace& trace, const Kn
   return failed;
 }
 
-/// The failed check that is explained: the first that shows events, else the first that has judged anything at all;
-/// nullptr when none failed.
+/// The failed check that is explained: the first that shows events, else the first that is violated, else the first
+/// with undecided cases; nullptr when none failed.
 const Json* failed_check(const Json& checks) {
   const Json* found = nullptr;
   int best = 0;
   for (const Json& check : checks) {
     if (check.at("verdict") == "pass") continue;
     const bool shows = !check.value("subject", Json::object()).value("events", Json::array()).empty();
-    const int worth = shows ? 3 : stored_check_state(check) == CheckState::violated ? 2 : 1;
+    const bool is_undecided = check.value("cases", Json::object()).value("undecided", std::uint64_t{0}) > 0;
+    const int worth = shows ? 4 : stored_check_state(check) == CheckState::violated ? 3 : is_undecided ? 2 : 1;
     if (worth > best) found = &check, best = worth;
   }
   return found;
@@ -279,6 +283,18 @@ struct ExplainedRun {
   std::vector<FaultPeriods> faults{};
   std::string check{};  ///< the name of the one that is explained
 };
+
+/// A pause can begin before its event.
+void date_steps_of_pauses(ExplainedRun& run, const CausalTrace& trace) {
+  bool has_moved = false;
+  for (ExplanationStep& step : run.story.steps) {
+    const auto down = std::ranges::find(run.down, step.row, &DownPeriod::row);
+    if (down == run.down.end() || down->from_ns >= step.time_in(trace)) continue;
+    step.time_ns = down->from_ns;
+    has_moved = true;
+  }
+  if (has_moved) run.story.sort_steps(trace);
+}
 
 /// Explains a check that failed. If none did, it explains the slowest unit of work of a run with faults, and the first
 /// of any other. `trace` may be null.
@@ -294,10 +310,13 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
     run.story = check                ? tell(*trace, traced_check(*check, *trace, faults))
                 : run.faults.empty() ? tell_of_first(*trace)
                                      : tell_of_slowest(*trace, faults);
+    date_steps_of_pauses(run, *trace);
   } else if (check) {
     run.story.sentence = shown_detail(*check);
   }
   if (check) run.check = check->value("name", "");
+  if (check && stored_check_state(*check) == CheckState::vacuous)
+    run.story.sentence = fmt::format("The check `{}` is untested: {}", run.check, run.story.sentence);
   if (!check) run.story.sentence = sentence_of_pass(applicable_checks(verdict, scenario));
   return run;
 }
@@ -359,12 +378,16 @@ Json fault_timeline_json(const std::vector<FaultPeriods>& faults) {
   return out;
 }
 
-/// Gives each check the texts of the console: `shown`, and `required` if it failed. Also corrects the other plurals.
+/// Gives each check the texts of the console: `shown`, and `required` if it failed or `applies` if it did not. Also
+/// corrects the other plurals.
 void add_console_texts(Json& verdict, const Value& resolved) {
   Json& checks = verdict.at("checks");
   for (std::size_t i = 0; i < checks.size(); i++) {
     checks[i]["shown"] = shown_detail(checks[i]);
-    if (checks[i].at("verdict") != "pass") checks[i]["required"] = requirement_text(resolved, i);
+    if (checks[i].at("verdict") != "pass")
+      checks[i]["required"] = requirement_text(resolved, i);
+    else
+      checks[i]["applies"] = is_applicable_check(checks[i], resolved);
   }
   for (const char* key : {"warnings", "notes", "causes"})
     if (verdict.contains(key) && resolved.is_map() && !resolved.find("python"))

@@ -37,19 +37,34 @@ nlohmann::ordered_json records_by_step(const CausalTrace& trace, const std::vect
   return by_name;
 }
 
+/// The longest time in which no unit is offered or completed, from the first completion on, if there is one.
+Duration longest_standstill(const std::vector<WorkUnit>& units, Time until) {
+  std::vector<Time> times{until};
+  Time first_completion = kNever;
+  for (const WorkUnit& unit : units) {
+    times.push_back(unit.offered);
+    if (unit.state != WorkState::completed) continue;
+    times.push_back(unit.ended);
+    first_completion = std::min(first_completion, unit.ended);
+  }
+  std::ranges::sort(times);
+  Duration longest{};
+  for (std::size_t i = 1; i < times.size(); i++)
+    if (first_completion == kNever || times[i - 1] >= first_completion)
+      longest = std::max(longest, times[i] - times[i - 1]);
+  return longest;
+}
+
 /// A run can wait for stuck work much longer than it has served. That wait gets further steps, because a few long ones
-/// would blur the moment at which the service stopped.
+/// would blur the moments at which the service stopped and resumed.
 std::int64_t wanted_plot_steps(const std::vector<WorkUnit>& units, Time until) {
   constexpr std::int64_t kStepsWithWaitMax = 480;
   const auto steps = static_cast<std::int64_t>(
       std::clamp<std::uint64_t>(units.size() / kUnitsPerPlotStep, kPlotStepsMin, kPlotStepsMax));
-  Time first = kNever, last = kStartOfRun;
-  for (const WorkUnit& unit : units) {
-    first = std::min(first, unit.offered);
-    last = std::max(last, unit.state == WorkState::completed ? unit.ended : unit.offered);
-  }
-  if (last <= first) return steps;
-  return steps * std::clamp<std::int64_t>((until - first) / (last - first), 1, kStepsWithWaitMax / steps);
+  const Duration whole = until - std::ranges::min_element(units, {}, &WorkUnit::offered)->offered;
+  const Duration active = whole - longest_standstill(units, until);
+  if (active <= Duration::zero()) return steps;
+  return steps * std::clamp<std::int64_t>(whole / active, 1, kStepsWithWaitMax / steps);
 }
 
 /// The units are final, so no fault timeline changes them.
@@ -57,7 +72,11 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
   const Roster nobody;
   const FaultTimeline no_faults(nobody);
   const WorkAccount account({}, no_faults, [&](Time, const WorkAccount::Visit& visit) {
-    for (const WorkUnit& unit : units) visit(unit);
+    for (WorkUnit unit : units) {
+      // Borders lie on offers, and an end on a border counts for the earlier step. No unit must fail before its offer.
+      if (unit.state == WorkState::failed && unit.ended == unit.offered && unit.ended < end) unit.ended += Duration(1);
+      visit(unit);
+    }
   });
   const WorkCount count = account.count(end);
   const Time until = account.active_until(end);

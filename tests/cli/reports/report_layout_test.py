@@ -1,6 +1,7 @@
 """A run's page reads at a glance: a picture comes first, its steps stand beside it, and nothing is said twice."""
 
 import csv
+import json
 import re
 import unittest
 
@@ -30,6 +31,9 @@ agents:
   - { group: replica, count: 4, stack: [pbft] }
   - { group: client, stack: [consensus_client], workload: { rate: 10/s, duration: 5s } }
 faults: [{ behaviour: crash, agents: "replica[2..3]", at: 2s }]
+"""
+INTERRUPTED = HALTED.split("faults")[0] + """\
+faults: [{ link: partition, between: ["replica[0..1]", "replica[2..3]"], from: 2s, until: 100s }]
 """
 
 
@@ -62,6 +66,39 @@ class Layout(Pages):
         _, *rows = csv.reader(self.exported("Throughput", "CSV").splitlines())
         self.assertEqual({10}, {float(row[-1]) for row in rows if float(row[0]) < 1.6})
         self.assertEqual({0}, {float(row[-1]) for row in rows if float(row[0]) > 2.4})
+
+    def test_the_plots_show_a_service_that_resumes_late(self) -> None:
+        self.open(self.report(self.write("a.yaml", INTERRUPTED)))
+        rows = self.plotted("Throughput")
+        self.assertEqual({10}, {row[-1] for row in rows if row[0] < 1.6})
+        self.assertEqual({0}, {row[-1] for row in rows if 2.4 < row[0] < 99.6})
+        self.assertEqual(50, len(self.plotted("Request latency")))
+        self.assertRegex(self.text("main"), r"mean of an interval of up to \d{3} ms")
+
+    def test_no_request_fails_before_its_client_crashes(self) -> None:
+        self.open(self.report(self.write("a.yaml", HALTED.replace("replica[2..3]", "client").replace("2s", "2.5s"))))
+        self.assertEqual({0}, {failed for time, *_, failed in self.plotted("Throughput") if time < 2.5})
+
+    def test_a_request_that_is_proposed_twice_waits_for_a_quorum(self) -> None:
+        self.open(self.report(self.write("a.yaml", INTERRUPTED)))
+        self.assertRegex(self.text("main"), r"request 21 of client\[0\] waits [\d.]+ s for a quorum of votes")
+
+    def test_a_pause_begins_before_the_first_input_that_it_holds_back(self) -> None:
+        sparse = HALTED.split("rate")[0] + "requests: 4, every: 5s } }\n"
+        pause = 'faults: [{ behaviour: pause, agents: "replica[0]", from: 7s, until: 11s }]'
+        self.open(self.report(self.write("a.yaml", sparse + pause)))
+        self.assertIn("from 7 s until 11 s", self.text(".timeline"))
+        self.assertRegex(self.text("main"), r"7 s\s*replica\[0\] pauses")
+
+    def test_the_headline_says_that_a_check_is_untested(self) -> None:
+        self.open(self.report(self.write("a.yaml", HALTED + "stop_at: 10s")))
+        self.assertRegex(self.text("h1"), "The check progress is untested: ")
+
+    def test_a_check_that_cannot_apply_is_not_shown_as_untested(self) -> None:
+        agents = [{"group": "member", "count": 4, "stack": ["hierarchy_member"]},
+                  {"group": "owner", "stack": ["job_owner"], "workload": {"requests": 2}}]
+        self.open(self.report(self.write("a.yaml", json.dumps({"edition": 4, "agents": agents}))))
+        self.assertRegex(self.text("main"), r"job_stop\s*– not applicable")
 
     def test_the_table_of_checks_does_not_repeat_the_headline(self) -> None:
         self.open(self.report(self.write("a.yaml", HALTED)))

@@ -2,7 +2,7 @@
 import { curve } from "./curve.js";
 import { h } from "./dom.js";
 import { converted } from "./fault_marks.js";
-import { count, ticks } from "./units.js";
+import { count, duration, ticks } from "./units.js";
 
 export const seconds = (ns) => ns / 1e9;
 export const inSeconds = (faults) => converted(faults, seconds);
@@ -28,6 +28,10 @@ export function timeAxis(values, until = values[values.length - 1] ?? 0) {
 
 const stepAxis = (steps) =>
   timeAxis(steps.map((step) => step.at_s + step.length_s / 2), Math.max(...steps.map((step) => step.at_s + step.length_s)));
+
+/** Says how far a point of the rate plots can lie from the events that it counts. */
+export const intervalNote = ({ steps }) => steps.length > 0 && h("p", { class: "quiet" },
+  `Each rate is the mean of an interval of up to ${duration(1e9 * Math.max(...steps.map((step) => step.length_s)))}, and is drawn at its middle.`);
 
 /** The rate of the ascending `times` in each step, per second. */
 function rate(times, steps) {
@@ -79,6 +83,9 @@ export const timesOf = (trace, name) => {
 /** Units that were offered together have a latency that only repeats the time of their completion. */
 function isDiagonal({ latencies, steps }) {
   const OFFERS_SHARE_MAX = 0.1;
+  const completed = (some) => some.reduce((sum, step) => sum + step.done_per_s * step.length_s, 0);
+  const lastOffer = steps.map((step) => step.begun_per_s > 0).lastIndexOf(true);
+  if (completed(steps.slice(0, lastOffer)) > OFFERS_SHARE_MAX * completed(steps)) return false;
   if (!latencies) return steps.every((step, i) => i < Math.max(1, OFFERS_SHARE_MAX * steps.length) || step.begun_per_s === 0);
   const span = (times) => times.reduce((a, b) => Math.max(a, b), -Infinity) - times.reduce((a, b) => Math.min(a, b), Infinity);
   return span(latencies.map(([end, latency]) => end - latency)) <= OFFERS_SHARE_MAX * span(latencies.map(([end]) => end));

@@ -42,12 +42,13 @@ function causes(story, passed, pick) {
         story.values.length > 0 && h("p", { class: "quiet" }, story.values.map(([name, meaning]) => `${name}: ${meaning}`).join(" · ")))));
 }
 
-function checksOf(checks, headline) {
+function checksOf(checks, story) {
   if (!checks.length) return null;
-  const state = (check) => (check.kind === "vacuous" ? "untested" : check.verdict);
-  const mark = (check) => h("span", { class: state(check) === "pass" ? "good" : "bad" }, `${{ pass: "✔", fail: "✘" }[state(check)] ?? "?"} ${state(check)}`);
+  const state = (check) => (check.applies === false ? "not applicable" : check.kind === "vacuous" ? "untested" : check.verdict);
+  const mark = (check) => h("span", { class: { pass: "good", "not applicable": "quiet" }[state(check)] ?? "bad" },
+    `${{ pass: "✔", fail: "✘", "not applicable": "–" }[state(check)] ?? "?"} ${state(check)}`);
   const checked = ({ cases, judged }) => (cases ? cases.held + cases.violated : judged);
-  const isHeadline = ({ shown }) => `${shown}.`.toLowerCase() === headline.toLowerCase();
+  const isHeadline = ({ name, shown }) => name === story.check && story.sentence.toLowerCase().endsWith(`${shown}.`.toLowerCase());
   const unjudged = ["excused", "undecided"].filter((name) => checks.some((check) => check.cases?.[name] > 0));
   return section("Checks", table([
     { name: "check", value: (check) => check.name },
@@ -193,7 +194,7 @@ export function runReport(about) {
     work.other,
     section("Reproduce this run", commandLine(about.command),
       failed && [h("p", {}, "Shrink the failure to a minimal scenario:"), commandLine(about.smaller)]),
-    checksOf(verdict.checks, story.sentence),
+    checksOf(verdict.checks, story),
     trace ? h("div", {}, view.view(about.rows.share), details.element)
       : h("p", { class: "note" }, "This run was recorded without a trace, so the report has no space-time diagram. To get one, run the command above with --trace."),
     others,

@@ -5,7 +5,7 @@ export const NOBODY = 4294967295;
 export const BENIGN = "benign fault";
 export const KINDS = ["started", "stopped", "restarted", "requested", "sent", "delivered", "dropped", "timer", "worked", "emitted"];
 const KIND = Object.fromEntries(KINDS.map((name, i) => [name, i]));
-const REASONS = ["lost because a host is down", "lost because a link is down", "lost in transit", "blocked by a partition", "corrupted in transit",
+const REASONS = ["lost because a host is down", "lost because a link is down", "lost in transit", "blocked by a partition", "discarded as corrupted",
   "lost because the receiver is out of range", "lost because the receiver has crashed"];
 
 const decoder = new TextDecoder();

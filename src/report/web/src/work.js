@@ -1,7 +1,7 @@
 // The run's work by kind: its counts, its latency and its course over time.
 import { h, section } from "./dom.js";
 import { olderPlots } from "./older_runs.js";
-import { latencyPlot, throughputPlot } from "./plots.js";
+import { intervalNote, latencyPlot, throughputPlot } from "./plots.js";
 import { table } from "./table.js";
 import { byteSize, counted, duration, rounded } from "./units.js";
 
@@ -33,7 +33,7 @@ function plotRows(about, trace, faults) {
   const rank = (kind) => (verdict.work?.[kind]?.offered >= FEW_UNITS ? 2 : 0) + Number(kind === verdict.performance?.kind);
   const kinds = Object.keys(work ?? {}).sort((a, b) => rank(b) - rank(a));
   const rows = work ? kinds.map((kind) => plotsOf(kind, work[kind], faults)) : olderPlots(outcome, trace, faults);
-  return rows.filter((plots) => plots.some(Boolean)).map((plots) => h("div", { class: "figures" }, plots));
+  return rows.map((plots, i) => plots.some(Boolean) && [h("div", { class: "figures" }, plots), work && intervalNote(work[kinds[i]])]).filter(Boolean);
 }
 
 /** As in the console, the figures are those after the warm-up if there is one. */
