@@ -118,6 +118,29 @@ std::string injection_predicate(std::string_view what, bool is_one) {
   }
 }
 
+/// The verb for a behaviour's text that says what happened to a message, such as "omits" for "not sent". Empty for
+/// other texts.
+std::string_view verb_for_messages(std::string_view what, bool is_one) {
+  struct Verb {
+    std::string_view what, singular, plural;
+  };
+  constexpr Verb kVerbs[] = {{"altered", "alters", "alter"},
+                             {"corrupted", "corrupts", "corrupt"},
+                             {"delayed", "delays", "delay"},
+                             {"equivocated", "sends conflicting", "send conflicting"},
+                             {"forged", "forges", "forge"},
+                             {"ignored", "ignores", "ignore"},
+                             {"not forwarded", "does not forward", "do not forward"},
+                             {"not received", "misses", "miss"},
+                             {"not sent", "omits", "omit"},
+                             {"repeated", "repeats", "repeat"},
+                             {"replayed", "replays", "replay"},
+                             {"withheld", "withholds", "withhold"}};
+  const Verb* verb = std::ranges::find(kVerbs, what, &Verb::what);
+  if (verb == std::end(kVerbs)) return {};
+  return is_one ? verb->singular : verb->plural;
+}
+
 ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const Occurrences& found) {
   const std::string who = agents_in_sentence(found.agents, trace.roster());
   const bool is_one = found.agents.size() == 1;
@@ -126,10 +149,13 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
   const std::size_t row = found.first;
   switch (kind.anomaly) {
     case Anomaly::injected: {
-      const std::string about =
-          kind.message.empty() || kind.message.ends_with("_envelope") || kind.message == "node_message"
-              ? ""
-              : " (" + spoken(kind.message) + ")";
+      const bool is_named =
+          !kind.message.empty() && !kind.message.ends_with("_envelope") && kind.message != "node_message";
+      if (const std::string_view verb = verb_for_messages(kind.what, is_one); !verb.empty() && !kind.message.empty()) {
+        const std::string name = is_named ? fmt::format("“{}” ", spoken(kind.message)) : "";
+        return {row, fmt::format("{} {} {}messages{}", who, verb, name, times), kind.behaviour};
+      }
+      const std::string about = is_named ? " (" + spoken(kind.message) + ")" : "";
       const bool is_one_crash = found.count == 1 && effect_of(kind.what) == FaultEffect::crashed;
       const std::string place = is_one_crash ? place_of_crash(trace, row) : "";
       return {row, fmt::format("{}{}{}{}{}", who, injection_predicate(kind.what, is_one), place, about, times),

@@ -50,6 +50,8 @@ OTHER_MEANINGS = {
     "outcomes/models/models.cpp conversations": "a key of the results",
     "outcomes/outcome_keys.cpp conversations": "a key of the results",
     "outcomes/task_executions.cpp auctioneer": "a key of the results",
+    **{f"report/explanations/explanation_faults.cpp {verb}": "a verb of a sentence"
+       for verb in ("delay", "omit", "replay", "withhold")},
     "report/explanations/explanation_plain.cpp auctioneer": "a field of events",
     "report/explanations/explanation_plain.cpp bidder": "a field of events",
     "run/judge/fault_log.cpp slow": "a word of a sentence",
