@@ -34,6 +34,9 @@ struct Promises {
   Duration (*bound_for_faults)(const Value& options, std::uint32_t agents, std::uint32_t faulty) = nullptr;
   /// The longest time that the messages of one change of leader take, if the protocol's timers do not cover it.
   Duration (*leader_change)(const Value& options, const Deployment& deployment) = nullptr;
+  /// The longest time that the protocol's timers wait in this many failed views in a row. Without it, the leader's
+  /// timeout is taken to double at most six times.
+  Duration (*failed_views)(const Value& options, std::uint64_t views) = nullptr;
 };
 
 struct PromisedCheck {

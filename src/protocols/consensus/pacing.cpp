@@ -18,6 +18,15 @@ Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures) 
   return Duration(static_cast<std::int64_t>(std::min(grown, kLongest)));
 }
 
+Duration sum_of_grown_timeouts(Duration timeout, Factor factor, std::uint64_t failures, Duration most) {
+  Duration sum{};
+  for (; failures > 0; failures--) {
+    timeout = std::min(grown_timeout(timeout, factor, 1), most);
+    sum = std::min(sum + timeout, kLongestDuration);
+  }
+  return sum;
+}
+
 namespace {
 
 constexpr std::uint64_t kLeaderTimePerRelayTime = 10;

@@ -57,6 +57,9 @@ class ByteBudget {
 
 /// `timeout` times `factor` for each failure, and at most kLongestDuration. Requires a factor of at least 1.
 Duration grown_timeout(Duration timeout, Factor factor, std::uint64_t failures);
+/// The sum of the timeouts after 1 to `failures` failures, of which none exceeds `most`. It is at most
+/// kLongestDuration.
+Duration sum_of_grown_timeouts(Duration timeout, Factor factor, std::uint64_t failures, Duration most);
 
 /// An agent's latest sends. Links and connections are FIFO, so the sizes tell which of them are still queued.
 class SendHistory {

@@ -349,14 +349,20 @@ Duration LivenessBounds::network_round() const {
   return path.broadcast({.bytes = path.senders.payload_bytes}, copies) + path.fan_in({}, copies) + path.repair();
 }
 
+/// Like TCP's backoff, a timeout that grows by more than doubling is excused for at most half of a stated run.
 Duration LivenessBounds::leader_changes() const {
   Duration worst{};
   for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
     const Group& group = scenario_.roster.groups()[i];
     const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout;
     if (option.empty()) continue;
-    const Duration timeout = timer_option(estimate_.options(group.name, group.protocol), option);
-    worst = std::max(worst, repeated(timeout, faulty_leader_timeouts(scenario_, i)));
+    const Value* options = estimate_.options(group.name, group.protocol);
+    const FailedViews views = views_of_faulty_leaders(scenario_, i);
+    worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
+    const auto failed_views = promises_of(group.protocol).failed_views;
+    if (!failed_views || !options) continue;
+    const Duration declared = failed_views(*options, views.count);
+    worst = std::max(worst, has_derived_end(scenario_) ? declared : std::min(declared, scenario_.stop_at / 2));
   }
   return worst;
 }

@@ -15,11 +15,11 @@ namespace conclave {
 namespace {
 
 /// Successive view changes take 2, 4, 8 and so on, up to 64, timeouts.
-std::uint64_t timeouts_of_view_changes(std::uint64_t changes) {
+FailedViews doubling_views(std::uint64_t changes) {
   constexpr std::uint64_t kDoublingsMost = 6;
   std::uint64_t timeouts = 0;
   for (std::uint64_t change = 1; change <= changes; change++) timeouts += 1U << std::min(change, kDoublingsMost);
-  return timeouts;
+  return {.count = changes, .timeouts = timeouts};
 }
 
 /// The replicas of one group that may fail as leaders.
@@ -131,19 +131,22 @@ class FaultyLeaders {
 
 }  // namespace
 
-std::uint64_t faulty_leader_timeouts(const Scenario& scenario, std::size_t group_position) {
+FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_position) {
   const Group& group = scenario.roster.groups().at(group_position);
   const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
   FaultyLeaders faulty(scenario, group, traits);
-  if (faulty.exceed_fault_model()) return 0;
-  if (!waits_for_actual_faults(scenario)) return timeouts_of_view_changes(faulty.count());
+  if (faulty.exceed_fault_model()) return {};
+  if (!waits_for_actual_faults(scenario)) return doubling_views(faulty.count());
   faulty.add_unmarked(scenario);
   if (faulty.count() > 1 && !group.plan)
     if (const auto order = leader_order(group.protocol, scenario.groups.at(group_position).protocol.options, group))
-      return timeouts_of_view_changes(faulty.longest_row(*order) + faulty.unlucky_leaders());
+      return doubling_views(faulty.longest_row(*order) + faulty.unlucky_leaders());
   // Randomised election timeouts do not back off.
-  if (!traits.leader_timeout_spread.empty()) return faulty.most_elections(scenario) * timeouts_of_view_changes(1);
-  return timeouts_of_view_changes(faulty.count() + faulty.unlucky_leaders());
+  if (!traits.leader_timeout_spread.empty()) {
+    const std::uint64_t elections = faulty.most_elections(scenario);
+    return {.count = elections, .timeouts = elections * doubling_views(1).timeouts};
+  }
+  return doubling_views(faulty.count() + faulty.unlucky_leaders());
 }
 
 }  // namespace conclave

@@ -8,8 +8,13 @@
 
 namespace conclave {
 
-/// How many leader timeouts can pass before the group at this position decides again. It is 0 if the faulty replicas
+struct FailedViews {
+  std::uint64_t count = 0;
+  std::uint64_t timeouts = 0;  ///< The leader timeouts that these views take if the timeout doubles.
+};
+
+/// The views that can fail before the group at this position decides again. There are none if the faulty replicas
 /// exceed the fault model, because no number of view changes would help.
-std::uint64_t faulty_leader_timeouts(const Scenario& scenario, std::size_t group_position);
+FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_position);
 
 }  // namespace conclave

@@ -122,6 +122,32 @@ class DerivedEnd(CliTest):
                 result = self.simulate(replicas(protocol, 16), {**fault, "agents": "member[0..4]", "at": "0s"})
                 self.assertEqual(1, result["performance"]["completed_share"], protocol)
 
+    def test_the_bound_allows_for_the_growth_of_the_timeout(self):
+        crash = {"behaviour": "crash", "agents": "member[0..4]", "at": "0s"}
+        for protocol in "pbft", "hotstuff", "tendermint", "simplex":
+            options = {"backoff": 6} if protocol == "pbft" else {"backoff": 6, "timeout_max": "10min"}
+            result = self.simulate(replicas(protocol, 16, **{protocol: options}), crash)
+            self.assertEqual(1, result["performance"]["completed_share"], protocol)
+
+    def test_the_bound_allows_for_the_step_of_tendermint(self):
+        crash = {"behaviour": "crash", "agents": "member[0..3]", "at": "0s"}
+        result = self.simulate(replicas("tendermint", 13, tendermint={"timeout_step": "20s"}), crash)
+        self.assertEqual(1, result["performance"]["completed_share"])
+
+    def test_a_growing_timeout_does_not_hide_a_client_that_is_never_served(self):
+        agents = replicas("pbft", 13, pbft={"backoff": 3})
+        agents[1].update(count=2, workload={"rate": "2/s", "duration": "120s"})
+        faults = ({"behaviour": "crash", "agents": "member[9..12]", "at": "0s"},
+                  {"link": "partition", "between": ["client[1]", "member"]})
+        for end in {}, {"stop_at": "120s"}:
+            self.assertEqual(["progress"], failed(self.simulate(agents, *faults, code=CHECK_FAILED, **end)))
+
+    def test_a_note_says_that_the_run_is_too_short_to_judge_a_starved_client(self):
+        agents = replicas("pbft", 4)
+        agents[1].update(count=2, workload={"rate": "2/s", "duration": "8s"})
+        result = self.simulate(agents, {"link": "partition", "between": ["client[1]", "member"]}, stop_at="8s")
+        self.assertIn("`progress` could not judge 4 cases", str(result["notes"]))
+
     def test_too_few_honest_views_do_not_end_a_row(self):
         silent = {"behaviour": "silent", "agents": [f"member[{rank}]" for rank in (0, 2, 4, 6, 8)]}
         result = self.simulate(replicas("hotstuff", 16, hotstuff={"reign": 1}), silent)

@@ -81,6 +81,13 @@ TEST_CASE("pacing: without TCP a message is queued until its step has left the l
   CHECK_FALSE(sender.queued(30, 1, 5));
 }
 
+TEST_CASE("pacing: the sum of growing timeouts respects their limit") {
+  constexpr Duration kSecond = std::chrono::seconds(1);
+  CHECK(sum_of_grown_timeouts(kSecond, Factor::of(3), 0, 20 * kSecond) == Duration::zero());
+  CHECK(sum_of_grown_timeouts(kSecond, Factor::of(3), 4, 20 * kSecond) == (3 + 9 + 20 + 20) * kSecond);
+  CHECK(sum_of_grown_timeouts(kSecond, {Factor::kMost}, 100, kLongestDuration) == kLongestDuration);
+}
+
 TEST_CASE("pacing: a timeout grows by its factor, and saturates") {
   const Duration second = std::chrono::seconds(1);
   CHECK(grown_timeout(second, Factor::of(2), 3) == 8 * second);

@@ -386,6 +386,11 @@ constexpr SizeOption kHotstuffSizeOptions[] = {{HotStuffProposal::kName, "propos
                                                {HotStuffNewView::kName, "certificates", "combined"},
                                                {StateChunk::kName, "state"}};
 
+Duration time_of_failed_views(const Value& resolved, std::uint64_t views) {
+  const auto options = resolved_options<HotStuffOptions>(resolved);
+  return sum_of_grown_timeouts(options.timeout, options.backoff, views, options.timeout_max);
+}
+
 const bool registered =
     ProtocolCatalog::add<HotStuff>({.name = "hotstuff",
                                     .family = "consensus",
@@ -408,7 +413,8 @@ const bool registered =
                                                .known_peers = true}}) &&
     declare_promises(
         "hotstuff",
-        {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability"});
+        {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability",
+         .failed_views = time_of_failed_views});
 const bool leads = declare_weighted_leader_order(
     "hotstuff", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       const auto options = resolved_options<HotStuffOptions>(written);

@@ -217,6 +217,13 @@ constexpr SizeOption kPbftSizeOptions[] = {{PbftNewView::kName, "certificates", 
                                            {PbftPrePrepare::kName, "batch_bytes"},
                                            {StateChunk::kName, "state"}};
 
+Duration time_of_view_changes(const Value& resolved, std::uint64_t views) {
+  const auto options = resolved_options<Pbft::Options>(resolved);
+  constexpr std::uint64_t kGrowthStepsMax = 6;  // PbftViewTimer has the same limit.
+  const Duration most = grown_timeout(options.view_timeout, options.backoff, kGrowthStepsMax);
+  return sum_of_grown_timeouts(options.view_timeout, options.backoff, views, most);
+}
+
 const bool registered =
     ProtocolCatalog::add<Pbft>(
         {.name = "pbft",
@@ -235,7 +242,8 @@ const bool registered =
     declare_promises(
         "pbft",
         {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, accountability",
-         .leader_change = Pbft::longest_view_change});
+         .leader_change = Pbft::longest_view_change,
+         .failed_views = time_of_view_changes});
 const bool leads =
     declare_leader_order("pbft", [](const Value& written, AgentRange replicas) -> std::unique_ptr<const LeaderOrder> {
       const std::uint32_t first = resolved_options<Pbft::Options>(written).first_leader.value_or(0);

@@ -127,6 +127,11 @@ constexpr SizeOption kSimplexSizeOptions[] = {{SimplexProposal::kName, "batch_by
                                               {SimplexNullification::kName, "certificates", "combined"},
                                               {StateChunk::kName, "state"}};
 
+Duration time_of_nullified_views(const Value& resolved, std::uint64_t views) {
+  const auto options = resolved_options<SimplexOptions>(resolved);
+  return sum_of_grown_timeouts(options.timeout, options.backoff, views, options.timeout_max);
+}
+
 const bool registered =
     ProtocolCatalog::add<Simplex>({.name = "simplex",
                                    .family = "consensus",
@@ -145,7 +150,8 @@ const bool registered =
                                               .edition_options = kReplicaEditionOptions,
                                               .known_peers = true}}) &&
     declare_promises("simplex", {.checks = "agreement, validity, integrity, total_order, certificates, belief, "
-                                           "durability, accountability, nullification"});
+                                           "durability, accountability, nullification",
+                                 .failed_views = time_of_nullified_views});
 const bool simplex_leader_order = declare_weighted_leader_order(
     "simplex", [](const Value& written, const Group& group) -> std::unique_ptr<const LeaderOrder> {
       return std::make_unique<SimplexOrder>(resolved_options<SimplexOptions>(written), group);

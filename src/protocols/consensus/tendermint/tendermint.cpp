@@ -284,6 +284,21 @@ class Order final : public LeaderOrder {
 constexpr SizeOption kTendermintSizeOptions[] = {{TendermintProposal::kName, "batch_bytes"},
                                                  {StateChunk::kName, "state"}};
 
+/// A round with a faulty proposer waits in two of its three phases.
+Duration time_of_failed_rounds(const Value& resolved, std::uint64_t views) {
+  const auto options = resolved_options<TendermintOptions>(resolved);
+  const auto timeout = [&](std::optional<Duration> of_phase) { return of_phase.value_or(options.timeout); };
+  Duration sum{};
+  for (Duration grown : {timeout(options.timeout_propose),
+                         std::max(timeout(options.timeout_prevote), timeout(options.timeout_precommit))})
+    for (std::uint64_t round = 0; round < views; round++) {
+      const Duration wait = std::min(grown + repeated(options.timeout_step, round), options.timeout_max);
+      sum = std::min(sum + wait, kLongestDuration);
+      grown = grown_timeout(grown, options.backoff, 1);
+    }
+  return sum;
+}
+
 const bool registered =
     ProtocolCatalog::add<Tendermint>({.name = "tendermint",
                                       .family = "consensus",
@@ -306,7 +321,8 @@ const bool registered =
     declare_promises("tendermint",
                      {.checks = "agreement, validity, integrity, total_order, certificates, belief, durability, "
                                 "accountability, configuration if members is given or changes is given",
-                      .timers = "timeout_propose, timeout_prevote, timeout_precommit, timeout_commit"});
+                      .timers = "timeout_propose, timeout_prevote, timeout_precommit, timeout_commit",
+                      .failed_views = time_of_failed_rounds});
 const bool leads = declare_weighted_leader_order(
     "tendermint", [](const Value& written, const Group& replicas) -> std::unique_ptr<const LeaderOrder> {
       if (replicas.plan) return nullptr;  // the order depends on the heights of the changes
