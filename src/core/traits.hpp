@@ -123,7 +123,7 @@ enum class BenignFault : std::uint8_t {
 
 /// Of a behaviour or a link rule.
 struct FaultTraits {
-  bool loses_messages = false;  ///< a behaviour with a `link_rule` drops messages; a rule has LinkRule::loses()
+  bool loses_messages = false;  ///< the fault drops messages; a link rule must also say so by LinkRule::loses()
   BenignFault kind = BenignFault::undeclared;
   bool controls_disk = false;       ///< the fault needs a disk, and is placed directly around it
   bool stops_clock = false;         ///< the fault is a clock fault with the rate 0

@@ -103,7 +103,8 @@ const bool registered =
     LinkCatalog::add<BurstLoss>({.name = "burst_loss",
                                  .family = "any",
                                  .summary = "links lose messages in bursts (the Gilbert-Elliott channel)",
-                                 .example = "- { link: burst_loss, good: 1s, bad: 50ms }"});
+                                 .example = "- { link: burst_loss, good: 1s, bad: 50ms }",
+                                 .traits = {.fault = {.loses_messages = true}}});
 const bool kBurstLossDeclared = declare_fault_options(
     LinkKind::kName, "burst_loss",
     {.intervals = "good",

@@ -17,7 +17,8 @@ class Loss final : public EachCopy<Loss>, public PlainRule {
 const bool registered = LinkCatalog::add<Loss>({.name = "loss",
                                                 .family = "any",
                                                 .summary = "loses copies of messages, each independently",
-                                                .example = "- { link: loss, probability: 1% }"});
+                                                .example = "- { link: loss, probability: 1% }",
+                                                .traits = {.fault = {.loses_messages = true}}});
 
 }  // namespace
 }  // namespace conclave

@@ -19,7 +19,7 @@ const bool registered =
                                  .family = "any",
                                  .summary = "agents on different sides cannot reach each other",
                                  .example = "- { link: partition, agents: \"replica[0]\", from: 2s, until: 4s }",
-                                 .traits = {.fault = {.kind = BenignFault::isolation}}});
+                                 .traits = {.fault = {.loses_messages = true, .kind = BenignFault::isolation}}});
 
 }  // namespace
 }  // namespace conclave

@@ -28,6 +28,7 @@ struct AnomalyKind {
   std::string what{};
   std::string message{};    ///< the kind of message concerned
   std::string behaviour{};  ///< of `injected`
+  int entry = -1;           ///< The position of the fault that stops or restarts agents. Each has a step of its own.
   auto operator<=>(const AnomalyKind&) const = default;
 };
 
@@ -35,6 +36,7 @@ struct AnomalyKind {
 struct Occurrences {
   Relevance relevance = Relevance::none;
   std::size_t first = 0;  ///< row
+  std::size_t last = 0;   ///< row
   std::size_t count = 0;
   std::set<std::uint32_t> agents{};
   std::set<std::uint32_t> peers{};
@@ -57,6 +59,10 @@ std::string place_of_crash(const CausalTrace& trace, std::size_t crash) {
   return {};
 }
 
+bool is_stop_or_restart(FaultEffect effect) {
+  return effect == FaultEffect::crashed || effect == FaultEffect::paused || is_process_restart(effect);
+}
+
 std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTraceRow& row) {
   const std::string& subject = trace.subject(row);
   if (row.kind == EventKind::dropped) {
@@ -69,8 +75,11 @@ std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTrac
   if (row.kind == EventKind::stopped) return AnomalyKind{Anomaly::host_off};
   if (row.kind != EventKind::emitted) return std::nullopt;
   const auto field = [&](std::string_view key) { return std::string(LineFields::find_text(trace.text(row), key)); };
-  if (subject == "fault_injected")
-    return AnomalyKind{Anomaly::injected, field("what"), field("message"), field("behaviour")};
+  if (subject == "fault_injected") {
+    const bool has_own_step = is_stop_or_restart(effect_of(field("what"))) && !row.faults.empty();
+    return AnomalyKind{Anomaly::injected, field("what"), field("message"), field("behaviour"),
+                       has_own_step ? *row.faults.begin() : -1};
+  }
   if (subject == "disk_interrupted" && LineFields::find(trace.text(row), "lost") != "0")
     return AnomalyKind{Anomaly::injected, "lost unsynced writes", "", std::string(kPowerFailure)};
   if (subject == "phase_timed_out") return AnomalyKind{Anomaly::timed_out, field("phase")};
@@ -158,7 +167,10 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
       const std::string about = is_named ? " (" + spoken(kind.message) + ")" : "";
       const bool is_one_crash = found.count == 1 && effect_of(kind.what) == FaultEffect::crashed;
       const std::string place = is_one_crash ? place_of_crash(trace, row) : "";
-      return {row, fmt::format("{}{}{}{}{}", who, injection_predicate(kind.what, is_one), place, about, times),
+      const Duration last(trace.rows()[found.last].time_ns);
+      const bool is_spread = effect_of(kind.what) == FaultEffect::crashed && last.count() > trace.rows()[row].time_ns;
+      const std::string span = is_spread ? " between this time and " + rounded(last) : "";
+      return {row, fmt::format("{}{}{}{}{}{}", who, injection_predicate(kind.what, is_one), place, about, span, times),
               kind.behaviour};
     }
     case Anomaly::host_off:
@@ -192,6 +204,7 @@ std::vector<ExplanationStep> fault_steps(const CausalTrace& trace, const std::ve
     Occurrences& found = kinds[*kind];
     if (relevance[i] < found.relevance) continue;
     if (relevance[i] > found.relevance) found = {.relevance = relevance[i], .first = i};
+    found.last = i;
     found.count++;
     found.agents.insert(row.agent);
     if (!row.arrival()) continue;

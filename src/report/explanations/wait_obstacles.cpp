@@ -107,8 +107,13 @@ std::vector<ExplanationStep> WaitObstacles::unsettled_task() const {
   }
   if (started.empty()) return {};
   const std::size_t row = std::ranges::min_element(started, {}, [](const auto& task) { return task.second; })->second;
-  const std::string others = started.size() > 1 ? fmt::format(", like {} more", started.size() - 1) : "";
-  return {{row, fmt::format("{}; that task is never settled{}", in_words(trace_, rows_[row]), others), {}}};
+  const std::string task =
+      trace_.subject(rows_[row]) == "task_started"
+          ? fmt::format("task {}, which {} has begun,", LineFields::find(trace_.text(rows_[row]), "task"),
+                        trace_.roster().name(agent(rows_[row].agent)))
+          : in_words(trace_, rows_[row]) + "; that task";
+  const std::string others = started.size() > 1 ? fmt::format(" ({} tasks stay open in all)", started.size()) : "";
+  return {{row, fmt::format("{} is never settled{}", task, others), {}}};
 }
 
 std::vector<ExplanationStep> WaitObstacles::failed_attempts() const {
@@ -152,7 +157,7 @@ std::vector<ExplanationStep> WaitObstacles::last_activity() const {
   }
   if (last == CausalTrace::kNone) return {};
   return {{last,
-           fmt::format("the last new kind of message for it is “{}”, from {}", spoken(trace_.subject(rows_[last])),
+           fmt::format("the protocol gets no further than the “{}” messages of {}", spoken(trace_.subject(rows_[last])),
                        agents_text(senders[rows_[last].subject], trace_.roster())),
            {}}};
 }

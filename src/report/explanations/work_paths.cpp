@@ -217,13 +217,24 @@ bool UnitProgress::in_slot(const CausalTraceRow& row) const {
 }
 
 bool UnitProgress::carries_request(const CausalTraceRow& row) const {
-  return row.kind == EventKind::sent && !request_text_.empty() &&
-         trace_.glance(row).find(request_text_) != std::string_view::npos;
+  if (row.kind != EventKind::sent || request_prefix_.empty()) return false;
+  // In messages, the upper 16 bits of a request's number name its session.
+  constexpr std::uint64_t kPlainNumberMask = (std::uint64_t{1} << 48) - 1;
+  std::string_view body = trace_.glance(row);
+  for (std::size_t at = body.find(request_prefix_); at != std::string_view::npos; at = body.find(request_prefix_)) {
+    body.remove_prefix(at + request_prefix_.size());
+    std::uint64_t number = 0;
+    const char* end = std::from_chars(body.data(), body.data() + body.size(), number).ptr;
+    const bool is_whole = end != body.data() + body.size();  // A glance can end within the number.
+    if (is_whole && (number & kPlainNumberMask) == request_number_) return true;
+  }
+  return false;
 }
 
 /// The slot in which the request was executed, or else the first that was proposed in a step that sent the request.
 void UnitProgress::find_slot() {
-  request_text_ = fmt::format(R"("client":{},"number":{},)", unit_.owner, unit_.number);
+  request_prefix_ = fmt::format(R"("client":{},"number":)", unit_.owner);
+  std::from_chars(unit_.number.data(), unit_.number.data() + unit_.number.size(), request_number_);
   const CausalRows& rows = trace_.rows();
   const WorkStage& executed = *std::ranges::find(unit_.path->stages, "executed", &WorkStage::record);
   std::optional<std::size_t> proposal;

@@ -64,7 +64,9 @@ class UnitProgress {
 
   const CausalTrace& trace_;
   TracedUnit unit_;
-  std::string request_text_;  ///< in the body of each message that carries the request; empty for other work
+  /// The text before the number in each message that carries a request of this client. It is empty for other work.
+  std::string request_prefix_;
+  std::uint64_t request_number_ = 0;
   std::string_view slot_, digest_;
   /// The row that first proposed the request. A later leader may propose it again in another batch.
   std::size_t first_proposal_ = CausalTrace::kNone;

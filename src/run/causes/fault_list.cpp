@@ -6,6 +6,8 @@
 #include <optional>
 #include <string_view>
 
+#include "core/component.hpp"
+#include "core/link_rule.hpp"
 #include "core/params.hpp"
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
@@ -37,6 +39,16 @@ std::optional<Time> entry_time(const Value& entry, std::string_view key) {
   Diagnostics none;
   const std::optional<Duration> time = value ? ParamType<Duration>::read(*value, none) : std::nullopt;
   return time ? std::optional(Time(*time)) : std::nullopt;
+}
+
+/// A link rule that loses messages ends at `heal_at`. The trait of a user's rule does not prove that it does.
+void end_at_healing(ListedFault& fault, const Value& resolved) {
+  const Time healed = entry_time(resolved, "heal_at").value_or(kStartOfRun);
+  if (fault.type != ListedFault::Type::link || fault.window.until != kNever || healed <= fault.window.from) return;
+  const ComponentInfo* rule = find_component(LinkKind::kName, fault.name);
+  if (!rule || !rule->built_in || !rule->traits.fault.loses_messages) return;
+  fault.window.until = healed;
+  fault.when += " until " + rounded(healed - kStartOfRun);
 }
 
 }  // namespace
@@ -83,6 +95,7 @@ std::vector<ListedFault> list_faults(const Value& resolved) {
     for (std::size_t i = 0; entries && i < entries->items.size(); i++) {
       faults.push_back(listed_fault(entries->items[i], section == "outages"));
       faults.back().entry = fmt::format("{}[{}]", section, i);
+      end_at_healing(faults.back(), resolved);
     }
   }
   return faults;

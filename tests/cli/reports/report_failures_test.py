@@ -81,7 +81,7 @@ class Stalls(CliTest):
     def test_a_job_waits_for_a_task_that_fits_no_worker(self):
         text = jobs(1, "", "7s").replace("work: 1Gf", "work: 1Gf, memory: 8GB")
         self.assert_steps(text.replace("[hierarchy_member]", "[hierarchy_member], hierarchy_member: { memory: 1GB }"),
-                          "that task is never settled, like 11 more")
+                          r"that task is never settled \(12 tasks stay open in all\)")
 
     def test_a_message_waits_for_its_retransmission(self):
         self.assert_steps(

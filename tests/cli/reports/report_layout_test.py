@@ -90,6 +90,21 @@ class Layout(Pages):
         self.assertIn("from 7 s until 11 s", self.text(".timeline"))
         self.assertRegex(self.text("main"), r"7 s\s*replica\[0\] pauses")
 
+    def test_a_partition_ends_at_heal_at(self) -> None:
+        self.open(self.report(self.write("a.yaml", INTERRUPTED.replace(", until: 100s", "") + "heal_at: 4s")))
+        self.assertIn("from 2 s until 4 s", self.text(".timeline"))
+
+    def test_each_crash_has_a_step_at_its_own_time(self) -> None:
+        crashes = '{ behaviour: crash, agents: "replica[3]", at: 1s }, { behaviour: crash, agents: "replica[2]", at: 3s }'
+        self.open(self.report(self.write("a.yaml", HALTED.split("faults")[0] + f"faults: [{crashes}]")))
+        self.assertRegex(self.text("main"), r"(?s)1 s\s*replica\[3\] crashes.*3 s\s*replica\[2\] crashes")
+
+    def test_the_steps_follow_a_request_of_any_session(self) -> None:
+        crashes = '{ behaviour: crash, agents: "replica[0]", at: 3s }, { behaviour: crash, agents: "replica[1]", at: 6s }'
+        hotstuff = HALTED.split("faults")[0].replace("pbft", "hotstuff").replace("5s", "10s")
+        self.open(self.report(self.write("a.yaml", hotstuff + f"faults: [{crashes}]")))
+        self.assertRegex(self.text("main"), r"request \d+ of client\[0\] waits until the end for a quorum")
+
     def test_the_headline_says_that_a_check_is_untested(self) -> None:
         self.open(self.report(self.write("a.yaml", HALTED + "stop_at: 10s")))
         self.assertRegex(self.text("h1"), "The check progress is untested: ")

@@ -48,7 +48,7 @@ function figureText({ unit, share }, value) {
   if (share) return `${rounded(100 * value, 4)}%`;
   if (unit === "B") return byteSize(value);
   if (unit === "1/s" && value > 0 && value < 0.001) return `${rounded(value * 3600, 4)}/h`; // as on the console
-  return unit === "ns" ? duration(value) : rounded(value, 4) + ({ "1/s": "/s", s: " s" }[unit] ?? "");
+  return unit === "ns" ? duration(value) : rounded(value, unit ? 4 : 6) + ({ "1/s": "/s", s: " s" }[unit] ?? "");
 }
 
 /** The main figures of the outcomes and of the traffic. */
