@@ -2,13 +2,14 @@
 
 # Huge pages for the compiler's heap. Without CCACHE_SLOPPINESS, ccache does not cache files that use precompiled headers.
 # CCACHE_BASEDIR makes paths relative, so that another checkout finds the same objects.
+# Without CCACHE_COMMENTS, a changed comment keeps the old precompiled header, whose `#pragma once` then misses that file.
 option(CONCLAVE_CCACHE "Use ccache if it is installed" ON)
 find_program(CCACHE_PROGRAM ccache)
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864)
   if(CONCLAVE_CCACHE AND CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL)
     list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime
-         CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${CCACHE_PROGRAM})
+         CCACHE_COMMENTS=1 CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${CCACHE_PROGRAM})
   endif()
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
