@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "core/component.hpp"
 #include "core/units.hpp"
 #include "report/explanations/down_periods.hpp"
 #include "report/explanations/explanation_faults.hpp"
@@ -188,6 +189,8 @@ std::vector<ExplanationStep> WaitObstacles::new_leader() const {
     has_timeout = has_timeout || name == "phase_timed_out";
     if (has_timeout && name == "view_entered") entered[row.agent] = i;
     if (name != "proposed" || !entered.contains(row.agent) || !progress_.in_slot(row)) continue;
+    // If every replica proposes, the leader's block only commits the block that carries the request.
+    if (traits_of(ProtocolKind::kName, trace_.protocol_of(agent(row.agent))).replica.every_replica_proposes) return {};
     const std::size_t view = entered.at(row.agent);
     const Duration wait(row.time_ns - rows_[view].time_ns);
     const std::string when = wait > Duration::zero() ? rounded(wait) + " later" : "at once";

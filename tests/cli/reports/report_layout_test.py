@@ -105,6 +105,14 @@ class Layout(Pages):
         self.open(self.report(self.write("a.yaml", hotstuff + f"faults: [{crashes}]")))
         self.assertRegex(self.text("main"), r"request \d+ of client\[0\] waits until the end for a quorum")
 
+    def test_no_leader_of_a_dag_is_said_to_propose_a_request(self) -> None:
+        agents = [{"group": "replica", "count": 7, "stack": ["mysticeti"]},
+                  {"group": "client", "count": 2, "stack": ["consensus_client"], "workload": {"rate": "20/s", "duration": "4s"}}]
+        faults = [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": at} for rank, at in enumerate(("1020ms", "1300ms"))]
+        self.open(self.report(self.write("a.yaml", json.dumps({"edition": 4, "agents": agents, "faults": faults}))))
+        self.assertIn("times out and sends the request again", self.text("main"))
+        self.assertNotIn("as its leader", self.text("main"))
+
     def test_the_headline_says_that_a_check_is_untested(self) -> None:
         self.open(self.report(self.write("a.yaml", HALTED + "stop_at: 10s")))
         self.assertRegex(self.text("h1"), "The check progress is untested: ")
