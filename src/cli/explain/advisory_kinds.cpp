@@ -39,6 +39,9 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"bound_from_heal_at", AdvisoryLevels::note,
      "Most cases of a liveness check exceeded its `within`, and held because that counts from `heal_at`.",
      "`cases`, `within_ns`"},
+    {"bound_limited_by_end", AdvisoryLevels::note,
+     "A check failed whose derived bound would be longer with a later `stop_at`, because leaders' timeouts grow.",
+     "`check`, `allowed_ns`, `needed_ns`"},
     {"busy_wait", AdvisoryLevels::note,
      "Time has passed for a [loop that reads the clock or keeps "
      "yielding](python-api.md#differences-from-a-python-program)."},

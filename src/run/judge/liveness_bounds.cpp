@@ -1,5 +1,7 @@
 #include "run/judge/liveness_bounds.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <chrono>
 #include <string>
@@ -266,6 +268,20 @@ Duration LivenessBounds::lasting_fault_watch() const {
   return watch;
 }
 
+std::optional<Advisory> LivenessBounds::limit_note(std::size_t position) const {
+  const CheckerCatalog::Chosen& check = scenario_.checks.at(position);
+  const bool is_derived = has_derived_rules(scenario_, position) && bounded_options(check).find("within") &&
+                          !option_in<Duration>(check.written.get(), "within");
+  if (!is_derived) return std::nullopt;
+  const Duration allowed = leader_changes(), needed = leader_changes(kLongestDuration);
+  if (allowed == needed) return std::nullopt;
+  return Advisory("bound_limited_by_end",
+                  fmt::format("faulty leaders can cost {}, but `stop_at` limits their share of the bound of `{}` to "
+                              "{}; raise `stop_at` or leave it out",
+                              rounded(needed), check.name, rounded(allowed)),
+                  {{"check", check.name}, {"allowed_ns", allowed}, {"needed_ns", needed}});
+}
+
 Duration LivenessBounds::catch_up() const {
   constexpr Duration kAwaitedTimerMost = std::chrono::seconds(5);
   const Duration timer = fault_windows(scenario_).empty() ? Duration() : longest_timer(kEveryFamily);
@@ -351,6 +367,10 @@ Duration LivenessBounds::network_round() const {
 
 /// Like TCP's backoff, a timeout that grows by more than doubling is excused for at most half of a stated run.
 Duration LivenessBounds::leader_changes() const {
+  return leader_changes(has_derived_end(scenario_) ? kLongestDuration : scenario_.stop_at / 2);
+}
+
+Duration LivenessBounds::leader_changes(Duration declared_most) const {
   Duration worst{};
   for (std::size_t i = 0; i < scenario_.groups.size(); i++) {
     const Group& group = scenario_.roster.groups()[i];
@@ -360,9 +380,7 @@ Duration LivenessBounds::leader_changes() const {
     const FailedViews views = views_of_faulty_leaders(scenario_, i);
     worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
     const auto failed_views = promises_of(group.protocol).failed_views;
-    if (!failed_views || !options) continue;
-    const Duration declared = failed_views(*options, views.count);
-    worst = std::max(worst, has_derived_end(scenario_) ? declared : std::min(declared, scenario_.stop_at / 2));
+    if (failed_views && options) worst = std::max(worst, std::min(failed_views(*options, views.count), declared_most));
   }
   return worst;
 }

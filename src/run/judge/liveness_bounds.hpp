@@ -3,8 +3,10 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string_view>
 
+#include "core/advisory.hpp"
 #include "core/estimate.hpp"
 #include "scenario/scenario.hpp"
 
@@ -27,6 +29,8 @@ class LivenessBounds {
   Duration catch_up() const;
   /// The time in which a fault without an end shows its effect on a component that has no workload to show it.
   Duration lasting_fault_watch() const;
+  /// For a violated check: a note if `stop_at` has limited the time that its derived bound gives to faulty leaders.
+  std::optional<Advisory> limit_note(std::size_t position) const;
 
  private:
   /// The longest Promises::longest_bound of the family.
@@ -45,6 +49,8 @@ class LivenessBounds {
   Duration network_round() const;
   /// The timeouts that faulty replicas cost if they lead in a row.
   Duration leader_changes() const;
+  /// The same, where the time that a protocol declares counts up to `declared_most`.
+  Duration leader_changes(Duration declared_most) const;
   /// The time for the messages of those changes, if one takes longer than a timeout.
   Duration slow_leader_changes() const;
   /// The options of a promised check as written, and its derived bounds.

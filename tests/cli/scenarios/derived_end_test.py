@@ -145,8 +145,18 @@ class DerivedEnd(CliTest):
     def test_a_note_says_that_the_run_is_too_short_to_judge_a_starved_client(self):
         agents = replicas("pbft", 4)
         agents[1].update(count=2, workload={"rate": "2/s", "duration": "8s"})
-        result = self.simulate(agents, {"link": "partition", "between": ["client[1]", "member"]}, stop_at="8s")
-        self.assertIn("`progress` could not judge 4 cases", str(result["notes"]))
+        result = self.simulate(agents, {"link": "partition", "between": ["client[1]", "member"], "from": "5s"}, stop_at="8s")
+        self.assertIn("work had been open for 2.5 s when the run ended", str(result["notes"]))
+        agents[1].update(count=1, workload={"rate": "1000/s", "duration": "3s"}, consensus_client={"outstanding": 1})
+        self.assertNotIn("work had been open", str(self.simulate(agents, stop_at="3s")["notes"]))
+
+    def test_a_note_says_that_stop_at_has_limited_the_bound(self):
+        agents = replicas("hotstuff", 10, hotstuff={"backoff": 4, "timeout_max": "1h"})
+        agents[1]["workload"] = {"rate": "1/s", "duration": "100s"}
+        crash = {"behaviour": "crash", "agents": "member[0..2]", "at": "2s"}
+        result = self.simulate(agents, crash, stop_at="100s", code=CHECK_FAILED)
+        self.assertIn("limits their share of the bound of `progress` to 50 s", str(result["notes"]))
+        self.assertEqual([], failed(self.simulate(agents, crash, stop_at="200s")))
 
     def test_too_few_honest_views_do_not_end_a_row(self):
         silent = {"behaviour": "silent", "agents": [f"member[{rank}]" for rank in (0, 2, 4, 6, 8)]}
