@@ -101,8 +101,9 @@ class Layout(Pages):
 
     def test_the_steps_follow_a_request_of_any_session(self) -> None:
         crashes = '{ behaviour: crash, agents: "replica[0]", at: 3s }, { behaviour: crash, agents: "replica[1]", at: 6s }'
+        pause = '{ behaviour: pause, agents: "replica[3]", from: 1s, until: 1.5s }'
         hotstuff = HALTED.split("faults")[0].replace("pbft", "hotstuff").replace("5s", "10s")
-        self.open(self.report(self.write("a.yaml", hotstuff + f"faults: [{crashes}]")))
+        self.open(self.report(self.write("a.yaml", hotstuff + f"faults: [{pause}, {crashes}]")))
         self.assertRegex(self.text("main"), r"request \d+ of client\[0\] waits until the end for a quorum")
 
     def test_no_leader_of_a_dag_is_said_to_propose_a_request(self) -> None:
