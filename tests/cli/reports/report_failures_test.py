@@ -58,7 +58,8 @@ class Stalls(CliTest):
 
     def test_a_broadcast_waits_for_withheld_votes(self):
         self.assert_steps(PROJECT / "scenarios/consensus/bracha_votes_withheld.yaml",
-                          r"broadcast 1 of replica\[0\] waits [\w. ]+ for a quorum", r"replica\[2..3\] withhold “bracha echo” messages")
+                          r"broadcast 1 of replica\[0\] waits [\w. ]+ for a quorum",
+                          r"replica\[2..3\] withhold “bracha echo” messages")
 
     def test_a_task_waits_for_bids(self):
         self.assert_steps(
