@@ -36,7 +36,7 @@ constexpr std::string_view kSearchTemplates = "searches";
 constexpr std::string_view kFindInstalled = "find_package(Conclave REQUIRED)\n";
 constexpr std::string_view kWorkflowSource = "${{ vars.CONCLAVE_REPOSITORY }}";
 /// The commit that the templates' workflows name. A new project gets the commit of this build instead.
-constexpr std::string_view kTemplateCommit = "e16f326453593a49624d782e948e0c4a401af339";
+constexpr std::string_view kTemplateCommit = "a6a484ab7a7c9ac6a6c095534d261ec1b581988c";
 /// Python's `sys.stdlib_module_names`, from 3.10 on, each between spaces. Creating a project needs no interpreter.
 constexpr std::string_view kStandardPythonModules =
     " abc aifc annotationlib antigravity argparse array ast asynchat asyncio asyncore atexit audioop base64 bdb "

@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: e16f326453593a49624d782e948e0c4a401af339
+  CONCLAVE_VERSION: a6a484ab7a7c9ac6a6c095534d261ec1b581988c
 jobs:
   test:
     runs-on: ubuntu-latest
