@@ -3,13 +3,13 @@
 
 #include <algorithm>
 #include <chrono>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <span>
 #include <utility>
 #include <vector>
 
+#include "checkers/delivery/receipt_history.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "core/estimate.hpp"
 #include "core/new_checkers.hpp"
@@ -20,31 +20,6 @@
 
 namespace conclave {
 namespace {
-
-/// The receipts of one agent. They tell a message that waits behind older ones from a lost one.
-class ReceiptHistory {
- public:
-  void add(Time submitted, Time received) {
-    while (!receipts_.empty() && receipts_.back().submitted >= submitted) receipts_.pop_back();
-    receipts_.push_back({submitted, received});
-    newest_ = std::max(newest_, submitted);
-  }
-  /// True if the agent has ever received a message that was submitted after this time.
-  bool has_newer(Time submitted) const { return newest_ > submitted; }
-  /// The last receipt of a message that was submitted by this time, or kStartOfRun if there is none.
-  Time last_of_older(Time submitted) const {
-    const auto newer = std::ranges::upper_bound(receipts_, submitted, {}, &Receipt::submitted);
-    return newer == receipts_.begin() ? kStartOfRun : std::prev(newer)->received;
-  }
-
- private:
-  struct Receipt {
-    Time submitted;
-    Time received;
-  };
-  std::vector<Receipt> receipts_;  ///< Both times ascend.
-  Time newest_ = kStartOfRun;
-};
 
 class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsReader {
  public:
@@ -97,8 +72,9 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
       }
     } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
       submitted->to.each(event.agent, [&](AgentId to) {
-        if (is_owed(event.agent, to, {event.time, event.time}))
-          missing_.try_emplace({{event.agent, submitted->life, submitted->number}, to}, event);
+        if (!is_owed(event.agent, to, {event.time, event.time})) return;
+        if (missing_.try_emplace({{event.agent, submitted->life, submitted->number}, to}, event).second)
+          receipts_[to].await(event.time);
       });
     }
   }
