@@ -126,9 +126,10 @@ def consensus(protocol: str, requests: int, **options: object) -> Callable[[int,
         100 * requests * length + 5000, checks)
 
 
-def judging_board(size: int, length: int) -> dict:
+def judging_board(size: int, length: int, listed: int = 16) -> dict:
+    """The clients repeat their list of proposals until the workload ends."""
     content = consensus("pbft", 16, context={"facts": {"risk": 0}})(size, length)
-    proposals = [{"name": f"plan{number}", "facts": {"risk": number % 2}} for number in range(16 * length)]
+    proposals = [{"name": f"plan{number}", "facts": {"risk": number % 2}} for number in range(listed)]
     content["agents"][1]["consensus_client"] = {"proposals": proposals}
     return {**content, "checks": [*content["checks"], "external_validity", "justified_refusal"]}
 
@@ -145,7 +146,8 @@ CASES["consensus/tendermint_stake"] = Case(with_stake(consensus("tendermint", 8)
 CASES["consensus/hotstuff_stake"] = Case(with_stake(consensus("hotstuff", 10)), (80, 640), (7, 15))
 CASES["consensus/tendermint_change"] = Case(with_change(consensus("tendermint", 8)), (40, 120), (7, 12))
 CASES["consensus/raft_change"] = Case(with_change(consensus("raft", 20)), (100, 800), (7, 20))
-CASES["consensus/proposals"] = Case(judging_board, (40, 120), (7, 12))
+CASES["consensus/repeated_proposals"] = Case(judging_board, (40, 120), (7, 12))
+CASES["consensus/proposals"] = Case(lambda size, length: judging_board(size, length, 16 * length), (40, 120), (7, 12))
 CASES["consensus/bracha"] = Case(
     lambda size, length: world([group("member", size, "bracha", workload=workload(4 * length, 500))], 2000 * length + 5000,
                                ["reliable_broadcast"]), (25, 50), (7, 25))

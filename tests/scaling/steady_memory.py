@@ -25,7 +25,7 @@ class Need:
     reason: str
 
 
-# By checker, case or family. docs/reference/benchmarks.md states each of these needs.
+# By checker, case or family. src/observe/README.md states each of these needs.
 REQUESTS = Need(1200, "The outcome keeps the times of each request, and replicas fill their `history`.")
 WAITING = "The fault makes messages wait, and their number grows with its length."
 HISTORY = "Members fill their `history` of 65,536 bundles."
@@ -33,12 +33,15 @@ NEEDS: dict[str, Need] = {
     **dict.fromkeys(("consensus/", "any/", "link/", "engine/"), REQUESTS),
     "disk/": Need(600, "A disk keeps its busy periods, to compare them with the periods of open work."),
     "engine/outages": Need(20_000, "The longer scenario has five more outages for each request."),
+    "consensus/proposals": Need(4000, "The longer scenario lists more proposals, and the results have a row for each."),
     "any/pause": Need(5000, WAITING),
     **dict.fromkeys(("delivery/withhold_acks", "delivery/false_ack", "delivery/forged_dependency", "delivery/slot_equivocation"),
                     Need(300, WAITING)),
     "delivery/clock_inflation": Need(1600, WAITING),
     "certificates": Need(1000, "It keeps the voters of each phase and slot."),
     **dict.fromkeys(("belief", "durability"), Need(1200, "It judges the history of each request at the end.")),
+    "catch_up": Need(100, "After a loss of state, any slot can be the first that a replica lacks."),
+    "external_validity": Need(120, "Any request can still be executed."),
     "reliable_broadcast": Need(600, "It keeps the times and receivers of each broadcast."),
     "delivery/": Need(40, "Exact percentiles need the times of each copy."),
     "delivery/atomic_broadcast": Need(200, HISTORY),
