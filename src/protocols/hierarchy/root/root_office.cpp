@@ -166,7 +166,7 @@ bool RootOffice::needs_no_worker(TaskName name) const {
 }
 
 /// Of the structure that is wanted, or of that in which the first job should be done soonest.
-JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
+JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch, PlanUse use) const {
   const std::vector<JobTask> tasks = jobs_.remaining_tasks();
   const Profiles staff = staff_.keeps_spares() ? staff_.without_spares(profiles_) : Profiles();
   const Profiles& members = staff_.keeps_spares() ? staff : profiles_;
@@ -183,7 +183,7 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
   };
   const bool open = rules_.structure == StructureKind::best;
   JobPlan wanted = plan_as(open ? StructureKind::tree : rules_.structure);
-  if (!can_plan() || (!open && members.size() > kComparedMost)) return wanted;
+  if (!can_plan() || (!open && (use == PlanUse::trial || members.size() > kComparedMost))) return wanted;
   const Duration expected = makespan_of(wanted);
   std::pair quickest(expected, wanted.structure);
   for (const auto& [structure, text] : Choices<StructureKind>::kNames)
@@ -202,7 +202,7 @@ JobPlan RootOffice::choose_plan(AgentId root, Epoch epoch) const {
 std::vector<OrgNode> RootOffice::found(const View& view, Epoch epoch, Outbox& out) {
   for (const auto& [id, offer] : jobs_.open())
     if (jobs_.mark_analysed(id)) out.emit(analyse(id, offer.job->tasks));
-  JobPlan plan = choose_plan(view.self, epoch);
+  JobPlan plan = choose_plan(view.self, epoch, PlanUse::announced);
   structure_ = plan.structure;
   far_ = std::move(plan.far);
   limits_throughput_ = plan.limits_throughput;

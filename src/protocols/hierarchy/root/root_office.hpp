@@ -184,7 +184,9 @@ class RootOffice {
   using TaskProgress = JobTable::TaskProgress;
   void begin_job(const View& view, Epoch epoch, const Offer& offer, const std::vector<OrgNode>& nodes, Team& team,
                  Outbox& out);
-  JobPlan choose_plan(AgentId root, Epoch epoch) const;
+  /// Only an announced plan names a quicker structure than the stated one, because that simulates every structure.
+  enum class PlanUse { trial, announced };
+  JobPlan choose_plan(AgentId root, Epoch epoch, PlanUse use = PlanUse::trial) const;
 
   // root_office_scheduling.cpp
   JobSchedule open_ledger(const View& view, const Offer& offer, const std::vector<OrgNode>& nodes,
