@@ -4,7 +4,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 7caa8b2b52920da5d5fe05d0e396eaa0228e5a3a
+  CONCLAVE_VERSION: 663b9bc81e6868fe8a4c5edad2272de028b2ea42
 jobs:
   test:
     runs-on: ubuntu-latest
