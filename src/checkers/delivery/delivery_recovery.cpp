@@ -37,7 +37,8 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   DeliveryRecovery(const Options& options, const RunFacts& facts)
       : DeliveryChecker(options, facts),
         recovery_(options.recovery.value_or(facts.heal_at - kStartOfRun)),
-        recovered_at_(facts.heal_at + recovery_),
+        heal_at_(facts.heal_at),
+        recovered_at_(heal_at_ + recovery_),
         excuses_downtime_(!options.faulty),
         has_stated_recovery_(options.recovery.has_value()),
         estimate_(facts.estimate),
@@ -48,7 +49,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     Duration length{};
     for (const TimeWindow& period : periods) {
       length += period.until - period.from;
-      if (excuses_downtime_ && period.until > recovered_at_ - recovery_)
+      if (excuses_downtime_ && period.until > heal_at_)
         excuses_.push_back(
             {period.from, period.until + (has_stated_recovery_ ? recovery_ : std::max(recovery_, length))});
     }
@@ -81,9 +82,10 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
 
   Verdict conclude(const RunEnd& end) override {
     for (const auto& [copy, submission] : missing_)
-      if (submission.time >= recovered_at_ && is_owed(copy.first.author, copy.second, {submission.time, end.at}))
+      if (is_owed(copy.first.author, copy.second, {submission.time, end.at}))
         judge_missing(copy.first, copy.second, submission, end);
-    if (unrecovered_ && cases_.violated == 0) return without_evidence();
+    const bool has_cases = cases_.held + met_faults_ > 0;
+    if (unrecovered_ && has_cases && cases_.violated == 0) return without_evidence();
     const std::uint64_t judged = cases_.held + cases_.violated;
     std::string holds =
         judged == 0 ? fmt::format("no message that was sent from {:.6f} s on could be checked", seconds(recovered_at_))
@@ -107,7 +109,8 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     return next != excuses_.end() && next->from < on_its_way.until;
   }
 
-  /// The end of the last temporary fault or downtime that the copy met on its way; kStartOfRun if it met none.
+  /// The end of the last temporary fault or downtime that the copy met on its way; kStartOfRun if it met none. A link
+  /// fault without `until` ends at `heal_at`.
   Time end_of_met_faults(AgentId from, AgentId to, TimeWindow on_its_way) const {
     Time last = kStartOfRun;
     for (const TimeWindow& period : fault_periods_)
@@ -115,7 +118,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     for (const AgentId id : {from, to})
       for (const Downtime& downtime : timeline_.downtimes(id))
         if (downtime.window.overlaps(on_its_way)) last = std::max(last, downtime.window.until);
-    return last;
+    return last == kStartOfRun && on_its_way.from < heal_at_ ? heal_at_ : last;
   }
 
   /// True if the sender or the receiver is down without a break from before `since` to the end of the run.
@@ -145,7 +148,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         receipts_[unrecovered_->first].has_newer(unrecovered_->second.time)
             ? " by " + roster().name(unrecovered_->second.agent)
             : "",
-        counted(met_faults_, "message"));
+        counted(met_faults_ + missing_before_recovery_, "message"));
     return with_cases(verdict(detail, 0), cases_);
   }
 
@@ -154,11 +157,12 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     const TimeWindow on_its_way{submission.time, due}, needed{submission.time - recovery_, due};
     const bool has_met_downtime =
         excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed));
+    const bool is_case = submission.time >= recovered_at_;
     if (has_met_downtime && stays_down(message.author, to, due, end.at)) {
-      cases_.excused++;
-    } else if (has_met_downtime || has_met_fault(on_its_way)) {
-      cases_.excused++;
-      met_faults_++;
+      cases_.excused += is_case;
+    } else if (!is_case || has_met_downtime || has_met_fault(on_its_way)) {
+      cases_.excused += is_case;
+      (is_case ? met_faults_ : missing_before_recovery_)++;
       if (!unrecovered_ && lacks_recovery(message.author, to, on_its_way, end.at)) unrecovered_ = {to, submission};
     } else if (end.interrupted || end.at < due) {
       cases_.undecided++;
@@ -172,6 +176,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   }
 
   const Duration recovery_;
+  const Time heal_at_;
   const Time recovered_at_;
   const bool excuses_downtime_;
   const bool has_stated_recovery_;
@@ -180,8 +185,9 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   std::vector<TimeWindow> fault_periods_;  ///< The periods of all temporary faults.
   /// The periods of the temporary faults that end after `heal_at`, each with its recovery. Their ends ascend.
   std::vector<TimeWindow> excuses_;
-  std::uint64_t met_faults_ = 0;  ///< The number of missing copies that these or a past downtime excuse.
-  /// The receiver and the submission of such a copy, if its pair has not shown that it recovers.
+  std::uint64_t met_faults_ = 0;               ///< The number of missing copies that these or a past downtime excuse.
+  std::uint64_t missing_before_recovery_ = 0;  ///< The number of missing copies that were sent too early to be cases.
+  /// The receiver and the submission of an excused copy, if its pair has not shown that it recovers.
   std::optional<std::pair<AgentId, EventPlace>> unrecovered_;
   std::map<AgentId, ReceiptHistory> receipts_;
   /// The latest submission that has arrived, by sender and receiver. The receiver kNobody stands for any.

@@ -58,6 +58,16 @@ agents:
 faults: [{ link: partition, agents: consumer, from: 2s, until: 3s }]
 checks: [delivery_recovery]
 """
+SHORT_AND_LONG_STREAM = """\
+edition: 4
+agents:
+  - { group: short, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 500ms, duration: 4s } }
+  - { group: long, stack: [at_most_once, traffic], traffic: { to: consumer }, workload: { every: 500ms, duration: 10s } }
+  - { group: consumer, stack: [at_most_once, traffic] }
+faults: [{ link: partition, agents: short, from: 1s, until: 2s }]
+heal_at: 2s
+checks: [delivery_recovery]
+"""
 
 
 class StallTest(CliTest):
@@ -184,6 +194,20 @@ class Recovery(StallTest):
                     'faults=[{link: partition, agents: "producer[0]", from: 1s, until: 7s}]')
         self.assertEqual(60, self.cases(*settings)["excused"])
         self.assertEqual(0, self.cases(*settings, *self.STALLING, code=CHECK_FAILED)["held"])
+
+    def test_a_healthy_sender_hides_no_stall_that_began_before_heal_at(self):
+        stalling = [f"agents.{group}.stack=[causal, traffic]" for group in ("short", "long", "consumer")]
+        for until in ", until: 2s", "":
+            with self.subTest(until):
+                faults = f"faults=[{{link: partition, agents: short, from: 1s{until}}}]"
+                self.simulate(SHORT_AND_LONG_STREAM, faults)
+                checks = self.simulate(SHORT_AND_LONG_STREAM, faults, *stalling, code=CHECK_FAILED)["checks"]
+                self.assertRegex(str(checks), r"consumer\[0\] got no message that was sent after 1.0+ s by short\[0\]")
+
+    def test_a_pair_that_sends_nothing_after_heal_at_has_not_stalled(self):
+        cases = self.cases("agents.producer.count=3", "agents.consumer.count=30", "agents.producer.traffic.pattern=random",
+                           "faults=[{link: partition, agents: consumer, from: 2s}]", "heal_at=3s")
+        self.assertEqual(120, cases["held"])
 
     def test_a_pair_that_sends_nothing_after_the_fault_has_not_stalled(self):
         cases = self.cases("agents.producer.count=3", "agents.consumer.count=30", "agents.producer.traffic.pattern=random")
