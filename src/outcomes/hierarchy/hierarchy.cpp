@@ -301,7 +301,8 @@ class HierarchyOutcome final : public Outcome,
     if (const DurationSummary latency = progress_.jobs().latency(end.at); latency.count > 0)
       figures.add(fmt::format("job latency from offer to result {} median, {} worst", rounded(latency.p50),
                               rounded(latency.max)));
-    if (design && !design->quicker.empty()) figures.add("a faster structure is " + design->quicker);
+    if (design && !design->quicker.empty())
+      figures.add(fmt::format("the root predicts a faster structure for the first job ({})", design->quicker));
     if (const std::string changes = counted(changes_, "reorganisation"); changes_ > 0)
       figures.add(fmt::format("{} took {}", changes, rounded(down_)), changes);
     if (role_changes_ > 0) figures.add_key(counted(role_changes_, "role change"));

@@ -52,6 +52,11 @@ class Routes(PredictionTest):
         self.assert_predicted(1.62, outcome)
         self.assertEqual("", outcome["structure"]["quicker"])
 
+    def test_the_summary_calls_a_faster_structure_a_prediction(self):
+        document = short_hierarchy(13, {"structure": "deep"}, {"tasks": 60, "work": "10Mf"}, ONE_JOB, platform=REGIONS)
+        summary = self.conclave("run", self.write("s.yaml", json.dumps(document)), "--verbose").stdout
+        self.assertIn("the root predicts a faster structure for the first job (", " ".join(summary.split()))
+
     def test_the_best_structure_is_the_fastest_across_regions(self):
         self.assert_predicted(1.62, self.outcome(short_hierarchy(13, {"structure": "best"}, CHAIN, ONE_JOB, platform=REGIONS)))
 
