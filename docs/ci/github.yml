@@ -6,7 +6,7 @@ env:
   # The git URL of Conclave. Write it here, or set the variable under Settings > Secrets and variables > Actions.
   CONCLAVE_REPOSITORY: ${{ vars.CONCLAVE_REPOSITORY }}
   # The full hash of a commit of Conclave; replace it to upgrade. Conclave is compiled only if the cache lacks this commit.
-  CONCLAVE_VERSION: 663b9bc81e6868fe8a4c5edad2272de028b2ea42
+  CONCLAVE_VERSION: e45bb44d681bcc044fd455c5ecf689c98dc220d3
 jobs:
   test:
     runs-on: ubuntu-latest
