@@ -138,9 +138,11 @@ TEST_CASE("tidy: the rules on sizes can fail") {
   CHECK(found_by(line_rule, "src/core/a.cpp", wide) == 0);
 }
 
-TEST_CASE("tidy: the rule on functions measures functions and nothing else") {
+TEST_CASE("tidy: the rule on functions measures the code of functions and nothing else") {
   const auto found = [](std::string head, std::size_t lines) {
-    return found_by(function_rule, "src/core/a.cpp", head + " {" + std::string(lines - 1, '\n') + "}\n");
+    std::string body;
+    for (std::size_t line = 2; line < lines; line++) body += "\n  // Only the next line counts.\n  x;\n";
+    return found_by(function_rule, "src/core/a.cpp", head + " {\n" + body + "}\n");
   };
   const std::size_t longest = kFunctionLinesMax, longer = kFunctionLinesMax + 1;
   for (const char* head :

@@ -7,6 +7,7 @@
 #include <map>
 #include <regex>
 #include <set>
+#include <span>
 #include <sstream>
 
 #include "unit/tidy/tidy.hpp"
@@ -232,6 +233,12 @@ Findings line_rule(const Source& file) {
   return found;
 }
 
+/// False for a blank line, and for one that holds only a comment.
+static bool has_code(std::string_view line) {
+  const std::size_t first = line.find_first_not_of(' ');
+  return first != std::string_view::npos && !line.substr(first).starts_with("//");
+}
+
 Findings function_rule(const Source& file) {
   struct Block {
     std::size_t line;
@@ -239,16 +246,18 @@ Findings function_rule(const Source& file) {
   };
   Findings found;
   std::vector<Block> open;
+  const std::vector<std::string> text = lines_of(file.text);
   std::size_t line = 0, head = 0;
   for (std::size_t i = 0; i < file.code.size(); i++) {
     const char c = file.code[i];
     if (c == '\n') line++;
     if (c == '{') open.push_back({line, !is_container(std::string_view(file.code).substr(head, i - head))});
     if (c == '}' && !open.empty()) {
-      const std::size_t lines = line - open.back().line + 1;
+      const auto block = std::span(text).subspan(open.back().line, line - open.back().line + 1);
+      const auto lines = static_cast<std::size_t>(std::ranges::count_if(block, has_code));
       if (open.back().function && lines > kFunctionLinesMax)
         found.push_back(
-            {open.back().line, fmt::format("a function of {} lines, {} at most", lines, kFunctionLinesMax)});
+            {open.back().line, fmt::format("a function of {} lines of code, {} at most", lines, kFunctionLinesMax)});
       open.pop_back();
     }
     if (c == '{' || c == '}' || c == ';') head = i + 1;
