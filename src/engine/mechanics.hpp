@@ -307,7 +307,7 @@ template <class Derived>
     return now_;
   }
   const Time first_bit = first_bit_at(simulation_, agent(id.from), to, bytes, id.departed, now_);
-  if (cut) takes = simulation_.link_faults.crossing(to.id, own, bytes, std::max(first_bit, to.downlink.free_at()));
+  if (cut) takes = simulation_.downlink_rate(to).crossing(bytes, std::max(first_bit, to.downlink.free_at()));
   to.receiving.busy += takes;
   const Time through = to.downlink.pass(takes, {first_bit, now_}, reach);
   to.receiving.waited += through - now_;

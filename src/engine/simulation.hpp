@@ -123,6 +123,12 @@ struct Simulation {
   /// No later input is handled. It can become earlier during a step.
   Time last_instant() const { return std::min(stop_at, early_end.at); }
 
+  /// The rates of an agent's access link, with the limits of faults and profiles.
+  LinkRate uplink_rate(const Agent& agent) const { return link_faults.rate_of(agent.id, routes.access[agent.host].up); }
+  LinkRate downlink_rate(const Agent& agent) const {
+    return link_faults.rate_of(agent.id, routes.access[agent.host].down);
+  }
+
   /// True if all messages between two hosts take one way, which nothing disturbs.
   bool calm() const { return !link_faults.judges_messages() && !link_faults.cuts() && has_fixed_routes(); }
   /// The same, apart from link faults.

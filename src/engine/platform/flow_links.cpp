@@ -118,7 +118,7 @@ void FlowLinks::tell() {
   for (const std::uint32_t place : std::exchange(untold_, {})) {
     Link& link = links_[place];
     link.told = true;
-    const double most = std::min(link.own, link.limited);
+    const double most = link.capacity();
     const double bandwidth = std::max(most - link.left_out, most * kLeast);
     if (link.link->get_bandwidth() != bandwidth) link.link->set_bandwidth(bandwidth);
   }
@@ -202,7 +202,7 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
   link.foreseen = foreseen / length;
   looks_.emplace(link.until, place);
 
-  const double most = std::min(link.own, link.limited);
+  const double most = link.capacity();
   const auto left_out = [&] { return link.owed / length + link.foreseen + link.unforeseen; };
   const auto noticed = [&] { return std::abs(left_out() - link.left_out) > kNoticed * most; };
   if (!noticed()) return;

@@ -68,6 +68,9 @@ class FlowLinks {
     double foreseen = 0;    ///< the rate in this slice of the messages that were in flight at `since`, in bytes/s
     double unforeseen = 0;  ///< the rate by which messages exceeded `foreseen` in the previous slice, in bytes/s
     double owed = 0;        ///< bytes that messages have used beyond the reservations
+
+    /// The present rate in bytes/s, which messages and flows share.
+    double capacity() const { return std::min(own, limited); }
   };
 
   std::uint32_t place_of(simgrid::s4u::Link& link);

@@ -63,10 +63,11 @@ void TcpTransport::on_turn(Agent& agent, bool outwards) {
 void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst) {
   const bool outwards = !burst.departed;
   const RouteTable& routes = simulation_.routes;
-  const SerialisationRate rate =
-      outwards ? routes.access[agent.host].up : simulation_.destinations[index(agent.id)].down;
-  const Duration takes = simulation_.link_faults.crossing(agent.id, rate, burst.bytes, grant.start);
-  const Duration first = simulation_.link_faults.crossing(agent.id, rate, burst.first_segment_bytes(), grant.start);
+  const LinkRate rate = outwards
+                            ? simulation_.uplink_rate(agent)
+                            : simulation_.link_faults.rate_of(agent.id, simulation_.destinations[index(agent.id)].down);
+  const Duration takes = rate.crossing(burst.bytes, grant.start);
+  const Duration first = rate.crossing(burst.first_segment_bytes(), grant.start);
   BurstQueue& queue = queue_of(agent, outwards);
   queue.occupy(grant, burst, takes);
   const Time reached = burst.head;
