@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "engine/network/inflow.hpp"
 #include "engine/simulation.hpp"
 
 namespace conclave {
@@ -33,6 +34,13 @@ struct Incoming {
   std::uint32_t outage = 0;          ///< of the receiver when it began: if another has come since, it is lost
   std::optional<DropReason> lost{};  ///< a message that SimGrid could not carry
   std::uint32_t incarnation = 0;     ///< of the process that asked for the work
+};
+
+/// A copy that is still arriving, because a limit slows it more than its sender has reckoned.
+struct PostponedCopy {
+  CopyId id;
+  RecordPtr body;
+  std::optional<Inflow> inflow;  ///< It is empty only in a slot that was never used.
 };
 
 /// A message at its receiver: what its last events tell.

@@ -8,7 +8,8 @@
 //   begin_errand(at, errand)         SimGrid is wanted
 //   control_work(agent, at, record)  a WorkControl takes effect
 //   computes(agent)                  whether it has a computation in progress
-// It also includes mechanics_stops.hpp and mechanics_disk.hpp, which define how a stop applies and how a sync ends.
+// It also includes mechanics_stops.hpp, mechanics_disk.hpp and mechanics_links.hpp, which define how a stop applies,
+// how a sync ends and how a copy passes a limited link.
 #pragma once
 
 #include <algorithm>
@@ -56,12 +57,17 @@ class Mechanics {
 
   /// Schedules what the scenario has in store for an agent: its start, its host's first outage, its workload.
   void prepare(Agent& agent);
-  /// An occurrence at an agent whose time has come. Requires that it is TCP's, or none of power, arrival and activity.
+  /// An occurrence at an agent whose time has come. Requires that it is not in flight, and neither power nor activity.
   void handle(const QueueEntry& entry);
 
   /// The last bit of a message reaches its receiver now. One that is `local`, of the same host, needs no link.
-  void receive(Agent& to, const Carried& message, std::uint64_t bytes, bool local, std::optional<DropReason> lost);
-  Time pass_downlink(Agent& to, const CopyId& id, std::uint64_t bytes);
+  /// feed() returns its Feed, and is called only if messages can trickle.
+  template <class FeedOf>
+  void receive(Agent& to, const Carried& message, std::uint64_t bytes, const FeedOf& feed, bool local,
+               std::optional<DropReason> lost);
+  template <class FeedOf>
+  Time pass_downlink(Agent& to, const Carried& message, std::uint64_t bytes, const FeedOf& feed);
+  void arrive_at(Time through, Agent& to, const Carried& message);
   Time queue_at_downlink(Agent& to, Duration takes);
   void schedule_link(const Agent& agent);
   void share_with_incoming(Agent& from, Time done);
@@ -104,6 +110,11 @@ class Mechanics {
 
   /// When the agent's process or host next changes its state.
   Time next_stop(const Agent& agent) const;
+
+  // In mechanics_links.hpp.
+  Time pass_or_postpone(Agent& to, const Carried& message, std::uint64_t bytes, const Feed& feed);
+  void on_postponed(const QueueEntry& entry);
+  Time pass_inflow(Agent& to, const Inflow& inflow);
 
   // In mechanics_disk.hpp. All require an agent with a `disk_layer`.
   static std::optional<WaitingInput::DueTimer> next_sync_end(Agent& agent);
@@ -161,7 +172,9 @@ class Mechanics {
   [[gnu::noinline]] void note_large(const Agent& from, const Departure& departure) {
     const auto offer = [&](AgentId to) {
       const std::uint32_t host = simulation_.destinations[index(to)].host;
-      if (host != from.host) simulation_.slow_start.offer(simulation_.routes, from.host, host, departure.bytes);
+      if (host == from.host) return;
+      const SerialisationRate rate = path_rate(simulation_, from, to, departure.id.departed);
+      simulation_.slow_start.offer(rate, simulation_.routes.latency(from.host, host), departure.bytes);
     };
     const auto& list = departure.to.as_list();
     const AgentRange range = departure.to.as_range();
@@ -179,8 +192,7 @@ class Mechanics {
     std::uint64_t queued_bytes(AgentId peer) const override {
       const Time now = owner_.now_, until = agent_->sent_until();
       if (!agent_->queued) {
-        const SerialisationRate rate = owner_.simulation_.routes.access[agent_->host].up;
-        const std::uint64_t parts = until > now ? rate.parts_in(until - now) : 0;
+        const std::uint64_t parts = owner_.simulation_.uplink_rate(*agent_).parts_between(now, until);
         agent_->queued = std::make_unique<PeerQueues>(parts / SerialisationRate::kPartsOfByte, until);
       }
       return agent_->queued->bytes(now, peer);
@@ -231,6 +243,7 @@ class Mechanics {
   std::uint64_t encoded_bytes_ = 0;    ///< on the wire, with the network's header
   std::uint64_t encoded_content_ = 0;  ///< a hash of it
   Pool<Incoming> incoming_;
+  Pool<PostponedCopy> postponed_;
   /// By sender, number and receiver.
   std::map<std::tuple<AgentId, std::uint64_t, AgentId>, FaultSources> lost_to_crashes_;
   TrunkCrossings crossings_;
@@ -260,6 +273,7 @@ void Mechanics<Derived>::handle(const QueueEntry& entry) {
   if (entry.is_of_tcp()) return on_transport(entry);
   switch (entry.what) {
     case Occurrence::begin: return start(agent(entry.agent));
+    case Occurrence::arrival: return on_postponed(entry);
     case Occurrence::ready: return on_ready(entry);
     case Occurrence::flow: return on_flow(entry);
     case Occurrence::timer: return on_timer(entry);
@@ -273,41 +287,52 @@ void Mechanics<Derived>::handle(const QueueEntry& entry) {
     case Occurrence::acknowledged:
     case Occurrence::transport:
     case Occurrence::power:
-    case Occurrence::arrival:
     case Occurrence::activity: return;
   }
 }
 
 template <class Derived>
+template <class FeedOf>
 [[gnu::always_inline]] inline void Mechanics<Derived>::receive(Agent& to, const Carried& message, std::uint64_t bytes,
-                                                               bool local, std::optional<DropReason> lost) {
+                                                               const FeedOf& feed, bool local,
+                                                               std::optional<DropReason> lost) {
   if (!to.running) return drop(to, message, DropReason::host_off);
   if (lost) return drop(to, message, *lost);
-  const Time finished = local ? now_ : pass_downlink(to, message.id, bytes);
-  if (finished == now_) return arrive(to, message);
+  arrive_at(local ? now_ : pass_downlink(to, message, bytes, feed), to, message);
+}
+
+/// `through` is the result of pass_downlink().
+template <class Derived>
+[[gnu::always_inline]] inline void Mechanics<Derived>::arrive_at(Time through, Agent& to, const Carried& message) {
+  if (through == now_) return arrive(to, message);
+  if (through == kNever) return;
   const bool first = to.link.empty();
-  to.link.push({finished, message.id, message.body});
+  to.link.push({through, message.id, message.body});
   if (first) schedule_link(to);
 }
 
-/// When the receiver's access link has carried all of a message whose last bit would be there now.
+/// When the receiver's access link has carried all of a message whose last bit would be there now. Returns kNever if
+/// the copy is postponed.
 template <class Derived>
-[[gnu::always_inline]] inline Time Mechanics<Derived>::pass_downlink(Agent& to, const CopyId& id, std::uint64_t bytes) {
-  const SerialisationRate& own = simulation_.routes.access[to.host].down;
-  const bool cut = simulation_.link_faults.cuts(to.id);
-  Duration takes = own.of(bytes);
+template <class FeedOf>
+[[gnu::always_inline]] inline Time Mechanics<Derived>::pass_downlink(Agent& to, const Carried& message,
+                                                                     std::uint64_t bytes, const FeedOf& feed) {
+  const Duration takes = simulation_.routes.access[to.host].down.of(bytes);
   if (tcp_) [[unlikely]]
     return queue_at_downlink(to, takes);
+  if (simulation_.link_faults.cuts()) [[unlikely]]
+    if (simulation_.link_faults.cuts(to.id) || !feed().is_even()) return pass_or_postpone(to, message, bytes, feed());
+
   const Duration reach = presence_max(simulation_, to);
   if (simulation_.one_links) [[unlikely]]
     note_sent(to);
-  if (!cut && to.downlink.idle_for(takes, now_)) {
+  if (to.downlink.idle_for(takes, now_)) {
     to.receiving.busy += takes;
     to.downlink.pass_idle(takes, now_, reach);
     return now_;
   }
-  const Time first_bit = first_bit_at(simulation_, agent(id.from), to, bytes, id.departed, now_);
-  if (cut) takes = simulation_.downlink_rate(to).crossing(bytes, std::max(first_bit, to.downlink.free_at()));
+
+  const Time first_bit = now_ - (simulation_.trickles ? std::max(takes, feed().lasts) : takes);
   to.receiving.busy += takes;
   const Time through = to.downlink.pass(takes, {first_bit, now_}, reach);
   to.receiving.waited += through - now_;

@@ -23,6 +23,7 @@
 #include "engine/network/link_traffic.hpp"
 #include "engine/network/outages.hpp"
 #include "engine/network/routes.hpp"
+#include "engine/network/short_arrivals.hpp"
 #include "engine/network/slow_start_note.hpp"
 #include "engine/platform/host_meter.hpp"
 #include "engine/workload/workloads.hpp"
@@ -75,6 +76,9 @@ struct alignas(32) Destination {
   SerialisationRate down;  ///< of its host's access link
 };
 
+/// When profiles make an access link slower than at its best, by host and direction.
+using SlowTimes = std::map<std::pair<std::uint32_t, AccessDirection>, std::vector<BandwidthCut>>;
+
 struct Simulation {
   const Scenario& scenario;
   std::unique_ptr<KeyRing> keys;
@@ -89,7 +93,7 @@ struct Simulation {
   /// Variants share these too, so a scenario whose variants have other seeds must not have a random workload.
   std::shared_ptr<const Workloads> workloads;
   ChangingLinks changing_links;
-  std::map<std::uint32_t, std::vector<BandwidthCut>> slow_times;  ///< by host, of its access link, against its best
+  SlowTimes slow_times;
   OutageSchedule outages;
   LinkFaults link_faults;
   DepartureLog departures;
@@ -109,6 +113,7 @@ struct Simulation {
   bool one_links = false;
   /// Bytes of the largest message sent so far. Windows add theirs when they end: what they send arrives later.
   std::uint64_t largest_message = 0;
+  ShortArrivals short_arrivals;  ///< Windows add theirs when they end, too.
   SlowStartNote slow_start;
   std::vector<ComputationReader*> computation_readers;
   std::vector<double> core_speeds;  ///< by host, in operations per second
@@ -124,9 +129,11 @@ struct Simulation {
   Time last_instant() const { return std::min(stop_at, early_end.at); }
 
   /// The rates of an agent's access link, with the limits of faults and profiles.
-  LinkRate uplink_rate(const Agent& agent) const { return link_faults.rate_of(agent.id, routes.access[agent.host].up); }
+  LinkRate uplink_rate(const Agent& agent) const {
+    return link_faults.rate_of(agent.id, AccessDirection::up, routes.access[agent.host].up);
+  }
   LinkRate downlink_rate(const Agent& agent) const {
-    return link_faults.rate_of(agent.id, routes.access[agent.host].down);
+    return link_faults.rate_of(agent.id, AccessDirection::down, routes.access[agent.host].down);
   }
 
   /// True if all messages between two hosts take one way, which nothing disturbs.

@@ -199,6 +199,7 @@ struct Agent {
   Time uplink_noted;           ///< up to when that has had its time of a link that carries both directions together
   Time held_until;             ///< when its flows, and its messages that queue behind that link, will have left
   Downlink downlink;           ///< and when it has been busy with what came
+  Time postponed_until;        ///< when the last bits of its postponed copies will have arrived
   Time busy_until;             ///< when it can take up the next input
   std::uint64_t messages = 0;  ///< sent so far: the number of the next one
   Use sending;                 ///< of its access link

@@ -21,7 +21,7 @@ std::optional<Time> last_platform_change(const Simulation& simulation) {
     for (const Outage& outage : outages) note(outage.until == kNever ? outage.from : outage.until);
   for (const auto& [link, outages] : simulation.outages.links)
     for (const Outage& outage : outages) note(outage.until);
-  for (const auto& [host, cuts] : simulation.slow_times)
+  for (const auto& [link, cuts] : simulation.slow_times)
     for (const BandwidthCut& cut : cuts) note(cut.until);
   return last;
 }
@@ -107,8 +107,8 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
       until = std::max({until, now, *due});
     if (const auto due = agent.process ? agent.process->last_timer(simulation_.stop_at) : std::nullopt)
       until = std::max({until, now, *due});
-    if (agent.running && (is_busy(agent, now) || std::max(agent.sent_until(), agent.downlink.free_at()) >= now))
-      pending.busy.push_back(agent.id);
+    const Time link_free = std::max({agent.sent_until(), agent.downlink.free_at(), agent.postponed_until});
+    if (agent.running && (is_busy(agent, now) || link_free >= now)) pending.busy.push_back(agent.id);
     if (!agent.inbox.empty() && (!agent.process || agent.process->state() == Process::State::up))
       pending.waiting_since = std::min(pending.waiting_since, agent.inbox.front().since);
   }

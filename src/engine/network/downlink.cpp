@@ -1,5 +1,7 @@
 #include "engine/network/downlink.hpp"
 
+#include <iterator>
+
 namespace conclave {
 
 Downlink::Stretch Downlink::pass_apart(Stretch latest, Duration takes, Time last_bit, Duration reach) {
@@ -35,6 +37,34 @@ Time Downlink::fit_in(Duration takes, const Presence& message, Duration reach) {
     earlier_.pop_back();
   }
   return latest_.until = std::min(latest_.until + takes, kFarFuture);
+}
+
+Duration Downlink::take_idle_time(Duration wanted, Time from, Time until, Time before) {
+  if (wanted <= Duration::zero() || from >= until) return {};
+  if (earlier_.size() + 2 > earlier_.capacity()) make_room(before, 0);
+  earlier_.push_back(latest_);
+
+  // A new interval grows backwards from `until`, and absorbs the intervals that it meets.
+  Stretch grown{until, until};
+  Duration found{};
+  const auto end = std::ranges::upper_bound(earlier_, until, {}, &Stretch::from);
+  auto first = end;
+  for (;;) {
+    const Time idle_since = first == earlier_.begin() ? from : std::max(from, std::prev(first)->until);
+    if (grown.from > idle_since) {
+      const Duration used = std::min(wanted - found, grown.from - idle_since);
+      grown.from -= used;
+      found += used;
+    }
+    if (first == earlier_.begin() || std::prev(first)->until < grown.from) break;
+    --first;
+    grown = {first->from, std::max(first->until, grown.until)};
+  }
+
+  earlier_.insert(earlier_.erase(first, end), grown);
+  latest_ = earlier_.back();
+  earlier_.pop_back();
+  return found;
 }
 
 Duration Downlink::fill(Time from, Time until) {

@@ -31,6 +31,11 @@ class Downlink {
  public:
   /// When all messages accepted so far have passed the link.
   Time free_at() const { return latest_.until; }
+
+  /// Announces a message that takes this long from its first bit to its last.
+  void expect(Duration arriving) { longest_expected_ = std::max(longest_expected_, arriving); }
+  Duration longest_expected() const { return longest_expected_; }
+
   /// True if the link is idle for the time `takes` before `last_bit`, so that the message need not wait.
   bool idle_for(Duration takes, Time last_bit) const { return last_bit - takes >= latest_.until; }
   /// A faster pass() for a message that completes at `last_bit`. Requires idle_for(takes, last_bit).
@@ -87,6 +92,10 @@ class Downlink {
     latest_.until = std::min(latest_.until + takes, kFarFuture);
   }
 
+  /// Occupies up to `wanted` of the idle time between `from` and `until`, latest first, and returns how much it found.
+  /// Requires that no later message's first bit arrives before `before`.
+  Duration take_idle_time(Duration wanted, Time from, Time until, Time before);
+
   /// Marks the whole interval as busy, and returns how much of it was busy already. Requires that no message has
   /// arrived after it.
   Duration fill(Time from, Time until);
@@ -112,6 +121,7 @@ class Downlink {
 
   Stretch latest_;
   std::vector<Stretch> earlier_;  ///< the busy intervals before `latest_`, in order of time
+  Duration longest_expected_{};
 };
 
 }  // namespace conclave

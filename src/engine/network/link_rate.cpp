@@ -29,4 +29,15 @@ Duration LinkRate::crossing_of_parts(std::uint64_t parts, Time begins) const {
   }
 }
 
+std::uint64_t LinkRate::parts_between(Time from, Time until) const {
+  std::uint64_t parts = 0;
+  while (from < until) {
+    const Period period = at(from);
+    const Time ends = std::min(period.until, until);
+    parts += std::min(period.rate.parts_in(ends - from), UINT64_MAX - parts);
+    from = ends;
+  }
+  return parts;
+}
+
 }  // namespace conclave

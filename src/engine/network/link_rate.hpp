@@ -15,6 +15,8 @@ struct BandwidthCut {
   SerialisationRate rate;
 };
 
+enum class AccessDirection : std::uint8_t { up, down };
+
 class LinkRate {
  public:
   /// A rate, and the time up to which the link keeps it.
@@ -42,6 +44,8 @@ class LinkRate {
   }
   /// Like crossing(), for an amount in parts of a byte.
   Duration crossing_of_parts(std::uint64_t parts, Time begins) const;
+  /// The parts of a byte that the link can carry between two times. The count saturates.
+  std::uint64_t parts_between(Time from, Time until) const;
 
  private:
   Period limited_at(Time time) const;

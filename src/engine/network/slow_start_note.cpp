@@ -8,11 +8,8 @@
 
 namespace conclave {
 
-void SlowStartNote::offer(const RouteTable& routes, std::uint32_t from, std::uint32_t to, std::uint64_t bytes) {
-  const SerialisationRate core = routes.between(from, to).rate;
-  const SerialisationRate rate =
-      routes.on_demand() ? core : slower(slower(routes.access[from].up, routes.access[to].down), core);
-  const Duration latency = routes.latency(from, to), plain = latency + rate.of(bytes);
+void SlowStartNote::offer(SerialisationRate rate, Duration latency, std::uint64_t bytes) {
+  const Duration plain = latency + rate.of(bytes);
   const Duration delay = slow_start_delay(bytes, kInitialWindow, 2 * latency, rate.of(kSegmentBytes));
   if (delay < std::max(plain, delay_.load(std::memory_order_relaxed))) return;
   const std::scoped_lock lock(mutex_);

@@ -21,8 +21,8 @@ class SlowStartNote {
 
   /// Messages that are not larger need not be offered.
   static constexpr std::uint64_t kBytesMin = kInitialWindow * kSegmentBytes;
-  /// A message between two different hosts. Requires that their route is in the table.
-  void offer(const RouteTable& routes, std::uint32_t from, std::uint32_t to, std::uint64_t bytes);
+  /// Considers a message on a path with this rate and one-way latency.
+  void offer(SerialisationRate rate, Duration latency, std::uint64_t bytes);
   /// Nothing unless a message would take twice as long, and at least 100 ms longer.
   std::optional<Advisory> text() const;
 

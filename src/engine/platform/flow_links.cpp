@@ -173,8 +173,16 @@ double FlowLinks::backlog(const Link& link, Time now) const {
   for (const std::uint32_t host : link.hosts) {
     const LinkTraffic* incoming = &simulation_.traffic->down[host];
     if (std::find(link.messages.begin(), link.messages.end(), incoming) == link.messages.end()) continue;
-    for (const AgentId id : agents_[host])
-      bytes += link.own * std::max(0.0, seconds(simulation_.agents[index(id)].downlink.free_at() - now));
+    for (const AgentId id : agents_[host]) {
+      const Agent& agent = simulation_.agents[index(id)];
+      const Time free_at = agent.downlink.free_at();
+      if (simulation_.link_faults.cuts(id)) {
+        const std::uint64_t parts = simulation_.downlink_rate(agent).parts_between(now, free_at);
+        bytes += static_cast<double>(parts) / SerialisationRate::kPartsOfByte;
+      } else {
+        bytes += link.own * std::max(0.0, seconds(free_at - now));
+      }
+    }
   }
   return bytes;
 }

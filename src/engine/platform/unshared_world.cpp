@@ -44,7 +44,7 @@ class UnsharedWorld {
     const RouteTable& routes = simulation_.routes;
     const SerialisationRate rate = slower(slower(routes.access[wanted.from].up, routes.access[wanted.to].down),
                                           routes.between(wanted.from, wanted.to).rate);
-    begin(wanted.ticket, routes.latency(wanted.from, wanted.to) + rate.of(wanted.bytes), 0);
+    begin(wanted.ticket, routes.latency(wanted.from, wanted.to) + crossing(wanted, rate), 0);
   }
   void carry_out(const StopActivity& wanted) { finish(wanted.ticket, executor_.now()); }
   void carry_out(const SwitchHost& wanted) {
@@ -52,6 +52,20 @@ class UnsharedWorld {
   }
   void carry_out(const SwitchLink&) {}
   void carry_out(const LimitLinks&) {}
+
+  /// As in SimGrid, the limit of any agent on a host applies to the flows of that host.
+  Duration crossing(const StartFlow& flow, SerialisationRate nominal) const {
+    Duration takes = nominal.of(flow.bytes);
+    if (!simulation_.link_faults.cuts()) return takes;
+
+    for (const Agent& agent : simulation_.agents) {
+      if (agent.host != flow.from && agent.host != flow.to) continue;
+      const AccessDirection direction = agent.host == flow.from ? AccessDirection::up : AccessDirection::down;
+      const LinkRate rate = simulation_.link_faults.rate_of(agent.id, direction, nominal);
+      takes = std::max(takes, rate.crossing(flow.bytes, executor_.now()));
+    }
+    return takes;
+  }
 
   void begin(Ticket ticket, Duration takes, double flops_per_second) {
     activities_[ticket] = {executor_.now() + takes, flops_per_second};

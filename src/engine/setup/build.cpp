@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <numeric>
-#include <set>
 #include <simgrid/s4u.hpp>
 
 #include "core/diagnostics.hpp"
@@ -83,10 +83,8 @@ void spread_link_outages(const std::map<std::string, LinkUse>& uses, OutageSched
   for (auto& [pair, outages] : schedule.core_links) outages = tidy(std::move(outages));
 }
 
-/// For each host when its access link is slower than at its best.
-std::map<std::uint32_t, std::vector<BandwidthCut>> slow_times_of(const Profiles& profiles,
-                                                                 const std::map<std::string, LinkUse>& uses) {
-  std::map<std::uint32_t, std::vector<BandwidthCut>> times;
+SlowTimes slow_times_of(const Profiles& profiles, const std::map<std::string, LinkUse>& uses) {
+  SlowTimes times;
   for (const auto& [link, rates] : profiles.rates) {
     const double most = std::max_element(rates.begin(), rates.end(), [](const auto& a, const auto& b) {
                           return a.value < b.value;
@@ -97,11 +95,12 @@ std::map<std::uint32_t, std::vector<BandwidthCut>> slow_times_of(const Profiles&
       const SerialisationRate rate(std::max(rates[i].value * 8, kBandwidthMin));
       slow.push_back({rates[i].from, i + 1 < rates.size() ? rates[i + 1].from : kNever, rate});
     }
-    std::set<std::uint32_t> ends;
+
     const LinkUse& use = uses.at(link);
-    ends.insert(use.up.begin(), use.up.end());
-    ends.insert(use.down.begin(), use.down.end());
-    for (const std::uint32_t host : ends) times[host].insert(times[host].end(), slow.begin(), slow.end());
+    for (const std::uint32_t host : use.up)
+      std::ranges::copy(slow, std::back_inserter(times[{host, AccessDirection::up}]));
+    for (const std::uint32_t host : use.down)
+      std::ranges::copy(slow, std::back_inserter(times[{host, AccessDirection::down}]));
   }
   return times;
 }
@@ -134,8 +133,9 @@ void judge_links(const std::vector<std::string>& hosts, const std::vector<std::u
   simulation.link_faults = LinkFaults(simulation.scenario, hosts, placed);
   simulation.mobility = make_mobility(simulation.scenario);
   for (std::uint32_t i = 0; !simulation.slow_times.empty() && i < placed.size(); i++)
-    if (const auto own = simulation.slow_times.find(placed[i]); own != simulation.slow_times.end())
-      simulation.link_faults.cut(AgentId{i}, own->second, simulation.scenario.roster.size());
+    for (const AccessDirection direction : {AccessDirection::up, AccessDirection::down})
+      if (const auto own = simulation.slow_times.find({placed[i], direction}); own != simulation.slow_times.end())
+        simulation.link_faults.cut(AgentId{i}, direction, own->second, simulation.scenario.roster.size());
 }
 
 /// What lies behind access links may be slower at times than they are: then messages queue there.

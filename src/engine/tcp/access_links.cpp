@@ -63,9 +63,9 @@ void TcpTransport::on_turn(Agent& agent, bool outwards) {
 void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& burst) {
   const bool outwards = !burst.departed;
   const RouteTable& routes = simulation_.routes;
-  const LinkRate rate = outwards
-                            ? simulation_.uplink_rate(agent)
-                            : simulation_.link_faults.rate_of(agent.id, simulation_.destinations[index(agent.id)].down);
+  const LinkRate rate = outwards ? simulation_.uplink_rate(agent)
+                                 : simulation_.link_faults.rate_of(agent.id, AccessDirection::down,
+                                                                   simulation_.destinations[index(agent.id)].down);
   const Duration takes = rate.crossing(burst.bytes, grant.start);
   const Duration first = rate.crossing(burst.first_segment_bytes(), grant.start);
   BurstQueue& queue = queue_of(agent, outwards);

@@ -109,7 +109,7 @@ Duration TcpTransport::send_backlog(const Agent& agent) const {
   std::uint64_t bytes = 0;
   network_.endpoint(agent.id).sockets.each(
       [&](AgentId, const TcpSocket& socket) { bytes += socket.connection.unsent_bytes(); });
-  return simulation_.routes.access[agent.host].up.of(bytes);
+  return simulation_.uplink_rate(agent).at(now_).rate.of(bytes);
 }
 
 void TcpTransport::observe(Time now, Agent& agent, const Record& emitted) {
@@ -155,8 +155,8 @@ double TcpTransport::excess_loss() const {
 Duration TcpTransport::window_wait(AgentId peer) const {
   const std::uint64_t bytes = unsent_bytes(peer);
   if (bytes == 0) return {};
-  const Access& own = simulation_.routes.access[simulation_.destinations[index(viewer_)].host];
-  return std::max(connection_to(peer)->window_wait(now_), own.up.of(bytes));
+  const SerialisationRate rate = simulation_.uplink_rate(simulation_.agents[index(viewer_)]).at(now_).rate;
+  return std::max(connection_to(peer)->window_wait(now_), rate.of(bytes));
 }
 
 }  // namespace conclave

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <vector>
 
 #include "core/record.hpp"
 #include "core/time.hpp"
+#include "engine/network/inflow.hpp"
 #include "engine/pool.hpp"
 
 namespace conclave {
@@ -36,6 +38,16 @@ class SingleMessages {
     }
     return last_slot_;
   }
+  /// Adds a copy with its feed. Requires that all copies are added in this way.
+  std::uint32_t add(const RecordPtr& body, Time departed, std::uint64_t bytes, Feed feed) {
+    if (last_ && feeds_[last_slot_] != feed) last_ = nullptr;
+    const std::uint32_t slot = add(body, departed, bytes);
+    if (slot == feeds_.size()) feeds_.emplace_back();
+    feeds_[slot] = feed;
+    return slot;
+  }
+  const Feed& feed(std::uint32_t slot) const { return feeds_[slot]; }
+
   /// The reference stays valid until the message's last copy has arrived.
   const SingleMessage& operator[](std::uint32_t slot) const { return pool_[slot]; }
   [[gnu::always_inline]] void arrived(std::uint32_t slot) {
@@ -52,6 +64,7 @@ class SingleMessages {
 
  private:
   Pool<SingleMessage> pool_;
+  std::vector<Feed> feeds_;  ///< The feed of each slot is kept apart, because runs on equal links need none.
   SingleMessage* last_ = nullptr;
   std::uint32_t last_slot_ = 0;
 };

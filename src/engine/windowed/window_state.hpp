@@ -29,6 +29,9 @@ struct WindowState {
   std::vector<Lane> lanes{};
   Pool<Broadcast> broadcasts{};
   std::vector<Notice> notices{};  ///< the index is the slot of the broadcast
+  /// The time that each copy takes to leave, by the slot of the broadcast. This is also its feed, because copies
+  /// travel singly if a core link is slower than the sender's, or if the sender's rate changes.
+  std::vector<Duration> turns{};
 
   /// When the copy of a broadcast for this receiver begins to leave, if each copy takes `turn`.
   Time leaves(const Broadcast& broadcast, AgentId to, Duration turn) const {

@@ -189,6 +189,7 @@ void WindowedExecutor::merge() {
   std::uint64_t& largest = state_.simulation.largest_message;
   for (WindowWorker* worker : ran_) {
     largest = std::max(largest, worker->largest_message);
+    state_.simulation.short_arrivals.merge(worker->short_arrivals);
     for (Broadcast& broadcast : worker->launched) put_in_flight(std::move(broadcast), at_once);
     worker->launched.clear();
   }
@@ -261,9 +262,27 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
     // Its cursors advance in the next window at the earliest, even if all receivers are on the sender's host.
     fanned_.emplace(std::max(head + broadcast.to.count * turn + latest, now_ + state_.lookahead), slot);
   }
+  expect_arrivals(broadcast, turn);
+  state_.turns.resize(state_.broadcasts.made());
+  state_.turns[slot] = turn;
   state_.notices.resize(state_.broadcasts.made());
   state_.notices[slot] = Notice::of(broadcast);
   state_.broadcasts[slot] = std::move(broadcast);
+}
+
+/// Lets the receivers' links keep enough history for a broadcast.
+void WindowedExecutor::expect_arrivals(const Broadcast& broadcast, Duration turn) {
+  Simulation& simulation = state_.simulation;
+  if (simulation.short_arrivals.admit(std::max(turn, extremes_.slowest.of(broadcast.bytes)))) return;
+
+  ExpectedBroadcasts& known = expected_[{broadcast.to.first, broadcast.to.count}];
+  if (broadcast.bytes <= known.bytes && turn <= known.turn) return;
+  known = {std::max(known.bytes, broadcast.bytes), std::max(known.turn, turn)};
+
+  for (const AgentId id : broadcast.to) {
+    const Duration arriving = std::max(turn, simulation.destinations[index(id)].down.of(broadcast.bytes));
+    simulation.agents[index(id)].downlink.expect(arriving);
+  }
 }
 
 Lane& WindowedExecutor::lane_of(const Broadcast& broadcast, Duration turn) {

@@ -63,6 +63,7 @@ class WindowedExecutor final : public Executor {
   void merge();
   void hand_on_bursts(Time ends);
   void each_worker(const std::function<void(std::size_t)>& job);
+  void expect_arrivals(const Broadcast& broadcast, Duration turn);
   Lane& lane_of(const Broadcast& broadcast, Duration turn);
   void put_in_flight(Broadcast&& broadcast, std::int64_t at_once);
   bool worth_a_lane(const Broadcast& broadcast, Duration turn, std::int64_t at_once) const;
@@ -71,6 +72,12 @@ class WindowedExecutor final : public Executor {
 
   WindowState state_;
   const RouteExtremes extremes_;
+  /// The largest size and the longest turn that the links of a range of receivers expect already.
+  struct ExpectedBroadcasts {
+    std::uint64_t bytes = 0;
+    Duration turn{};
+  };
+  std::map<std::pair<AgentId, std::uint32_t>, ExpectedBroadcasts> expected_;  ///< The key is the first and the count.
   const Poll poll_;
   TrunkLoads loads_{state_.simulation};
   Time loads_collected_;

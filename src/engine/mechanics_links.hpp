@@ -1,0 +1,64 @@
+// How a copy passes its receiver's link if that link has a limit, or if the sender's rate changed during the copy.
+//
+// Senders reckon with the receiver's nominal rate, because the windowed executor computes the arrivals of a broadcast
+// without looking at each receiver's limits. If the copy needs longer even on an idle link, the receiver postpones it
+// until its true last bit. Smaller copies overtake it meanwhile, exactly as on a platform with such a link.
+#pragma once
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/mechanics.hpp"
+
+namespace conclave {
+
+/// Returns what pass_downlink() does.
+template <class Derived>
+[[gnu::noinline]] Time Mechanics<Derived>::pass_or_postpone(Agent& to, const Carried& message, std::uint64_t bytes,
+                                                            const Feed& feed) {
+  const Inflow inflow = inflow_of(simulation_, message.id.from, to, bytes, feed, now_);
+  const Time last_bit = inflow.last_bit(simulation_.downlink_rate(to));
+  if (last_bit <= now_) return pass_inflow(to, inflow);
+
+  to.downlink.expect(last_bit - inflow.first_bit());
+  to.postponed_until = std::max(to.postponed_until, last_bit);
+
+  QueueEntry entry = message.id.entry(Occurrence::arrival, last_bit, to.id, postponed_.take());
+  entry.lost = QueueEntry::kPostponed;
+  postponed_[entry.slot] = {message.id, message.body, inflow};
+  derived().schedule(entry);
+  return kNever;
+}
+
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::on_postponed(const QueueEntry& entry) {
+  CONCLAVE_ASSERT(entry.is_postponed());
+  const PostponedCopy copy = std::move(postponed_[entry.slot]);
+  postponed_.give_back(entry.slot);
+
+  Agent& to = agent(entry.agent);
+  const Carried message{copy.id, copy.body};
+  if (simulation_.outages.any()) {
+    const Time first_bit = copy.inflow->first_bit();
+    if (!to.running || misses_beginning(simulation_, to.host, first_bit, now_))
+      return drop(to, message, DropReason::host_off);
+    if (off_during(simulation_.outages.downlinks, to.host, first_bit, now_))
+      return drop(to, message, DropReason::link_off);
+  }
+
+  arrive_at(pass_inflow(to, *copy.inflow), to, message);
+}
+
+/// Returns when the link has carried a copy whose true last bit is there now.
+template <class Derived>
+Time Mechanics<Derived>::pass_inflow(Agent& to, const Inflow& inflow) {
+  if (simulation_.one_links) note_sent(to);
+  const auto [through, busy] =
+      inflow.pass(to.downlink, simulation_.downlink_rate(to), now_, presence_max(simulation_, to));
+
+  to.receiving.busy += busy;
+  to.receiving.waited += through - now_;
+  return through;
+}
+
+}  // namespace conclave
