@@ -119,7 +119,8 @@ struct Run::Parts {
     if (file) profiles = play_profiles(*file, scenario.stop_at);
     engine = make_engine(log, settings_of(scenario.network));
     if (energy) enable_energy_plugin();
-    const bool shared = scenario.network.model == NetworkModel::flow || scenario.network.tcp();
+    const bool shared =
+        scenario.network.model == NetworkModel::flow || scenario.network.tcp() || flows_beside_messages(scenario);
     warnings = build_platform(*engine, scenario.platform, KeptProfiles::without_states,
                               shared ? RegionLinks::shared : RegionLinks::own, HostSpeeds(scenario));
     hosts = sorted_hosts(*engine);

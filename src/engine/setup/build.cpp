@@ -170,11 +170,6 @@ bool uses_host(const GroupSection& group) {
   return info && info->uses_host;
 }
 
-bool flows_beside_messages(const Scenario& scenario) {
-  return scenario.network.model == NetworkModel::message &&
-         (scenario.network.flow_above || std::any_of(scenario.groups.begin(), scenario.groups.end(), uses_host));
-}
-
 /// What agents of the group want to know of their hosts: an option `speed` or `machine` of their protocol that may be
 /// left out, and is. Empty if there is none.
 std::string_view asks_of_host(const GroupSection& group) {
@@ -377,6 +372,11 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
 }
 
 }  // namespace
+
+bool flows_beside_messages(const Scenario& scenario) {
+  return scenario.network.model == NetworkModel::message &&
+         (scenario.network.flow_above || std::any_of(scenario.groups.begin(), scenario.groups.end(), uses_host));
+}
 
 std::unique_ptr<Simulation> build_simulation(const Scenario& scenario, const Profiles& profiles,
                                              const std::vector<sg::Host*>& hosts) {
