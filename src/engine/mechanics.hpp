@@ -115,6 +115,7 @@ class Mechanics {
   Time pass_or_postpone(Agent& to, const Carried& message, std::uint64_t bytes, const Feed& feed);
   void on_postponed(const QueueEntry& entry);
   Time pass_inflow(Agent& to, const Inflow& inflow);
+  void note_duplex_use(const Agent& agent, Time begins, Time ends, Duration busy);
 
   // In mechanics_disk.hpp. All require an agent with a `disk_layer`.
   static std::optional<WaitingInput::DueTimer> next_sync_end(Agent& agent);
@@ -157,13 +158,18 @@ class Mechanics {
   }
   void cancel_timer(Agent& agent, TimerKey key);
 
-  /// For a message of which so many copies have been put on the sender's link, from this time on.
-  [[gnu::always_inline]] void note_sending(Agent& from, const Departure& departure, Time begins, std::int64_t copies) {
+  /// For a message of which so many copies have been put on the sender's link, from this time on. `waited` is the sum
+  /// of their waits.
+  [[gnu::always_inline]] void note_sending(Agent& from, const Departure& departure, Time begins, std::int64_t copies,
+                                           Duration waited) {
     const Time ends = std::max(begins, from.uplink_free);
     const Duration takes = ends - begins;
     from.sending.busy += takes;
     if (copies > 0) from.sending.waited += begins - departure.id.departed;
     if (copies > 1) from.sending.waited += (takes - takes / copies) / 2;  // the mean of them
+    from.copies_waited.add(waited);
+    if (simulation_.one_links) [[unlikely]]
+      note_duplex_use(from, begins, ends, takes);
     if (!simulation_.routes.trunks.empty() && !tcp_) crossings_.add(simulation_, from, departure, begins, ends);
     if (departure.bytes > SlowStartNote::kBytesMin && !tcp_) [[unlikely]]
       note_large(from, departure);
@@ -322,10 +328,12 @@ template <class FeedOf>
     return queue_at_downlink(to, takes);
   if (simulation_.link_faults.cuts()) [[unlikely]]
     if (simulation_.link_faults.cuts(to.id) || !feed().is_even()) return pass_or_postpone(to, message, bytes, feed());
+  if (simulation_.one_links) [[unlikely]] {
+    const Feed even{simulation_.trickles ? std::max(takes, feed().lasts) : takes};
+    return pass_inflow(to, {bytes, now_ - even.lasts, even, LinkRate(SerialisationRate::instant())});
+  }
 
   const Duration reach = presence_max(simulation_, to);
-  if (simulation_.one_links) [[unlikely]]
-    note_sent(to);
   if (to.downlink.idle_for(takes, now_)) {
     to.receiving.busy += takes;
     to.downlink.pass_idle(takes, now_, reach);
@@ -467,6 +475,16 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
   agent.handled_ahead = {};
   if (agent.queued) agent.queued->clear();
   if (tcp_) tcp_->stop(now_, agent);
+
+  // The time that was booked beyond the outage's beginning is never spent.
+  agent.empty_uplink(now_);
+  agent.empty_downlink(now_);
+  if (simulation_.one_links) simulation_.duplex_loads[index(agent.id)].restart(now_);
+  agent.stepping.busy = simulation_.handling_time(agent, now_);
+  agent.busy_until = std::min(agent.busy_until, now_);
+  Processors::Turn& turn = simulation_.last_turns[index(agent.id)];
+  turn = {std::min(turn.begins, now_), std::min(turn.done, now_)};
+
   const Time until = simulation_.outages.of_host(agent.host)[agent.outage++].until;
   if (until != kNever) derived().schedule({.time = until, .agent = agent.id, .what = Occurrence::outage_ends});
 }
@@ -646,7 +664,7 @@ void Mechanics<Derived>::step(Agent& agent, const Input& input) {
   const Duration work = run_protocol(agent, input);
   Processors::Turn turn{now_, now_ + work};
   if (!simulation_.processors.own()) [[unlikely]]
-    turn = simulation_.processors.take(agent.host, now_, work);
+    turn = simulation_.last_turns[index(agent.id)] = simulation_.processors.take(agent.host, now_, work);
   const Time done = agent.busy_until = turn.done;
   agent.stepping.waited += turn.begins - now_;
   agent.stepping.busy += done - turn.begins;

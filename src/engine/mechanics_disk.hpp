@@ -68,6 +68,7 @@ bool Mechanics<Derived>::handle_ahead(Agent& agent, Time sync_end) {
   agent.busy_until = std::min(turn.done, limit);
   const Duration spent = agent.busy_until - std::min(turn.begins, limit);
   agent.stepping.busy += spent;
+  simulation_.last_turns[index(agent.id)] = {agent.busy_until - spent, agent.busy_until};
   __extension__ using Wide = __int128;
   agent.handled_ahead += Duration(static_cast<std::int64_t>(Wide{spent.count()} * left.count() / takes.count()));
   return true;

@@ -1,4 +1,5 @@
-// How a copy passes its receiver's link if that link has a limit, or if the sender's rate changed during the copy.
+// How a copy passes its receiver's link if that link is limited or half-duplex, or if the sender's rate changed during
+// the copy.
 //
 // Senders reckon with the receiver's nominal rate, because the windowed executor computes the arrivals of a broadcast
 // without looking at each receiver's limits. If the copy needs longer even on an idle link, the receiver postpones it
@@ -22,6 +23,7 @@ template <class Derived>
 
   to.downlink.expect(last_bit - inflow.first_bit());
   to.postponed_until = std::max(to.postponed_until, last_bit);
+  if (last_bit > simulation_.stop_at) simulation_.cut_off_arrivals.add(to.id, bytes, {inflow.first_bit(), now_});
 
   QueueEntry entry = message.id.entry(Occurrence::arrival, last_bit, to.id, postponed_.take());
   entry.lost = QueueEntry::kPostponed;
@@ -58,7 +60,14 @@ Time Mechanics<Derived>::pass_inflow(Agent& to, const Inflow& inflow) {
 
   to.receiving.busy += busy;
   to.receiving.waited += through - now_;
+  if (simulation_.one_links) note_duplex_use(to, inflow.first_bit(), through, busy);
   return through;
+}
+
+template <class Derived>
+[[gnu::noinline]] void Mechanics<Derived>::note_duplex_use(const Agent& agent, Time begins, Time ends, Duration busy) {
+  if (simulation_.routes.one_link[agent.host] && busy > Duration::zero())
+    simulation_.duplex_loads[index(agent.id)].add(begins, ends, busy);
 }
 
 }  // namespace conclave

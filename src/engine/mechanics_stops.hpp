@@ -58,6 +58,7 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   const Time begins = std::min(turn.begins, limit), done = agent.busy_until = std::min(turn.done, limit);
   agent.stepping.waited += begins - now_;
   agent.stepping.busy += done - begins;
+  simulation_.last_turns[index(agent.id)] = {begins, done};
   if (done == limit) {
     process.step = AgentProcess::Step{std::exchange(out_, {}), begun, left - (done - begins)};
     return;

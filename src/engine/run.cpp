@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <cmath>
+#include <set>
 
 // version.h needs what s4u.hpp includes.
 // clang-format off
@@ -135,13 +136,23 @@ struct Run::Parts {
     choose_executor(scenario.executor, needs_exact);
     energy = energy && !(needs_exact && windowed);
     simulation->host_meter.attach(hosts, energy);
-    if (file && !file->graph) notes = ignored_declarations(*engine, hosts, energy, fatpipe_clusters(*file));
+    if (file && !file->graph)
+      notes = ignored_declarations(*engine, hosts, energy, fatpipe_clusters(*file), hosts_with_ignored_speeds());
     one_thread = !scenario.python.empty() || scenario.network.range;  // checkers read the tracks
     plan = {.executor = windowed ? "windowed" : "exact",
             .executor_reason = executor_reason,
             .simgrid_version = fmt::format("{}.{}.{}", major, minor, patch),
             .network = describe(scenario.network),
             .hosts = static_cast<std::uint32_t>(hosts.size())};
+  }
+
+  /// Shared processors handle inputs at a host's full speed, whatever its profile says.
+  std::vector<std::string> hosts_with_ignored_speeds() const {
+    std::vector<std::string> names;
+    if (simulation->processors.own()) return names;
+    for (const std::uint32_t host : std::set(placement.host_of_agent.begin(), placement.host_of_agent.end()))
+      if (profiles.lowest_speeds.contains(placement.hosts[host])) names.push_back(placement.hosts[host]);
+    return names;
   }
 
   void choose_executor(ExecutorChoice choice, bool meters_outages) {
@@ -291,8 +302,11 @@ RunResult Run::start(const RunOptions& options) {
   RunResult result;
   result.notes = parts_->notes;
   if (simulation.mobility) result.movement = simulation.mobility->log();
-  for (Observer* observer : options.observers)
+  for (Observer* observer : options.observers) {
     if (auto* reader = dynamic_cast<MovementReader*>(observer)) reader->set_movement(result.movement);
+    if (auto* reader = dynamic_cast<LinkContentionReader*>(observer))
+      reader->set_link_contention(simulation.flow_meter.contention());
+  }
   result.end = end_of_run(simulation, executor);
   if (const EarlyEnd& early = simulation.early_end; early.by != kNobody) {
     const std::string by = simulation.scenario.roster.name(early.by);

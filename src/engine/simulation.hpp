@@ -18,7 +18,10 @@
 #include "engine/ending/end_rule.hpp"
 #include "engine/mobility.hpp"
 #include "engine/network/changing_links.hpp"
+#include "engine/network/cut_off_arrivals.hpp"
 #include "engine/network/departure_log.hpp"
+#include "engine/network/duplex_load.hpp"
+#include "engine/network/flow_meter.hpp"
 #include "engine/network/link_faults.hpp"
 #include "engine/network/link_traffic.hpp"
 #include "engine/network/outages.hpp"
@@ -118,6 +121,11 @@ struct Simulation {
   std::vector<ComputationReader*> computation_readers;
   std::vector<double> core_speeds;  ///< by host, in operations per second
   HostMeter host_meter;             ///< empty in a variant, which runs without SimGrid
+  FlowMeter flow_meter;
+  CutOffArrivals cut_off_arrivals;
+  std::vector<DuplexLoad> duplex_loads;  ///< The index is the agent. It is empty if no link can be half-duplex.
+  /// The latest turn of each agent that has a process or shares processors. Such agents are not free while they wait.
+  std::vector<Processors::Turn> last_turns;
   EventStream stream;
   Metrics metrics;
   Time stop_at;
@@ -134,6 +142,14 @@ struct Simulation {
   }
   LinkRate downlink_rate(const Agent& agent) const {
     return link_faults.rate_of(agent.id, AccessDirection::down, routes.access[agent.host].down);
+  }
+
+  /// The time that an agent has spent in steps up to `until`. Requires that it has taken no later input.
+  Duration handling_time(const Agent& agent, Time until) const {
+    const bool has_turns = agent.process || !processors.own();
+    const Processors::Turn last = has_turns ? last_turns[index(agent.id)] : Processors::Turn{until, agent.busy_until};
+    const Duration ahead = last.done - std::max(last.begins, until);
+    return agent.stepping.busy - std::clamp(ahead, Duration::zero(), agent.stepping.busy);
   }
 
   /// True if all messages between two hosts take one way, which nothing disturbs.

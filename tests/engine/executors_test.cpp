@@ -8,6 +8,7 @@
 #include <set>
 
 #include "engine/stage.hpp"
+#include "test_size.hpp"
 
 using namespace conclave;
 using namespace conclave::stage;
@@ -282,6 +283,48 @@ TEST_CASE("executors agree on whatever is drawn: 50 to 74") {
 }
 TEST_CASE("executors agree on whatever is drawn: 75 to 99") {
   compare_drawn(75);
+}
+
+namespace {
+
+/// Limits that overlap, begin and end on unequal links, beside all else that changes how a copy lands.
+std::string draw_limits(std::uint64_t number) {
+  Random random(Stream(number, "limits"));
+  const auto pick = [&](std::initializer_list<const char*> texts) {
+    return *(texts.begin() + random.below(texts.size()));
+  };
+  const auto rate = [&] { return pick({"500kbps", "4Mbps", "30Mbps", "1Gbps"}); };
+
+  constexpr std::uint32_t kAgents = 12;
+  std::string yaml = fmt::format("seed: {}\nplatform: {{ cluster: {{ racks: 2, hosts: {}", number, pick({"2", "6"}));
+  yaml += fmt::format(", latency: {}", pick({"100us", "2ms"}));
+  for (const char* key : {"upload", "download", "uplink_bandwidth"})
+    yaml += fmt::format(", {}: {}", key, random.below(2) == 0 ? rate() : "1Gbps");
+  yaml += " } }\n" + agents(kAgents, pick({"", ", handling: 300us"}));
+  yaml += pick({"", "", "stop_at: 70ms\n", "outages: [ { host: rack-0-host-1, at: 9ms, until: 30ms } ]\n"});
+
+  yaml += "faults:\n";
+  yaml += pick({"", "", "  - { link: jitter, mean: 2ms }\n", "  - { link: duplicate, probability: 20% }\n",
+                "  - { link: loss, probability: 10% }\n"});
+  for (std::uint64_t left = 1 + random.below(4); left > 0; left--) {
+    const std::uint64_t first = random.below(kAgents), last = first + random.below(kAgents - first);
+    const std::uint64_t from = random.below(30), until = from + (std::uint64_t{1} << random.below(12));
+    yaml += fmt::format("  - {{ link: bandwidth, limit: {}, agents: \"actor[{}..{}]\", from: {}ms, until: {}ms }}\n",
+                        rate(), first, last, from, until);
+  }
+  return yaml;
+}
+
+}  // namespace
+
+TEST_CASE("executors agree under random limits") {
+  for (std::uint64_t number = 0; number < test_size(15, 300); number++) {
+    const std::string yaml = draw_limits(number);
+    CAPTURE(yaml);
+    const std::string exact = all_of(yaml, mixed_chatter, "exact", 1);
+    CHECK(exact.find("messages_delivered") != std::string::npos);
+    for (const unsigned threads : {1u, 2u, 5u}) CHECK(all_of(yaml, mixed_chatter, "windowed", threads) == exact);
+  }
 }
 
 namespace {

@@ -18,6 +18,7 @@
 #include "engine/copy_id.hpp"
 #include "engine/network/downlink.hpp"
 #include "engine/network/peer_queues.hpp"
+#include "engine/network/wait_total.hpp"
 #include "trace/event_stream.hpp"
 
 namespace conclave {
@@ -202,11 +203,11 @@ struct Agent {
   Time postponed_until;        ///< when the last bits of its postponed copies will have arrived
   Time busy_until;             ///< when it can take up the next input
   std::uint64_t messages = 0;  ///< sent so far: the number of the next one
-  Use sending;                 ///< of its access link
+  Use sending;                 ///< of its access link; a broadcast has the mean wait of its copies
+  WaitTotal copies_waited;  ///< the time that all its copies have waited for that link, or for a slower one behind it
   Use receiving;               ///< and inwards
   Use stepping;                ///< of itself
   std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
-  Time last_flow_end{};        ///< of a flow from it or to it
   Duration queued_at_crash{};  ///< the longest that its link still had to send
   Duration handled_ahead{};    ///< the part of `handling` that it has spent on the first input of its inbox
   std::uint64_t wanted = 0;    ///< requests that it has taken from an unpaced workload
@@ -218,6 +219,18 @@ struct Agent {
 
   /// When its send buffer will be empty.
   Time sent_until() const { return std::max(uplink_free, held_until); }
+
+  /// Discards what its uplink has queued beyond this time, and takes that back from the link's busy time.
+  void empty_uplink(Time at) {
+    sending.busy -= std::clamp(uplink_free - at, Duration::zero(), sending.busy);
+    for (Time* until : {&uplink_free, &uplink_noted, &held_until}) *until = std::min(*until, at);
+  }
+  /// Does the same for its downlink.
+  void empty_downlink(Time at) {
+    if (downlink.free_at() <= at) return;
+    receiving.busy -= std::min(downlink.free_at() - at, receiving.busy);
+    downlink.restart(at);
+  }
 };
 
 }  // namespace conclave

@@ -1,9 +1,29 @@
 #include "engine/network/trunk_crossings.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 namespace conclave {
+
+namespace {
+
+/// The part of `bytes` that has left before `stop`, if they leave evenly.
+std::uint64_t bytes_left_before(Time stop, std::uint64_t bytes, TimeWindow leaving) {
+  if (stop >= leaving.until) return bytes;
+  if (stop <= leaving.from) return 0;
+  __extension__ using Wide = unsigned __int128;
+  return static_cast<std::uint64_t>(Wide{bytes} * (stop - leaving.from).count() /
+                                    (leaving.until - leaving.from).count());
+}
+
+Time next_outage_of(const Simulation& simulation, const Agent& agent) {
+  if (!simulation.outages.any()) return kNever;
+  const OutageList& outages = simulation.outages.of_host(agent.host);
+  return agent.outage < outages.size() ? outages[agent.outage].from : kNever;
+}
+
+}  // namespace
 
 void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins,
                          Time ends) {
@@ -29,7 +49,15 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
       for (const std::uint32_t trunk : trunks)
         simulation.traffic->over(trunk).add(first, last, copies * departure.bytes, simulation.traffic->now);
     }
-    add(trunks, copies * departure.bytes, first, last, simulation.stop_at);
+    const std::uint64_t bytes = copies * departure.bytes;
+    const Time outage = next_outage_of(simulation, from);
+    if (outage >= ends) return add(trunks, bytes, first, last, simulation.stop_at);
+
+    // Only what has left the host before its outage reaches the trunks.
+    if (outage <= begins) return;
+    const Duration shortened(std::llround(static_cast<double>((last - first).count()) *
+                                          (seconds(outage - begins) / seconds(ends - begins))));
+    add(trunks, bytes_left_before(outage, bytes, {begins, ends}), first, first + shortened, simulation.stop_at);
   };
   if (departure.to.is_one() || departure.to.as_list()) {
     zones_.clear();
@@ -64,6 +92,17 @@ void TrunkCrossings::add(std::span<const std::uint32_t> trunks, std::uint64_t by
     if (in_slice_[trunk] == 0) touched_.push_back(trunk);
     in_slice_[trunk] += bytes;
   }
+}
+
+void TrunkCrossings::take_back(const Simulation& simulation, const Agent& from, AgentId to, std::uint64_t bytes,
+                               TimeWindow leaving, Time crash) {
+  const RouteTable& routes = simulation.routes;
+  const Destination& there = simulation.destinations[index(to)];
+  if (routes.trunks.empty() || there.host == from.host) return;
+
+  const std::uint64_t unsent = bytes - bytes_left_before(crash, bytes, leaving);
+  for (const std::uint32_t trunk : routes.trunks_on_the_way(routes.zone[from.host], there.zone))
+    crossings_.push_back({trunk, unsent, std::max(leaving.from, crash), leaving.until, true});
 }
 
 void TrunkCrossings::close_slice() {

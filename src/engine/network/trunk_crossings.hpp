@@ -6,12 +6,10 @@
 #include <vector>
 
 #include "engine/departure.hpp"
+#include "engine/network/load_slices.hpp"
 #include "engine/simulation.hpp"
 
 namespace conclave {
-
-/// Loads are measured in slices of at least this length.
-inline constexpr Duration kLoadSlice = std::chrono::milliseconds(10);
 
 /// Bytes that cross a trunk evenly between two times.
 struct TrunkCrossing {
@@ -19,12 +17,16 @@ struct TrunkCrossing {
   std::uint64_t bytes;
   Time begins;
   Time ends;
+  bool is_taken_back = false;  ///< True if these bytes were added earlier, and a crash has kept them from crossing.
 };
 
 class TrunkCrossings {
  public:
   /// A message whose copies leave the sender's access link in this time.
   void add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins, Time ends);
+  /// Takes back the part of a copy that would have left after its sender crashed.
+  void take_back(const Simulation& simulation, const Agent& from, AgentId to, std::uint64_t bytes, TimeWindow leaving,
+                 Time crash);
   /// All since the last call.
   std::vector<TrunkCrossing> take();
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <limits>
-#include <numeric>
 
 #include "core/text/wording.hpp"
 
@@ -13,25 +12,29 @@ namespace conclave {
 void TrunkLoads::add(const TrunkCrossing& crossing) {
   const Time until = std::min(crossing.ends, simulation_.stop_at);
   if (crossing.begins >= simulation_.stop_at) return;
-  while (until.time_since_epoch() / slice_ >= std::int64_t{kSlices}) stretch_to(slice_ * 2);
+  if (until.time_since_epoch() >= slice_ * std::int64_t{kLoadSlices}) stretch_to(load_slice_at(until));
   if (loads_.size() <= crossing.trunk) loads_.resize(simulation_.routes.trunks.size());
   if (!loads_[crossing.trunk]) loads_[crossing.trunk] = std::make_unique<Load>();
   Load& load = *loads_[crossing.trunk];
+  load.bytes.stretch_to(slice_);
+  load.last = std::max(load.last, until - until.time_since_epoch() % kLoadSlice);
+
+  const std::int64_t sign = crossing.is_taken_back ? -1 : 1;
   // Rounded up to each instant, not in each slice: so the sum of two is what one of twice the length has.
-  const auto carried_by = [&](Time at) -> std::uint64_t {
+  const auto carried_by = [&](Time at) -> std::int64_t {
     __extension__ using Wide = unsigned __int128;
     at = std::min(at, simulation_.stop_at);
     if (at <= crossing.begins) return 0;
-    if (at >= crossing.ends) return crossing.bytes;
-    return static_cast<std::uint64_t>(static_cast<Wide>(crossing.bytes) * (at - crossing.begins).count() /
-                                      (crossing.ends - crossing.begins).count());
+    if (at >= crossing.ends) return sign * static_cast<std::int64_t>(crossing.bytes);
+    return sign * static_cast<std::int64_t>(static_cast<Wide>(crossing.bytes) * (at - crossing.begins).count() /
+                                            (crossing.ends - crossing.begins).count());
   };
-  const std::uint64_t all = carried_by(kNever);
-  std::uint64_t before = 0;
+  const std::int64_t all = carried_by(kNever);
+  std::int64_t before = 0;
   for (std::int64_t i = crossing.begins.time_since_epoch() / slice_, last = until.time_since_epoch() / slice_;
        i <= last; i++) {
-    const std::uint64_t by_now = i < last ? carried_by(Time(slice_ * (i + 1))) : all;
-    load.slices[static_cast<std::size_t>(i)] += by_now - before;
+    const std::int64_t by_now = i < last ? carried_by(Time(slice_ * (i + 1))) : all;
+    load.bytes.add(Time(slice_ * i), by_now - before);
     before = by_now;
   }
   if (simulation_.tcp) return;  // the queue is real
@@ -39,16 +42,15 @@ void TrunkLoads::add(const TrunkCrossing& crossing) {
   load.queue.advance(settled_, capacity(crossing.trunk));
   const std::int64_t first = crossing.begins.time_since_epoch() / kLoadSlice,
                      last = until.time_since_epoch() / kLoadSlice;
-  const auto in_first = static_cast<std::int64_t>(first < last ? carried_by(Time(kLoadSlice * (first + 1))) : all);
+  const std::int64_t in_first = first < last ? carried_by(Time(kLoadSlice * (first + 1))) : all;
   load.queue.changes[first].bytes += in_first;
   if (first == last) return;
   const std::int64_t between = last - first - 1;
-  const std::int64_t rate =
-      between == 0 ? 0 : (static_cast<std::int64_t>(carried_by(Time(kLoadSlice * last))) - in_first) / between;
+  const std::int64_t rate = between == 0 ? 0 : (carried_by(Time(kLoadSlice * last)) - in_first) / between;
   load.queue.changes[first + 1].rate += rate;
   FluidQueue::Change& end = load.queue.changes[last];
   end.rate -= rate;
-  end.bytes += static_cast<std::int64_t>(all) - in_first - rate * between;
+  end.bytes += all - in_first - rate * between;
 }
 
 /// `capacity` is in bytes per slice.
@@ -67,14 +69,25 @@ void TrunkLoads::FluidQueue::advance(std::int64_t before, double capacity) {
 }
 
 void TrunkLoads::stretch_to(Duration slice) {
-  for (; slice_ < slice; slice_ *= 2) {
-    for (const std::unique_ptr<Load>& load : loads_) {
-      if (!load) continue;
-      auto& slices = load->slices;
-      for (std::size_t i = 0; i < kSlices / 2; i++) slices[i] = slices[2 * i] + slices[2 * i + 1];
-      std::fill(slices.begin() + kSlices / 2, slices.end(), 0);
+  slice_ = slice;
+  for (const std::unique_ptr<Load>& load : loads_)
+    if (load) load->bytes.stretch_to(slice);
+}
+
+/// Messages are added when they are queued, so some may cross after `until`. A slice counts as evenly loaded.
+double TrunkLoads::bytes_before(const Load& load, Time until) const {
+  double bytes = 0;
+  Time begins = kStartOfRun;
+  for (const std::int64_t amount : load.bytes.amounts()) {
+    const Time ends = std::min(begins + slice_, load.last);
+    if (ends <= until) {
+      bytes += static_cast<double>(amount);
+    } else if (begins < until) {
+      bytes += static_cast<double>(amount) * seconds(until - begins) / seconds(ends - begins);
     }
+    begins += slice_;
   }
+  return std::max(bytes, 0.0);
 }
 
 double TrunkLoads::capacity(std::size_t trunk) const {
@@ -82,8 +95,22 @@ double TrunkLoads::capacity(std::size_t trunk) const {
 }
 
 double TrunkLoads::peak(std::size_t trunk) const {
-  const std::uint64_t most = *std::max_element(loads_[trunk]->slices.begin(), loads_[trunk]->slices.end());
-  return static_cast<double>(most) / (simulation_.routes.trunks[trunk].bytes_per_second * seconds(slice_));
+  return loads_[trunk]->bytes.peak(simulation_.routes.trunks[trunk].bytes_per_second);
+}
+
+double TrunkLoads::peak_with_flows(const std::string& link, LoadSlices<double> flows_busy_s) const {
+  const RouteTable& routes = simulation_.routes;
+  const auto trunk = routes.trunk_places.find(link);
+  if (trunk == routes.trunk_places.end() || trunk->second >= loads_.size() || !loads_[trunk->second])
+    return flows_busy_s.peak(1);
+
+  flows_busy_s.stretch_to(slice_);
+  Time begins = kStartOfRun;
+  for (const std::int64_t bytes : loads_[trunk->second]->bytes.amounts()) {
+    flows_busy_s.add(begins, static_cast<double>(bytes) / routes.trunks[trunk->second].bytes_per_second);
+    begins += slice_;
+  }
+  return flows_busy_s.peak(1);
 }
 
 std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
@@ -91,10 +118,8 @@ std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
   std::vector<TrunkUse> uses;
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
     if (!loads_[trunk] || trunks[trunk].host != Trunk::kShared) continue;
-    const auto& slices = loads_[trunk]->slices;
-    const std::uint64_t bytes = std::accumulate(slices.begin(), slices.end(), std::uint64_t{0});
     const double possible = trunks[trunk].bytes_per_second * seconds(until.time_since_epoch());
-    uses.push_back({trunks[trunk].link, static_cast<double>(bytes) / possible, peak(trunk)});
+    uses.push_back({trunks[trunk].link, bytes_before(*loads_[trunk], until) / possible, peak(trunk)});
   }
   return uses;
 }
@@ -108,6 +133,7 @@ void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   double worst_wait_s = 0;
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
     if (!loads_[trunk] || trunks[trunk].host != Trunk::kShared) continue;
+    if (trunks[trunk].has_one_sender) continue;
     FluidQueue queue = loads_[trunk]->queue;
     queue.advance(std::numeric_limits<std::int64_t>::max(), capacity(trunk));
     const double wait_s = std::min(queue.most_bytes / trunks[trunk].bytes_per_second, seconds(kLongestDuration));

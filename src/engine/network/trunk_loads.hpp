@@ -2,7 +2,6 @@
 // not queue there, so the load can exceed a trunk's capacity. The run then warns the user.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -30,13 +29,12 @@ class TrunkLoads {
 
   /// The load offered to each trunk up to `until`.
   std::vector<TrunkUse> uses(Time until) const;
+  /// The peak load of a link's messages and its flows together. The link need not be a trunk.
+  double peak_with_flows(const std::string& link, LoadSlices<double> flows_busy_s) const;
   /// Warns of each overloaded trunk, and names the setting that would model its queue.
   void report(std::vector<Advisory>& warnings) const;
 
  private:
-  // The load is kept in this many slices of time. Their length doubles whenever the run outgrows them.
-  static constexpr std::size_t kSlices = 64;
-
   /// The queue that a trunk would have had, in slices of kLoadSlice. It shows a short overload in a long run.
   struct FluidQueue {
     struct Change {
@@ -52,11 +50,13 @@ class TrunkLoads {
     void advance(std::int64_t before, double capacity);
   };
   struct Load {
-    std::array<std::uint64_t, kSlices> slices{};  ///< the bytes in each slice
+    LoadSlices<std::int64_t> bytes;
+    Time last{};  ///< The end of the latest crossing, rounded down to a multiple of kLoadSlice.
     FluidQueue queue;
   };
 
   void stretch_to(Duration slice);
+  double bytes_before(const Load& load, Time until) const;
   /// The load in the trunk's busiest slice.
   double peak(std::size_t trunk) const;
   double capacity(std::size_t trunk) const;

@@ -28,7 +28,14 @@ class UsageSampler {
   void conclude(Executor& executor, Metrics& metrics, std::vector<Advisory>& warnings);
 
  private:
-  std::vector<UsageHistory::Busy> busy_times(Time until, Executor& executor);
+  UsageHistory::Sample busy_times(Time until, Executor& executor);
+  void add_core_links(Time until, Executor& executor, UsageHistory::Sample& sample);
+  void add_cut_off_arrivals(Time until, UsageHistory::Sample& sample) const;
+  std::size_t position_of_link(const std::string& name);
+  /// Returns the figures of the hosts that do not depend on a period, and sets the mean waits of `metrics`.
+  std::vector<HostUse> sum_up_hosts(Time until, Metrics& metrics) const;
+  void warn_of_overloads(const std::vector<HostUse>& hosts, const UsageHistory::Sample& totals,
+                         std::vector<Advisory>& warnings) const;
 
   Simulation& simulation_;
   const std::vector<simgrid::s4u::Host*>& hosts_;

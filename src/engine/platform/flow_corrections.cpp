@@ -24,16 +24,20 @@ bool FixedFlowWeights::needed() {
   return simgrid::config::get_value<double>(kWeightSetting) > 0;
 }
 
-void FlowCorrections::lift_initial_limit(const simgrid::s4u::Comm& flow, double latency_s) {
-  constexpr double kNoLimit = -1;
-  const double window = simgrid::config::get_value<double>("network/TCP-gamma");
+simgrid::kernel::resource::Action* action_of(const simgrid::s4u::Comm& flow) {
   for (simgrid::kernel::resource::Model* model : simgrid::s4u::Engine::get_instance()->get_all_models()) {
     auto& started = *model->get_started_action_set();
-    if (started.empty() || started.back().get_activity() != flow.get_impl()) continue;
-    network_ = model;
-    started.back().set_user_bound(kNoLimit);
-    started.back().set_bound(window > 0 && latency_s > 0 ? window / (2 * latency_s) : kNoLimit);
+    if (!started.empty() && started.back().get_activity() == flow.get_impl()) return &started.back();
   }
+  return nullptr;
+}
+
+void FlowCorrections::lift_initial_limit(simgrid::kernel::resource::Action& flow, double latency_s) {
+  constexpr double kNoLimit = -1;
+  const double window = simgrid::config::get_value<double>("network/TCP-gamma");
+  network_ = flow.get_model();
+  flow.set_user_bound(kNoLimit);
+  flow.set_bound(window > 0 && latency_s > 0 ? window / (2 * latency_s) : kNoLimit);
 }
 
 void FlowCorrections::note_bandwidth_change() {

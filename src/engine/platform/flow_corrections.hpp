@@ -6,6 +6,7 @@ namespace simgrid::s4u {
 class Comm;
 }  // namespace simgrid::s4u
 namespace simgrid::kernel::resource {
+class Action;
 class Model;
 }  // namespace simgrid::kernel::resource
 
@@ -27,11 +28,14 @@ class FixedFlowWeights {
   const double weight_;
 };
 
+/// SimGrid's action for a flow, which lives until the flow ends. Requires that no other flow has started since.
+simgrid::kernel::resource::Action* action_of(const simgrid::s4u::Comm& flow);
+
 class FlowCorrections {
  public:
   /// SimGrid limits a flow until its end to the bandwidth that its route had at its start. The links limit the flow
-  /// anyway, so only the limit of the model's TCP window is kept. Requires that no other flow has started since.
-  void lift_initial_limit(const simgrid::s4u::Comm& flow, double latency_s);
+  /// anyway, so only the limit of the model's TCP window is kept.
+  void lift_initial_limit(simgrid::kernel::resource::Action& flow, double latency_s);
 
   void note_bandwidth_change();
   /// In LV08, a flow is left without an end if a profile changes its link during its latency. This has SimGrid compute

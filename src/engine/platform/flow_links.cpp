@@ -49,20 +49,17 @@ FlowLinks::FlowLinks(Simulation& simulation) : simulation_(simulation) {
 }
 
 FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const StartFlow& flow, Time now) {
-  Places places;
+  Places places = places_of(route);
   if (agents_.empty()) return places;
   double slowest = std::numeric_limits<double>::max();
-  for (sg::Link* link : route) {
-    places.push_back(place_of(*link));
-    slowest = std::min(slowest, links_[places.back()].own);
-  }
+  for (const std::uint32_t place : places) slowest = std::min(slowest, links_[place].own);
   const double alone_ns = std::min(1e9 * static_cast<double>(flow.bytes) / slowest, 1e18);
   const Duration shortest = std::max(kShortestSlice, Duration(std::llround(alone_ns)) / kSlices);
   for (std::size_t i = 0; i < places.size(); i++) {
     Link& link = links_[places[i]];
     if (i == 0) add_end(link, flow.from, true);
     if (i + 1 == places.size()) add_end(link, flow.to, false);
-    if (link.flows++ == 0) begin(link, now);
+    if (link.flows++ == 0) begin(places[i], now);
     link.begun = now;
     link.shortest = shortest;
     if (simulation_.traffic && shared(*link.link)) slice(places[i], now);
@@ -73,6 +70,7 @@ FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const Sta
 }
 
 void FlowLinks::give_back(const Places& places) {
+  if (agents_.empty()) return;
   for (const std::uint32_t place : places)
     if (--links_[place].flows == 0) looks_.erase({links_[place].until, place});
 }
@@ -80,18 +78,19 @@ void FlowLinks::give_back(const Places& places) {
 void FlowLinks::hold_to_limits(Time now) {
   for (std::uint32_t place = 0; place < links_.size(); place++) {
     if (links_[place].flows == 0) continue;
-    limit(links_[place], now);
+    limit(place, now);
     want_told(place);
   }
   tell();
 }
 
-void FlowLinks::note_bandwidth(const sg::Link& changed) {
+void FlowLinks::note_bandwidth(const sg::Link& changed, Time now) {
   if (telling_) return;
   const auto known = places_.find(changed.get_name());
   if (known == places_.end()) return;
   links_[known->second].own = changed.get_bandwidth();
-  want_told(known->second);
+  simulation_.flow_meter.set_capacity(known->second, links_[known->second].capacity(), now);
+  if (!agents_.empty()) want_told(known->second);
 }
 
 bool FlowLinks::look(Time now) {
@@ -100,6 +99,7 @@ bool FlowLinks::look(Time now) {
 }
 
 void FlowLinks::show_own_bandwidths(const Places& places) {
+  if (agents_.empty()) return;
   const FixedFlowWeights fixed;
   telling_ = true;
   for (const std::uint32_t place : places) {
@@ -127,8 +127,25 @@ void FlowLinks::tell() {
 
 std::uint32_t FlowLinks::place_of(sg::Link& link) {
   const auto [known, fresh] = places_.try_emplace(link.get_name(), static_cast<std::uint32_t>(links_.size()));
-  if (fresh) links_.push_back({&link, link.get_bandwidth(), std::numeric_limits<double>::max()});
+  if (!fresh) return known->second;
+
+  const RouteTable& routes = simulation_.routes;
+  links_.push_back({&link, link.get_bandwidth(), std::numeric_limits<double>::max()});
+  links_.back().is_trunk = !routes.on_demand() && routes.trunk_places.contains(link.get_name());
+  simulation_.flow_meter.add_link(link.get_bandwidth());
   return known->second;
+}
+
+FlowLinks::Places FlowLinks::places_of(const std::vector<sg::Link*>& route) {
+  Places places;
+  places.reserve(route.size());
+  for (sg::Link* link : route) {
+    const bool is_inner = !places.empty() && places.size() + 1 < route.size();
+    const std::uint32_t place = places.emplace_back(place_of(*link));
+    if ((is_inner || links_[place].is_trunk) && shared(*link))
+      simulation_.flow_meter.mark_core(place, link->get_name());
+  }
+  return places;
 }
 
 /// Connects the first or last link of a route to its message counters: those of a trunk if the route table lists the
@@ -149,17 +166,20 @@ void FlowLinks::find_trunk(Link& link) const {
 }
 
 /// Applies the lowest bandwidth limit of the agents on the link's hosts, because their flows share the link.
-void FlowLinks::limit(Link& link, Time now) const {
+void FlowLinks::limit(std::uint32_t place, Time now) {
+  Link& link = links_[place];
   link.limited = std::numeric_limits<double>::max();
   for (const std::uint32_t host : link.hosts)
     for (const AgentId id : agents_[host])
       if (const SerialisationRate* limit = simulation_.link_faults.limit(id, now))
         link.limited = std::min(link.limited, limit->bytes_per_second());
+  simulation_.flow_meter.set_capacity(place, link.capacity(), now);
 }
 
 /// Resets the accounting when a flow starts on a link that had none.
-void FlowLinks::begin(Link& link, Time now) const {
-  limit(link, now);
+void FlowLinks::begin(std::uint32_t place, Time now) {
+  limit(place, now);
+  Link& link = links_[place];
   link.since = link.until = now;
   link.carried = 0;
   for (LinkTraffic* messages : link.messages) link.carried += messages->carried(now);

@@ -32,13 +32,14 @@ class FlowLinks {
 
   explicit FlowLinks(Simulation& simulation);
 
-  /// Registers a flow that begins now. Pass the result to give_back() when the flow ends.
+  /// Registers a flow that begins now. Pass the result to give_back() when the flow ends. It has the numbers
+  /// by which the simulation's FlowMeter knows the links.
   Places take(const std::vector<simgrid::s4u::Link*>& route, const StartFlow& flow, Time now);
   void give_back(const Places& places);
   /// Applies the bandwidth limits of the agents' links after they have changed.
   void hold_to_limits(Time now);
   /// Records a bandwidth that SimGrid has changed according to a profile.
-  void note_bandwidth(const simgrid::s4u::Link& changed);
+  void note_bandwidth(const simgrid::s4u::Link& changed, Time now);
 
   /// When the next slice ends; kNever if none does.
   Time next_look() const { return looks_.empty() ? kNever : looks_.begin()->first; }
@@ -60,6 +61,7 @@ class FlowLinks {
     std::uint32_t flows = 0;
     double left_out = 0;  ///< the bandwidth in bytes/s that is reserved for messages
     bool told = true;
+    bool is_trunk = false;  ///< True if a whole route table lists it as a trunk.
 
     Time begun{};           ///< when the newest flow began
     Duration shortest{};    ///< the lower bound on the target length of a slice, from the newest flow
@@ -74,11 +76,12 @@ class FlowLinks {
   };
 
   std::uint32_t place_of(simgrid::s4u::Link& link);
+  Places places_of(const std::vector<simgrid::s4u::Link*>& route);
   void add_end(Link& link, std::uint32_t host, bool sends);
   void find_trunk(Link& link) const;
-  void limit(Link& link, Time now) const;
+  void limit(std::uint32_t place, Time now);
   double backlog(const Link& link, Time now) const;
-  void begin(Link& link, Time now) const;
+  void begin(std::uint32_t place, Time now);
   void slice(std::uint32_t place, Time now);
   void want_told(std::uint32_t place);
 

@@ -33,8 +33,11 @@ bool has_unshared_host_link(const std::string& cluster, const std::vector<simgri
 
 std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
                                            const std::vector<simgrid::s4u::Host*>& hosts, bool energy,
-                                           const std::vector<std::string>& fatpipe_clusters) {
+                                           const std::vector<std::string>& fatpipe_clusters,
+                                           const std::vector<std::string>& ignored_speeds) {
   std::map<std::string, std::vector<std::string>> owners;  // by declaration
+  if (!ignored_speeds.empty())
+    owners["for `handling` and signatures under `processors: shared`, the speed profile"] = ignored_speeds;
   std::vector<std::string> unmetered;
   for (const simgrid::s4u::Host* host : hosts) {
     for (const simgrid::s4u::Disk* disk : host->get_disks())

@@ -10,7 +10,9 @@ namespace conclave {
 
 void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid::s4u::Host*>& hosts,
                        const std::vector<std::uint32_t>& placed, RouteTable& table) {
-  if (table.on_demand() || !table.trunks.empty()) return;
+  if (table.on_demand()) return;
+  const bool has_shared_links = !table.trunks.empty();
+
   std::vector<std::uint64_t> agents(table.zones);
   std::vector<std::size_t> region(table.zones);
   std::vector<SerialisationRate> fastest(table.zones, SerialisationRate(kBandwidthMin));
@@ -28,7 +30,7 @@ void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid
     const std::uint64_t upload = fastest[from] == SerialisationRate(static_cast<double>(usual))
                                      ? usual
                                      : static_cast<std::uint64_t>(std::llround(fastest[from].bytes_per_second() * 8));
-    if (agents[from] <= std::max<std::uint64_t>(1, core / upload)) continue;
+    if (has_shared_links || agents[from] <= core / upload) continue;
     table.trunks_between.resize(table.core.size());
     for (std::uint32_t to = 0; to < table.zones; to++) {
       if (region[from] == region[to]) continue;
@@ -39,6 +41,10 @@ void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid
            static_cast<double>(core) / 8});
     }
   }
+
+  for (std::size_t pair = 0; pair < table.trunks_between.size(); pair++)
+    for (const std::uint32_t trunk : table.trunks_between[pair])
+      table.trunks[trunk].has_one_sender = agents[pair / table.zones] == 1;
 }
 
 }  // namespace conclave

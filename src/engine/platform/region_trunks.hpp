@@ -9,8 +9,8 @@
 
 namespace conclave {
 
-/// Adds a trunk for each direction that the agents of a region could overload together, so that its load is measured.
-/// The trunks have the names of the shared links, and take no bandwidth from flows. `placed` gives each agent's host.
+/// Adds a trunk for each direction that the agents of a region could fill, so that its load is measured.
+/// Links that flows or TCP share are trunks already, and have the same names. `placed` gives each agent's host.
 void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid::s4u::Host*>& hosts,
                        const std::vector<std::uint32_t>& placed, RouteTable& table);
 

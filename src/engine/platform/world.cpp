@@ -31,6 +31,11 @@ Time simgrid_time() {
   return to_time(sg::Engine::get_clock());
 }
 
+/// Asking SimGrid would make it update the flow, whose end would then be rounded in another way.
+double bytes_left_at(Time time, const simgrid::kernel::resource::Action& flow) {
+  return flow.get_remains_no_update() - flow.get_last_value() * std::max(0.0, seconds(time) - flow.get_last_update());
+}
+
 /// Thrown through SimGrid's loop to leave it: the run is over, though activities may still be going on.
 struct RunIsOver {};
 
@@ -38,9 +43,14 @@ struct RunIsOver {};
 class World {
  public:
   World(const std::vector<sg::Host*>& hosts, Simulation& simulation, Executor& executor)
-      : hosts_(hosts), executor_(executor), meter_(simulation.host_meter), links_(simulation) {}
+      : hosts_(hosts),
+        executor_(executor),
+        meter_(simulation.host_meter),
+        flow_meter_(simulation.flow_meter),
+        links_(simulation) {}
 
   FlowLinks& links() { return links_; }
+  FlowMeter& flow_meter() { return flow_meter_; }
   std::size_t flows() const { return flows_; }
   FlowCorrections& corrections() { return corrections_; }
   void read_energy(const sg::Host& host) { meter_.read_energy(host, simgrid_time()); }
@@ -83,7 +93,7 @@ class World {
     const Ticket ticket = known->second;
     const bool completed = activity.get_state() == sg::Activity::State::FINISHED;
     const std::uint64_t left = completed ? 0 : live_.at(ticket).left_at_failure;
-    forget(ticket);
+    forget(ticket, left);
     executor_.finished(ticket, to_time(sg::Engine::get_clock()), completed, left);
   }
 
@@ -122,11 +132,12 @@ class World {
   }
 
   /// Its completion is not reported any more.
-  sg::Activity& forget(Ticket ticket) {
+  sg::Activity& forget(Ticket ticket, std::uint64_t left) {
     Live live = std::move(live_.extract(ticket).mapped());
     tickets_.erase(live.activity.get());
     links_.give_back(live.links);
     if (!live.computes) flows_--;
+    if (!live.computes) flow_meter_.end(ticket, static_cast<double>(left), simgrid_time());
     if (live.computes) meter_.change_load(live.host, -live.threads, simgrid_time());
     return *ended_.emplace_back(std::move(live.activity));
   }
@@ -135,7 +146,7 @@ class World {
   void stop(Ticket ticket) {
     const std::uint64_t left = flops_left(live_.at(ticket));
     const bool completed = live_.at(ticket).computes && left == 0;
-    forget(ticket).cancel();
+    forget(ticket, left).cancel();
     executor_.finished(ticket, executor_.now(), completed, left);
   }
 
@@ -167,7 +178,12 @@ class World {
     remember(wanted.ticket, {comm, false, places, links});
     if (FixedFlowWeights::needed()) links_.show_own_bandwidths(places);  // the flow keeps the weight that it gets now
     comm->start();
-    corrections_.lift_initial_limit(*comm, latency);
+    if (simgrid::kernel::resource::Action* action = action_of(*comm)) {
+      corrections_.lift_initial_limit(*action, latency);
+      const auto bytes_left = [action](Time time) { return bytes_left_at(time, *action); };
+      flow_meter_.begin(wanted.ticket, {wanted.from, wanted.to, places, static_cast<double>(wanted.bytes), bytes_left},
+                        executor_.now());
+    }
     links_.tell();
   }
 
@@ -201,6 +217,7 @@ class World {
   const std::vector<sg::Host*>& hosts_;
   Executor& executor_;
   HostMeter& meter_;
+  FlowMeter& flow_meter_;
   FlowLinks links_;
   FlowCorrections corrections_;
   std::map<Ticket, Live> live_;
@@ -223,6 +240,7 @@ class MessageModel final : public simgrid::kernel::resource::Model {
     if (retired_) return delta;
     if (SolverWatch::current) SolverWatch::current->end_round();
     const double step = advance(delta);
+    if (world_.flows() > 0) world_.flow_meter().advance(to_time(sg::Engine::get_clock() + step));
     if (SolverWatch::current) SolverWatch::current->begin_round(world_.flows());
     return step;
   }
@@ -291,7 +309,7 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     sg::Link::on_bandwidth_change_cb([](const sg::Link& link) {
       if (!current) return;
       current->corrections().note_bandwidth_change();
-      current->links().note_bandwidth(link);
+      current->links().note_bandwidth(link, simgrid_time());
     });
   }
   try {
@@ -300,8 +318,10 @@ void run_on_simgrid(sg::Engine& engine, const std::vector<sg::Host*>& hosts, Sim
     // SimGrid lets go of what was called off in its next round. Without one that happens when the process ends, after
     // the solver is gone: a crash behind a run that has passed.
     model->retire();
-    // Unfinished computations and energy count up to the same time as the rest of the hosts' use.
-    const double end = seconds(std::min(end_of_activity(simulation, executor), simulation.last_instant()));
+    // Unfinished flows, computations and energy count up to the same time as the rest of the hosts' use.
+    const Time ended = std::min(end_of_activity(simulation, executor), simulation.last_instant());
+    simulation.flow_meter.close(ended);
+    const double end = seconds(ended);
     const bool measures = world.computes() || simulation.host_meter.meters_energy();
     if (!executor.interrupted() && measures && end > sg::Engine::get_clock()) engine.run_until(end);
     if (simulation.host_meter.meters_energy()) simulation.host_meter.read_all_energy(simgrid_time());

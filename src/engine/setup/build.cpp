@@ -336,6 +336,8 @@ void add_agents(const HostFacts& facts, const std::vector<std::uint32_t>& placed
   const Stream draws = Stream(scenario.seed, "agent");
   const CryptoCost cost{scenario.crypto.sign, scenario.crypto.verify};
   simulation.agents.reserve(scenario.roster.size());
+  simulation.last_turns.resize(scenario.roster.size());
+  if (simulation.one_links || simulation.routes.on_demand()) simulation.duplex_loads.resize(scenario.roster.size());
   for (const GroupSection& section : scenario.groups) {
     const Group& group = *scenario.roster.find(section.name);
     const auto position = static_cast<std::uint32_t>(&section - scenario.groups.data());

@@ -22,6 +22,12 @@ bool traces_delays(const Simulation& simulation) {
   return simulation.link_faults.any() && simulation.stream.wants(EventKind::delivered);
 }
 
+/// Records how long one copy has waited for its sender's link.
+void note_wait(Agent& from, const TcpMessage& copy, Duration wait) {
+  from.sending.waited += wait / copy.copies;
+  from.copies_waited.add(wait);
+}
+
 }  // namespace
 
 void TcpTransport::send_copy(const Outgoing& message, AgentId to, const TcpPath& path) {
@@ -164,7 +170,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   burst.left = burst.tail;
   if (burst.connection == Burst::kDatagram) return depart_datagram(from, std::move(burst), start, path);
   if (burst.connection == Burst::kBypassing) {
-    from.sending.waited += (start - burst.sent) / burst.messages.front().copies;
+    note_wait(from, burst.messages.front(), start - burst.sent);
     Time never_held{};
     return set_out(from, std::move(burst), path, {}, never_held);
   }
@@ -182,7 +188,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
   if (delayed && simulation_.link_faults.any() && socket.clear_at > burst.head + path.round_trip())
     network_.endpoint(from.id).has_stragglers = true;  // it still arrives when it is acknowledged
   for (const TcpMessage& message : burst.messages) {
-    from.sending.waited += (start - burst.sent) / message.copies;
+    note_wait(from, message, start - burst.sent);
     const Duration held_back = fate.delay + (burst.sent - message.released);
     if (held_back > Duration::zero() && traces_delays(simulation_))
       network_.note_fate(message.id, to,
@@ -193,7 +199,7 @@ void TcpTransport::depart(Agent& from, Burst&& burst, Time start) {
 
 void TcpTransport::depart_datagram(Agent& from, Burst&& burst, Time start, const TcpPath& path) {
   const Fate fate = judge_datagram(simulation_, burst, start, path.latency);
-  from.sending.waited += (start - burst.sent) / burst.messages.front().copies;
+  note_wait(from, burst.messages.front(), start - burst.sent);
   metrics_.messages_duplicated += fate.copies;
   burst.lost = fate.lost;
   for (std::uint32_t copy = 0; copy <= fate.copies; copy++) {

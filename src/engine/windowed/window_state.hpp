@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/colocation.hpp"
+#include "engine/platform/route_extremes.hpp"
 #include "engine/pool.hpp"
 #include "engine/simulation.hpp"
 #include "engine/windowed/lane.hpp"
@@ -26,6 +27,7 @@ struct WindowState {
   Simulation& simulation;
   Duration lookahead;  ///< the length of a window
   Colocation colocation{simulation};
+  RouteExtremes extremes{simulation};
   std::vector<Lane> lanes{};
   Pool<Broadcast> broadcasts{};
   std::vector<Notice> notices{};  ///< the index is the slot of the broadcast

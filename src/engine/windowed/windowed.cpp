@@ -57,9 +57,7 @@ std::optional<std::string> WindowedExecutor::why_not(const Simulation& simulatio
 }
 
 WindowedExecutor::WindowedExecutor(Simulation& simulation, Poll poll, unsigned threads)
-    : state_{.simulation = simulation, .lookahead = window_length(simulation, threads)},
-      extremes_(simulation),
-      poll_(std::move(poll)) {
+    : state_{.simulation = simulation, .lookahead = window_length(simulation, threads)}, poll_(std::move(poll)) {
   constexpr std::size_t kWorkersPerThread = 16;
   const std::size_t count =
       std::min<std::size_t>(threads == 1 ? 1 : threads * kWorkersPerThread, simulation.agents.size());
@@ -239,9 +237,9 @@ void WindowedExecutor::each_worker(const std::function<void(std::size_t)>& job) 
 /// the answer.
 bool WindowedExecutor::worth_a_lane(const Broadcast& broadcast, Duration turn, std::int64_t at_once) const {
   constexpr std::int64_t kLooksMost = 8, kFoundLeast = 2;
-  const Duration unsure_when = extremes_.core_most - extremes_.core_least + state_.colocation.most() * turn;
-  const Duration unsure_who =
-      unsure_when + extremes_.down_most - extremes_.down_least + extremes_.slowest.of(broadcast.bytes);
+  const Duration unsure_when = state_.extremes.core_most - state_.extremes.core_least + state_.colocation.most() * turn;
+  const Duration unsure_who = unsure_when + state_.extremes.down_most - state_.extremes.down_least +
+                              state_.extremes.slowest.of(broadcast.bytes);
   if (unsure_who < state_.lookahead && broadcast.to.count * turn / state_.lookahead < kLooksMost) return true;
   return unsure_when / state_.lookahead < kLooksMost && unsure_who / state_.lookahead < at_once / kFoundLeast;
 }
@@ -258,7 +256,8 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
         .entries.push_back({nanoseconds(head), index(from.id), from.host, slot, identity, broadcast.id.departed});
   } else {
     sparse_.push_back({head, turn, from.host, slot});
-    const Duration latest = extremes_.core_most + extremes_.down_most + extremes_.slowest.of(broadcast.bytes);
+    const Duration latest =
+        state_.extremes.core_most + state_.extremes.down_most + state_.extremes.slowest.of(broadcast.bytes);
     // Its cursors advance in the next window at the earliest, even if all receivers are on the sender's host.
     fanned_.emplace(std::max(head + broadcast.to.count * turn + latest, now_ + state_.lookahead), slot);
   }
@@ -273,7 +272,7 @@ void WindowedExecutor::put_in_flight(Broadcast&& broadcast, std::int64_t at_once
 /// Lets the receivers' links keep enough history for a broadcast.
 void WindowedExecutor::expect_arrivals(const Broadcast& broadcast, Duration turn) {
   Simulation& simulation = state_.simulation;
-  if (simulation.short_arrivals.admit(std::max(turn, extremes_.slowest.of(broadcast.bytes)))) return;
+  if (simulation.short_arrivals.admit(std::max(turn, state_.extremes.slowest.of(broadcast.bytes)))) return;
 
   ExpectedBroadcasts& known = expected_[{broadcast.to.first, broadcast.to.count}];
   if (broadcast.bytes <= known.bytes && turn <= known.turn) return;

@@ -23,7 +23,6 @@
 #include <vector>
 
 #include "engine/executor.hpp"
-#include "engine/platform/route_extremes.hpp"
 #include "engine/windowed/window_worker.hpp"
 
 namespace conclave {
@@ -71,7 +70,6 @@ class WindowedExecutor final : public Executor {
   bool release(std::uint32_t slot);
 
   WindowState state_;
-  const RouteExtremes extremes_;
   /// The largest size and the longest turn that the links of a range of receivers expect already.
   struct ExpectedBroadcasts {
     std::uint64_t bytes = 0;

@@ -159,6 +159,7 @@ OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
 class HierarchyOutcome final : public Outcome,
                                public ComputationReader,
                                public ComputationBorrower,
+                               public LinkContentionReader,
                                public WarmUpReader {
  public:
   HierarchyOutcome(const NoOptions&, const RunFacts& facts)
@@ -220,6 +221,8 @@ class HierarchyOutcome final : public Outcome,
                            [&](const RoleChanged&) { role_changes_++; },
                        });
   }
+
+  void set_link_contention(const LinkContention& contention) override { contention_ = contention; }
 
   void annotated(Time at, const Record& note) override {
     executions_.annotated(at, note);
@@ -360,7 +363,9 @@ class HierarchyOutcome final : public Outcome,
                       .is_sold = job.sold,
                       .has_moved_tasks = moved != whole_->moved_.end() && moved->first == id,
                       .has_overestimated_tasks = whole_->overestimated_jobs_.contains(id),
-                      .undisturbed_makespan = waste_.was_undisturbed(id) ? job.makespan : std::nullopt});
+                      .undisturbed_makespan = waste_.was_undisturbed(id) ? job.makespan : std::nullopt,
+                      .began = job.began.value_or(kStartOfRun),
+                      .contention = whole_->contention_});
   }
 
   std::string prediction_text(std::uint64_t id, const Job& job) const {
@@ -673,7 +678,7 @@ class HierarchyOutcome final : public Outcome,
       out["predicted"].erase("upper");
       out["predicted"]["no_upper"] = reason;
     }
-    std::vector<std::string_view> assumed;
+    std::vector<std::string> assumed;
     if (job.predicted)
       for (const PredictionMark& mark : marks_of(id, job)) assumed.push_back(mark.assumption);
     if (!assumed.empty()) out["predicted"]["assumes"] = join_text(assumed, "; ");
@@ -819,6 +824,7 @@ class HierarchyOutcome final : public Outcome,
   const Group* designer_ = nullptr;
   JobChanges job_changes_;
   PredictionMarks marks_;
+  LinkContention contention_;
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
   RecordPtr designed_;

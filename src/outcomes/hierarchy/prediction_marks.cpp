@@ -1,10 +1,13 @@
 #include "outcomes/hierarchy/prediction_marks.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string>
 
 #include "core/derivation.hpp"
 #include "core/groups/group_stack.hpp"
+#include "core/units.hpp"
 #include "words/hierarchy/task_events.hpp"
 
 namespace conclave {
@@ -37,6 +40,36 @@ std::vector<PredictionMark> known_omissions(const PredictionMarks::PredictedJob&
   return marks;
 }
 
+/// The time within `job` for which contending flows kept a link busy.
+Duration contended_time(const std::vector<ContendedPeriod>& periods, TimeWindow job) {
+  const auto ends = [](const ContendedPeriod& period) { return period.window.until; };
+  Duration busy{};
+  for (auto period = std::ranges::upper_bound(periods, job.from, {}, ends);
+       period != periods.end() && period->window.from < job.until; ++period) {
+    const Duration overlap = std::min(period->window.until, job.until) - std::max(period->window.from, job.from);
+    busy += std::chrono::duration_cast<Duration>(overlap * period->utilisation);
+  }
+  return busy;
+}
+
+/// Names the most contended core link, if its busy time accounts for most of the job's delay. Requires a makespan.
+std::optional<PredictionMark> shared_link_mark(const PredictionMarks::PredictedJob& job) {
+  const Duration delay = *job.undisturbed_makespan - job.predicted.makespan;
+  if (delay <= Duration::zero()) return std::nullopt;
+
+  std::optional<PredictionMark> mark;
+  Duration most = delay / 2;
+  for (const auto& [link, periods] : job.contention) {
+    const Duration busy = contended_time(periods, {job.began, job.began + *job.undisturbed_makespan});
+    if (busy <= most) continue;
+    most = busy;
+    mark = {fmt::format("without contention for the link {}", link),
+            fmt::format("transfers do not compete for the link {}, although they kept it busy for {}", link,
+                        rounded(busy))};
+  }
+  return mark;
+}
+
 }  // namespace
 
 bool PredictionMarks::reads_record(const RecordType& kind) {
@@ -63,6 +96,7 @@ std::vector<PredictionMark> PredictionMarks::of(const PredictedJob& job) const {
   std::vector<PredictionMark> marks = known_omissions(job);
   const bool has_missed =
       job.undisturbed_makespan && misses_prediction(*job.undisturbed_makespan, job.predicted.makespan);
+  if (const auto link = has_missed ? shared_link_mark(job) : std::nullopt) marks.push_back(*link);
   return marks.empty() && has_missed ? broken_assumptions(job) : marks;
 }
 

@@ -7,21 +7,22 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <string_view>
+#include <string>
 #include <vector>
 
 #include "core/record.hpp"
 #include "core/time.hpp"
 #include "core/value.hpp"
+#include "observe/link_contention.hpp"
 #include "words/hierarchy/events.hpp"
 
 namespace conclave {
 
 struct PredictionMark {
   /// It follows the word "predicted" in the summary.
-  std::string_view summary;
+  std::string summary;
   /// It is a part of `predicted.assumes`.
-  std::string_view assumption;
+  std::string assumption;
 };
 
 class PredictionMarks {
@@ -35,6 +36,8 @@ class PredictionMarks {
     bool has_overestimated_tasks = false;
     /// Empty if the job has not ended, or if a fault or another job may explain its makespan.
     std::optional<Duration> undisturbed_makespan{};
+    Time began{};
+    const LinkContention& contention;
   };
 
   static bool reads_record(const RecordType& kind);

@@ -75,7 +75,7 @@ struct Metrics {
   std::optional<TcpMetrics> tcp;
 
   // Known when the run is over.
-  Duration waited_to_leave{};       ///< a message, for its sender's access link
+  Duration waited_to_leave{};       ///< a copy, for its sender's access link or a slower link behind that
   Duration waited_to_come_in{};     ///< a message, for its receiver's
   Duration waited_to_be_handled{};  ///< any input, until its agent was free
   std::vector<HostUse> hosts;       ///< as busiest() gives them

@@ -21,6 +21,13 @@ struct HostUse {
   double computing = 0;  ///< of what its cores can do
   Duration waited{};     ///< by all that waited for its link or its agents, together
   Duration computed{};   ///< in the whole run: the time that one core at its full speed needs for its operations
+  /// Like `waited`, but a broadcast counts as one message, and waits at core links are left out. This measures the
+  /// host's backlog, because the copies of a broadcast wait for each other even on an idle link.
+  Duration backlogged{};
+  // The numbers of resources that `sending`, `receiving` and `handling` add up. Flows share one link.
+  std::uint32_t uplinks = 1;
+  std::uint32_t downlinks = 1;
+  std::uint32_t processors = 1;
 
   double most() const { return std::max({sending, receiving, handling, computing}); }
 };
@@ -30,6 +37,7 @@ struct TrunkUse {
   std::string link;
   double mean = 0;  ///< over the period
   double peak = 0;  ///< over its busiest stretch; above 1 it was asked for more than it can carry
+  bool can_delay = false;  ///< True if messages or flows wait for it in the run's network model.
 
   double most() const { return peak; }
 };

@@ -26,34 +26,49 @@ double total_joules(const std::vector<HostEnergy>& hosts) {
   return total;
 }
 
-void UsageHistory::sample(Time at, const std::vector<Busy>& resources) {
-  CONCLAVE_ASSERT(at >= end_ && resources.size() >= totals_.size());
-  totals_.resize(resources.size());
-  std::size_t used = resources.size();
-  while (used > 0 && resources[used - 1].total_s == totals_[used - 1].total_s) used--;
-  Slice slice{{std::exchange(end_, at), at}, std::vector<float>(used)};
-  for (std::size_t i = 0; i < used; i++)
-    slice.busy_s[i] = static_cast<float>(resources[i].total_s - totals_[i].total_s);
-  slices_.push_back(std::move(slice));
-  totals_ = resources;
+void UsageHistory::sample(Time at, const Sample& resources) {
+  CONCLAVE_ASSERT(at >= end_);
+  others_.add({end_, at}, resources.others);
+  flows_.add({end_, at}, resources.flows);
+  end_ = at;
 }
 
-void UsageHistory::close(Time end, const std::vector<Busy>& resources, std::vector<HostUse> hosts,
-                         std::vector<TrunkUse> links, std::vector<MeteredHost> metered) {
-  CONCLAVE_ASSERT(resources.size() == hosts.size() * kHostResources + links.size());
+void UsageHistory::close(Time end, const Sample& resources, std::vector<HostUse> hosts, std::vector<TrunkUse> links,
+                         std::vector<MeteredHost> metered) {
+  CONCLAVE_ASSERT(resources.others.size() == hosts.size() * kHostResources + links.size());
   if (end > end_) sample(end, resources);
-  while (!slices_.empty() && slices_.back().window.from >= end) slices_.pop_back();
-  if (!slices_.empty()) slices_.back().window.until = end;
-  totals_ = resources;
+  others_.close(end, resources.others);
+  flows_.close(end, resources.flows);
+
   end_ = end;
   hosts_ = std::move(hosts);
   links_ = std::move(links);
   metered_ = std::move(metered);
 }
 
-double UsageHistory::busy_s(std::size_t resource, TimeWindow period, bool& estimated) const {
+void UsageHistory::Series::add(TimeWindow window, const std::vector<Busy>& totals) {
+  CONCLAVE_ASSERT(totals.size() >= totals_.size());
+  totals_.resize(totals.size());
+  std::size_t used = totals.size();
+  while (used > 0 && totals[used - 1].total_s == totals_[used - 1].total_s) used--;
+
+  Slice slice{window, std::vector<float>(used)};
+  for (std::size_t i = 0; i < used; i++) slice.busy_s[i] = static_cast<float>(totals[i].total_s - totals_[i].total_s);
+  slices_.push_back(std::move(slice));
+  totals_ = totals;
+}
+
+void UsageHistory::Series::close(Time end, const std::vector<Busy>& totals) {
+  while (!slices_.empty() && slices_.back().window.from >= end) slices_.pop_back();
+  if (!slices_.empty()) slices_.back().window.until = end;
+  totals_ = totals;
+}
+
+double UsageHistory::Series::busy_s(std::size_t resource, TimeWindow period, bool& estimated) const {
+  if (resource >= totals_.size() || totals_[resource].total_s == 0) return 0;
   const Busy& all = totals_[resource];
-  if (all.total_s == 0) return 0;
+  if (all.last < period.from) return 0;
+
   double before = 0, inside = 0;
   for (auto slice = slices_.begin(); slice != slices_.end() && slice->window.from < period.until; ++slice) {
     const double busy = slice->of(resource);
@@ -66,8 +81,9 @@ double UsageHistory::busy_s(std::size_t resource, TimeWindow period, bool& estim
     inside -= rate * seconds(last - period.until);
     estimated = estimated || rate > 0;
   }
-  // The total has more digits than the slices.
-  return before == 0 && all.last <= period.until ? all.total_s : std::max(0.0, inside);
+
+  // The total has more digits than the slices, and includes what was charged only at the end of the run.
+  return std::max(0.0, all.last <= period.until ? all.total_s - before : inside);
 }
 
 void UsageHistory::measure(TimeWindow period, Metrics& metrics) const {
@@ -76,7 +92,13 @@ void UsageHistory::measure(TimeWindow period, Metrics& metrics) const {
   metrics.period_estimated = false;
   const double length = seconds(period.until - period.from);
   if (!(length > 0)) return;
-  const auto share = [&](std::size_t resource) { return busy_s(resource, period, metrics.period_estimated) / length; };
+
+  bool& estimated = metrics.period_estimated;
+  const auto flows_s = [&](std::size_t resource) { return flows_.busy_s(resource, period, estimated); };
+  const auto share = [&](std::size_t resource) {
+    return (others_.busy_s(resource, period, estimated) + flows_s(resource)) / length;
+  };
+
   std::vector<HostUse> hosts;
   for (std::size_t i = 0; i < hosts_.size(); i++) {
     if (hosts_[i].agents == 0) continue;
@@ -85,7 +107,10 @@ void UsageHistory::measure(TimeWindow period, Metrics& metrics) const {
     use.receiving = share(i * kHostResources + kReceiving);
     use.handling = share(i * kHostResources + kHandling);
     use.computing = share(i * kHostResources + kComputing);
+    use.uplinks = flows_s(i * kHostResources + kSending) > 0 ? 1 : use.agents;
+    use.downlinks = flows_s(i * kHostResources + kReceiving) > 0 ? 1 : use.agents;
   }
+
   std::vector<TrunkUse> links = links_;
   for (std::size_t i = 0; i < links.size(); i++) links[i].mean = share(hosts_.size() * kHostResources + i);
   std::ranges::sort(links, {}, &TrunkUse::link);

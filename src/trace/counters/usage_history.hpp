@@ -3,6 +3,7 @@
 // The measurement period ends with the last work, which is known only after the run, and heartbeats can go on long
 // after it. So the engine samples the busy times at instants that do not depend on `stop_at`. If a resource is still
 // used after the end of the period, the one sample that contains this end is divided by the rate that follows it.
+// Flows are kept apart from all other use, because they usually end with the work and then need no such estimate.
 #pragma once
 
 #include <cstddef>
@@ -22,6 +23,11 @@ class UsageHistory {
     double total_s = 0;  ///< since the start of the run; of a processor, the mean over its cores
     Time last{};         ///< it has not been busy since then
   };
+  /// The busy times of the resources. Those that flows cause are only in `flows`, which is empty until the first flow.
+  struct Sample {
+    std::vector<Busy> others;
+    std::vector<Busy> flows;
+  };
   /// A host's energy is linear between two readings.
   struct EnergyReading {
     Time at;
@@ -33,9 +39,9 @@ class UsageHistory {
   };
 
   /// Requires times in ascending order. Resources may be appended from one call to the next.
-  void sample(Time at, const std::vector<Busy>& resources);
+  void sample(Time at, const Sample& resources);
   /// Ends the history with the final busy times. The shares in `hosts` and the means in `links` are ignored.
-  void close(Time end, const std::vector<Busy>& resources, std::vector<HostUse> hosts, std::vector<TrunkUse> links,
+  void close(Time end, const Sample& resources, std::vector<HostUse> hosts, std::vector<TrunkUse> links,
              std::vector<MeteredHost> metered);
 
   /// When the last event happened, or the run stopped if a computation or a transfer was still in progress.
@@ -44,17 +50,28 @@ class UsageHistory {
   void measure(TimeWindow period, Metrics& metrics) const;
 
  private:
-  struct Slice {
-    TimeWindow window;
-    std::vector<float> busy_s;  ///< by resource, without the zeros at the end
+  /// The busy times of all resources in each slice between two samples.
+  class Series {
+   public:
+    void add(TimeWindow window, const std::vector<Busy>& totals);
+    void close(Time end, const std::vector<Busy>& totals);
+    /// Sets `estimated` if it has to divide a slice.
+    double busy_s(std::size_t resource, TimeWindow period, bool& estimated) const;
 
-    double of(std::size_t resource) const { return resource < busy_s.size() ? busy_s[resource] : 0; }
+   private:
+    struct Slice {
+      TimeWindow window;
+      std::vector<float> busy_s;  ///< by resource, without the zeros at the end
+
+      double of(std::size_t resource) const { return resource < busy_s.size() ? busy_s[resource] : 0; }
+    };
+
+    std::vector<Slice> slices_;
+    std::vector<Busy> totals_;
   };
-  /// Sets `estimated` if it has to divide a slice.
-  double busy_s(std::size_t resource, TimeWindow period, bool& estimated) const;
 
-  std::vector<Slice> slices_;
-  std::vector<Busy> totals_;
+  Series others_;
+  Series flows_;
   Time end_{};
   std::vector<HostUse> hosts_;
   std::vector<TrunkUse> links_;

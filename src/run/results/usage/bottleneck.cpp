@@ -40,15 +40,13 @@ ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
     if (!is_eligible || is_eligible(use)) most = std::move(use);
   };
   for (const HostUse& host : metrics.hosts) {
-    const std::uint32_t agents = std::max(host.agents, 1u);
-    consider(Kind::uplink, host.host, host.sending / agents, host.waited / agents);
-    consider(Kind::downlink, host.host, host.receiving / agents, host.waited / agents);
-    consider(Kind::handling, host.host, host.handling / agents, host.waited / agents);
+    consider(Kind::uplink, host.host, host.sending / host.uplinks, host.backlogged / host.uplinks);
+    consider(Kind::downlink, host.host, host.receiving / host.downlinks, host.backlogged / host.downlinks);
+    consider(Kind::handling, host.host, host.handling / host.processors, host.backlogged / host.processors);
     consider(Kind::cpu, host.host, host.computing, {});
   }
-  // Without TCP no message queues at a core link, whatever its load.
-  if (metrics.tcp)
-    for (const TrunkUse& link : metrics.links) consider(Kind::core_link, link.link, link.mean, {});
+  for (const TrunkUse& link : metrics.links)
+    if (link.can_delay) consider(Kind::core_link, link.link, link.mean, {});
   most.utilisation = std::min(most.utilisation, 1.0);
   return most;
 }
@@ -64,7 +62,6 @@ ResourceUse PartResources::busiest(const Roster& roster, TimeWindow period) cons
     }
   const bool may_cross_core = zones.size() > 1 || placement_.zones.names.size() == 1;
   Metrics metrics;
-  metrics.tcp = tcp_;
   if (usage_) usage_->measure(period, metrics);
   return busiest_resource(
       metrics, disks_ ? disks_->busiest(roster, period) : ResourceUse(), [&](const ResourceUse& use) {

@@ -22,9 +22,9 @@ struct ResourceUse {
 
   Kind kind = Kind::disk;
   std::string owner{};  ///< a host, a core link, or the agent of a disk
-  /// From 0 to 1. Each agent has its own link and handles its own messages, so for a host this is their mean.
+  /// From 0 to 1. If the agents of a host have several links or processors, this is their mean.
   double utilisation = 0;
-  Duration waited{};  ///< the total queueing delay at the host, per agent
+  Duration waited{};  ///< the total queueing delay at the host, divided by the number of those resources
 
   std::string_view kind_text() const;
   /// True if the resource was busy nearly all the time.
@@ -42,7 +42,7 @@ class PartResources {
  public:
   /// Requires metrics that still have their usage history. Borrows the others; `disks` may be null.
   PartResources(const Metrics& metrics, const Placement& placement, const DiskObserver* disks)
-      : usage_(metrics.usage), tcp_(metrics.tcp), placement_(placement), disks_(disks) {}
+      : usage_(metrics.usage), placement_(placement), disks_(disks) {}
 
   /// Of the resources that the roster's groups use, in a period within the run.
   ResourceUse busiest(const Roster& roster, TimeWindow period) const;
@@ -52,7 +52,6 @@ class PartResources {
 
  private:
   std::shared_ptr<const UsageHistory> usage_;
-  std::optional<TcpMetrics> tcp_;
   const Placement& placement_;
   const DiskObserver* disks_;
 };

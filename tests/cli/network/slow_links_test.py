@@ -1,0 +1,175 @@
+"""Times and figures where bandwidth is the limit. 1 MB takes 1 s at 8 Mbit/s, and two hosts are 1 ms apart."""
+
+import unittest
+
+from support import CHECK_FAILED, OK, CliTest
+
+RECEIVER = "{ group: b, stack: [traffic] }"
+SLOW_STAR = "{ star: { bandwidth: 8Mbps } }"
+REGIONS = "{ regions: { names: [near, far], round_trips: [[2ms, 10ms], [10ms, 2ms]], core_bandwidth: 8Mbps } }"
+FAR_RECEIVER = "{ group: b, hosts: [far], stack: [traffic] }"
+OWNER = "{ group: owner, stack: [job_owner], job_owner: { job: { tasks: 8, work: 50Mf, bytes: 2MB } }, workload: { requests: 1 } }"
+PLATFORM_FILE = """\
+<?xml version="1.0"?>
+<!DOCTYPE platform SYSTEM "https://simgrid.org/simgrid.dtd">
+<platform version="4.1"><zone id="world" routing="Full">
+  <host id="host-0" speed="1Gf"/><host id="host-1" speed="1Gf" {host}/>
+  <link id="slow" bandwidth="8Mbps" latency="500us"/><link id="fast" bandwidth="1Gbps" latency="500us"/>
+  {routes}
+</zone></platform>
+"""
+HALF_DUPLEX = '<route src="host-0" dst="host-1"><link_ctn id="slow"/><link_ctn id="fast"/></route>'
+
+
+def sender(name="a", payload="1MB", burst=1, start="0s", to="b", more="count: 1"):
+    return (f"{{ group: {name}, {more}, stack: [traffic], traffic: {{ to: {to}, burst: {burst}, pattern: all }},"
+            f" workload: {{ requests: 1, payload: {payload}, start: {start} }} }}")
+
+
+def limit(options):
+    return f"[{{ link: bandwidth, limit: {options} }}]"
+
+
+class SlowLinks(CliTest):
+    def simulate(self, *groups, code=OK, **sections):
+        lines = ["edition: 4", f"agents: [{', '.join(groups)}]", *(f"{key}: {value}" for key, value in sections.items())]
+        return self.run_json(self.write("s.yaml", "\n".join(lines)), "--no-trace", "--cause-runs", 0, code=code)
+
+    def assert_near(self, expected, actual):
+        self.assertAlmostEqual(expected, actual, delta=0.01 * expected)
+
+    def assert_longest(self, expected_s, result):
+        self.assert_near(expected_s, result["metrics"]["latency_ns"]["max"] / 1e9)
+
+    def host(self, result, name):
+        return next(host for host in result["metrics"]["hosts"] if host["host"] == name)
+
+    def advisories(self, result, kind):
+        return [each for each in result["advisories"] if each["kind"] == kind]
+
+
+class Times(SlowLinks):
+    def test_slow_uploads_do_not_wait_at_a_server_that_can_take_them_all(self):
+        self.assert_longest(0.8, self.simulate(sender(more="count: 100, access_link: { upload: 10Mbps }"), RECEIVER))
+
+    def test_a_limit_at_both_ends_counts_once(self):
+        self.assert_longest(1, self.simulate(sender(), RECEIVER, faults=limit("8Mbps")))
+
+    def test_a_vote_overtakes_a_block_at_a_limited_receiver(self):
+        result = self.simulate(sender(), sender("vote", "100B", start="100ms"), RECEIVER, faults=limit("8Mbps, agents: b"))
+        self.assertLess(result["metrics"]["latency_ns"]["min"], 1.3e6)
+        self.assert_longest(1, result)
+
+    def test_a_limit_begins_while_messages_are_queued(self):
+        self.assert_longest(6.5, self.simulate(sender(burst=4), RECEIVER, platform=SLOW_STAR, faults=limit("4Mbps, from: 1500ms")))
+
+    def test_a_limit_slows_only_the_rest_of_a_message(self):
+        self.assert_longest(1.71, self.simulate(sender(), sender("vote", "100B", start="950ms"), RECEIVER, platform=SLOW_STAR,
+                                                faults=limit("1Mbps, agents: b, from: 900ms")))
+
+    def test_the_rest_of_slow_uploads_shares_a_limit_that_begins(self):
+        self.assert_longest(5.5, self.simulate(sender(more="count: 10, access_link: { upload: 8Mbps }"), RECEIVER,
+                                               faults=limit("8Mbps, agents: b, from: 500ms")))
+
+    def test_a_slow_link_carries_the_rest_of_a_message_after_its_senders_limit_ends(self):
+        faults = limit("1Mbps, agents: a, until: 1s")
+        self.assert_longest(1.875, self.simulate(sender(), RECEIVER, platform="{ star: { download: 8Mbps } }", faults=faults))
+        self.assert_longest(1.88, self.simulate(sender(), FAR_RECEIVER, platform=REGIONS, faults=faults))
+
+    def test_a_flow_begins_behind_messages_at_a_limited_receiver(self):
+        self.assert_longest(2.9, self.simulate(sender("large", "2MB", start="100ms"), sender("small", "20kB", burst=50), RECEIVER,
+                                               network="{ flow_above: 100kB }", faults=limit("8Mbps, agents: b")))
+
+    def test_the_profile_of_an_uplink_leaves_the_downlink_alone(self):
+        self.write("rate.txt", "0.001 1000\n")
+        self.write("p.xml", PLATFORM_FILE.format(host="", routes="""
+            <link id="up" bandwidth="8Mbps" latency="500us" bandwidth_file="rate.txt"/>
+            <route src="host-0" dst="host-1" symmetrical="NO"><link_ctn id="fast"/><link_ctn id="slow"/></route>
+            <route src="host-1" dst="host-0" symmetrical="NO"><link_ctn id="up"/><link_ctn id="fast"/></route>"""))
+        self.assert_longest(1, self.simulate(sender(), RECEIVER, platform="{ file: p.xml }"))
+
+
+class Capacity(SlowLinks):
+    def test_transfers_share_the_link_between_regions_and_the_prediction_names_it(self):
+        members = "{ group: member, count: 5, hosts: [near, far, far, far, far], stack: [hierarchy_member] }"
+        result = self.simulate(members, OWNER, platform=REGIONS, checks="[{ completion: { within: 5s } }]", stop_at="60s",
+                               code=CHECK_FAILED)
+        link, job = result["metrics"]["links"][0], result["outcome"]["hierarchy"]["jobs"][0]
+        self.assertGreater(job["latency_ns"], 16e9)
+        self.assertGreater(link["mean"], 0.98)
+        self.assertAlmostEqual(1, link["peak"], delta=0.07)
+        self.assertIn(link["link"], job["predicted"]["assumes"])
+
+    def test_bursts_that_overlap_on_a_half_duplex_link_warn_and_flows_get_them_right(self):
+        self.write("p.xml", PLATFORM_FILE.format(host="", routes=HALF_DUPLEX))
+        groups = sender("a", "100kB", 10, "20s"), sender("b", "100kB", 10, "20s", to="a")
+        (warning,) = self.advisories(self.simulate(*groups, platform="{ file: p.xml }"), "overloaded_host_link")
+        self.assertIn("half-duplex", str(warning))
+
+        advised = self.simulate(*groups, platform="{ file: p.xml }", network="{ model: flow }", strict="true")
+        self.assert_longest(2, advised)
+
+    def test_a_flow_that_begins_within_a_burst_warns_if_both_exceed_the_link(self):
+        groups = sender("large", start="80ms"), sender("small", "90kB", more="count: 20"), RECEIVER
+        result = self.simulate(*groups, platform=SLOW_STAR, network="{ flow_above: 100kB }")
+        self.assertTrue(self.advisories(result, "overloaded_host_link"))
+        self.assert_longest(2.72, self.simulate(*groups, platform=SLOW_STAR, network="{ model: flow }", strict="true"))
+
+    def test_shared_processors_report_the_speed_profile_that_they_ignore(self):
+        self.write("speed.txt", "0 0.5\n")
+        self.write("p.xml", PLATFORM_FILE.format(host='speed_file="speed.txt"', routes=HALF_DUPLEX))
+        for processors in ("shared", "own"):
+            result = self.simulate(sender(), RECEIVER, platform="{ file: p.xml }", processors=processors)
+            self.assertEqual(processors == "shared", "speed profile of host-1" in str(self.advisories(result, "ignored_by_run")))
+
+
+class Figures(SlowLinks):
+    def test_transfers_fill_a_link_however_it_is_limited_and_whenever_the_run_ends(self):
+        for sections in ({"faults": limit("8Mbps")}, {"platform": SLOW_STAR},
+                         {"platform": SLOW_STAR, "stop_at": "6s", "checks": "[]"}):
+            with self.subTest(sections):
+                result = self.simulate("{ group: member, count: 5, stack: [hierarchy_member] }", OWNER, **sections)
+                self.assertAlmostEqual(0.99, self.host(result, "host-0")["receiving"], delta=0.015)
+
+    def test_a_message_that_the_end_cuts_off_has_used_its_receivers_link(self):
+        ticks = "{ group: ticks, stack: [traffic], traffic: { to: b }, workload: { rate: 10/s, duration: 5s } }"
+        for sections in ({"faults": limit("8Mbps, agents: b")}, {"platform": SLOW_STAR}):
+            result = self.simulate(RECEIVER, sender(payload="10MB"), ticks, stop_at="5s", checks="[]", **sections)
+            self.assert_near(1, self.host(result, "host-0")["receiving"])
+
+    def test_a_queue_that_an_outage_discards_was_never_sent(self):
+        result = self.simulate(sender(burst=10), sender("late", start="19s"), RECEIVER, platform=SLOW_STAR,
+                               outages="[{ host: host-0, at: 2500ms, until: 3s }]")
+        self.assert_near(2.5 / 20, self.host(result, "host-0")["sending"])
+
+    def test_a_queue_that_a_stop_discards_never_reaches_the_core(self):
+        near = "hosts: [near], access_link: { upload: 8Mbps }"
+        for stop in ({"outages": "[{ host: near-0, at: 2500ms }]"},
+                     {"faults": "[{ behaviour: crash, agents: a, at: 2500ms, queued: lost }]"}):
+            result = self.simulate(sender(burst=10, more=near), sender("late", start="19s", more=near), FAR_RECEIVER,
+                                   platform=REGIONS, **stop)
+            self.assert_near(3.5 / 20, result["metrics"]["links"][0]["mean"])
+
+    def test_a_pause_beyond_the_end_takes_nothing_from_the_handling(self):
+        result = self.simulate("{ group: a, stack: [traffic], traffic: { to: b }, workload: { rate: 100/s, duration: 10s } }",
+                               "{ group: b, stack: [traffic], handling: 5ms }", stop_at="10s",
+                               faults="[{ behaviour: pause, agents: b, from: 8s, until: 15s }]")
+        self.assert_near(0.4, self.host(result, "host-1")["handling"])
+
+    def test_the_queue_of_one_sender_at_a_core_link_is_measured(self):
+        metrics = self.simulate(sender(burst=4), FAR_RECEIVER, platform=REGIONS, strict="true")["metrics"]
+        self.assert_near(1.5e9, metrics["waited_ns"]["to_leave"])
+        self.assert_near(1, metrics["links"][0]["mean"])
+
+    def test_a_hosts_wait_counts_every_copy_of_a_broadcast(self):
+        result = self.simulate(sender(), "{ group: b, count: 4, stack: [traffic] }", platform=SLOW_STAR)
+        self.assert_near(6e9, self.host(result, "host-0")["waited_ns"])
+
+    def test_a_core_that_agents_share_is_the_bottleneck(self):
+        result = self.simulate("{ group: a, stack: [traffic], traffic: { to: b }, workload: { rate: 300/s, duration: 5s } }",
+                               "{ group: b, count: 4, hosts: [host-1], stack: [traffic], handling: 5ms }", processors="shared")
+        self.assertEqual("the message handling of b on host-1", result["work_timing"]["messages"]["bottleneck"])
+
+
+if __name__ == "__main__":
+    unittest.main()
