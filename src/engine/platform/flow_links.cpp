@@ -209,7 +209,7 @@ double FlowLinks::backlog(const Link& link, Time now) const {
 
 void FlowLinks::slice(std::uint32_t place, Time now) {
   Link& link = links_[place];
-  looks_.erase({link.until, place});
+  auto look = looks_.extract({link.until, place});
   if (link.messages.empty()) find_trunk(link);  // routes may be looked up later
   double carried = 0;
   for (LinkTraffic* messages : link.messages) carried += messages->carried(now);
@@ -228,7 +228,14 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
   double foreseen = -carried;
   for (const LinkTraffic* messages : link.messages) foreseen += messages->carried_by(link.until);
   link.foreseen = foreseen / length;
-  looks_.emplace(link.until, place);
+
+  // Slices are frequent, so the set's node is used again.
+  if (look) {
+    look.value().first = link.until;
+    looks_.insert(std::move(look));
+  } else {
+    looks_.emplace(link.until, place);
+  }
 
   const double most = link.capacity();
   const auto left_out = [&] { return link.owed / length + link.foreseen + link.unforeseen; };
