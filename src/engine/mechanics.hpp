@@ -169,7 +169,7 @@ class Mechanics {
     if (copies > 1) from.sending.waited += (takes - takes / copies) / 2;  // the mean of them
     from.copies_waited.add(waited);
     if (simulation_.one_links) [[unlikely]]
-      note_duplex_use(from, begins, ends, takes);
+      note_duplex_use(from, departure.id.departed, ends, takes);
     if (!simulation_.routes.trunks.empty() && !tcp_) crossings_.add(simulation_, from, departure, begins, ends);
     if (departure.bytes > SlowStartNote::kBytesMin && !tcp_) [[unlikely]]
       note_large(from, departure);
