@@ -17,6 +17,7 @@ import tempfile
 from typing import Any, NamedTuple
 
 LATENCY_S = 0.001
+STOP_MS = 10_000_000
 RATES_MBPS = [1, 2, 5, 10, 20, 100, 1000]
 
 
@@ -25,6 +26,9 @@ class Link(NamedTuple):
     limit_mbps: int | None = None
     from_ms: int = 0
     until_ms: int = 0
+
+    def is_constant(self) -> bool:
+        return not self.limit_mbps or (self.from_ms, self.until_ms) == (0, STOP_MS)
 
     def bytes_per_second(self, time_s: float) -> float:
         if self.limit_mbps and self.from_ms / 1e3 <= time_s < self.until_ms / 1e3:
@@ -56,7 +60,7 @@ def sample_link(draw: random.Random) -> Link:
     if draw.random() < 0.4:
         return Link(mbps)
     from_ms = draw.choice([0, draw.randrange(1000)])
-    return Link(mbps, draw.choice(RATES_MBPS[:5]), from_ms, from_ms + draw.choice([10_000_000, draw.randrange(100, 2000)]))
+    return Link(mbps, draw.choice(RATES_MBPS[:5]), from_ms, from_ms + draw.choice([STOP_MS, draw.randrange(100, 2000)]))
 
 
 def sample_case(seed: int) -> Case:
@@ -79,7 +83,7 @@ def scenario_of(case: Case) -> dict[str, Any]:
         if link.limit_mbps:
             faults.append({"link": "bandwidth", "agents": group["group"], "limit": f"{link.limit_mbps}Mbps",
                            "from": f"{link.from_ms}ms", "until": f"{link.until_ms}ms"})
-    return {"edition": 4, "agents": groups, "faults": faults, "stop_at": "10000s"}
+    return {"edition": 4, "agents": groups, "faults": faults, "stop_at": f"{STOP_MS}ms"}
 
 
 def fluid_time_s(case: Case, header_bytes: float) -> float:

@@ -79,6 +79,8 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     measured = "consensus-measurements"
     flows = [(theirs, ours) for ours, theirs in re.findall(r"mean (\S+) ms as messages, (\S+) ms", text("network"))]
     yield "Links under load", "network.md", "SimGrid's flows", f"{relative(flows)} in mean latency", INDEPENDENT
+    limited = "network.md#unequal-and-limited-links"
+    yield "Slow links", limited, "SimGrid's flows", stated(rows("network", "earliest", "flows")), INDEPENDENT
     yield "Mysticeti", f"{measured}.md#mysticeti-on-aws", "latency on AWS", stated(rows(measured, "validators")), INDEPENDENT
     raft = f"{measured}.md#raft-failover-against-etcd"
     yield "Raft, the paper's rules", raft, "etcd's failover time", failover("the paper's rules"), INDEPENDENT
@@ -92,6 +94,7 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     yield "TCP transfers", "tcp.md", "ns-3 and Linux", f"{tcp['worst error']}; median {tcp['median error']}", DESIGN
     yield "TCP, mixed traffic", "tcp.md#mixed-and-sustained-traffic", "Linux", between("tcp", "Linux", "Conclave"), DESIGN
     yield "Search", "bug-finding.md", "known bugs, in a short search", bugs_missed(), DESIGN
+    yield "Slow links", limited, "a fluid queue", stated(rows("network", "earliest", "arithmetic")), KNOWN
     yield "Queues", "network.md#queueing-theory", "M/D/1 waits", "within 10%", KNOWN
     yield "Consensus", "consensus.md", "the papers' message counts and complexity", "counts exact, exponents within 0.2", KNOWN
     splits = between("consensus", "split votes by the formula", "simulated split votes")

@@ -1,12 +1,18 @@
 """Times and figures where bandwidth is the limit. 1 MB takes 1 s at 8 Mbit/s, and two hosts are 1 ms apart."""
 
+import sys
 import unittest
 
-from support import CHECK_FAILED, OK, CliTest
+import sizes
+from support import CHECK_FAILED, OK, PROGRAM, PROJECT, CliTest
+
+sys.path.insert(0, str(PROJECT / "analysis"))
+import slow_links  # noqa: E402
 
 RECEIVER = "{ group: b, stack: [traffic] }"
 SLOW_STAR = "{ star: { bandwidth: 8Mbps } }"
 REGIONS = "{ regions: { names: [near, far], round_trips: [[2ms, 10ms], [10ms, 2ms]], core_bandwidth: 8Mbps } }"
+NEAR = "hosts: [near]"
 FAR_RECEIVER = "{ group: b, hosts: [far], stack: [traffic] }"
 OWNER = "{ group: owner, stack: [job_owner], job_owner: { job: { tasks: 8, work: 50Mf, bytes: 2MB } }, workload: { requests: 1 } }"
 PLATFORM_FILE = """\
@@ -74,7 +80,7 @@ class Times(SlowLinks):
     def test_a_slow_link_carries_the_rest_of_a_message_after_its_senders_limit_ends(self):
         faults = limit("1Mbps, agents: a, until: 1s")
         self.assert_longest(1.875, self.simulate(sender(), RECEIVER, platform="{ star: { download: 8Mbps } }", faults=faults))
-        self.assert_longest(1.88, self.simulate(sender(), FAR_RECEIVER, platform=REGIONS, faults=faults))
+        self.assert_longest(1.88, self.simulate(sender(more=NEAR), FAR_RECEIVER, platform=REGIONS, faults=faults))
 
     def test_a_flow_begins_behind_messages_at_a_limited_receiver(self):
         self.assert_longest(2.9, self.simulate(sender("large", "2MB", start="100ms"), sender("small", "20kB", burst=50), RECEIVER,
@@ -87,6 +93,21 @@ class Times(SlowLinks):
             <route src="host-0" dst="host-1" symmetrical="NO"><link_ctn id="fast"/><link_ctn id="slow"/></route>
             <route src="host-1" dst="host-0" symmetrical="NO"><link_ctn id="up"/><link_ctn id="fast"/></route>"""))
         self.assert_longest(1, self.simulate(sender(), RECEIVER, platform="{ file: p.xml }"))
+
+
+class SampledLinks(unittest.TestCase):
+    @sizes.in_both_sizes
+    def test_bursts_on_unequal_and_limited_links_end_as_arithmetic_and_flows_say(self):
+        """A message stands for a fluid only up to its own length, and flows yield to a slow receiver instead of queueing."""
+        for seed in range(sizes.count(30, 200)):
+            case = slow_links.sample_case(seed)
+            times = slow_links.measure(PROGRAM, case)
+            with self.subTest(seed=seed, times=times):
+                tolerance = 0.005 if len(case.senders) == 1 else 0.05
+                self.assertAlmostEqual(1, times.messages_s / times.arithmetic_s, delta=tolerance)
+                self.assertLess(times.messages_s / times.flows_s, 1 + tolerance)
+                if len(case.senders) == 1 and case.receiver.is_constant() and case.senders[0].link.is_constant():
+                    self.assertAlmostEqual(1, times.messages_s / times.flows_s, delta=tolerance)
 
 
 class Capacity(SlowLinks):
@@ -126,7 +147,7 @@ class Capacity(SlowLinks):
 class Figures(SlowLinks):
     def test_transfers_fill_a_link_however_it_is_limited_and_whenever_the_run_ends(self):
         for sections in ({"faults": limit("8Mbps")}, {"platform": SLOW_STAR},
-                         {"platform": SLOW_STAR, "stop_at": "6s", "checks": "[]"}):
+                         {"platform": SLOW_STAR, "stop_at": "6s", "code": CHECK_FAILED}):
             with self.subTest(sections):
                 result = self.simulate("{ group: member, count: 5, stack: [hierarchy_member] }", OWNER, **sections)
                 self.assertAlmostEqual(0.99, self.host(result, "host-0")["receiving"], delta=0.015)
@@ -152,12 +173,12 @@ class Figures(SlowLinks):
 
     def test_a_pause_beyond_the_end_takes_nothing_from_the_handling(self):
         result = self.simulate("{ group: a, stack: [traffic], traffic: { to: b }, workload: { rate: 100/s, duration: 10s } }",
-                               "{ group: b, stack: [traffic], handling: 5ms }", stop_at="10s",
+                               "{ group: b, stack: [traffic], handling: 5ms }", stop_at="10s", checks="[]",
                                faults="[{ behaviour: pause, agents: b, from: 8s, until: 15s }]")
         self.assert_near(0.4, self.host(result, "host-1")["handling"])
 
     def test_the_queue_of_one_sender_at_a_core_link_is_measured(self):
-        metrics = self.simulate(sender(burst=4), FAR_RECEIVER, platform=REGIONS, strict="true")["metrics"]
+        metrics = self.simulate(sender(burst=4, more=NEAR), FAR_RECEIVER, platform=REGIONS, strict="true")["metrics"]
         self.assert_near(1.5e9, metrics["waited_ns"]["to_leave"])
         self.assert_near(1, metrics["links"][0]["mean"])
 
@@ -168,7 +189,7 @@ class Figures(SlowLinks):
     def test_a_core_that_agents_share_is_the_bottleneck(self):
         result = self.simulate("{ group: a, stack: [traffic], traffic: { to: b }, workload: { rate: 300/s, duration: 5s } }",
                                "{ group: b, count: 4, hosts: [host-1], stack: [traffic], handling: 5ms }", processors="shared")
-        self.assertEqual("the message handling of b on host-1", result["work_timing"]["messages"]["bottleneck"])
+        self.assertEqual("the message handling of `b` on host-1", result["work_timing"]["messages"]["bottleneck"])
 
 
 if __name__ == "__main__":
