@@ -333,6 +333,7 @@ template <class FeedOf>
     return pass_inflow(to, {bytes, now_ - even.lasts, even, LinkRate(SerialisationRate::instant())});
   }
 
+  to.copies_accepted++;
   const Duration reach = presence_max(simulation_, to);
   if (to.downlink.idle_for(takes, now_)) {
     to.receiving.busy += takes;
@@ -352,6 +353,7 @@ template <class Derived>
 Time Mechanics<Derived>::queue_at_downlink(Agent& to, Duration takes) {
   const Time start = std::max(now_, to.downlink.free_at());
   to.receiving.busy += takes;
+  to.copies_accepted++;
   to.receiving.waited += start - now_;
   to.downlink.occupy(start, takes, now_);
   return to.downlink.free_at();
@@ -467,6 +469,7 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
   if (simulation_.mobility) simulation_.mobility->switch_host(agent.id, now_, false);
   agent.timers.clear();
   agent.link.each([&](const OnLink& message) { drop(agent, {message.id, message.body}, DropReason::host_off); });
+  agent.empty_downlink(now_);
   agent.link.clear();
   agent.inbox.each([&](const WaitingInput& input) {
     if (input.kind == WaitingInput::Kind::message) drop(agent, carried(input), DropReason::host_off);
@@ -478,7 +481,6 @@ void Mechanics<Derived>::on_outage_begins(Agent& agent) {
 
   // The time that was booked beyond the outage's beginning is never spent.
   agent.empty_uplink(now_);
-  agent.empty_downlink(now_);
   if (simulation_.one_links) simulation_.duplex_loads[index(agent.id)].restart(now_);
   agent.stepping.busy = simulation_.handling_time(agent, now_);
   agent.busy_until = std::min(agent.busy_until, now_);
@@ -651,9 +653,7 @@ template <class Derived>
 template <class Derived>
 Time Mechanics<Derived>::next_stop(const Agent& agent) const {
   const Time alarm = agent.process ? agent.process->next_alarm() : kNever;
-  if (!simulation_.outages.any()) return alarm;
-  const OutageList& outages = simulation_.outages.of_host(agent.host);
-  return agent.outage < outages.size() ? std::min(alarm, outages[agent.outage].from) : alarm;
+  return std::min(alarm, simulation_.next_outage(agent));
 }
 
 template <class Derived>

@@ -58,6 +58,7 @@ Time Mechanics<Derived>::pass_inflow(Agent& to, const Inflow& inflow) {
   const auto [through, busy] =
       inflow.pass(to.downlink, simulation_.downlink_rate(to), now_, presence_max(simulation_, to));
 
+  to.copies_accepted++;
   to.receiving.busy += busy;
   to.receiving.waited += through - now_;
   if (simulation_.one_links) note_duplex_use(to, inflow.first_bit(), through, busy);

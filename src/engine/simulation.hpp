@@ -159,6 +159,15 @@ struct Simulation {
     return !changing_links.any() && !outages.any() && !one_links && core_free.empty() && !routes.on_demand();
   }
 
+  /// True if no core link changes its rate or is switched off.
+  bool has_constant_trunks() const { return !changing_links.any() && outages.links.empty(); }
+  /// When the host of a running agent is next switched off.
+  Time next_outage(const Agent& agent) const {
+    if (outages.hosts.empty()) return kNever;
+    const OutageList& own = outages.of_host(agent.host);
+    return agent.outage < own.size() ? own[agent.outage].from : kNever;
+  }
+
   /// True if the events of a copy that waits and leaves between these times need an entry in `departures`.
   bool logs_departure(Time departs, Time left, bool lost = true) const {
     return !tcp && (stream.wants(EventKind::delivered) || stream.wants(EventKind::dropped)) &&

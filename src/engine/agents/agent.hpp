@@ -206,6 +206,7 @@ struct Agent {
   Use sending;                 ///< of its access link; a broadcast has the mean wait of its copies
   WaitTotal copies_waited;  ///< the time that all its copies have waited for that link, or for a slower one behind it
   Use receiving;               ///< and inwards
+  std::uint64_t copies_accepted = 0;  ///< the copies whose waits are in `receiving`, whether or not they were delivered
   Use stepping;                ///< of itself
   std::uint64_t computed = 0;  ///< operations that SimGrid has done for it
   Duration queued_at_crash{};  ///< the longest that its link still had to send
@@ -229,6 +230,7 @@ struct Agent {
   void empty_downlink(Time at) {
     if (downlink.free_at() <= at) return;
     receiving.busy -= std::min(downlink.free_at() - at, receiving.busy);
+    link.each([&](const OnLink& copy) { receiving.waited -= std::min(copy.finished - at, receiving.waited); });
     downlink.restart(at);
   }
 };

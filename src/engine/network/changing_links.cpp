@@ -26,8 +26,10 @@ ChangingLinks::ChangingLinks(const Profiles& profiles) {
   for (const auto& [name, changes] : profiles.rates) {
     Link& link = called(name);
     link.most_bandwidth = std::max_element(changes.begin(), changes.end(), less)->value;
-    for (const Profiles::Change& change : changes)
-      link.rates.emplace_back(change.from, SerialisationRate(std::max(change.value * 8, kBandwidthMin)));
+    for (const Profiles::Change& change : changes) {
+      if (!link.rates.empty()) link.rates.back().until = change.from;
+      link.rates.push_back({change.from, kNever, SerialisationRate(std::max(change.value * 8, kBandwidthMin))});
+    }
   }
 }
 
@@ -44,6 +46,12 @@ double ChangingLinks::least_latency(const std::string& link, double now) const {
 double ChangingLinks::most_bandwidth(const std::string& link, double now) const {
   const Link* known = find(link);
   return known && known->most_bandwidth > 0 ? known->most_bandwidth : now;
+}
+
+LinkRate ChangingLinks::rate_of(const Trunk& trunk) const {
+  const SerialisationRate best(8 * trunk.bytes_per_second);
+  const Link* known = find(trunk.link);
+  return known ? LinkRate(best, known->rates) : LinkRate(best);
 }
 
 void ChangingLinks::carry(const std::map<std::string, LinkUse>& uses) {
@@ -63,7 +71,7 @@ SerialisationRate ChangingLinks::slowest_from(std::uint32_t zone) const {
   for (auto way = between_.lower_bound(RouteTable::pair(zone, 0)); way != between_.end() && way->first >> 32 == zone;
        ++way)
     for (const std::uint32_t place : way->second)
-      for (const auto& [from, rate] : links_[place].rates) slowest = slower(slowest, rate);
+      for (const auto& [from, until, rate] : links_[place].rates) slowest = slower(slowest, rate);
   return slowest;
 }
 
@@ -83,7 +91,7 @@ ChangingLinks::Way ChangingLinks::way(const Ends& hosts, Time at) const {
   Way way;
   for (const std::uint32_t place : places(between_, RouteTable::pair(hosts.from_zone, hosts.to_zone))) {
     way.longer += value_at(links_[place].longer, at);
-    way.rate = slower(way.rate, value_at(links_[place].rates, at));
+    way.rate = LinkRate(way.rate, links_[place].rates).at(at).rate;
   }
   for (const std::uint32_t place : places(up_, hosts.from)) way.longer += value_at(links_[place].longer, at);
   for (const std::uint32_t place : places(down_, hosts.to)) way.longer += value_at(links_[place].longer, at);

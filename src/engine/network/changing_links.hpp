@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/network/routes.hpp"
+#include "engine/network/link_rate.hpp"
 
 namespace conclave {
 
@@ -24,6 +24,12 @@ class ChangingLinks {
   double least_latency(const std::string& link, double now) const;
   /// The link's highest bandwidth in bytes per second, or the value `now` if its bandwidth never changes.
   double most_bandwidth(const std::string& link, double now) const;
+  /// The rate of a trunk over time. It borrows from this object.
+  LinkRate rate_of(const Trunk& trunk) const;
+  bool changes_rate(const Trunk& trunk) const {
+    const Link* known = find(trunk.link);
+    return known && !known->rates.empty();
+  }
 
   /// Records which hosts and pairs of zones use each link. For access links only the latency is handled here, because
   /// LinkFaults limits their bandwidth.
@@ -53,7 +59,7 @@ class ChangingLinks {
     double least_latency = -1;  ///< the lowest latency in seconds; negative if the latency does not change
     double most_bandwidth = 0;  ///< the highest bandwidth in bytes per second; 0 if the bandwidth does not change
     Steps<Duration> longer;
-    Steps<SerialisationRate> rates;
+    std::vector<BandwidthCut> rates;  ///< The periods follow each other from time 0 on.
   };
   using Places = std::vector<std::uint32_t>;  ///< a list of indices into `links_`
 

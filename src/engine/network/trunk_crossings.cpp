@@ -17,12 +17,6 @@ std::uint64_t bytes_left_before(Time stop, std::uint64_t bytes, TimeWindow leavi
                                     (leaving.until - leaving.from).count());
 }
 
-Time next_outage_of(const Simulation& simulation, const Agent& agent) {
-  if (!simulation.outages.any()) return kNever;
-  const OutageList& outages = simulation.outages.of_host(agent.host);
-  return agent.outage < outages.size() ? outages[agent.outage].from : kNever;
-}
-
 }  // namespace
 
 void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins,
@@ -36,28 +30,7 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
   }
   const auto add_copies = [&](std::uint32_t to, std::uint32_t copies) {
     const std::vector<std::uint32_t>& trunks = routes.trunks_on_the_way(zone, to);
-    if (trunks.empty()) return;
-    Time first = begins, last = ends;
-    if (!simulation.core_free.empty()) {  // they may have had to wait for something slower than the access link
-      const auto& free = simulation.core_free[index(from.id)];
-      if (const auto queue = free.find(to); queue != free.end() && queue->second > last) {
-        last = queue->second;
-        first = std::max(begins, last - copies * routes.between_zones(zone, to).rate.of(departure.bytes));
-      }
-    }
-    if (simulation.traffic) {
-      for (const std::uint32_t trunk : trunks)
-        simulation.traffic->over(trunk).add(first, last, copies * departure.bytes, simulation.traffic->now);
-    }
-    const std::uint64_t bytes = copies * departure.bytes;
-    const Time outage = next_outage_of(simulation, from);
-    if (outage >= ends) return add(trunks, bytes, first, last, simulation.stop_at);
-
-    // Only what has left the host before its outage reaches the trunks.
-    if (outage <= begins) return;
-    const Duration shortened(std::llround(static_cast<double>((last - first).count()) *
-                                          (seconds(outage - begins) / seconds(ends - begins))));
-    add(trunks, bytes_left_before(outage, bytes, {begins, ends}), first, first + shortened, simulation.stop_at);
+    if (!trunks.empty()) add_to_zone(simulation, from, {to, trunks, copies, departure.bytes, {begins, ends}});
   };
   if (departure.to.is_one() || departure.to.as_list()) {
     zones_.clear();
@@ -81,10 +54,67 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
   }
 }
 
-void TrunkCrossings::add(std::span<const std::uint32_t> trunks, std::uint64_t bytes, Time begins, Time ends,
-                         Time stop_at) {
-  const bool summed = begins >= slice_begins_ && ends < std::min(slice_begins_ + kLoadSlice, stop_at);
-  for (const std::uint32_t trunk : trunks) {
+[[gnu::always_inline]] inline void TrunkCrossings::add_to_zone(Simulation& simulation, const Agent& from,
+                                                               const CopiesToZone& copies) {
+  const RouteTable& routes = simulation.routes;
+  TimeWindow crossing = copies.leaving;
+  if (!simulation.core_free.empty()) {  // they may have had to wait for something slower than the access link
+    const auto& free = simulation.core_free[index(from.id)];
+    if (const auto queue = free.find(copies.zone); queue != free.end() && queue->second > crossing.until) {
+      const SerialisationRate core = routes.between_zones(routes.zone[from.host], copies.zone).rate;
+      crossing = {std::max(crossing.from, queue->second - copies.count * core.of(copies.bytes_each)), queue->second};
+    }
+  }
+
+  if (simulation.link_faults.cuts(from.id) || simulation.changing_links.any())
+    return add_at_changing_rates(simulation, from, copies, crossing.until);
+  add_part(simulation, from, copies, crossing);
+}
+
+/// The copies have crossed at `through`. Each period of the sender's rate gives a part, which queues behind the others.
+void TrunkCrossings::add_at_changing_rates(Simulation& simulation, const Agent& from, const CopiesToZone& copies,
+                                           Time through) {
+  const auto [begins, ends] = copies.leaving;
+  const SerialisationRate core = simulation.routes.between_zones(simulation.routes.zone[from.host], copies.zone).rate;
+  const std::uint64_t bytes = copies.count * copies.bytes_each;
+  Time free = std::exchange(crossed_[{from.id, copies.zone}], through);
+  free = std::min(free, through - copies.count * core.of(copies.bytes_each));  // a stop may have emptied the queue
+
+  const LinkRate uplink = simulation.uplink_rate(from);
+  if (uplink.is_steady(begins, ends)) return add_part(simulation, from, copies, {std::max(begins, free), through});
+
+  const double all = std::max(1.0, static_cast<double>(uplink.parts_between(begins, ends)));
+  for (Time time = begins; time < ends;) {
+    const Time until = std::min(uplink.at(time).until, ends);
+    const double share = static_cast<double>(uplink.parts_between(time, until)) / all;
+    const auto part = static_cast<std::uint64_t>(std::llround(share * static_cast<double>(bytes)));
+
+    const Time enters = std::max(time, free);
+    free = std::max(until == ends ? through : until, enters + core.of(part));
+    add_part(simulation, from, {copies.zone, copies.trunks, 1, part, {time, until}}, {enters, free});
+    time = until;
+  }
+}
+
+[[gnu::always_inline]] inline void TrunkCrossings::add_part(Simulation& simulation, const Agent& from,
+                                                            const CopiesToZone& part, TimeWindow crossing) {
+  auto [begins, ends] = crossing;
+  std::uint64_t bytes = part.count * part.bytes_each;
+  if (simulation.traffic)
+    for (const std::uint32_t trunk : part.trunks)
+      simulation.traffic->over(trunk).add(begins, ends, bytes, simulation.traffic->now);
+
+  // Only what has left the host before its outage reaches the trunks.
+  if (const Time outage = simulation.next_outage(from); outage < part.leaving.until) {
+    if (outage <= part.leaving.from) return;
+    const double share = seconds(outage - part.leaving.from) / seconds(part.leaving.until - part.leaving.from);
+    ends = begins + std::chrono::round<Duration>((ends - begins) * share);
+    bytes = bytes_left_before(outage, bytes, part.leaving);
+  }
+
+  const bool summed = begins >= slice_begins_ && ends < std::min(slice_begins_ + kLoadSlice, simulation.stop_at) &&
+                      simulation.has_constant_trunks();
+  for (const std::uint32_t trunk : part.trunks) {
     if (!summed) {
       crossings_.push_back({trunk, bytes, begins, ends});
       continue;

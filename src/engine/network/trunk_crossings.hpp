@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "engine/departure.hpp"
@@ -36,9 +38,19 @@ class TrunkCrossings {
     AgentRange to;
     std::vector<std::uint32_t> by_zone;
   };
+  /// The copies of one message for one zone, or a part of their bytes.
+  struct CopiesToZone {
+    std::uint32_t zone;
+    std::span<const std::uint32_t> trunks;
+    std::uint32_t count;
+    std::uint64_t bytes_each;
+    TimeWindow leaving;  ///< When they pass the sender's access link.
+  };
 
   const Audience& audience(const Simulation& simulation, const AgentRange& to);
-  void add(std::span<const std::uint32_t> trunks, std::uint64_t bytes, Time begins, Time ends, Time stop_at);
+  inline void add_to_zone(Simulation& simulation, const Agent& from, const CopiesToZone& copies);
+  void add_at_changing_rates(Simulation& simulation, const Agent& from, const CopiesToZone& copies, Time through);
+  inline void add_part(Simulation& simulation, const Agent& from, const CopiesToZone& part, TimeWindow crossing);
   void close_slice();
 
   std::vector<TrunkCrossing> crossings_;
@@ -46,6 +58,8 @@ class TrunkCrossings {
   Time slice_begins_{};
   std::vector<std::uint64_t> in_slice_;  ///< the bytes on each trunk in the current slice
   std::vector<std::uint32_t> touched_;   ///< the trunks that have bytes in the current slice
+  /// When the previous message of a sender to a zone has crossed. It is kept only where rates can change.
+  std::map<std::pair<AgentId, std::uint32_t>, Time> crossed_;
   std::vector<Audience> audiences_;
   std::vector<std::uint32_t> zones_;  ///< scratch space for the zones of a list of receivers
 };

@@ -3,13 +3,50 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include "core/text/wording.hpp"
 
 namespace conclave {
 
+namespace {
+
+/// Returns the first outage of a link, or of the pair of links that it is a half of, that ends after this time.
+const Outage* next_outage_of_link(const OutageSchedule& outages, const std::string& link, Time time) {
+  auto known = outages.links.find(link);
+  if (known == outages.links.end() && (link.ends_with("_UP") || link.ends_with("_DOWN")))
+    known = outages.links.find(link.substr(0, link.rfind('_')));
+  return known == outages.links.end() ? nullptr : first_ending_after(known->second, time);
+}
+
+}  // namespace
+
 void TrunkLoads::add(const TrunkCrossing& crossing) {
+  if (simulation_.has_constant_trunks() || crossing.begins == crossing.ends) return add_evenly(crossing);
+
+  // Each part is converted to the bytes that would take as long at the trunk's best rate.
+  constexpr double kBytesMax = 1e17;
+  const Trunk& trunk = simulation_.routes.trunks[crossing.trunk];
+  const LinkRate rate = simulation_.changing_links.rate_of(trunk);
+  const double offered = static_cast<double>(crossing.bytes) / seconds(crossing.ends - crossing.begins);
+  for (Time from = crossing.begins; from < crossing.ends;) {
+    const Outage* outage = next_outage_of_link(simulation_.outages, trunk.link, from);
+    if (outage && outage->from <= from) {
+      from = outage->until;
+      continue;
+    }
+
+    const LinkRate::Period period = rate.at(from);
+    const Time until = std::min({period.until, crossing.ends, outage ? outage->from : kNever});
+    const double load = simulation_.tcp ? 1 : offered / period.rate.bytes_per_second();  // a burst fills the link
+    const double bytes = std::min(load * trunk.bytes_per_second * seconds(until - from), kBytesMax);
+    add_evenly({crossing.trunk, static_cast<std::uint64_t>(std::llround(bytes)), from, until, crossing.is_taken_back});
+    from = until;
+  }
+}
+
+void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
   const Time until = std::min(crossing.ends, simulation_.stop_at);
   if (crossing.begins >= simulation_.stop_at) return;
   if (until.time_since_epoch() >= slice_ * std::int64_t{kLoadSlices}) stretch_to(load_slice_at(until));
@@ -110,7 +147,9 @@ double TrunkLoads::peak_with_flows(const std::string& link, LoadSlices<double> f
     flows_busy_s.add(begins, static_cast<double>(bytes) / routes.trunks[trunk->second].bytes_per_second);
     begins += slice_;
   }
-  return flows_busy_s.peak(1);
+
+  // Flows get only what messages leave. They may yield it a little later, in another slice.
+  return std::max(peak(trunk->second), std::min(flows_busy_s.peak(1), 1.0));
 }
 
 std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
@@ -137,7 +176,9 @@ void TrunkLoads::report(std::vector<Advisory>& warnings) const {
     FluidQueue queue = loads_[trunk]->queue;
     queue.advance(std::numeric_limits<std::int64_t>::max(), capacity(trunk));
     const double wait_s = std::min(queue.most_bytes / trunks[trunk].bytes_per_second, seconds(kLongestDuration));
-    if (peak(trunk) <= kFull && wait_s < seconds(kLoadSlice)) continue;
+    // A message keeps its rate when a profile slows the link, which is harmless if the message is short.
+    const bool is_peak_harmless = peak(trunk) <= kFull || simulation_.changing_links.changes_rate(trunks[trunk]);
+    if (is_peak_harmless && wait_s < seconds(kLoadSlice)) continue;
     if (links.empty() || peak(trunk) > peak(worst)) {
       worst = trunk;
       worst_wait_s = wait_s;

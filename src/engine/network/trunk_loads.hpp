@@ -20,6 +20,7 @@ class TrunkLoads {
   /// Borrows the simulation.
   explicit TrunkLoads(const Simulation& simulation) : simulation_(simulation) {}
 
+  /// Bytes count at the rate that the trunk has when they cross, and not at all while it is off.
   void add(const TrunkCrossing& crossing);
   void add(TrunkCrossings& crossings) {
     for (const TrunkCrossing& each : crossings.take()) add(each);
@@ -55,6 +56,7 @@ class TrunkLoads {
     FluidQueue queue;
   };
 
+  void add_evenly(const TrunkCrossing& crossing);
   void stretch_to(Duration slice);
   double bytes_before(const Load& load, Time until) const;
   /// The load in the trunk's busiest slice.

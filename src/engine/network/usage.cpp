@@ -54,7 +54,15 @@ Advisory overloaded_host_link(const HostUse& host, std::string_view did, double 
           {{"host", host.host}, {"agents", host.agents}, {"load", load}}};
 }
 
-/// Without TCP, a message waits only for a trunk that is slower than its sender's link.
+/// TCP's segments are no events, and can go on with gaps after the last one. within() would count those gaps as busy.
+Time end_of_link_use(const Simulation& simulation, Time last_activity) {
+  if (!simulation.tcp) return last_activity;
+  Time last = kStartOfRun;
+  for (const Agent& agent : simulation.agents) last = std::max({last, agent.uplink_free, agent.downlink.free_at()});
+  return std::max(last_activity, std::min(last, simulation.last_instant()));
+}
+
+/// Without TCP, a message waits only for a trunk that can be slower than its sender's link.
 std::set<std::string_view> trunks_with_queues(const Simulation& simulation) {
   const RouteTable& routes = simulation.routes;
   SerialisationRate fastest(kBandwidthMin);
@@ -62,7 +70,8 @@ std::set<std::string_view> trunks_with_queues(const Simulation& simulation) {
 
   std::set<std::string_view> names;
   for (const Trunk& trunk : routes.trunks)
-    if (simulation.tcp || slower(fastest, SerialisationRate(8 * trunk.bytes_per_second)) != fastest)
+    if (simulation.tcp || simulation.changing_links.changes_rate(trunk) ||
+        slower(fastest, SerialisationRate(8 * trunk.bytes_per_second)) != fastest)
       names.insert(trunk.link);
   return names;
 }
@@ -164,6 +173,7 @@ void UsageSampler::sample(Time now, Executor& executor) {
 std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) const {
   std::vector<HostUse> uses(hosts_.size());
   WideNanoseconds sending = 0, receiving = 0, handling = 0;
+  std::uint64_t accepted = 0;
   for (const Agent& agent : simulation_.agents) {
     HostUse& use = uses[agent.host];
     use.agents++;
@@ -176,10 +186,11 @@ std::vector<HostUse> UsageSampler::sum_up_hosts(Time until, Metrics& metrics) co
     sending += agent.copies_waited.total().count();
     receiving += agent.receiving.waited.count();
     handling += waited.count();
+    accepted += agent.copies_accepted;
   }
 
   metrics.waited_to_leave = mean(sending, metrics.messages_sent);
-  metrics.waited_to_come_in = mean(receiving, metrics.messages_delivered);
+  metrics.waited_to_come_in = mean(receiving, std::max(accepted, metrics.messages_delivered));
   metrics.waited_to_be_handled = mean(handling, metrics.messages_delivered + metrics.timers_fired + metrics.requests);
 
   for (std::size_t i = 0; i < hosts_.size(); i++) {
@@ -232,14 +243,15 @@ void UsageSampler::conclude(Executor& executor, Metrics& metrics, std::vector<Ad
   if (end <= kStartOfRun) return;
 
   std::vector<HostUse> uses = sum_up_hosts(executor.last_event(), metrics);
-  UsageHistory::Sample totals = busy_times(end, executor);
+  const Time measured_until = end_of_link_use(simulation_, end);
+  UsageHistory::Sample totals = busy_times(measured_until, executor);
   warn_of_overloads(uses, totals, warnings);
   add_cut_off_arrivals(end, totals);
 
   const std::set<std::string_view> queueing = trunks_with_queues(simulation_);
   for (TrunkUse& link : links_) link.can_delay = link.can_delay || queueing.contains(link.link);
 
-  history_.close(end, totals, std::move(uses), std::move(links_), simulation_.host_meter.take_energy());
+  history_.close(measured_until, totals, std::move(uses), std::move(links_), simulation_.host_meter.take_energy());
   history_.measure(metrics.period, metrics);
   metrics.usage = std::make_shared<const UsageHistory>(std::move(history_));
 }

@@ -13,14 +13,24 @@ class WaitTotal {
   static constexpr Duration kMost = kFarFuture.time_since_epoch();
 
   /// The total of a broadcast whose first copy waits for `first`, and each further one `turn` longer.
-  static Duration of_broadcast(std::int64_t copies, Duration first, Duration turn) {
+  /// No copy waits longer than `longest`, when an outage discards it.
+  static Duration of_broadcast(std::int64_t copies, Duration first, Duration turn, Duration longest) {
     __extension__ using Wide = __int128;
-    const Wide total = Wide{copies} * first.count() + Wide{copies} * (copies - 1) / 2 * turn.count();
+    Wide leaving = copies;
+    if (first > longest) {
+      leaving = 0;
+    } else if (leaving * turn.count() > (longest - first).count()) {
+      leaving = (longest - first) / turn + 1;
+    }
+
+    const Wide total =
+        leaving * first.count() + leaving * (leaving - 1) / 2 * turn.count() + (copies - leaving) * longest.count();
     return Duration(static_cast<std::int64_t>(std::min<Wide>(total, kMost.count())));
   }
 
   /// Requires a wait of at most kMost.
   void add(Duration wait) { total_ = std::min(total_ + wait, kMost); }
+  void take_back(Duration wait) { total_ -= std::clamp(wait, Duration::zero(), total_); }
   Duration total() const { return total_; }
 
  private:

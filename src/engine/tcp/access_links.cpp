@@ -86,6 +86,7 @@ void TcpTransport::cross(Agent& agent, const BurstQueue::Grant& grant, Burst&& b
     agent.uplink_free = queue.free_at();
     return depart(agent, std::move(burst), grant.start);
   }
+  agent.copies_accepted += burst.messages.size();
   agent.receiving.busy += takes;
   agent.receiving.waited += waited * std::ssize(burst.messages);
   agent.downlink.occupy(grant.start, takes, now_ - presence_max(simulation_, agent));

@@ -69,14 +69,17 @@ void TcpCoreLinks::handle(const QueueEntry& entry, Burst&& burst, TcpScheduler& 
 
 void TcpCoreLinks::carry(std::uint32_t trunk, Time now, const BurstQueue::Grant& grant, Burst&& burst,
                          TcpScheduler& scheduler) {
-  auto& [queue, rate] = links_[trunk];
-  const Duration takes = rate.of(burst.bytes);
-  queue.occupy(grant, burst, takes);
+  auto& [queue, best] = links_[trunk];
+  const ChangingLinks& changing = simulation_.changing_links;
+  const LinkRate rate = changing.any() ? changing.rate_of(simulation_.routes.trunks[trunk]) : LinkRate(best);
   const Time begins = std::min(grant.start + lead_, kFarFuture);
+  const Duration takes = rate.crossing(burst.bytes, begins);
+
+  queue.occupy(grant, burst, takes);
   loads_.add({trunk, burst.bytes, begins, begins + takes});
   if (simulation_.traffic) simulation_.traffic->over(trunk).add(begins, begins + takes, burst.bytes, now);
   burst.queued += grant.start - burst.head;
-  burst.cross(grant.start, takes, rate.of(burst.first_segment_bytes()));
+  burst.cross(grant.start, takes, rate.crossing(burst.first_segment_bytes(), begins));
   burst.hop++;
   burst.hops_left--;
   const QueueEntry next = burst.advance();

@@ -225,8 +225,12 @@ void TcpTransport::set_out(const Agent& from, Burst&& burst, const TcpPath& path
     const ChangingLinks::Way way =
         simulation_.changing_links.way({from.host, routes.zone[from.host], there.host, there.zone}, burst.head);
     delay += way.longer;
-    const SerialisationRate best = routes.between(from.host, there.host).rate;
-    if (slower(best, way.rate) != best) pace = way.rate;
+
+    // A shared link applies its profile in its own queue, so only a fat pipe sets the pace.
+    SerialisationRate applied = routes.between(from.host, there.host).rate;
+    for (const CoreHop& hop : path.hops)
+      applied = slower(applied, simulation_.changing_links.rate_of(routes.trunks[hop.trunk]).at(burst.head).rate);
+    if (slower(applied, way.rate) != applied) pace = way.rate;
   }
   burst.delay(delay);
   const Time start = std::max(burst.head, held_until);

@@ -136,6 +136,24 @@ class Capacity(SlowLinks):
         self.assertTrue(self.advisories(result, "overloaded_host_link"))
         self.assert_longest(2.72, self.simulate(*groups, platform=SLOW_STAR, network="{ model: flow }", strict="true"))
 
+    def test_a_core_link_is_overloaded_by_what_remains_when_a_limit_ends(self):
+        senders = sender(more=f"count: 4, {NEAR}")
+        for options, is_overloaded in (("80kbps, until: 10s", True), ("1600kbps, until: 4999ms", False)):
+            result = self.simulate(senders, FAR_RECEIVER, platform=REGIONS, faults=limit(f"{options}, agents: a"))
+            self.assertEqual(is_overloaded, bool(self.advisories(result, "overloaded_link")))
+
+    def test_a_profile_lowers_the_capacity_of_a_core_link(self):
+        self.write("rate.txt", "1 100000\n")
+        self.write("p.xml", PLATFORM_FILE.format(host="", routes="""
+            <link id="core" bandwidth="8Mbps" latency="1ms" bandwidth_file="rate.txt"/>
+            <route src="host-0" dst="host-1"><link_ctn id="slow"/><link_ctn id="core"/><link_ctn id="fast"/></route>"""))
+        for count, transport, took_s in ((1, "none", 5), (2, "tcp", 10 * 1500 / 1448)):
+            result = self.simulate(sender("a", "100kB", 5, "2s", more=f"count: {count}, hosts: [host-0]"), RECEIVER,
+                                   platform="{ file: p.xml }", network=f"{{ transport: {transport} }}")
+            self.assert_longest(took_s, result)
+            self.assert_near(1, result["metrics"]["links"][0]["mean"])
+            self.assertFalse(self.advisories(result, "overloaded_link"))
+
     def test_shared_processors_report_the_speed_profile_that_they_ignore(self):
         self.write("speed.txt", "0 0.5\n")
         self.write("p.xml", PLATFORM_FILE.format(host='speed_file="speed.txt"', routes=HALF_DUPLEX))
@@ -162,10 +180,21 @@ class Figures(SlowLinks):
         result = self.simulate(sender(burst=10), sender("late", start="19s"), RECEIVER, platform=SLOW_STAR,
                                outages="[{ host: host-0, at: 2500ms, until: 3s }]")
         self.assert_near(2.5 / 20, self.host(result, "host-0")["sending"])
+        self.assert_near((1 + 2 + 7 * 2.5) * 1e9, self.host(result, "host-0")["waited_ns"])
+
+    def test_copies_wait_at_a_receiver_only_until_its_outage(self):
+        result = self.simulate(RECEIVER, sender(more="count: 10"), platform=SLOW_STAR, outages="[{ host: host-0, at: 3500ms }]",
+                               code=CHECK_FAILED)
+        self.assert_near((1 + 2 + 7 * 2.5) / 10 * 1e9, result["metrics"]["waited_ns"]["to_come_in"])
+
+    def test_segments_after_the_last_delivery_take_nothing_from_the_share_of_a_fast_link(self):
+        result = self.simulate(sender(burst=10, more=NEAR), FAR_RECEIVER, platform=REGIONS, network="{ transport: tcp }",
+                               stop_at="4500ms")
+        self.assertAlmostEqual(0.008, self.host(result, "far-0")["receiving"], delta=0.0002)
 
     def test_a_queue_that_a_stop_discards_never_reaches_the_core(self):
         near = "hosts: [near], access_link: { upload: 8Mbps }"
-        for stop in ({"outages": "[{ host: near-0, at: 2500ms }]"},
+        for stop in ({"outages": "[{ host: near-0, at: 2500ms }]"}, {"outages": "[{ link: near~far, at: 2500ms, until: 15s }]"},
                      {"faults": "[{ behaviour: crash, agents: a, at: 2500ms, queued: lost }]"}):
             result = self.simulate(sender(burst=10, more=near), sender("late", start="19s", more=near), FAR_RECEIVER,
                                    platform=REGIONS, **stop)
@@ -173,7 +202,7 @@ class Figures(SlowLinks):
 
     def test_a_pause_beyond_the_end_takes_nothing_from_the_handling(self):
         result = self.simulate("{ group: a, stack: [traffic], traffic: { to: b }, workload: { rate: 100/s, duration: 10s } }",
-                               "{ group: b, stack: [traffic], handling: 5ms }", stop_at="10s", checks="[]",
+                               "{ group: b, stack: [traffic], handling: 5ms }", stop_at="10s", code=CHECK_FAILED,
                                faults="[{ behaviour: pause, agents: b, from: 8s, until: 15s }]")
         self.assert_near(0.4, self.host(result, "host-1")["handling"])
 

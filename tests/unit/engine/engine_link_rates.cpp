@@ -120,10 +120,11 @@ TEST_CASE("a half-duplex link is overloaded only by a lasting overlap, however l
 }
 
 TEST_CASE("the waits of copies add up and saturate") {
-  CHECK(WaitTotal::of_broadcast(4, 10ms, 1ms) == 46ms);
+  CHECK(WaitTotal::of_broadcast(4, 10ms, 1ms, 1s) == 46ms);
+  CHECK(WaitTotal::of_broadcast(4, 10ms, 1ms, 11ms) == 43ms);
 
   WaitTotal waits;
-  for (int i = 0; i < 9; i++) waits.add(WaitTotal::of_broadcast(100'000, kLongestDuration, 1s));
+  for (int i = 0; i < 9; i++) waits.add(WaitTotal::of_broadcast(100'000, kLongestDuration, 1s, Duration::max()));
   CHECK(waits.total() == WaitTotal::kMost);
 }
 
