@@ -27,7 +27,7 @@ class BusyWorkers {
   bool any(Time end) const {
     return std::ranges::any_of(workers_, [&](const auto& entry) {
       const auto& [id, worker] = entry;
-      return worker.tasks > 0 && faults_->live(id, end) && !faults_->lost_inputs(id, {worker.last_begin, end});
+      return worker.tasks > 0 && faults_->owes_liveness(id, end) && !faults_->lost_inputs(id, {worker.last_begin, end});
     });
   }
 

@@ -32,6 +32,10 @@ WorkUnit unit_lasting(TimeWindow window) {
 
 }  // namespace
 
+bool excuses_state(const Roster& roster, AgentId id, TimeWindow allowed, Duration within, Time now) {
+  return roster.excuses(id, {now, now}) || (roster.excuses(id, allowed) && roster.excuses(id, {now - within, now}));
+}
+
 Time DeadlineTally::deadline(const Obligation& obligation, Time now) const {
   Time start = std::max(obligation.since, heal_at_);
   std::vector<Downtime> downtimes;

@@ -1,7 +1,7 @@
 // When each agent was down. Together with the Roster this defines whom a property applies to:
 //
 //   safety     every truthful agent, for everything that it did
-//   liveness   every cooperative agent, except while it is down
+//   liveness   every agent, except while it is down or its behaviour excuses it
 //
 // An agent is down while it is crashed or paused, or while its host is off. A slow agent is not down.
 //
@@ -67,7 +67,9 @@ class FaultTimeline {
 
   const Roster& roster() const { return *roster_; }
   bool down(AgentId id, Time at) const { return was_down(id, {at, at + Duration{1}}); }
-  /// Cooperative and not down: liveness properties apply.
+  /// The agent is neither down nor excused at this time, so liveness properties apply.
+  bool owes_liveness(AgentId id, Time at) const { return !roster_->excuses(id, {at, at}) && !down(id, at); }
+  /// The agent is not down, and has had no excuse up to this time.
   bool live(AgentId id, Time at) const { return roster_->cooperative_at(id, at) && !down(id, at); }
   bool was_down(AgentId id, TimeWindow during) const;
   /// True if it was down for another cause than a pause, which loses nothing.

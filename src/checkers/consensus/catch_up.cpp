@@ -20,6 +20,7 @@
 #include "core/units.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/consensus/lagging_replicas.hpp"
+#include "observe/deadline_tally.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/limited_demand.hpp"
 #include "observe/work_recorder.hpp"
@@ -88,7 +89,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
 
   void observe(const Event& event) override {
     changes_.observe(event);
-    if (timeline_.observe(event) || !roster_.cooperative(event.agent)) return;
+    if (timeline_.observe(event) || roster_.excuses_for_good(event.agent)) return;
     if (const auto* decided = event.record->as<Decided>()) {
       lagging_.on_decided(event, decided->sequence);
       slots_of(event.agent).add(decided->sequence, event, false);
@@ -147,6 +148,11 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
   void judge_lag(const Member& member, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
     CONCLAVE_ASSERT(member.behind_since != kNever);
     const Time due = lagging_.deadline(member, within_, heal_at_);
+    if (excuses_state(roster_, member.id, {member.behind_since, due}, within_, end.at)) {
+      cases.excused++;
+      return;
+    }
+
     if ((due > end.at && !is_idle_) || end.interrupted) {
       if (slots.has_other_led(member.id, member.first_missing)) return void(cases.held++);
       cases.undecided++;

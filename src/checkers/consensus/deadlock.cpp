@@ -71,7 +71,7 @@ class Deadlock final : public Checker {
   void observe(const Event& event) override {
     if (timeline_.observe(event)) return on_fault(event);
     if (event.record->as<RunEndRequested>()) ended_by_agent_ = true;
-    if (!roster_.cooperative(event.agent)) return;
+    if (roster_.excuses_for_good(event.agent)) return;
     if (!suspended_.empty()) resume(event);
     if (const auto* issued = event.record->as<RequestIssued>()) {
       asked_++;
@@ -151,9 +151,10 @@ class Deadlock final : public Checker {
     open_.insert(request);
   }
 
-  /// True if the client was excused before the present silence became too long.
+  /// True if the client was excused after the request, and before the present silence became too long.
   bool is_excused(const Open::value_type& request, Time now) const {
-    return !roster_.cooperative_at(request.first.first, std::min(now, std::max(last_, heal_at_) + quiet_));
+    return roster_.excuses(request.first.first,
+                           {request.second.time, std::min(now, std::max(last_, heal_at_) + quiet_)});
   }
 
   void restart_backoff(Time now) {

@@ -154,7 +154,8 @@ class ReliableBroadcast final : public Checker {
            fmt::format("no duplication: {} delivered {} again at {:.6f} s", roster_.name(event.agent), text(name),
                        seconds(event.time)));
     if (!broadcast.first) broadcast.first = Said{delivered.digest, event};
-    const bool steady = timeline_.downtimes(event.agent).empty() && roster_.cooperative(event.agent);
+    const bool steady =
+        timeline_.downtimes(event.agent).empty() && !roster_.excuses(event.agent, {kStartOfRun, event.time});
     if (steady) broadcast.last = event.time;
     if (!steady || !roster_.planned_faults(event.agent).empty()) broadcast.delivered_at[event.agent] = event.time;
     if (forgotten) broadcast.repeated.add(group.rank(event.agent), group.count);
@@ -177,12 +178,12 @@ class ReliableBroadcast final : public Checker {
     EventPlace begun = (broadcast.started ? *broadcast.started : *broadcast.first).at;
     const Time offered = broadcast.started ? offers_->offered(name.origin, name.number, begun.time) : begun.time;
     if (!timeline_.was_down(name.origin, {offered, begun.time})) begun.time = offered;
-    if (broadcast.first || !roster_.is_attacker_at(name.origin, begun.time))
+    if (broadcast.first || !roster_.excuses_as_attacker(name.origin, {begun.time, begun.time}))
       judge_liveness(name, broadcast, begun, end);
   }
 
   void judge_unstarted(const WorkUnit& unit, Time end) {
-    if (roster_.is_attacker_at(unit.owner, unit.offered)) return;
+    if (roster_.excuses_as_attacker(unit.owner, {unit.offered, unit.offered})) return;
     Time due = tally_.deadline(unit, within_);
     if (older_) due = older_->deadline(unit, due, within_, timeline_);
     if (tally_.add(unit, due, end) != Timeliness::overdue) return;

@@ -212,7 +212,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   /// Only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
-    if (roster_.is_attacker_at(message.owner, message.offered)) return;
+    if (roster_.excuses_as_attacker(message.owner, {message.offered, message.offered})) return;
     Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
     if (older_) due = older_->deadline(message, due, options_.within, ledger_.timeline());
     const bool may_skip = work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty();

@@ -73,7 +73,7 @@ void CallTime::on_record(const Event& event) {
 void CallTime::on_began(AgentId member, ConversationKey conversation) {
   const auto task = started_.find(member);
   if (task == started_.end()) return;
-  if (roster_.cooperative(member)) return open(member, conversation, task->second);
+  if (!roster_.excuses_for_good(member)) return open(member, conversation, task->second);
   unconfirmed_[{member, conversation}] = task->second;
 }
 

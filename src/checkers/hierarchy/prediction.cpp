@@ -94,9 +94,9 @@ class Prediction final : public Checker {
     const bool fault = faults_.observe(event);
     calls_.observe(event);
     if (fault) return;
-    if (const auto* said = event.record->as<PerformancePredicted>(); said && !roster_.cooperative(event.agent))
+    if (const auto* said = event.record->as<PerformancePredicted>(); said && roster_.excuses_for_good(event.agent))
       known_.insert(said->job);
-    if (!roster_.cooperative(event.agent) || violation_) return;
+    if (roster_.excuses_for_good(event.agent) || violation_) return;
     unforeseen_.observe(event);
     if (const auto* abandoned = event.record->as<JobAbandoned>()) abandoned_.insert(abandoned->job);
     dispatch<TaskStarted, TaskResumed>(*event.record, [&](const auto&) { workers_.begin_task(event); });
@@ -151,6 +151,10 @@ class Prediction final : public Checker {
     const auto said = first_.find(job.job);
     if (said == first_.end()) return;
     const Expectation& first = said->second;
+    if (roster_.excuses(first.root, {first.since, first.since}) ||
+        roster_.excuses(event.agent, {first.since, event.time}))
+      return;
+
     const Duration expected = first.makespan, later_work = work_ - first.work_before;
     Duration taken = event.time - first.since;
     for (const Downtime& down : faults_.downtimes(first.root)) {
@@ -184,7 +188,7 @@ class Prediction final : public Checker {
     Duration makespan;
     Time since;  ///< when it was said, which is when the job began
     AgentId root;
-    Duration work_before;      ///< `work_` with this job
+    Duration work_before;  ///< `work_` with this job
     Duration unforeseen_before;
     Time taken_over = kNever;  ///< when another root first predicted the job
   };

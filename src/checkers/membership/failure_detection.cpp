@@ -96,10 +96,12 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   /// A message to a member that is down would have been lost anyway.
   bool drop_matters(const Event& drop) const override { return !is_down(drop.agent) && !is_down(drop.peer); }
 
+  bool models_member(AgentId id) const override { return !roster().excuses_for_good(id); }
+
   void on_down(const Event& event, Time since) override {
     judge_pairs_of(event.agent, since);
     for (const auto& [member, crash] : crashes_) note_if_detected(member, event.agent, false, event.time);
-    if (!roster().cooperative(event.agent)) return;
+    if (!models_member(event.agent)) return;
     crashes_.emplace(event.agent, Crash{event, since});
     crashes_seen_++;
     note_if_detected(event.agent, event.agent, false, since);
@@ -182,6 +184,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     const Time due = deadline();
     if (recovered_at(observer) <= due) origin.postpone({recovered_at(observer), "the observer's restart"});
     if (now <= due) return origin.time > crash.since ? note_extension(observer, member, origin) : void();
+    if (excuses_state(roster(), observer, {crash.since - within(), due}, bound(cluster, true), now)) return;
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};
     for (const auto& event : {crash.first_suspicion, crash.first_declaration})

@@ -101,7 +101,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
       if (is_live(member)) {
         live++;
         observed_from = recovered_at(member);
-      } else if (roster().cooperative(member)) {
+      } else if (models_member(member)) {
         observed_until = std::max(observed_until, down_since(member));
       }
     }
@@ -109,6 +109,8 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     const bool is_strict = options_.mode == AccuracyMode::strict;
     return observed_until - observed_from > (is_strict ? cluster.options.probe_interval : bound(cluster, true));
   }
+
+  bool models_member(AgentId id) const override { return !roster().excuses_for_good(id); }
 
   void on_down(const Event& event, Time since) override { judge_pairs_of(event.agent, since); }
 
@@ -128,7 +130,12 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     declared.by_observer.resize(group.count);
     declared.by_observer[group.rank(event.agent)] = {event.time, event.number};
     declared.count++;
-    if (options_.mode == AccuracyMode::strict && !violation_ && falsely_accused(dead.member, dead.incarnation))
+    if (options_.mode != AccuracyMode::strict || violation_ || !falsely_accused(dead.member, dead.incarnation)) return;
+
+    // Withheld probes and answers raise suspicions, which take time to become declarations and to spread.
+    const Cluster& cluster = cluster_of(dead.member);
+    const TimeWindow raised{event.time - repair_bound(cluster.options, group.count, cluster.most_down), event.time};
+    if (!roster().excuses(event.agent, raised) && !roster().excuses(dead.member, raised))
       report_false_death(event, dead);
   }
 
@@ -174,6 +181,9 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     const auto deadline = [&] {
       return tally_.deadline(Obligation{observer, member, origin.time, within, cluster.options.probe_interval}, now);
     };
+    for (const AgentId end : {observer, member})
+      if (excuses_state(roster(), end, {declared.time, declared.time + within}, within, now)) return;
+
     const Time recovered = std::max(recovered_at(member), recovered_at(observer));
     longest_ = std::max(longest_, now - std::max(origin.time, recovered));
     if (now <= origin.time + within) return;

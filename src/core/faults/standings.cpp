@@ -15,19 +15,56 @@ Standing standing_under(std::string_view behaviour) {
 }
 
 void Standings::plan(AgentId id, Standing standing, Time from) {
+  plan_period(id, standing, {from, standing >= Standing::withholding ? kNever : from});
+}
+
+void Standings::plan_period(AgentId id, Standing standing, TimeWindow period) {
   CONCLAVE_ASSERT(id != kNobody);
-  if (standing == Standing::cooperative || from >= since(id, standing)) return;
+  if (standing == Standing::cooperative || period.from == kNever) return;
   if (index(id) >= starts_.size()) starts_.resize(index(id) + 1, {kNever, kNever, kNever});
-  excused_until_.resize(starts_.size(), kStartOfRun);
+  excuses_.resize(starts_.size());
+
+  if (standing == Standing::byzantine) {
+    if (period.from >= since(id, standing)) return;
+    period.until = kNever;
+    next_byzantine_ = std::min(next_byzantine_, period.from);
+  }
+
   auto& starts = starts_[index(id)];
-  for (std::size_t i = 0; i < static_cast<std::size_t>(standing); i++) starts[i] = std::min(starts[i], from);
+  for (std::size_t i = 0; i < static_cast<std::size_t>(standing); i++) starts[i] = std::min(starts[i], period.from);
   CONCLAVE_ASSERT(std::ranges::is_sorted(starts));
-  if (standing == Standing::byzantine) next_byzantine_ = std::min(next_byzantine_, from);
+  if (period.until <= period.from) return;
+
+  // The new period absorbs those that it touches, so repeated reports of one fault need no more memory.
+  std::vector<Excuse>& excuses = excuses_[index(id)];
+  const auto touches = [&](const Excuse& other) {
+    return other.standing == standing && other.period.from <= period.until && period.from <= other.period.until;
+  };
+  for (const Excuse& other : excuses)
+    if (touches(other)) period = {std::min(period.from, other.period.from), std::max(period.until, other.period.until)};
+  std::erase_if(excuses, touches);
+  excuses.push_back({standing, period});
 }
 
 void Standings::extend_excuse(AgentId id, Time last) {
   CONCLAVE_ASSERT(since(id, Standing::excused) <= last);
-  excused_until_.at(index(id)) = std::max(excused_until_.at(index(id)), last);
+  plan_period(id, Standing::excused, {since(id, Standing::excused), last == kNever ? kNever : last + Duration(1)});
+}
+
+bool Standings::has_excuse(Standing least, AgentId id, TimeWindow open) const {
+  return std::ranges::any_of(excuses_[index(id)], [&](const Excuse& excuse) {
+    const bool has_ended = excuse.period.until != kNever && excuse.period.until <= open.from;
+    return excuse.standing >= least && excuse.period.from <= open.until && !has_ended;
+  });
+}
+
+Time Standings::excused_for_good_since(AgentId id) const {
+  Time start = kNever;
+  if (index(id) >= excuses_.size()) return start;
+
+  for (const Excuse& excuse : excuses_[index(id)])
+    if (excuse.period.until == kNever) start = std::min(start, excuse.period.from);
+  return start;
 }
 
 std::vector<AgentId> Standings::advance(Time now) {

@@ -1,4 +1,5 @@
-// What checks and metrics demand of each agent, and from when on. An agent's standing never improves.
+// What checks and metrics demand of each agent, and from when on. An agent's standing never improves, but its
+// excuse from liveness checks lasts only as long as its cause.
 #pragma once
 
 #include <array>
@@ -26,8 +27,11 @@ Standing standing_under(std::string_view behaviour);
 
 class Standings {
  public:
-  /// Gives the agent at least this standing from `from` on.
+  /// Gives the agent at least this standing from `from` on. An attacker's excuse then has no end.
   void plan(AgentId id, Standing standing, Time from);
+  /// Gives the agent at least this standing from the start of the period on, and excuses it during that period.
+  /// A Byzantine agent's excuse never ends, because it may have corrupted its state.
+  void plan_period(AgentId id, Standing standing, TimeWindow period);
   /// Excuses the work that began by `last`, which may be kNever. Requires a plan that excuses the agent.
   void extend_excuse(AgentId id, Time last);
   /// Returns all agents that are Byzantine by `now`, or nothing if none has become so since the last call.
@@ -49,15 +53,26 @@ class Standings {
     return static_cast<Standing>(reached);
   }
   /// True if the agent's behaviour can explain why work that was open in this period, ends included, is not done.
-  bool excuses(AgentId id, TimeWindow open) const {
-    const Standing standing = at(id, open.until);
-    return standing == Standing::excused ? open.from <= excused_until_[index(id)] : standing != Standing::cooperative;
+  bool excuses(AgentId id, TimeWindow open) const { return excuses_as(Standing::excused, id, open); }
+  /// The same question about the behaviours that give at least this standing.
+  bool excuses_as(Standing least, AgentId id, TimeWindow open) const {
+    return index(id) < excuses_.size() && has_excuse(least, id, open);
   }
+  /// The start of the agent's excuse that never ends; kNever if it has none.
+  Time excused_for_good_since(AgentId id) const;
 
  private:
+  struct Excuse {
+    Standing standing;
+    TimeWindow period;
+  };
+
+  bool has_excuse(Standing least, AgentId id, TimeWindow open) const;
+
   /// For each agent, the starts of the three standings after `cooperative`. They never descend.
   std::vector<std::array<Time, 3>> starts_;
-  std::vector<Time> excused_until_;  ///< It has the same size as `starts_`.
+  /// For each agent of `starts_`, its excuses. The periods of one standing neither overlap nor touch.
+  std::vector<std::vector<Excuse>> excuses_;
   Time now_ = kStartOfRun;
   Time next_byzantine_ = kNever;
 };

@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "observe/deadline_clock.hpp"
+#include "words/consensus/events.hpp"
 
 namespace conclave {
 
@@ -34,6 +35,12 @@ LaggingReplicas::Progress LaggingReplicas::remembered(AgentId replica) const {
   const Progress& progress = progress_[replica];
   const bool is_lost = faults_.lost_state(replica, {progress.at + Duration(1), kNever});
   return is_lost ? Progress{.executes = progress.executes} : progress;
+}
+
+void LaggingReplicas::observe(const Event& event) {
+  if (const auto* decided = event.record->as<Decided>()) on_decided(event, decided->sequence);
+  if (const auto* executed = event.record->as<Executed>()) on_executed(event, executed->sequence);
+  if (const auto* snapshot = event.record->as<Checkpointed>()) on_checkpointed(event, snapshot->sequence);
 }
 
 void LaggingReplicas::note_decision(const Event& event, std::uint64_t sequence) {
@@ -67,7 +74,7 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
   std::vector<Member> all;
   for (const AgentId id : group.agents) {
     const Time joined = start_of_membership(periods, group.agents.rank(id));
-    if (joined == kNever || !faults_.live(id, end - Duration(1))) continue;
+    if (joined == kNever || !faults_.owes_liveness(id, end - Duration(1))) continue;
     const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
     const Time since =
         missing == slots.end() ? kNever : std::max({missing->at, joined, last_loss_of_state(faults_, id)});

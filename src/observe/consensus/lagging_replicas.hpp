@@ -49,6 +49,8 @@ class LaggingReplicas {
   LaggingReplicas(const Roster& roster, const FaultTimeline& faults, const MemberChanges& changes)
       : roster_(roster), faults_(faults), changes_(changes), progress_(roster) {}
 
+  /// Passes an emitted event to the function for its record, if there is one.
+  void observe(const Event& event);
   void on_decided(const Event& event, std::uint64_t sequence) {
     if (!progress_[event.agent].executes) note_decision(event, sequence);
   }

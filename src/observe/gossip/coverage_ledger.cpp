@@ -24,7 +24,8 @@ void CoverageLedger::observe(const Event& event) {
 std::vector<const CoverageLedger::Publications::value_type*> CoverageLedger::truthful_publications() const {
   std::vector<const Publications::value_type*> all;
   for (const auto& entry : publications_)
-    if (entry.second.published && !roster_.is_attacker_at(entry.first.origin, entry.second.published->time))
+    if (const auto& place = entry.second.published;
+        place && !roster_.excuses_as_attacker(entry.first.origin, {place->time, place->time}))
       all.push_back(&entry);
   std::ranges::stable_sort(all, {}, [](const auto* entry) { return entry->second.published->time; });
   return all;
@@ -42,7 +43,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
     if (receipt.time > deadline) break;
     if (!audience.contains(receipt.agent) || !awaited[audience.rank(receipt.agent)]) continue;
     awaited[audience.rank(receipt.agent)] = false;
-    if (roster_.is_attacker_at(receipt.agent, receipt.time)) continue;
+    if (roster_.excuses_as_attacker(receipt.agent, {live_during.from, receipt.time})) continue;
     if (receipt.time > live_during.from && timeline_.was_down(receipt.agent, {live_during.from, receipt.time})) {
       result.down++;
       result.caught_up++;
@@ -51,7 +52,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
     }
   }
   for (const AgentId to : audience) {
-    if (!awaited[audience.rank(to)] || roster_.is_attacker_at(to, live_during.until)) continue;
+    if (!awaited[audience.rank(to)] || roster_.excuses_as_attacker(to, live_during)) continue;
     if (timeline_.was_down(to, live_during)) {
       result.down++;
       result.missed_while_down.push_back(to);
@@ -65,7 +66,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
 bool CoverageLedger::lost_with_origin(const Publications::value_type& entry, TimeWindow during) const {
   return timeline_.was_down(entry.first.origin, during) &&
          std::ranges::none_of(entry.second.receipts, [&](const Receipt& one) {
-           return one.time < during.until && !roster_.is_attacker_at(one.agent, one.time);
+           return one.time < during.until && !roster_.excuses_as_attacker(one.agent, {one.time, one.time});
          });
 }
 

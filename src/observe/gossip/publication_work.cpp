@@ -47,8 +47,8 @@ std::map<AgentId, std::vector<WorkUnit>> PublicationWork::due_messages(Time end)
   return all;
 }
 
-// An origin publishes its due messages in their order, except those that were due while it was down. An
-// attacker's messages count as unpublished.
+// An origin publishes its due messages in their order, except those that were due while it was down. The
+// messages of the period in which it attacks count as unpublished.
 void PublicationWork::each(Time end, const std::function<void(const Entry&, Time)>& published,
                            const WorkAccount::Visit& unpublished) const {
   const std::map<AgentId, std::vector<WorkUnit>> due = due_messages(end);
@@ -59,7 +59,10 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
     if (const auto own = due.find(entry->first.origin); own != due.end()) {
       const std::vector<WorkUnit>& units = own->second;
       std::size_t& next = used[own->first];
-      while (next < units.size() && units[next].offered <= at && !units[next].taken_up) unpublished(units[next++]);
+      const auto is_skipped = [&](const WorkUnit& unit) {
+        return !unit.taken_up || roster_.excuses_as_attacker(unit.owner, {unit.offered, at});
+      };
+      while (next < units.size() && units[next].offered <= at && is_skipped(units[next])) unpublished(units[next++]);
       // A fast clock publishes a planned message before it is due.
       if (next < units.size() && units[next].taken_up) offered = std::min(at, units[next++].offered);
     }
@@ -70,7 +73,7 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
   if (roster_.standings().empty()) return;
   for (const auto& [id, publication] : receipts_.publications())
     if (const auto& place = publication.published;
-        place && !due.contains(id.origin) && roster_.is_attacker_at(id.origin, place->time))
+        place && !due.contains(id.origin) && roster_.excuses_as_attacker(id.origin, {place->time, place->time}))
       unpublished({.owner = place->agent, .number = id.sequence, .offered = place->time});
 }
 

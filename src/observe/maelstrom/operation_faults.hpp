@@ -27,7 +27,7 @@ class OperationFaults {
   /// For the client's latest operation, which was open during this period.
   bool excuses(AgentId client, TimeWindow during) const {
     const auto is_faulty = [&](AgentId agent) {
-      return !roster_->cooperative(agent) || timeline_.was_down(agent, during);
+      return roster_->excuses(agent, during) || timeline_.was_down(agent, during);
     };
     const auto node = last_receiver_.find(client);
     return node != last_receiver_.end() && (is_faulty(client) || is_faulty(node->second));

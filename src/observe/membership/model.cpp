@@ -21,7 +21,7 @@ void MembershipModel::apply(const Event& event) {
   advance(event.time);
   if (!is_member(event.agent)) return;
   if (!timeline_.observe(event)) {
-    if (event.kind == EventKind::emitted && roster_.cooperative(event.agent)) apply_report(event);
+    if (event.kind == EventKind::emitted && models_member(event.agent)) apply_report(event);
     return;
   }
   const auto downtimes = timeline_.downtimes(event.agent);
@@ -41,7 +41,7 @@ void MembershipModel::advance(Time now) {
 void MembershipModel::apply_report(const Event& event) {
   const AgentRange group = cluster_of(event.agent).agents;
   const auto counts = [&](AgentId member) {
-    return group.contains(member) && member != event.agent && roster_.cooperative(member);
+    return group.contains(member) && member != event.agent && models_member(member);
   };
   const Record& record = *event.record;
   if (const auto* suspected = record.as<MemberSuspected>(); suspected && counts(suspected->member)) {

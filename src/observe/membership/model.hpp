@@ -37,6 +37,9 @@ class MembershipModel {
   /// Ends the pauses that are over by this time, because no event does.
   void advance(Time now);
 
+  /// False if the model ignores the reports by and about this member from now on.
+  virtual bool models_member(AgentId id) const { return roster_.cooperative(id); }
+
   // Each of these is called just before the model changes.
   /// `since` precedes the event for a pause, which is reported only at the member's next input.
   virtual void on_down(const Event&, Time /*since*/) {}
@@ -54,7 +57,7 @@ class MembershipModel {
   /// Requires is_member(), as do all that follow.
   const Cluster& cluster_of(AgentId id) const { return clusters_[members_[index(id)].cluster]; }
   bool is_down(AgentId id) const { return members_[index(id)].down; }
-  bool is_live(AgentId id) const { return !is_down(id) && roster_.cooperative(id); }
+  bool is_live(AgentId id) const { return !is_down(id) && models_member(id); }
   Time up_since(AgentId id) const { return members_[index(id)].up_since; }
   /// The start of the latest downtime.
   Time down_since(AgentId id) const { return members_[index(id)].down_since; }

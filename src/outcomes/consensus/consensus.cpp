@@ -123,6 +123,8 @@ class ConsensusOutcome final : public StreamedOutcome {
     } else if (!roster_.is_attacker(event.agent)) {
       diagnosis_.observe(event);
       observe_replica(event);
+    } else if (!roster_.excuses_for_good(event.agent)) {
+      lagging_.observe(event);
     }
     timers_.on_emitted(event);
   }

@@ -33,14 +33,13 @@ bool stack_needs_reliable_links(const Scenario& scenario, const Group& agents) {
   return false;
 }
 
-/// False if the group's stack neither repairs a lost message nor lets others wait for it.
-bool loss_affects_later_work(const Scenario& scenario, const Group& group) {
+/// True if the group's stack can let later messages wait for a lost one.
+bool stack_may_hold_back(const Scenario& scenario, const Group& group) {
   const auto may_hold_back = [](const StackComponent& component) {
     const StackRole role = component.info->traits.stack.role;
     return role == StackRole::order || role == StackRole::total_order || !component.info->built_in;
   };
-  return !stack_needs_reliable_links(scenario, group) ||
-         std::ranges::any_of(stack_components(scenario.groups.at(position_in_scenario(scenario, group))),
+  return std::ranges::any_of(stack_components(scenario.groups.at(position_in_scenario(scenario, group))),
                              may_hold_back);
 }
 
@@ -53,15 +52,16 @@ bool suppresses_messages(const BehaviourCatalog::Chosen& behaviour, const Scenar
          !traits.loses_all_if.empty() && SettingScope(behaviour.options).holds(traits.loses_all_if);
 }
 
-/// The time from which the last agent suppresses messages; kNever if some agent never does. That is a failure of the
-/// network: excusing all agents would let the earlier work pass a system that has stopped.
-Time start_of_total_suppression(const Scenario& scenario) {
-  std::vector<Time> since(scenario.roster.size(), kNever);
+/// True if all agents suppress messages at this time. That is a failure of the network: excusing all agents would let
+/// the earlier work pass a system that has stopped.
+bool is_suppression_total(const Scenario& scenario, Time at) {
+  std::vector<bool> suppresses(scenario.roster.size());
   for (const BehaviourFault& fault : scenario.faults) {
-    if (fault.has_suspects || fault.leader_only || !suppresses_messages(fault.behaviour, scenario)) continue;
-    for (const AgentId id : fault.agents) since[index(id)] = std::min(since[index(id)], fault.behaviour.window.from);
+    if (fault.has_suspects || fault.leader_only || !fault.behaviour.window.contains(at)) continue;
+    if (!suppresses_messages(fault.behaviour, scenario)) continue;
+    for (const AgentId id : fault.agents) suppresses[index(id)] = true;
   }
-  return since.empty() ? kNever : std::ranges::max(since);
+  return std::ranges::count(suppresses, false) == 0;
 }
 
 /// The standing that a fault gives the agents of one group.
@@ -97,35 +97,59 @@ void AgentScope::plan(Roster& observed) {
     observed.mark(id, std::min(planned.fault_class(id), FaultClass::benign));
     for (const PlannedFault& fault : planned.planned_faults(id)) observed.plan_fault(id, fault);
   }
-  const Time all_suppress_from = start_of_total_suppression(scenario_);
+
   for (const BehaviourFault& fault : scenario_.faults) {
     const Time from = fault.behaviour.window.from;
     if (from > Time(scenario_.stop_at)) continue;
-    if (from > kStartOfRun && from >= all_suppress_from && !fault.has_suspects &&
-        suppresses_messages(fault.behaviour, scenario_)) {
+    if (from > kStartOfRun && !fault.has_suspects && suppresses_messages(fault.behaviour, scenario_) &&
+        is_suppression_total(scenario_, from)) {
       unexcused_behaviours_.insert(fault.behaviour.name);
       continue;
     }
+
     const Group* group = nullptr;
-    Standing standing = Standing::cooperative;
-    bool affects_later_work = true;
+    PossibleFault excuse{};
     for (const AgentId id : fault.agents) {
       if (!group || !group->agents.contains(id)) {
         group = &planned.group_of(id);
-        standing = standing_in_group(fault, *group, scenario_);
-        affects_later_work = standing != Standing::excused || loss_affects_later_work(scenario_, *group);
+        excuse = excuse_in_group(fault, *group);
       }
-      if (standing == Standing::cooperative) continue;
-      if (!affects_later_work || (fault.has_suspects && scenario_.suspects.contains(id))) {
-        possible_.emplace(id, PossibleFault{fault.behaviour.name, from, standing, affects_later_work});
+
+      if (excuse.standing == Standing::cooperative) continue;
+      if (excuse.ends_at_last_report || (fault.has_suspects && scenario_.suspects.contains(id))) {
+        possible_.emplace(id, excuse);
       } else {
-        observed.plan_standing(id, standing, from);
-        if (standing == Standing::excused) observed.extend_excuse(id, kNever);
+        observed.plan_period(id, excuse.standing, excuse.period);
         has_later_start_ = has_later_start_ || from > kStartOfRun;
       }
     }
   }
   observed.advance(kStartOfRun);
+}
+
+AgentScope::PossibleFault AgentScope::excuse_in_group(const BehaviourFault& fault, const Group& group) const {
+  const Standing standing = standing_in_group(fault, group, scenario_);
+  const bool is_unrepaired = standing == Standing::excused && stack_needs_reliable_links(scenario_, group);
+  const bool leaves_gap = is_unrepaired && stack_may_hold_back(scenario_, group);
+
+  TimeWindow period = fault.behaviour.window;
+  if (leaves_gap || period.until >= Time(scenario_.stop_at)) period.until = kNever;
+  return {fault.behaviour.name, period, standing, is_unrepaired && !leaves_gap};
+}
+
+// A behaviour reports at the end of a step, which can be after its period. So each report excuses its own instant too.
+void AgentScope::note_report(AgentId id, std::string_view behaviour, Time now) {
+  const TimeWindow instant{now, now + Duration(1)};
+  if (!unexcused_behaviours_.contains(behaviour)) observed_->plan_period(id, standing_under(behaviour), instant);
+
+  for (auto [next, last] = possible_.equal_range(id); next != last; ++next) {
+    PossibleFault& fault = next->second;
+    if (fault.behaviour != behaviour || fault.period.from > now) continue;
+
+    fault.first_report = std::min(fault.first_report, now);
+    const TimeWindow so_far{fault.first_report, fault.ends_at_last_report ? instant.until : fault.period.until};
+    observed_->plan_period(id, fault.standing, fault.period.contains(now) ? so_far : instant);
+  }
 }
 
 void AgentScope::subscribe(std::vector<Observer*>& observers) {
@@ -149,16 +173,8 @@ void AgentScope::observe(const Event& event) {
     if (observed_) observed_->mark(event.agent, FaultClass::benign);
   }
   if (!observed_) return;
-  if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent)) {
-    if (!unexcused_behaviours_.contains(report->behaviour))
-      observed_->plan_standing(event.agent, standing_under(report->behaviour), event.time);
-    for (auto [next, last] = possible_.equal_range(event.agent); next != last; ++next) {
-      const PossibleFault& fault = next->second;
-      if (fault.behaviour != report->behaviour || fault.from > event.time) continue;
-      observed_->plan_standing(event.agent, fault.standing, event.time);
-      observed_->extend_excuse(event.agent, fault.affects_later_work ? kNever : event.time);
-    }
-  }
+  if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent))
+    note_report(event.agent, report->behaviour, event.time);
   observed_->advance(event.time);
 }
 

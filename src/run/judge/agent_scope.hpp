@@ -9,6 +9,7 @@
 //     when its stack needs reliable links or the losses outlast `heal_at`, unless its whole group loses messages.
 //     Where a loss cannot hold up later messages, the excuse covers only the time from its first loss to its last.
 //   - Any other behaviour that only drops or delays messages withholds them, and so does an endless, total loss.
+//     The agent stays an attacker, but its excuse ends with the behaviour.
 //   - All remaining behaviours make their agent Byzantine.
 #pragma once
 
@@ -49,19 +50,23 @@ class AgentScope final : public Observer {
   std::optional<Advisory> narrower_scope_note(const ComponentInfo& component) const;
 
  private:
-  /// A behaviour that changes its agent's standing only when it reports an effect.
+  /// The standing and the excuse that a behaviour can give an agent.
   struct PossibleFault {
     std::string_view behaviour;
-    Time from;
+    TimeWindow period;  ///< The excuse lies within this period.
     Standing standing;
-    bool affects_later_work;
+    bool ends_at_last_report;
+    Time first_report = kNever;
   };
 
   void plan(Roster& observed);
+  PossibleFault excuse_in_group(const BehaviourFault& fault, const Group& group) const;
+  void note_report(AgentId id, std::string_view behaviour, Time now);
 
   const Scenario& scenario_;
   std::optional<Roster> observed_;       ///< It is empty if all behaviours are benign.
   std::optional<Roster> with_suspects_;  ///< It is empty if the scenario has no suspects.
+  /// The behaviours that change their agents' standing only when they report an effect.
   std::multimap<AgentId, PossibleFault> possible_;
   /// The behaviours that silence the last agents of the scenario, and therefore change no standing.
   std::set<std::string_view> unexcused_behaviours_;

@@ -33,6 +33,29 @@ TEST_CASE("standings: a loss excuses only the work that was open then, and an at
   CHECK(standings.excuses(agent(0), {kSecondAttack, kNever}));
 }
 
+TEST_CASE("standings: an attack that ends excuses only its own period, unless it is Byzantine") {
+  const TimeWindow between{kFirstAttack, kSecondAttack - Duration(1)};
+  Standings standings;
+  standings.plan_period(agent(0), Standing::withholding, {kStartOfRun, kFirstAttack});
+  CHECK(standings.excuses(agent(0), {kFirstAttack - Duration(1), kNever}));
+  CHECK(standings.at(agent(0), kSecondAttack) == Standing::withholding);
+  CHECK(standings.excused_for_good_since(agent(0)) == kNever);
+
+  standings.plan_period(agent(0), Standing::withholding, {kSecondAttack, kNever});
+  CHECK_FALSE(standings.excuses(agent(0), between));
+  CHECK(standings.excused_for_good_since(agent(0)) == kSecondAttack);
+
+  standings.plan_period(agent(0), Standing::excused, between);
+  CHECK(standings.excuses(agent(0), between));
+  CHECK_FALSE(standings.excuses_as(Standing::withholding, agent(0), between));
+
+  standings.plan_period(agent(0), Standing::withholding, {kFirstAttack, kSecondAttack});
+  CHECK(standings.excused_for_good_since(agent(0)) == kStartOfRun);
+
+  standings.plan_period(agent(1), Standing::byzantine, {kStartOfRun, kFirstAttack});
+  CHECK(standings.excuses(agent(1), between));
+}
+
 TEST_CASE("standings: a roster and its parts take an agent for Byzantine once its time has come") {
   Roster roster;
   roster.add("peer", 2, "traffic");
