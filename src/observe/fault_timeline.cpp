@@ -120,6 +120,20 @@ bool FaultTimeline::was_down(AgentId id, TimeWindow during) const {
   return std::any_of(all.begin(), all.end(), [&](const Downtime& one) { return one.window.overlaps(during); });
 }
 
+bool FaultTimeline::is_down_for_good(AgentId id, Time end) const {
+  if (!down(id, end)) return false;
+
+  bool may_return = false;
+  for (const PlannedFault& fault : roster_->planned_faults(id)) {
+    if (!fault.window.contains(end)) continue;
+    const BenignFault kind = benign_fault(fault.behaviour);
+    const bool began_as_planned = std::ranges::count(downtimes(id), fault.window.from, &Downtime::began) > 0;
+    if (began_as_planned && (kind == BenignFault::stop || kind == BenignFault::restart)) return true;
+    may_return = may_return || kind == BenignFault::restart;
+  }
+  return !may_return;
+}
+
 Time FaultTimeline::up_since(AgentId id, Time at) const {
   Time since = kStartOfRun;
   for (const Downtime& downtime : downtimes(id)) {

@@ -71,6 +71,9 @@ class FaultTimeline {
   bool owes_liveness(AgentId id, Time at) const { return !roster_->excuses(id, {at, at}) && !down(id, at); }
   /// The agent is not down, and has had no excuse up to this time.
   bool live(AgentId id, Time at) const { return roster_->cooperative_at(id, at) && !down(id, at); }
+  /// True if the agent is down at `end` through a fault that outlasts a run which ends then. An absence whose time
+  /// the scenario does not state, as under churn, is not such a fault.
+  bool is_down_for_good(AgentId id, Time end) const;
   bool was_down(AgentId id, TimeWindow during) const;
   /// True if it was down for another cause than a pause, which loses nothing.
   bool lost_inputs(AgentId id, TimeWindow during) const;

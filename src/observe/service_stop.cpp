@@ -96,8 +96,6 @@ class ServiceHistory {
     account.each(end, [&](const WorkUnit& unit) {
       first_offer_ = std::min(first_offer_, unit.offered);
       if (is_unserved(unit)) unserved_.add(unit, {kStartOfRun, end});
-      if (is_undone_unit(unit) && facts.servers_down_since <= std::min(unit.ended, end))
-        left_by_servers_.add(unit, {facts.servers_down_since, end});
       if (unit.state != WorkState::completed) return;
       completed_ += unit.count;
       last_completion_ = std::max(last_completion_, unit.ended);
@@ -106,7 +104,7 @@ class ServiceHistory {
   }
 
   std::optional<ServiceStop> stop() const {
-    if (left_by_servers_.units() > 0 && last_served_offer_ <= facts_.servers_down_since) return left_by_servers_.stop;
+    if (const UnservedWork left = left_by_servers(); left.units() > 0) return left.stop;
     if (unserved_.units() == 0) return std::nullopt;
     if (completed_ > 0) return stop_after_service();
     // A scenario can be about the expiry of one or two jobs. Their check then lacks evidence, which is reported as
@@ -116,6 +114,19 @@ class ServiceHistory {
   }
 
  private:
+  /// The units that were waiting when the last server went down, or were offered later.
+  UnservedWork left_by_servers() const {
+    UnservedWork left;
+    const Time down = facts_.servers_down_since;
+    if (down > end_ || down < last_served_offer_) return left;
+
+    account_.each(end_, [&](const WorkUnit& unit) {
+      const bool is_lost = unit.state == WorkState::open && unit.offered < last_served_offer_;
+      if (is_undone_unit(unit) && !is_lost && down <= unit.ended) left.add(unit, {down, end_});
+    });
+    return left;
+  }
+
   bool is_unserved(const WorkUnit& unit) const {
     if (!is_undone_unit(unit) || unit.deferred || (facts_.is_excused && facts_.is_excused(unit))) return false;
     if (unit.state != WorkState::failed || facts_.fault_periods) return true;
@@ -207,8 +218,7 @@ class ServiceHistory {
   Time last_completion_ = kStartOfRun;
   Time last_served_offer_ = kStartOfRun;  ///< the latest offer among the completed units
   std::uint64_t completed_ = 0;
-  UnservedWork unserved_;         ///< in the whole run
-  UnservedWork left_by_servers_;  ///< not ended when the last server went down, or offered later
+  UnservedWork unserved_;  ///< in the whole run
 };
 
 }  // namespace

@@ -1,7 +1,8 @@
 // The one rule that decides whether an instance has stopped serving. Checks and the work ledger share it.
 //
 //   1. Only a completed unit is service. One that starts and then expires, or is refused, is not.
-//   2. The instance has stopped if it has completed nothing, or if work was left when all its servers went down.
+//   2. The instance has stopped if it has completed nothing, or if work was left when all its servers went down for
+//   good.
 //   3. It has stopped if several requests were given up during or after a fault, and no later offer was completed.
 //   4. It has stopped if, since its last completion, work has waited several times as long as it recently took.
 //   5. An instance that was already shedding work must leave correspondingly more undone for 3 and 4.
@@ -11,7 +12,8 @@
 //   - Cancelled units never count. While a server is up, neither do deferred units and those that the caller excuses.
 //   - A partial result is service, and so is the completion of an offer that was made after all servers went down.
 //   - Rule 2 spares one or two requests that started and expired, because a scenario can be about that expiry.
-//   - Rules 3 and 4 ignore a unit that a later offer has overtaken, because it is lost or large.
+//   - Rules 3 and 4 ignore a unit that a later offer has overtaken, because it is lost or large. Rule 2 does
+//     so if the unit is still open.
 //   - Rule 3 needs a silence that is longer than the time for which older offers were still completed after the fault.
 //   - Rule 4 needs a silence of more than a second. For one or two requests, and for timeouts, it also needs a
 //     `last_fault` or a silence of a quarter of the run. A single request that has ended never suffices.
@@ -44,7 +46,7 @@ struct ServiceFacts {
   std::optional<Time> last_fault{};
   /// A unit fails when its owner stops waiting, so a dead system leaves failed units instead of open ones.
   bool fails_by_timeout = false;
-  /// Since when all servers of the instance are down; kNever if one is up. No unit is excused then.
+  /// Since when all servers of the instance are down for good, or else kNever. No unit is excused then.
   Time servers_down_since = kNever;
   /// Each fault's time from its first effect to its end, ordered by the former. A caller gives them if it judges work
   /// that a sound system may fail or lose, such as a task that nobody bids for. Failed units then count too, but no
@@ -55,7 +57,7 @@ struct ServiceFacts {
 };
 
 /// Nothing if the system still served at `end`, or had nothing left to serve. Cancelled, deferred and excused units do
-/// not wait for service, nor do failed ones by default. Takes at most six passes over the units.
+/// not wait for service, nor do failed ones by default. Takes at most seven passes over the units.
 std::optional<ServiceStop> service_stop(const WorkAccount& account, Time end, const ServiceFacts& facts = {});
 
 }  // namespace conclave

@@ -18,6 +18,7 @@
 #include "core/new_checkers.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "core/work/derived_end.hpp"
 #include "core/work/run_end.hpp"
 #include "observe/consensus/lagging_replicas.hpp"
 #include "observe/deadline_tally.hpp"
@@ -60,7 +61,7 @@ class RequiredSlots {
   bool has_executions_ = false;
 };
 
-class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRunReader {
+class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDeadlines, public IdleRunReader {
  public:
   struct Options {
     Duration within = std::chrono::seconds(5);
@@ -107,6 +108,18 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
     return earliest_deadline(std::max(heal_at_, faults_end), stop_at);
   }
 
+  /// Churn restarts the bound after the plan has ended, so the run cannot know these deadlines.
+  Time latest_deadline(Time now) const override {
+    Time latest = kStartOfRun;
+    for (const auto& [first, slots] : groups_)
+      for (const Member& member : lagging_.members(roster_.group_of(first), slots.all(), now)) {
+        if (member.behind_since == kNever || !timeline_.was_down(member.id, {member.behind_since, now})) continue;
+        const Time due = lagging_.deadline(member, within_, heal_at_, now);
+        if (due >= now) latest = std::max(latest, due);
+      }
+    return latest;
+  }
+
   void note_idle_run() override { is_idle_ = true; }
 
   Verdict conclude(const RunEnd& end) override {
@@ -128,7 +141,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
     Time due = kNever;
     for (const auto& [first, slots] : groups_)
       for (const Member& member : lagging_.members(roster_.group_of(first), slots.all(), end))
-        due = std::min(due, lagging_.deadline(member, within_, start));
+        due = std::min(due, lagging_.deadline(member, within_, start, end));
     return due;
   }
 
@@ -147,7 +160,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public IdleRu
 
   void judge_lag(const Member& member, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
     CONCLAVE_ASSERT(member.behind_since != kNever);
-    const Time due = lagging_.deadline(member, within_, heal_at_);
+    const Time due = lagging_.deadline(member, within_, heal_at_, end.at);
     if (excuses_state(roster_, member.id, {member.behind_since, due}, within_, end.at)) {
       cases.excused++;
       return;
@@ -186,7 +199,7 @@ const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
      .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
               "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
               "a request, a replica may lack slots without requests at the end of the log. It is excused if it is down "
-              "at the end, or is not a member then. A replica that has lost its state must reach the slots again.",
+              "for good, or is not a member at the end. A replica that has lost its state must reach the slots again.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

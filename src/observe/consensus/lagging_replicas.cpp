@@ -71,10 +71,11 @@ std::uint64_t LaggingReplicas::reached(AgentId replica) const {
 std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group, std::span<const ExecutedSlot> slots,
                                                               Time end) const {
   const std::vector<ConfigurationPeriod> periods = changes_.periods(group);
+  const Time last = end - Duration(1);
   std::vector<Member> all;
   for (const AgentId id : group.agents) {
     const Time joined = start_of_membership(periods, group.agents.rank(id));
-    if (joined == kNever || !faults_.owes_liveness(id, end - Duration(1))) continue;
+    if (joined == kNever || roster_.excuses(id, {last, last}) || faults_.is_down_for_good(id, last)) continue;
     const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
     const Time since =
         missing == slots.end() ? kNever : std::max({missing->at, joined, last_loss_of_state(faults_, id)});
@@ -83,10 +84,14 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
   return all;
 }
 
-Time LaggingReplicas::deadline(const Member& member, Duration within, Time earliest_start) const {
+Time LaggingReplicas::deadline(const Member& member, Duration within, Time earliest_start, Time now) const {
+  if (member.behind_since == kNever) return kNever;
+
   DeadlineClock clock(std::max(member.behind_since, earliest_start), within);
-  for (const Downtime& downtime : faults_.downtimes(member.id))
-    if (member.behind_since != kNever) clock.interrupt(downtime.window);
+  for (const Downtime& downtime : faults_.downtimes(member.id)) {
+    const auto [from, until] = downtime.window;
+    clock.interrupt({from, until == kNever ? std::max(from, now) : until});
+  }
   return clock.due();
 }
 
@@ -101,7 +106,9 @@ std::optional<LaggingReplicas::Lag> LaggingReplicas::lag(const Group& group, std
   Lag found;
   std::size_t longest = slots.size();
   for (const Member& member : members(group, slots, end)) {
-    if (member.behind_since == kNever || (!settled && end < deadline(member, kNotedLagLeast, kStartOfRun))) continue;
+    if (member.behind_since == kNever || (!settled && end < deadline(member, kNotedLagLeast, kStartOfRun, end)))
+      continue;
+    if (faults_.down(member.id, end - Duration(1))) continue;  // The note names only running replicas.
     found.replicas.push_back(member.id);
     if (member.first_missing >= longest) continue;
     longest = member.first_missing;

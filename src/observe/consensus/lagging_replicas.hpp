@@ -64,17 +64,17 @@ class LaggingReplicas {
 
   /// The highest slot that the replica has reached since it last lost its state.
   std::uint64_t reached(AgentId replica) const;
-  /// The live, honest members of the group in ascending order, compared with these ascending slots.
+  /// The members that are neither excused nor down for good, in ascending order, compared with these ascending slots.
   std::vector<Member> members(const Group& group, std::span<const ExecutedSlot> slots, Time end) const;
-  /// The highest slot that all live, honest members of the group have reached.
+  /// The highest slot that all these members have reached.
   std::uint64_t reached_by_all(const Group& group, Time end) const;
   /// `slots` are the group's slots above reached_by_all(), in ascending order. Returns nothing if the members have
   /// lacked them only for a moment, as when a run is stopped under load. That excuse does not hold if the run has
   /// `settled`, which means that it has completed its requests and ended by itself.
   std::optional<Lag> lag(const Group& group, std::span<const ExecutedSlot> slots, Time end, bool settled) const;
   /// When the member has been behind for `within`, on a DeadlineClock that its downtimes interrupt; kNever if it is
-  /// not.
-  Time deadline(const Member& member, Duration within, Time earliest_start) const;
+  /// not. A member that is still down is taken to return at `now`.
+  Time deadline(const Member& member, Duration within, Time earliest_start, Time now) const;
 
  private:
   struct Progress {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
 #include "observe/effects_demand.hpp"
 #include "observe/fault_recorder.hpp"
@@ -26,8 +25,7 @@ constexpr unsigned kWaitExtensionsMost = 80;
 }  // namespace
 
 DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts)
-    : roster_(facts.roster),
-      faults_(facts.faults->timeline()),
+    : faults_(facts.faults->timeline()),
       accounts_(std::move(accounts)),
       heal_at_(facts.heal_at),
       is_exact_(waits_for_actual_faults(scenario)),
@@ -108,17 +106,6 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
   return end;
 }
 
-/// Requires that the plan is over, after which only a behaviour can restart an agent.
-bool DecidedEnd::is_down_for_good(AgentId id, Time now) const {
-  return std::ranges::any_of(faults_.downtimes(id), [&](const Downtime& down) {
-    const auto may_restart = [&](const PlannedFault& fault) {
-      return fault.window.until > down.began && benign_fault(fault.behaviour) == BenignFault::restart;
-    };
-    return down.window.contains(now) && down.cause != Downtime::Cause::pause &&
-           std::ranges::none_of(roster_.planned_faults(id), may_restart);
-  });
-}
-
 /// Other units, such as the heartbeats that a layer delivers, can arise for ever. They get one bound after the plan.
 void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const {
   const auto planned = planned_units_.find(account.kind().name);
@@ -127,7 +114,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
   // The peer of other work is a worker, which another can replace.
   const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
   account.each_with_in_flight(now, [&](const WorkUnit& unit) {
-    if (needs_peer && unit.state != WorkState::completed && is_down_for_good(unit.peer, now)) return;
+    if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now)) return;
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
       if (!is_planned || unit.ended >= now) return;

@@ -76,7 +76,6 @@ class DecidedEnd final : public EndRule {
   Time end_after(const WorkSurvey& survey, Time now, const PendingInputs& pending);
   /// Surveys list all units, so looks between them only count events.
   Time next_look(Time now) const;
-  bool is_down_for_good(AgentId id, Time now) const;
   void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
   bool has_failed(Time now) const;
   Time latest_deadline(Time now) const;
@@ -87,7 +86,6 @@ class DecidedEnd final : public EndRule {
   /// Until when the run waits for open work or an undecided check.
   Time end_of_wait(const WorkSurvey& survey, Time now);
 
-  const Roster& roster_;
   const FaultTimeline& faults_;
   const Accounts accounts_;
   const Time heal_at_;

@@ -15,12 +15,12 @@ namespace conclave {
 
 namespace {
 
-/// kNever if one is up at the end.
+/// Returns kNever unless all agents are down for good.
 Time all_down_since(std::span<const AgentRange> groups, const FaultTimeline& faults, Time end) {
   Time since = kStartOfRun;
   for (const AgentRange agents : groups)
     for (const AgentId id : agents) {
-      if (!faults.down(id, end) || faults.downtimes(id).empty()) return kNever;
+      if (!faults.is_down_for_good(id, end)) return kNever;
       since = std::max(since, faults.downtimes(id).back().window.from);
     }
   return since;

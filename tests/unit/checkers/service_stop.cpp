@@ -84,6 +84,7 @@ TEST_CASE("stopped service: nothing was completed, or all servers are down") {
       {"only failures", {{failed, 1, 2s, 1s}}, 9s, 2s, {.fault_periods = std::vector<TimeWindow>()}},
       {"only a partial result", {{failed, 1, 2s, 1s}}, 9s, kStillServes, with_fault_at(1s, 1)},
       {"one unit of a batch is left", {kServedFor20s, {failed, 1, 0s, 20s}}, 21s, 19500ms, halt},
+      {"a unit was lost long before", {kServedFor20s, {open, 1, 2s}}, 21s, kStillServes, halt},
       {"no work is left", {kServedFor20s, {failed, 1, 0s, 1s}}, 21s, kStillServes, halt},
       {"the work does not need them", {{completed, 25, 0s}, {failed, 1, 20s}}, 30s, kStillServes, halt},
   });
