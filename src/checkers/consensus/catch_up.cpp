@@ -8,6 +8,7 @@
 #include <chrono>
 #include <map>
 #include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -22,6 +23,7 @@
 #include "core/work/run_end.hpp"
 #include "observe/consensus/lagging_replicas.hpp"
 #include "observe/deadline_tally.hpp"
+#include "observe/fault_recorder.hpp"
 #include "observe/fault_timeline.hpp"
 #include "observe/limited_demand.hpp"
 #include "observe/work_recorder.hpp"
@@ -78,6 +80,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
       : roster_(facts.roster),
         heal_at_(facts.heal_at),
         within_(options.within),
+        cuts_(connectivity_of(facts)),
         timeline_(facts),
         changes_(facts),
         lagging_(facts.roster, timeline_, *changes_) {}
@@ -125,14 +128,44 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   Verdict conclude(const RunEnd& end) override {
     CaseCounts cases;
     for (const auto& [first, slots] : groups_) judge_group(roster_.group_of(first), slots, end, cases);
-    const std::uint64_t judged = cases.held + cases.violated;
+    const std::uint64_t judged = cases.held + cases.violated + followers_;
     if (violation_) return with_cases(violation_.verdict(judged), cases);
+    if (!long_lag_.empty()) return untested(cases);
     if (judged == 0) return with_cases({true, "no live replica had a slot of another one to catch up with", 0}, cases);
-    return with_cases({true, counted(cases.held, "replica") + " caught up with the decided slots", judged}, cases);
+
+    // A run that is stopped under load can find all followers a moment behind their leader.
+    Verdict verdict{.detail = counted(cases.held, "replica") + " caught up with the decided slots",
+                    .judged = judged,
+                    .holds_without_cases = followers_ > 0};
+    if (cases.undecided > 0) verdict.detail += fmt::format("; {} still had time to do so", cases.undecided);
+    return with_cases(std::move(verdict), cases);
   }
 
  private:
   using Member = LaggingReplicas::Member;
+
+  /// A lag is long if it has lasted for this part of the run and this time. The stop rule has the same limits.
+  static constexpr std::int64_t kLongLagsPerRun = 4;
+  static constexpr Duration kLongLagLeast = std::chrono::seconds(1);
+
+  /// The replicas that have kept up are no evidence that one which is far behind catches up.
+  Verdict untested(CaseCounts cases) const {
+    cases.excused += std::exchange(cases.held, 0);
+    const std::int64_t deciding_s = (cases.decided_at - kStartOfRun) / std::chrono::seconds(1) + 1;
+    return {.detail = fmt::format("{}, but the run ended before its deadline; `stop_at: {}s` would decide the check",
+                                  long_lag_, deciding_s),
+            .judged = cases.undecided,
+            .values = {{"deadline_ns", cases.decided_at}},
+            .cases = cases};
+  }
+
+  /// False for a member that has only just fallen behind, restarted, or regained its link to the replica `ahead`.
+  bool has_lagged_long(const Member& member, AgentId ahead, Time end) const {
+    const Duration length = std::max(kLongLagLeast, (end - kStartOfRun) / kLongLagsPerRun);
+    const bool has_reconnected = cuts_ && cuts_->separates(member.id, ahead, {end - length, end}) &&
+                                 !cuts_->separates(member.id, ahead, instant_before(end));
+    return !has_reconnected && lagging_.deadline(member, length, heal_at_, end) <= end;
+  }
 
   RequiredSlots& slots_of(AgentId replica) { return groups_[roster_.group_of(replica).agents.first]; }
 
@@ -166,14 +199,19 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
       return;
     }
 
+    const EventPlace& decision = slots.first_event(member.first_missing);
     if ((due > end.at && !is_idle_) || end.interrupted) {
-      if (slots.has_other_led(member.id, member.first_missing)) return void(cases.held++);
       cases.undecided++;
+      followers_ += slots.has_other_led(member.id, member.first_missing);
+      if (end.interrupted || !has_lagged_long(member, decision.agent, end.at)) return;
+
       cases.decided_at = std::max(cases.decided_at, due);
+      long_lag_ = fmt::format("{} has {} of {} slots and has been behind since {:.6f} s", roster_.name(member.id),
+                              lagging_.reached(member.id), slots.highest(), seconds(member.behind_since));
       return;
     }
+
     cases.violated++;
-    const EventPlace& decision = slots.first_event(member.first_missing);
     violation_.note(
         fmt::format("{} never got beyond slot {}{}, although {} reached slot {} at {:.6f} s", roster_.name(member.id),
                     lagging_.reached(member.id), timeline_.lost_state(member.id, {}) ? " after it lost its state" : "",
@@ -184,12 +222,15 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   const Roster& roster_;
   const Time heal_at_;
   const Duration within_;
+  const Connectivity* const cuts_;  ///< It is null if the driver records no faults.
   FaultTimeline timeline_;
   WorkView<MemberChanges> changes_;
   LaggingReplicas lagging_;
   std::map<AgentId, RequiredSlots> groups_;  ///< The key is the group's first agent.
   Violation violation_;
-  bool is_idle_ = false;  ///< Nothing is pending, so more time would not help a replica that is behind.
+  std::uint64_t followers_ = 0;  ///< The number of undecided replicas that have reached an earlier slot of another.
+  std::string long_lag_;         ///< It describes an undecided replica that has long been behind, if there is one.
+  bool is_idle_ = false;         ///< Nothing is pending, so more time would not help a replica that is behind.
 };
 
 const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
@@ -199,7 +240,9 @@ const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
      .about = "A case is a replica that another one has been ahead of. A replica reaches a slot with the event "
               "`executed` or `checkpointed`, or with `decided` if it executes no requests. Once the group has executed "
               "a request, a replica may lack slots without requests at the end of the log. It is excused if it is down "
-              "for good, or is not a member at the end. A replica that has lost its state must reach the slots again.",
+              "for good, or is not a member at the end. A replica that has lost its state must reach the slots again. "
+              "One that is behind and not yet overdue is undecided, and leaves the check untested if that has lasted "
+              "for a quarter of the run and at least 1 s.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});
