@@ -9,14 +9,16 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/delivery/receipt_history.hpp"
 #include "checkers/delivery_checker.hpp"
 #include "core/estimate.hpp"
 #include "core/new_checkers.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/text/wording.hpp"
-#include "observe/fault_timeline.hpp"
+#include "observe/deadline_tally.hpp"
+#include "observe/delivery/message_work.hpp"
+#include "observe/older_work.hpp"
 #include "observe/temporary_faults_reader.hpp"
+#include "observe/work_recorder.hpp"
 
 namespace conclave {
 namespace {
@@ -42,7 +44,9 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
         excuses_downtime_(!options.faulty),
         has_stated_recovery_(options.recovery.has_value()),
         estimate_(facts.estimate),
-        timeline_(facts) {}
+        work_(facts),
+        timeline_(work_->timeline()),
+        tally_(facts, timeline_) {}
 
   void set_temporary_faults(std::span<const TimeWindow> periods) override {
     fault_periods_.assign(periods.begin(), periods.end());
@@ -55,49 +59,60 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     }
   }
 
-  EventKinds interests() const override { return FaultTimeline::kInterests; }
-  bool reads_record(const RecordType& kind) const override {
-    return is_kind_among<MessageSubmitted, MessageReceived>(kind) || FaultTimeline::reads_record(kind);
-  }
-
-  void observe(const Event& event) override {
-    if (timeline_.observe(event) || !judges(event.agent)) return;
-    if (const auto* received = event.record->as<MessageReceived>()) {
-      const auto copy = missing_.extract({received->message, event.agent});
-      if (!copy) return;
-      cases_.held += copy.mapped().time >= recovered_at_;
-      receipts_[event.agent].add(copy.mapped().time, event.time);
-      for (const AgentId to : {event.agent, kNobody}) {
-        Time& newest = newest_arrived_[{received->message.author, to}];
-        newest = std::max(newest, copy.mapped().time);
-      }
-    } else if (const auto* submitted = event.record->as<MessageSubmitted>()) {
-      submitted->to.each(event.agent, [&](AgentId to) {
-        if (!is_owed(event.agent, to, {event.time, event.time})) return;
-        if (missing_.try_emplace({{event.agent, submitted->life, submitted->number}, to}, event).second)
-          receipts_[to].await(event.time);
-      });
-    }
-  }
+  EventKinds interests() const override { return work_->interests(); }
+  bool reads_record(const RecordType& kind) const override { return work_.reads_record(kind); }
+  void observe(const Event& event) override { work_.observe(event); }
 
   Verdict conclude(const RunEnd& end) override {
-    for (const auto& [copy, submission] : missing_)
-      if (is_owed(copy.first.author, copy.second, {submission.time, end.at}))
-        judge_missing(copy.first, copy.second, submission, end);
-    const bool has_cases = cases_.held + met_faults_ > 0;
-    if (unrecovered_ && has_cases && cases_.violated == 0) return without_evidence();
-    const std::uint64_t judged = cases_.held + cases_.violated;
+    each_copy([&](const WorkUnit& copy) {
+      if (copy.served()) count_arrival(copy, end.at);
+    });
+    OlderWork older([this](Time, const WorkAccount::Visit& visit) { each_copy(visit); }, end.at);
+    each_copy([&](const WorkUnit& copy) {
+      if (!copy.served()) judge_missing(copy, older, end);
+    });
+
+    const CaseCounts& cases = tally_.cases();
+    const bool has_cases = cases.held + met_faults_ > 0;
+    if (unrecovered_ && has_cases && cases.violated == 0) return without_evidence(*unrecovered_);
+
+    const std::uint64_t judged = cases.held + cases.violated;
     std::string holds =
         judged == 0 ? fmt::format("no message that was sent from {:.6f} s on could be checked", seconds(recovered_at_))
-                    : fmt::format("{} arrived, of those sent from {:.6f} s on", counted(cases_.held, "message"),
+                    : fmt::format("{} arrived, of those sent from {:.6f} s on", counted(cases.held, "message"),
                                   seconds(recovered_at_));
     if (met_faults_ > 0) holds += fmt::format("; temporary faults excuse {}", counted(met_faults_, "other message"));
-    return with_cases(verdict(holds, judged), cases_);
+    return with_cases(verdict(holds, judged), cases);
   }
 
  private:
+  /// A sender and a receiver, of which kNobody stands for any.
+  using Route = std::pair<AgentId, AgentId>;
+
   /// A missing message is lost only if the run has continued for `recovery`, and for at least this long.
   static constexpr Duration kTransitLeast = std::chrono::seconds(1);
+
+  /// Visits the copies that were owed at their submission. Each counts from then, and is open until it arrives.
+  void each_copy(const WorkAccount::Visit& visit) const {
+    work_->book().each([&](const MessageName& message, AgentId to, MessageWork::Copy copy) {
+      if (!is_owed(message.author, to, {copy.submitted, copy.submitted})) return;
+
+      copy.given_up = false;
+      WorkUnit unit = work_->unit_of(message, to, copy);
+      unit.offered = copy.submitted;
+      visit(unit);
+    });
+  }
+
+  /// A copy that has arrived shows recovery, however long it took.
+  void count_arrival(const WorkUnit& copy, Time end) {
+    if (copy.offered >= recovered_at_) tally_.add(copy, copy.ended, end);
+
+    for (const Route& route : {Route{copy.owner, copy.peer}, Route{copy.owner, kNobody}, Route{kNobody, copy.peer}}) {
+      Time& newest = newest_arrived_[route];
+      newest = std::max(newest, copy.offered);
+    }
+  }
 
   /// The time in which a message must arrive once no older one is ahead of it.
   Duration transit_to(AgentId receiver) const {
@@ -135,44 +150,48 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
     const Time healed = end_of_met_faults(from, to, on_its_way);
     if (healed == kStartOfRun) return true;
     if (stays_down(from, to, healed + transit_to(to), end)) return false;
-    return newest_arrived_[{from, kNobody}] < healed || !receipts_[to].has_newer(healed - Duration(1));
+    return newest_arrived_[{from, kNobody}] < healed || newest_arrived_[{kNobody, to}] < healed;
   }
 
   /// The messages that arrived before a fault do not show that delivery recovers from it.
-  Verdict without_evidence() {
-    cases_.excused += std::exchange(cases_.held, 0);
+  Verdict without_evidence(const WorkUnit& missing) {
+    CaseCounts cases = tally_.cases();
+    cases.excused += std::exchange(cases.held, 0);
+
+    const bool has_heard_others = newest_arrived_[{kNobody, missing.peer}] > missing.offered;
     const std::string detail = fmt::format(
         "{} got no message that was sent after {:.6f} s{}, but temporary faults excuse {}, so the workload must "
         "continue for longer after these faults",
-        roster().name(unrecovered_->first), seconds(unrecovered_->second.time),
-        receipts_[unrecovered_->first].has_newer(unrecovered_->second.time)
-            ? " by " + roster().name(unrecovered_->second.agent)
-            : "",
+        roster().name(missing.peer), seconds(missing.offered),
+        has_heard_others ? " by " + roster().name(missing.owner) : "",
         counted(met_faults_ + missing_before_recovery_, "message"));
-    return with_cases(verdict(detail, 0), cases_);
+    return with_cases(verdict(detail, 0), cases);
   }
 
-  void judge_missing(const MessageName& message, AgentId to, const EventPlace& submission, const RunEnd& end) {
-    const Time due = std::max(submission.time, receipts_[to].last_of_older(submission.time)) + transit_to(to);
-    const TimeWindow on_its_way{submission.time, due}, needed{submission.time - recovery_, due};
+  void judge_missing(const WorkUnit& copy, OlderWork& older, const RunEnd& end) {
+    const AgentId from = copy.owner, to = copy.peer;
+    const Time due = std::max(copy.offered, older.served_until(copy.offered, kNever)) + transit_to(to);
+    if (!is_owed(from, to, {copy.offered, std::min(due, end.at)})) return;
+
+    const TimeWindow on_its_way{copy.offered, due}, needed{copy.offered - recovery_, due};
     const bool has_met_downtime =
-        excuses_downtime_ && (timeline_.was_down(message.author, needed) || timeline_.was_down(to, needed));
-    const bool is_case = submission.time >= recovered_at_;
-    if (has_met_downtime && stays_down(message.author, to, due, end.at)) {
-      cases_.excused += is_case;
-    } else if (!is_case || has_met_downtime || has_met_fault(on_its_way)) {
-      cases_.excused += is_case;
-      (is_case ? met_faults_ : missing_before_recovery_)++;
-      if (!unrecovered_ && lacks_recovery(message.author, to, on_its_way, end.at)) unrecovered_ = {to, submission};
-    } else if (end.interrupted || end.at < due) {
-      cases_.undecided++;
-      cases_.decided_at = std::max(cases_.decided_at, due);
-    } else {
-      cases_.violated++;
-      fail(fmt::format("{} to {} was submitted at {:.6f} s and never arrived, and no temporary fault excuses that",
-                       text(message), roster().name(to), seconds(submission.time)),
-           {{message.author, to}, {{"message", message.number}}, {submission}});
+        excuses_downtime_ && (timeline_.was_down(from, needed) || timeline_.was_down(to, needed));
+    const bool is_case = copy.offered >= recovered_at_;
+    if (!is_case || has_met_downtime || has_met_fault(on_its_way)) {
+      if (is_case) tally_.add_excused();
+      if (has_met_downtime && stays_down(from, to, due, end.at)) return;
+
+      met_faults_ += is_case;
+      missing_before_recovery_ += !is_case;
+      if (!unrecovered_ && lacks_recovery(from, to, on_its_way, end.at)) unrecovered_ = copy;
+      return;
     }
+
+    // An interrupted run reaches no deadline.
+    if (tally_.add(copy, due, end.interrupted ? kStartOfRun : end.at) != Timeliness::overdue) return;
+    fail(fmt::format("{} to {} was submitted at {:.6f} s and never arrived, and no temporary fault excuses that",
+                     text({from, copy.part, copy.number}), roster().name(to), seconds(copy.offered)),
+         {{from, to}, {{"message", copy.number}}, {copy.event}});
   }
 
   const Duration recovery_;
@@ -181,20 +200,16 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   const bool excuses_downtime_;
   const bool has_stated_recovery_;
   const NetworkEstimate& estimate_;
-  FaultTimeline timeline_;
+  WorkView<MessageWork> work_;
+  const FaultTimeline& timeline_;
+  DeadlineTally tally_;
   std::vector<TimeWindow> fault_periods_;  ///< The periods of all temporary faults.
   /// The periods of the temporary faults that end after `heal_at`, each with its recovery. Their ends ascend.
   std::vector<TimeWindow> excuses_;
   std::uint64_t met_faults_ = 0;               ///< The number of missing copies that these or a past downtime excuse.
   std::uint64_t missing_before_recovery_ = 0;  ///< The number of missing copies that were sent too early to be cases.
-  /// The receiver and the submission of an excused copy, if its pair has not shown that it recovers.
-  std::optional<std::pair<AgentId, EventPlace>> unrecovered_;
-  std::map<AgentId, ReceiptHistory> receipts_;
-  /// The latest submission that has arrived, by sender and receiver. The receiver kNobody stands for any.
-  std::map<std::pair<AgentId, AgentId>, Time> newest_arrived_;
-  /// The submission of each copy that has not arrived, by message and receiver.
-  std::map<std::pair<MessageName, AgentId>, EventPlace> missing_;
-  CaseCounts cases_;
+  std::optional<WorkUnit> unrecovered_;        ///< An excused copy whose pair has not shown that it recovers.
+  std::map<Route, Time> newest_arrived_;       ///< The latest submission that has arrived.
 };
 
 const bool registered = NewCheckerCatalog::add<DeliveryRecovery>(
@@ -204,7 +219,7 @@ const bool registered = NewCheckerCatalog::add<DeliveryRecovery>(
      .about =
          "A case is such a message for one receiver. A search adds a request for it to each workload of "
          "`traffic`. A missing message is undecided if the run ends within `recovery` or 1 s after it was sent, or "
-         "after its receiver got an older one.",
+         "after an older one arrived.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace
