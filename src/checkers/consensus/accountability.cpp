@@ -62,7 +62,7 @@ class Accountability final : public Checker {
     std::uint32_t judged = 0, faulty = 0;  // silence is right where there is nobody to accuse
     for (std::uint32_t i = 0; i < roster_.size(); i++) {
       judged += roster_.truthful(agent(i)) && may_accuse(agent(i));
-      faulty += !roster_.honest(agent(i));
+      faulty += roster_.is_attacker(agent(i)) || caught_.contains(agent(i));
     }
     if (violation_) return violation_.verdict(judged);
     std::string detail = fmt::format("{} of {} faulty agents caught in {} accusations, {} of them proven to others",
