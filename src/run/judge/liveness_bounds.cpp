@@ -18,6 +18,7 @@
 #include "core/setting_scope.hpp"
 #include "observe/served_work.hpp"
 #include "observe/temporary_faults_reader.hpp"
+#include "run/judge/lossy_quorum.hpp"
 #include "scenario/expectations/promised_checks.hpp"
 #include "scenario/faults/leader_rows.hpp"
 #include "scenario/faults/link_loss.hpp"
@@ -129,7 +130,6 @@ std::string_view family_of_timers(const CheckerCatalog::Chosen& check, const Ros
 /// If the requests overload a leader's link, proposals and votes can wait behind all of them, and nothing completes
 /// meanwhile. The result is their time on one link, but at most the backlog that the offers leave at the leader.
 Duration wait_behind_requests(const Group& replicas, const Roster& roster, const NetworkEstimate& estimate) {
-  constexpr std::uint64_t kSignedHeaderBytes = 100;
   const ReplicaTraits& traits = traits_of(ProtocolKind::kName, replicas.protocol).replica;
   if (traits.leader_timeout.empty() || replicas.agents.count < 2) return {};
   const AgentsEstimate replica = estimate.of(replicas.agents);
@@ -326,6 +326,12 @@ Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
     total = std::min(total + timeout, kLongestDuration);
     probability *= failure;
   }
+
+  // A slow batch costs what a temporary fault of its length does.
+  Duration batch{};
+  for (const Group& group : scenario_.roster.groups())
+    batch = std::max(batch, batch_time_in_lossy_quorum(group, scenario_, estimate_));
+  total = std::min(total + repeated(batch, kWaitsPerFault), kLongestDuration);
   return has_derived_end(scenario_) ? total : std::min(total, scenario_.stop_at / 2);
 }
 
