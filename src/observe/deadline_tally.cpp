@@ -8,6 +8,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/deadline_clock.hpp"
+#include "observe/open_unit_excuse.hpp"
 #include "observe/service_stop.hpp"
 
 namespace conclave {
@@ -106,7 +107,8 @@ void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
 Time DeadlineTally::unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout) const {
   const auto has_absent_owner = [&](const WorkUnit& unit) {
     return unit.state == WorkState::open &&
-           (faults_->down(unit.owner, end) || roster_->excuses(unit.owner, {unit.offered, end}));
+           (faults_->down(unit.owner, end) ||
+            excuses_open_unit(roster_->standings(), Standing::excused, unit.owner, unit, end));
   };
   const ServiceFacts facts{has_absent_owner, last_fault(end), fails_by_timeout};
   const auto stop = service_stop(WorkAccount({}, *faults_, units), end, facts);
