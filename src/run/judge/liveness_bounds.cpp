@@ -17,6 +17,7 @@
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "observe/served_work.hpp"
+#include "observe/staged_healing.hpp"
 #include "observe/temporary_faults_reader.hpp"
 #include "run/judge/lossy_quorum.hpp"
 #include "scenario/expectations/promised_checks.hpp"
@@ -163,9 +164,13 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
   if (computes_own_bound(chosen) && chosen.options.find(kRecoveryOption)) return chosen;  // it counts from `heal_at`
   if (computes_own_bound(chosen)) {
     const Time healed = start_of_own_bound(find_component(CheckerKind::kName, chosen.name)->family);
-    chosen.make = [make = chosen.make, healed](RunFacts facts) {
-      facts.heal_at = std::max(facts.heal_at, healed);
-      return make(facts);
+    chosen.make = [make = chosen.make, healed, faults](RunFacts facts) {
+      const StagedHealing stages(std::max(facts.heal_at, healed), faults.periods);
+      facts.heal_at = std::max(stages.time(), faults.end);
+
+      std::unique_ptr<Checker> checker = make(facts);
+      if (auto* reader = dynamic_cast<StagedHealingReader*>(checker.get())) reader->set_healing(stages);
+      return checker;
     };
     return chosen;
   }
@@ -245,7 +250,7 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
 /// lasts much longer, because stuck work might never be due otherwise.
 Time LivenessBounds::start_of_own_bound(std::string_view family) const {
   constexpr Duration kUsualOwnBound = std::chrono::minutes(1);
-  Time start = temporary_faults(scenario_).end;
+  Time start = kStartOfRun;
   if (declared_bound(family) > Duration::zero()) return start;
   const Duration bound = of_family(family);
   for (const Group& group : scenario_.roster.groups())

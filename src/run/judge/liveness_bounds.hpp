@@ -35,7 +35,7 @@ class LivenessBounds {
  private:
   /// The longest Promises::longest_bound of the family.
   Duration declared_bound(std::string_view family) const;
-  /// From when a promised checker that computes its own bound counts it.
+  /// From when a promised checker that computes its own bound counts it, unless a temporary fault ends later.
   Time start_of_own_bound(std::string_view family) const;
   /// The family `any` stands for all.
   Duration of_family(std::string_view family) const;
