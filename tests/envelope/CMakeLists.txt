@@ -47,6 +47,7 @@ add_test(NAME "envelope: late protocols"
          COMMAND ${CONCLAVE_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/late_protocols.py $<TARGET_FILE:conclave> --count 6)
 conclave_generator_test("derived ends" ends.py FIRST 1 COUNT 15 FURTHER 45)
 conclave_generator_test("later faults" past.py FIRST 1 COUNT 15 FURTHER 75)
+conclave_generator_test("verdicts" verdicts.py FIRST 1 COUNT 11 FURTHER 44)
 conclave_generator_test("stops" stops.py FIRST 1 COUNT 6 FURTHER 12)
 conclave_generator_test("predictions" predictions.py FIRST 1 COUNT 12 FURTHER 288)
 conclave_generator_test("idle workers" idle_workers.py FIRST 1 COUNT 4 FURTHER 8 --members 30)
