@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/faults/fault_traits.hpp"
 #include "core/offers.hpp"
 #include "observe/effects_demand.hpp"
 #include "observe/fault_recorder.hpp"
@@ -21,6 +22,18 @@ constexpr std::int64_t kLooksPerWait = 8;
 constexpr std::int64_t kReviewsPerWait = 32;
 /// Each extension for a computation adds that part too, so one task can take about 12,000 bounds.
 constexpr unsigned kWaitExtensionsMost = 80;
+
+/// True if the plan has a restart after the start of each present downtime. No restart undoes a crash for good, but the
+/// run waits for the messages to such an agent all the same, because recorded fingerprints include that wait.
+bool has_later_restart(const FaultTimeline& faults, AgentId id, Time now) {
+  Time began = kStartOfRun;
+  for (const Downtime& downtime : faults.downtimes(id))
+    if (downtime.window.contains(now)) began = std::max(began, downtime.began);
+
+  return std::ranges::any_of(faults.roster().planned_faults(id), [&](const PlannedFault& fault) {
+    return fault.window.until > began && benign_fault(fault.behaviour) == BenignFault::restart;
+  });
+}
 
 }  // namespace
 
@@ -114,7 +127,9 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
   // The peer of other work is a worker, which another can replace.
   const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
   account.each_with_in_flight(now, [&](const WorkUnit& unit) {
-    if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now)) return;
+    if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now) &&
+        !has_later_restart(faults_, unit.peer, now))
+      return;
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
       if (!is_planned || unit.ended >= now) return;
