@@ -23,11 +23,22 @@ constexpr std::int64_t kReviewsPerWait = 32;
 /// Each extension for a computation adds that part too, so one task can take about 12,000 bounds.
 constexpr unsigned kWaitExtensionsMost = 80;
 
+/// True if the plan has a restart after the start of each present downtime. No restart undoes a crash for good, but the
+/// run waits for the messages to such an agent all the same, because recorded fingerprints include that wait.
+bool has_later_restart(const FaultTimeline& faults, AgentId id, Time now) {
+  Time began = kStartOfRun;
+  for (const Downtime& downtime : faults.downtimes(id))
+    if (downtime.window.contains(now)) began = std::max(began, downtime.began);
+
+  return std::ranges::any_of(faults.roster().planned_faults(id), [&](const PlannedFault& fault) {
+    return fault.window.until > began && benign_fault(fault.behaviour) == BenignFault::restart;
+  });
+}
+
 }  // namespace
 
 DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts accounts)
-    : roster_(facts.roster),
-      faults_(facts.faults->timeline()),
+    : faults_(facts.faults->timeline()),
       accounts_(std::move(accounts)),
       heal_at_(facts.heal_at),
       is_exact_(waits_for_actual_faults(scenario)),
@@ -108,17 +119,6 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
   return end;
 }
 
-/// Requires that the plan is over, after which only a behaviour can restart an agent.
-bool DecidedEnd::is_down_for_good(AgentId id, Time now) const {
-  return std::ranges::any_of(faults_.downtimes(id), [&](const Downtime& down) {
-    const auto may_restart = [&](const PlannedFault& fault) {
-      return fault.window.until > down.began && benign_fault(fault.behaviour) == BenignFault::restart;
-    };
-    return down.window.contains(now) && down.cause != Downtime::Cause::pause &&
-           std::ranges::none_of(roster_.planned_faults(id), may_restart);
-  });
-}
-
 /// Other units, such as the heartbeats that a layer delivers, can arise for ever. They get one bound after the plan.
 void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const {
   const auto planned = planned_units_.find(account.kind().name);
@@ -127,7 +127,9 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
   // The peer of other work is a worker, which another can replace.
   const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
   account.each_with_in_flight(now, [&](const WorkUnit& unit) {
-    if (needs_peer && unit.state != WorkState::completed && is_down_for_good(unit.peer, now)) return;
+    if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now) &&
+        !has_later_restart(faults_, unit.peer, now))
+      return;
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
       if (!is_planned || unit.ended >= now) return;
