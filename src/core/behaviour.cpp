@@ -6,6 +6,7 @@
 
 #include "core/faults/fault_events.hpp"
 #include "core/hosting/work_control.hpp"
+#include "core/record_names.hpp"
 
 namespace conclave {
 
@@ -30,7 +31,7 @@ std::optional<MessageKinds> ParamType<MessageKinds>::read(const Value& value, Di
 Value ParamType<MessageKinds>::write(const MessageKinds& kinds) {
   if (kinds.types.empty()) return {};
   Value list = Value::list();
-  for (const RecordType* type : kinds.types) list.items.push_back(Value::scalar(std::string(type->name)));
+  for (const RecordType* type : kinds.types) list.items.push_back(Value::scalar(selecting_name(*type)));
   return list;
 }
 

@@ -47,7 +47,7 @@ struct ParamType<CompanionOptions<kProtocol>> {
   static std::string name() { return "options of `" + std::string(kProtocol) + "`"; }
   static std::string schema() { return R"({"type":"object"})"; }
   static std::optional<Options> read(const Value& value, Diagnostics& diagnostics) {
-    return Options{ProtocolCatalog::configure(kProtocol, value, diagnostics)};
+    return Options{ProtocolCatalog::configure(ProtocolCatalog::built_in_name(kProtocol), value, diagnostics)};
   }
   static Value write(const Options& options) { return options.chosen.options; }
   static void derive(Options& options, std::string_view name, Derivation& derivation) {

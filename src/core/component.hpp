@@ -69,12 +69,34 @@ const std::vector<ComponentInfo>& all_components();
 void note_component(const ComponentInfo& info);
 /// For Catalog::declare(). Throws UserError if `taken`, and otherwise replaces a withdrawn component of that name.
 void note_declared_component(const ComponentInfo& info, bool taken);
+/// A user's component takes the name of a built-in one of its kind, which is then called `built_in_NAME`. Returns the
+/// name that the built-in component has now.
+std::string_view built_in_component_name(std::string_view kind, std::string_view name);
 /// The component of that kind and name, or nullptr.
 const ComponentInfo* find_component(std::string_view kind, std::string_view name);
 /// The traits of that component; the defaults if there is none.
 const Traits& traits_of(std::string_view kind, std::string_view name);
 /// The class of an agent that has this behaviour; Byzantine if the name is unknown.
 FaultClass fault_class_of(std::string_view behaviour);
+
+namespace catalog_detail {
+
+/// Requires that `added` and a registered component share a name, and that one of them is built in. Gives that one its
+/// second name, and returns it.
+std::string_view yield_name(const ComponentInfo& added);
+/// Undoes yield_name().
+void reclaim_name(std::string_view kind, std::string_view name);
+
+/// States whose declarations follow, such as those of declare_promises(). They name their component, and that name
+/// can belong to both a user's component and a built-in one. Each source file calls this before its own initialisers.
+bool begin_declarations(bool built_in);
+#ifdef CONCLAVE_BUILT_IN
+const bool kDeclarationsBegun = begin_declarations(true);
+#else
+const bool kDeclarationsBegun = begin_declarations(false);
+#endif
+
+}  // namespace catalog_detail
 
 template <class T>
 struct OptionsOf {
@@ -142,13 +164,18 @@ class Catalog {
 
   /// Reads the options of a component that is declared at run time, and returns it ready to be made.
   using Configure = std::function<Chosen(const Value& written, Diagnostics&)>;
-  /// Adds a component at run time, while no simulation is running. Throws UserError if the name is taken. The texts of
-  /// `info` and the table must live as long as the process.
+  /// Adds a component at run time, while no simulation is running. Throws UserError if another user's component has
+  /// the name. The texts of `info` and the table must live as long as the process.
   static void declare(ComponentInfo info, const ParamTable& params, Configure configure);
-  /// Undoes declare(). Scenarios that are already loaded keep the component, so find_component() still knows it.
+  /// Undoes declare(). Scenarios that are already loaded keep the component, so find_component() still knows it,
+  /// unless a built-in component takes its name back.
   static void withdraw(std::string_view name);
 
   static bool has(std::string_view name);
+  /// See built_in_component_name().
+  static std::string_view built_in_name(std::string_view name) {
+    return built_in_component_name(Kind::kName, name);
+  }
   /// Requires has(name). `written` is the map of options; its location is where errors without a key of their own
   /// point.
   static Chosen configure(std::string_view name, const Value& written, Diagnostics& diagnostics);
@@ -181,9 +208,13 @@ class Catalog {
   struct Entry {
     const Maker* maker;
     bool silences;
+    bool built_in;
     Configure declared{};  ///< a component that is declared at run time has this function instead of a `maker`
   };
   static bool put(ComponentInfo info, const Maker& maker);
+  /// Returns the name under which a new component is registered. It stays taken if neither of two components yields.
+  static std::string_view settle_name(const ComponentInfo& info);
+  static void rename_entry(std::string_view from, std::string_view to);
   static std::map<std::string, Entry, std::less<>>& entries();
 };
 
@@ -191,20 +222,47 @@ template <class Kind>
 bool Catalog<Kind>::put(ComponentInfo info, const Maker& maker) {
   info.kind = Kind::kName;
   info.params = {maker.params};
+  info.name = settle_name(info);
   note_component(info);
-  return entries().emplace(info.name, Entry{&maker, info.silences}).second;
+  return entries().emplace(info.name, Entry{&maker, info.silences, info.built_in}).second;
+}
+template <class Kind>
+std::string_view Catalog<Kind>::settle_name(const ComponentInfo& info) {
+  const auto holder = entries().find(info.name);
+  if (holder == entries().end() || holder->second.built_in == info.built_in) return info.name;
+
+  // A second name is never yielded, and never replaces a user's component.
+  if (info.name.starts_with("built_in_") || has("built_in_" + holder->first)) return info.name;
+
+  const std::string_view second_name = catalog_detail::yield_name(info);
+  if (info.built_in) return second_name;
+
+  rename_entry(info.name, second_name);
+  return info.name;
+}
+template <class Kind>
+void Catalog<Kind>::rename_entry(std::string_view from, std::string_view to) {
+  auto entry = entries().extract(entries().find(from));
+  entry.key() = to;
+  entries().insert(std::move(entry));
 }
 template <class Kind>
 void Catalog<Kind>::declare(ComponentInfo info, const ParamTable& params, Configure configure) {
   info.kind = Kind::kName;
   info.params = {nullptr, &params};
+  info.name = settle_name(info);
   note_declared_component(info, has(info.name));
-  entries().emplace(info.name, Entry{nullptr, info.silences, std::move(configure)});
+  entries().emplace(info.name, Entry{nullptr, info.silences, info.built_in, std::move(configure)});
 }
 template <class Kind>
 void Catalog<Kind>::withdraw(std::string_view name) {
   const auto entry = entries().find(name);
-  if (entry != entries().end() && entry->second.declared) entries().erase(entry);
+  if (entry == entries().end() || !entry->second.declared || entry->second.built_in) return;
+  entries().erase(entry);
+
+  if (built_in_name(name) == name) return;
+  rename_entry(built_in_name(name), name);
+  catalog_detail::reclaim_name(Kind::kName, name);
 }
 template <class Kind>
 bool Catalog<Kind>::has(std::string_view name) {
@@ -213,7 +271,7 @@ bool Catalog<Kind>::has(std::string_view name) {
 template <class Kind>
 typename Catalog<Kind>::Chosen Catalog<Kind>::configure(std::string_view name, const Value& written,
                                                         Diagnostics& diagnostics) {
-  const auto& [maker, silences, declared] = entries().find(name)->second;
+  const auto& [maker, silences, built_in, declared] = entries().find(name)->second;
   if (declared) return declared(written, diagnostics);
   const std::shared_ptr<void> options(maker->new_options(), maker->delete_options);
   maker->params().read(written, options.get(), diagnostics);

@@ -1,31 +1,31 @@
 #include "core/leader_order.hpp"
 
-#include <map>
-
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 #include "core/roster.hpp"
 
 namespace conclave {
 
 namespace {
 
-std::map<std::string_view, MakeLeaderOrder>& orders() {
-  static std::map<std::string_view, MakeLeaderOrder> by_protocol;
+ComponentFacts<MakeLeaderOrder>& orders() {
+  static ComponentFacts<MakeLeaderOrder> by_protocol;
   return by_protocol;
 }
 
-std::map<std::string_view, MakeWeightedLeaderOrder>& weighted_orders() {
-  static std::map<std::string_view, MakeWeightedLeaderOrder> by_protocol;
+ComponentFacts<MakeWeightedLeaderOrder>& weighted_orders() {
+  static ComponentFacts<MakeWeightedLeaderOrder> by_protocol;
   return by_protocol;
 }
 
 }  // namespace
 
 bool declare_leader_order(std::string_view protocol, MakeLeaderOrder make) {
-  return orders().emplace(protocol, make).second;
+  return orders().add(protocol, make);
 }
 
 bool declare_weighted_leader_order(std::string_view protocol, MakeWeightedLeaderOrder make) {
-  return weighted_orders().emplace(protocol, make).second;
+  return weighted_orders().add(protocol, make);
 }
 
 std::unique_ptr<const LeaderOrder> leader_order(std::string_view protocol, const Value& options, AgentRange group) {
@@ -33,10 +33,9 @@ std::unique_ptr<const LeaderOrder> leader_order(std::string_view protocol, const
 }
 
 std::unique_ptr<const LeaderOrder> leader_order(std::string_view protocol, const Value& options, const Group& group) {
-  if (const auto weighted = weighted_orders().find(protocol); weighted != weighted_orders().end())
-    return weighted->second(options, group);
-  const auto known = orders().find(protocol);
-  return known == orders().end() ? nullptr : known->second(options, group.agents);
+  if (const auto* weighted = weighted_orders().find(ProtocolKind::kName, protocol)) return (*weighted)(options, group);
+  const auto* known = orders().find(ProtocolKind::kName, protocol);
+  return known ? (*known)(options, group.agents) : nullptr;
 }
 
 }  // namespace conclave

@@ -7,9 +7,10 @@
 #include <cmath>
 #include <functional>
 #include <iterator>
-#include <map>
 #include <utility>
 
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 #include "core/results/result_units.hpp"
 #include "core/units.hpp"
 
@@ -47,8 +48,8 @@ constexpr std::array<WorkFigureRow, 8> kWorkFigureRows{{
     {{"messages", "messages per unit", "performance.messages_per_unit"}, {}},
 }};
 
-std::map<std::string, std::vector<OutcomeFigure>, std::less<>>& outcome_figure_registry() {
-  static std::map<std::string, std::vector<OutcomeFigure>, std::less<>> all;
+ComponentFacts<std::vector<OutcomeFigure>>& outcome_figure_registry() {
+  static ComponentFacts<std::vector<OutcomeFigure>> all;
   return all;
 }
 
@@ -62,7 +63,7 @@ std::string result_key_in_words(std::string_view key) {
 }  // namespace
 
 bool declare_main_figures(std::string_view outcome, std::vector<OutcomeFigure> figures) {
-  outcome_figure_registry()[std::string(outcome)] = std::move(figures);
+  outcome_figure_registry().replace(outcome, std::move(figures));
   return true;
 }
 
@@ -108,9 +109,9 @@ std::vector<MainFigure> traffic_figures() {
 
 std::vector<MainFigure> figures_of_outcome(std::string_view outcome) {
   std::vector<MainFigure> figures;
-  const auto declared = outcome_figure_registry().find(outcome);
-  if (declared == outcome_figure_registry().end()) return figures;
-  for (const OutcomeFigure& each : declared->second) {
+  const auto* declared = outcome_figure_registry().find(OutcomeKind::kName, outcome);
+  if (!declared) return figures;
+  for (const OutcomeFigure& each : *declared) {
     const std::string name = fmt::format("{}.{}", outcome, each.key);
     figures.push_back({name, each.label.empty() ? result_key_in_words(each.key) : each.label, "outcome." + name,
                        each.better, each.share || each.key.ends_with("_share")});
@@ -120,7 +121,7 @@ std::vector<MainFigure> figures_of_outcome(std::string_view outcome) {
 
 std::vector<MainFigure> all_main_figures() {
   std::vector<MainFigure> all = measured_work_figures();
-  for (const auto& [outcome, declared] : outcome_figure_registry())
+  for (const std::string_view outcome : outcome_figure_registry().names(OutcomeKind::kName))
     std::ranges::move(figures_of_outcome(outcome), std::back_inserter(all));
   std::ranges::move(traffic_figures(), std::back_inserter(all));
   return all;

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <functional>
-#include <map>
 
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 #include "core/setting_scope.hpp"
 #include "core/text/join_text.hpp"
 #include "core/variants.hpp"
@@ -14,8 +14,8 @@ namespace conclave {
 
 namespace {
 
-std::map<std::string, Promises, std::less<>>& declared_promises() {
-  static std::map<std::string, Promises, std::less<>> all;
+ComponentFacts<Promises>& declared_promises() {
+  static ComponentFacts<Promises> all;
   return all;
 }
 
@@ -32,15 +32,17 @@ std::vector<std::string_view> comma_separated_entries(std::string_view list) {
 }  // namespace
 
 bool declare_promises(std::string_view component, const Promises& promises) {
-  declared_promises().insert_or_assign(std::string(component), promises);
+  declared_promises().replace(component, promises);
   return true;
 }
 
 const Promises& promises_of(std::string_view component) {
   static constexpr Promises kNoPromises;
-  auto found = declared_promises().find(component);
-  if (found == declared_promises().end()) found = declared_promises().find(original_of(component));
-  return found == declared_promises().end() ? kNoPromises : found->second;
+  const std::string_view kind = find_component(ProtocolKind::kName, component) ? ProtocolKind::kName : LayerKind::kName;
+  const Promises* found = declared_promises().find(kind, component);
+  if (!found && original_of(component) != component)
+    found = declared_promises().find(kind, built_in_component_name(kind, original_of(component)));
+  return found ? *found : kNoPromises;
 }
 
 std::vector<PromisedCheck> promised_checks(const Promises& promises) {

@@ -6,6 +6,9 @@
 #include <cstdlib>
 #include <map>
 
+#include "core/component_names.hpp"
+#include "core/record_names.hpp"
+#include "core/released_records.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -16,6 +19,11 @@ namespace {
 std::map<std::uint32_t, const RecordType*>& registry() {
   static std::map<std::uint32_t, const RecordType*> types;
   return types;
+}
+
+const RecordType* registered_type(std::uint32_t tag, std::string_view name) {
+  const auto entry = registry().find(tag);
+  return entry == registry().end() || entry->second->name != name ? nullptr : entry->second;
 }
 
 thread_local int decode_depth = 0;
@@ -47,14 +55,29 @@ void withdraw_record_type(const RecordType& type) {
 
 std::vector<std::string> record_type_names() {
   std::vector<std::string> names;
-  for (const auto& [tag, type] : registry()) names.emplace_back(type->name);
+  for (const auto& [tag, type] : registry()) names.push_back(selecting_name(*type));
   std::sort(names.begin(), names.end());
   return names;
 }
 
+std::uint32_t user_record_tag(std::string_view name) {
+  return conclave_released_records::contains(name) ? reserved_record_tag(name) : record_tag(name);
+}
+
+const RecordType* find_built_in_record_type(std::string_view name) {
+  return registered_type(conclave_released_records::contains(name) ? record_tag(name) : reserved_record_tag(name),
+                         name);
+}
+
 const RecordType* find_record_type(std::string_view name) {
-  const auto entry = registry().find(record_tag(name));
-  return entry == registry().end() || entry->second->name != name ? nullptr : entry->second;
+  if (const RecordType* own = registered_type(user_record_tag(name), name)) return own;
+  if (name.starts_with(kBuiltInPrefix)) name.remove_prefix(kBuiltInPrefix.size());
+  return find_built_in_record_type(name);
+}
+
+std::string selecting_name(const RecordType& type) {
+  const bool has_yielded = registered_type(~type.tag, type.name) && find_built_in_record_type(type.name) == &type;
+  return std::string(has_yielded ? kBuiltInPrefix : "").append(type.name);
 }
 
 Encoding Record::encode() const {

@@ -27,6 +27,9 @@
 #include <vector>
 
 #include "core/meaning.hpp"
+#ifndef CONCLAVE_OWN_BUILD
+#include "core/released_records.hpp"
+#endif
 
 namespace conclave {
 
@@ -138,7 +141,8 @@ struct Record {
 /// kind. Survives any input: this is what reads bytes that an adversary has flipped.
 RecordPtr decode_record(std::string_view bytes);
 
-/// The kind of that name, or nullptr. Only kinds whose records the program can construct are known.
+/// The kind of that name, or nullptr. Only kinds whose records the program can construct are known. If a user's kind
+/// and a built-in one share a name, it means the user's, and `built_in_NAME` means the other.
 const RecordType* find_record_type(std::string_view name);
 
 /// The names of all kinds, in alphabetical order.
@@ -157,6 +161,11 @@ constexpr std::uint32_t record_tag(std::string_view name) {
   std::uint32_t hash = 2166136261u;
   for (const char c : name) hash = (hash ^ static_cast<std::uint8_t>(c)) * 16777619u;
   return hash;
+}
+
+/// The tag that keeps a kind apart from a namesake, which has the tag record_tag(name).
+constexpr std::uint32_t reserved_record_tag(std::string_view name) {
+  return ~record_tag(name);
 }
 
 namespace codec {  // defined in codec.hpp, for every kind from its list of fields
@@ -192,10 +201,21 @@ constexpr auto describe_ordering() -> void (*)(const Record&, OrderingFacts&) {
     return [](const Record& record, OrderingFacts& out) { static_cast<const Kind&>(record).describe_ordering(out); };
   return nullptr;
 }
+/// A user's kind can have any name, but not the tag of a built-in kind. The tags of core/released_records.hpp are part
+/// of fingerprints, so there the user's kind takes the reserved tag. Every other built-in kind takes it itself, by
+/// saying `static constexpr bool kReservedTag = true;`.
+template <class Kind>
+constexpr std::uint32_t tag_of_kind() {
+  if constexpr (requires { requires Kind::kReservedTag; }) return reserved_record_tag(Kind::kName);
+#ifndef CONCLAVE_OWN_BUILD
+  if (conclave_released_records::is_namesake<Kind>()) return reserved_record_tag(Kind::kName);
+#endif
+  return record_tag(Kind::kName);
+}
 }  // namespace codec
 
 template <class Kind>
-inline constexpr std::uint32_t kRecordTag = record_tag(Kind::kName);
+inline constexpr std::uint32_t kRecordTag = codec::tag_of_kind<Kind>();
 
 /// Whether `kind` is one of `Kinds`.
 template <class... Kinds>

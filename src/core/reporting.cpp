@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "core/component_names.hpp"
+
 namespace conclave {
 
 namespace {
@@ -15,7 +17,9 @@ std::vector<Entry>& registry_of() {
 }  // namespace
 
 bool add_phrases(std::initializer_list<Phrase> added) {
-  registry_of<Phrase>().insert(registry_of<Phrase>().end(), added);
+  // The first phrase for a name counts, so that of a user's event precedes that of a built-in namesake.
+  std::vector<Phrase>& all = registry_of<Phrase>();
+  all.insert(component_names().author() == ComponentAuthor::user ? all.begin() : all.end(), added);
   return true;
 }
 

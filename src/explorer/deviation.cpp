@@ -7,6 +7,7 @@
 #include <map>
 #include <string>
 
+#include "core/record_names.hpp"
 #include "core/units.hpp"
 #include "explorer/adversary.hpp"
 #include "explorer/shrinking/named_faults.hpp"
@@ -24,9 +25,13 @@ Value names(AgentSet agents, const Roster& roster) {
   return list;
 }
 
+Value built_in_behaviour(std::string_view name) {
+  return Value::scalar(std::string(BehaviourCatalog::built_in_name(name)));
+}
+
 /// The keys `kinds` and `when`.
 void name_messages(const Deviation& deviation, Value& entry) {
-  if (deviation.kind) entry.set("kinds", Value::list({Value::scalar(std::string(deviation.kind->name))}));
+  if (deviation.kind) entry.set("kinds", Value::list({Value::scalar(selecting_name(*deviation.kind))}));
   Value when = Value::map();
   const std::uint64_t first = deviation.view.number, further = deviation.further_views;
   if (!deviation.view.any())
@@ -61,7 +66,7 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
 Value timed_fault(const Deviation& deviation, const Scenario& scenario) {
   const Roster& roster = scenario.roster;
   Value entry = Value::map();
-  entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
+  entry.set("behaviour", built_in_behaviour(deviation.traits().written_as));
   entry.set("agents", selection_of(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
   if (deviation.act == Deviation::Act::kill_at_write) {
     entry.set("after_write", Value::scalar(std::to_string(deviation.nth.number)));
@@ -89,14 +94,14 @@ Value connection_reset(const Deviation& deviation, const Roster& roster) {
 
 Value stream_fault(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
-  entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
+  entry.set("behaviour", built_in_behaviour(deviation.traits().written_as));
   entry.set("agents", selection_of(deviation.others, roster));
   return entry;
 }
 
 Value collusion(const Deviation& deviation, const Roster& roster) {
   Value entry = Value::map();
-  entry.set("behaviour", Value::scalar(std::string(deviation.traits().written_as)));
+  entry.set("behaviour", built_in_behaviour(deviation.traits().written_as));
   entry.set("agents", selection_of(only(deviation.agent), roster));
   entry.set("first_part", Value::scalar(std::to_string(deviation.nth.number)));
   return entry;
@@ -127,7 +132,7 @@ Value part(const Deviation& deviation, const Roster& roster) {
 void add_to_twin(const Deviation& deviation, const Roster& roster, bool layered, Value& twin) {
   if (!twin.is_map()) {
     twin = Value::map();
-    twin.set("behaviour", Value::scalar("second_self"));
+    twin.set("behaviour", built_in_behaviour("second_self"));
     twin.set("agents", selection_of(only(deviation.agent), roster));
     if (layered) twin.set("wraps", Value::scalar("protocol"));
   }
@@ -207,9 +212,10 @@ std::size_t count_faults(const Schedule& schedule) {
 
 std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
   Value options = Value::map();
-  const std::string_view rule = deviation.traits().written_as;
+  const std::string_view rule = LinkCatalog::built_in_name(deviation.traits().written_as);
   if (deviation.of_connections()) return {rule, options};
-  if (deviation.by == Duration::zero()) return {deviation.percent < 100 ? "loss" : "partition", options};
+  if (deviation.by == Duration::zero())
+    return {LinkCatalog::built_in_name(deviation.percent < 100 ? "loss" : "partition"), options};
   const auto with = [&](const char* key) {
     options.set(key, Value::scalar(text(deviation.by)));
     return std::pair(rule, options);

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "core/record_names.hpp"
 #include "core/text/json.hpp"
 
 namespace conclave {
@@ -20,7 +21,7 @@ StateJson written(const Deviation& deviation) {
   return {static_cast<int>(deviation.act),
           index(deviation.agent),
           deviation.others,
-          deviation.kind ? std::string(deviation.kind->name) : std::string(),
+          deviation.kind ? selecting_name(*deviation.kind) : std::string(),
           deviation.view.number,
           deviation.further_views,
           deviation.slot.number,

@@ -69,7 +69,7 @@ Duration launch_delay(const Roster& roster, AgentId self, std::uint64_t seed) {
   const std::uint64_t own = draws.child(roster.random_key(self)).at(0);
   std::uint64_t programs = 0, earlier = 0;
   for (const Group& group : roster.groups())
-    if (group.protocol == "maelstrom")
+    if (group.protocol == ProtocolCatalog::built_in_name("maelstrom"))
       for (const AgentId other : group.agents) programs++, earlier += draws.child(roster.random_key(other)).at(0) < own;
   const std::uint64_t slot = std::max<std::uint64_t>(2, kMillisecond * kSlotsMax / std::max(programs, kSlotsMax));
   return Duration(
@@ -313,7 +313,8 @@ class MaelstromNode final : public Protocol {
   /// Passes the waiting messages to the program. Those of clients wait while it is being initialised.
   void deliver(const View& view, Outbox& out) {
     for (ReceivedMessage& message : std::exchange(waiting_, {})) {
-      const bool from_client = roster_.group_of(message.src).protocol == "maelstrom_client";
+      const bool from_client =
+          roster_.group_of(message.src).protocol == ProtocolCatalog::built_in_name("maelstrom_client");
       if (from_client && handshake_ && handshake_->client == setup_client_) {
         waiting_.push_back(std::move(message));
       } else if (from_client && !handshake_ && type_of(message.body) == "topology" && roster_.truthful(message.src)) {

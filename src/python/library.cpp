@@ -12,7 +12,7 @@
 
 #include "core/hash.hpp"
 #include "core/main_figures.hpp"
-#include "core/new_checkers.hpp"
+#include "core/record_names.hpp"
 #include "core/reporting.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"
@@ -210,8 +210,11 @@ Entry::Entry(const Object& source)
       work(hook_of(source, "work")),
       send(hook_of(source, "send")) {
   const std::vector<Object> pairs = elements_of(runtime("named_values")(source["handlers"]).get());
-  for (std::size_t i = 0; i + 1 < pairs.size(); i += 2)
-    handlers.emplace_back(record_tag(pairs[i].as<std::string>()), pairs[i + 1]);
+  for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+    const auto name = pairs[i].as<std::string>();
+    const RecordType* kind = find_record_type(name);
+    handlers.emplace_back(kind ? kind->tag : user_record_tag(name), pairs[i + 1]);
+  }
 }
 
 const Object& Entry::handler(const RecordType& type) const {
@@ -325,9 +328,12 @@ void declare_outcome_figures(const Component& outcome) {
 
 }  // namespace
 
-void Library::declare() {
+void Library::declare_kinds() {
   const std::vector<Object> kinds = elements_of(described_["kinds"].get());
   for (std::size_t i = 0; i < kinds_.size(); i++) at_declaration(kinds[i], [&] { declare_record_type(kinds_[i]); });
+}
+
+void Library::declare() {
   declare_exception_check(*this);
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
@@ -351,6 +357,7 @@ void Library::activate() {
   try {
     while_importing(0, [&] {
       described_["activate"]();
+      declare_kinds();
       bind();
       declare();
     });
@@ -368,7 +375,6 @@ void Library::deactivate() {
   CheckerCatalog::withdraw(kExceptionCheck);
   withdraw_code_checks();
   withdraw_application_observers();
-  NewCheckerCatalog::reclaim_names();
 }
 
 void Library::begin_execution(std::uint64_t seed) {

@@ -87,6 +87,7 @@ class Library {
  private:
   void import();
   void bind();
+  void declare_kinds();
   void declare();
   /// Reads the sources again, which also records them as inputs of the scenario that is being loaded.
   bool is_current() const;

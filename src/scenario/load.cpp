@@ -23,6 +23,7 @@
 #include "scenario/scenario_text.hpp"
 #include "scenario/schema/remedies.hpp"
 #include "scenario/schema/unused_settings.hpp"
+#include "scenario/shadowed_components.hpp"
 
 namespace conclave {
 
@@ -97,6 +98,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
     for (const auto& check : draft.checks_of_components) check();
   fill_in(draft, file);
   Scenario& scenario = draft.scenario;
+  note_shadowed_components(scenario, diagnostics);
   draft.assumed.report(diagnostics);
   if (diagnostics.empty()) check_derived_end(scenario, document, diagnostics);
   if (diagnostics.empty()) report_unused_settings(scenario, diagnostics);

@@ -1,4 +1,4 @@
-"""A user's compiled checker keeps a name that Conclave has taken since, and a user's behaviour need not record its faults."""
+"""A user's compiled code keeps a name that Conclave has taken since, and a user's behaviour need not record its faults."""
 
 import json
 import unittest
@@ -17,6 +17,16 @@ class UserComponents(AllocationTest):
         self.assertEqual("the user's checker", checks["task_precedence"]["detail"])
         self.assertGreater(checks["built_in_task_precedence"]["cases"]["held"], 0)
         self.assertEqual(1, len(notes(report, "shadowed_checker")))
+
+    def test_a_protocol_and_a_message_keep_their_names(self):
+        own = self.run_document({"edition": 4, "stop_at": "1s", "agents": [{"group": "node", "count": 2, "stack": ["raft"]}]})
+        self.assertEqual(6, own["metrics"]["messages_sent"])
+        self.assertEqual(["task_precedence"], [check["name"] for check in own["checks"]])
+
+        built_in = self.run_document({"edition": 4, "agents": [
+            {"group": "replica", "count": 3, "stack": ["built_in_raft"]},
+            {"group": "client", "stack": ["consensus_client"], "workload": {"requests": 2}}]}, "--strict")
+        self.assertIn("agreement", [check["name"] for check in built_in["checks"]])
 
     def trust(self, *faults, layer=None, code=OK, stop_at="8s"):
         document = short_market(2, {}, {"requests": 4, "every": "1s"}, faults=faults, stop_at=stop_at, checks=["auction_trust"])

@@ -11,7 +11,7 @@
 
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
-#include "core/new_checkers.hpp"
+#include "core/component.hpp"
 #include "core/offers.hpp"
 #include "core/text/wording.hpp"
 #include "core/work/unpaced_workload.hpp"
@@ -209,7 +209,7 @@ class JustifiedRefusal final : public Checker {
 };
 
 const bool registered =
-    NewCheckerCatalog::add<ExternalValidity>(
+    CheckerCatalog::add<ExternalValidity>(
         {.name = "external_validity",
          .family = "consensus",
          .summary = "no honest replica executes a request that the validity predicate rejects",
@@ -217,7 +217,7 @@ const bool registered =
                   "Other executed requests "
                   "are excused, because their content is not known.",
          .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}}) &&
-    NewCheckerCatalog::add<JustifiedRefusal>(
+    CheckerCatalog::add<JustifiedRefusal>(
         {.name = "justified_refusal",
          .family = "consensus",
          .summary = "clients accept a refusal only if the validity predicate rejects the request for that reason",

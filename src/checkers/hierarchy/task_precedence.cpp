@@ -20,7 +20,6 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/new_checkers.hpp"
 #include "core/text/wording.hpp"
 #include "words/hierarchy/events.hpp"
 #include "words/hierarchy/job_graph.hpp"
@@ -195,7 +194,7 @@ class TaskPrecedence final : public Checker {
   Violation violation_;
 };
 
-const bool registered = NewCheckerCatalog::add<TaskPrecedence>(
+const bool registered = CheckerCatalog::add<TaskPrecedence>(
     {.name = "task_precedence",
      .family = "hierarchy",
      .summary = "no task starts before its predecessors are complete",

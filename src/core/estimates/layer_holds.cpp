@@ -1,12 +1,13 @@
 #include "core/estimates/layer_holds.hpp"
 
 #include <algorithm>
-#include <map>
 #include <mutex>
 #include <optional>
 #include <utility>
 #include <vector>
 
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 #include "core/estimates/forwarding_estimate.hpp"
 #include "core/estimates/relay_estimate.hpp"
 #include "core/groups/group_stack.hpp"
@@ -17,20 +18,19 @@ namespace conclave {
 
 namespace {
 
-std::map<std::string_view, HoldProfiler>& hold_profilers() {
-  static std::map<std::string_view, HoldProfiler> by_layer;
+ComponentFacts<HoldProfiler>& hold_profilers() {
+  static ComponentFacts<HoldProfiler> by_layer;
   return by_layer;
 }
 
 bool holds_messages(const ComponentInfo& layer) {
   const StackTraits& traits = layer.traits.stack;
-  return hold_profilers().contains(layer.name) || traits.role == StackRole::order || !traits.holds_for.empty();
+  return hold_profilers().find(layer.kind, layer.name) || traits.role == StackRole::order || !traits.holds_for.empty();
 }
 
 LayerHold declared_hold(const ComponentInfo& layer, const Deployment& deployment) {
   for (const std::string_view name : {layer.name, original_of(layer.name)})
-    if (const auto declared = hold_profilers().find(name); declared != hold_profilers().end())
-      return declared->second(deployment);
+    if (const auto* declared = hold_profilers().find(layer.kind, name)) return (*declared)(deployment);
   const StackTraits& traits = layer.traits.stack;
   const Value* options = deployment.estimate.options(deployment.group.name, layer.name);
   return {.hold = option_in<Duration>(options, traits.holds_for).value_or(Duration::zero()),
@@ -97,7 +97,7 @@ class HeldEstimate final : public ForwardingEstimate {
 }  // namespace
 
 bool declare_layer_hold(std::string_view layer, HoldProfiler profiler) {
-  return hold_profilers().emplace(layer, profiler).second;
+  return hold_profilers().add(layer, profiler);
 }
 
 std::shared_ptr<const NetworkEstimate> with_holds(std::shared_ptr<const NetworkEstimate> unheld, const Roster& roster) {

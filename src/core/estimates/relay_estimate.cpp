@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <limits>
-#include <map>
 #include <mutex>
 #include <utility>
 #include <vector>
 
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 #include "core/estimates/forwarding_estimate.hpp"
 #include "core/overlay.hpp"
 #include "core/roster.hpp"
@@ -15,8 +16,8 @@ namespace conclave {
 
 namespace {
 
-std::map<std::string_view, RelayProfiler>& relay_profilers() {
-  static std::map<std::string_view, RelayProfiler> by_layer;
+ComponentFacts<RelayProfiler>& relay_profilers() {
+  static ComponentFacts<RelayProfiler> by_layer;
   return by_layer;
 }
 
@@ -120,15 +121,17 @@ class RelayedEstimate final : public ForwardingEstimate {
 }  // namespace
 
 bool declare_relay_layer(std::string_view layer, RelayProfiler profiler) {
-  return relay_profilers().emplace(layer, profiler).second;
+  return relay_profilers().add(layer, profiler);
 }
 
 std::shared_ptr<const NetworkEstimate> with_relays(std::shared_ptr<const NetworkEstimate> direct,
                                                    const Roster& roster) {
   std::vector<RelayedEstimate::Relay> relays;
+  const std::vector<std::string_view> layers = relay_profilers().names(LayerKind::kName);
   for (const Group& group : roster.groups())
-    for (const auto& [layer, profiler] : relay_profilers())
-      if (direct->options(group.name, layer)) relays.push_back({&group, layer, profiler});
+    for (const std::string_view layer : layers)
+      if (direct->options(group.name, layer))
+        relays.push_back({&group, layer, *relay_profilers().find(LayerKind::kName, layer)});
   if (relays.empty()) return direct;
   return std::make_shared<const RelayedEstimate>(std::move(direct), roster, std::move(relays));
 }

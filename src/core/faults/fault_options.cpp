@@ -4,13 +4,15 @@
 #include <map>
 #include <utility>
 
+#include "core/component_names.hpp"
+
 namespace conclave {
 
 namespace {
 
 /// By kind and name, because a behaviour and a link rule can have the same name.
-std::map<std::pair<std::string, std::string>, FaultOptions>& declared_fault_options() {
-  static std::map<std::pair<std::string, std::string>, FaultOptions> all;
+std::map<std::string, ComponentFacts<FaultOptions>, std::less<>>& declared_fault_options() {
+  static std::map<std::string, ComponentFacts<FaultOptions>, std::less<>> all;
   return all;
 }
 
@@ -27,14 +29,15 @@ std::vector<std::string> FaultOptions::interval_names() const {
 }
 
 bool declare_fault_options(std::string_view kind, std::string_view fault, FaultOptions options) {
-  declared_fault_options()[{std::string(kind), std::string(fault)}] = std::move(options);
+  declared_fault_options()[std::string(kind)].replace(fault, std::move(options));
   return true;
 }
 
 const FaultOptions& fault_options_of(std::string_view kind, std::string_view fault) {
   static const FaultOptions kUndeclared;
-  const auto found = declared_fault_options().find({std::string(kind), std::string(fault)});
-  return found == declared_fault_options().end() ? kUndeclared : found->second;
+  const auto of_kind = declared_fault_options().find(kind);
+  const FaultOptions* found = of_kind == declared_fault_options().end() ? nullptr : of_kind->second.find(kind, fault);
+  return found ? *found : kUndeclared;
 }
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/assert.hpp"
+#include "core/component.hpp"
 #include "core/diagnostics.hpp"
 #include "core/options/quantity.hpp"
 #include "core/results/result_detail.hpp"
@@ -124,7 +125,9 @@ class ResultWalk {
         found.hint = fmt::format("expected such as `{}`", node.children.front().path_from(std::string(path_)));
       return found;
     }
-    if (found.pattern == "outcome" || found.pattern == std::string(kInstancePath) + "outcome") found.outcome = key;
+    const bool is_outcome = found.pattern == "outcome" || found.pattern == std::string(kInstancePath) + "outcome";
+    if (is_outcome) found.outcome = key;
+    if (is_outcome && OutcomeCatalog::built_in_name(key) != key) return by_any_name(node.children.back(), at, found);
     const bool position =
         key.starts_with('[') && key.ends_with(']') && key.find_first_not_of("0123456789", 1) == key.size() - 1;
     const ResultNode* next = node.find(position ? kListEntry : key);

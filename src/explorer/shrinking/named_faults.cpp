@@ -9,6 +9,7 @@
 #include "core/behaviour.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/hosting/file_changes.hpp"
+#include "core/record_names.hpp"
 #include "explorer/execution/schedule_runner.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/groups/selection.hpp"
@@ -54,7 +55,7 @@ Moment moment_naming(const Record& record, std::size_t fields_max) {
 
 /// Sets `kinds` and `when`.
 void select_record(Value& entry, const RecordType& kind, const Moment& moment) {
-  entry.set("kinds", Value::list({Value::scalar(std::string(kind.name))}));
+  entry.set("kinds", Value::list({Value::scalar(selecting_name(kind))}));
   Value when = ParamType<Moment>::write(moment);
   std::erase_if(when.entries, [](const Value::Entry& key) { return key.value.kind == Value::Kind::null; });
   entry.set("when", std::move(when));
@@ -74,7 +75,8 @@ std::uint64_t ordinal_on_link(const ExecutionLog& log, const AffectedCopy& copy,
 
 Value rule_for(const Fate& fate) {
   Value entry = Value::map();
-  entry.set("link", Value::scalar(fate.lost ? "loss" : fate.copies > 0 ? "duplicate" : "slow"));
+  const std::string_view rule = fate.lost ? "loss" : fate.copies > 0 ? "duplicate" : "slow";
+  entry.set("link", Value::scalar(std::string(LinkCatalog::built_in_name(rule))));
   if (fate.lost) return entry;
   if (fate.copies > 1) entry.set("copies", Value::scalar(std::to_string(fate.copies)));
   fate.copies > 0 ? entry.set("gap", Value::scalar(text(fate.gap))) : entry.set("by", Value::scalar(text(fate.delay)));
@@ -178,7 +180,7 @@ void remove_key(Value& map, std::string_view key) {
 
 Value delay_of_all(Duration by, bool random) {
   Value entry = Value::map();
-  entry.set("link", Value::scalar(random ? "jitter" : "slow"));
+  entry.set("link", Value::scalar(std::string(LinkCatalog::built_in_name(random ? "jitter" : "slow"))));
   entry.set(random ? "mean" : "by", Value::scalar(text(std::max(by, Duration(1)))));
   return entry;
 }
@@ -256,7 +258,7 @@ std::vector<JoinedFaults> joins_on_links(const FaultList& faults, const Executio
       const RecordType* kind = protocol_message(*log.events()[copy.sending].record).type;
       if (std::ranges::count(kinds, kind) > 0) continue;
       kinds.push_back(kind);
-      names.items.push_back(Value::scalar(std::string(kind->name)));
+      names.items.push_back(Value::scalar(selecting_name(*kind)));
     }
     Moment moment;
     moment.nth_on_link = NumberRanges{

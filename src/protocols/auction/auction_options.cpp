@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/distribution.hpp"
 #include "core/options/keyed_list.hpp"
 #include "core/setting_scope.hpp"
@@ -429,7 +430,7 @@ void check_groups(const GroupNames& asked, const Roster& roster, const Value& wr
     std::vector<std::string> names, bidders;
     for (const Group& known : roster.groups()) {
       names.push_back(known.name);
-      if (known.protocol == "bidder") bidders.push_back(known.name);
+      if (known.protocol == ProtocolCatalog::built_in_name("bidder")) bidders.push_back(known.name);
     }
     diagnostics.error(
         at, fmt::format("there is no group `{}` of bidders", name),

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/component.hpp"
 #include "protocols/consensus/client/options.hpp"
 #include "protocols/consensus/client_load.hpp"
 #include "protocols/consensus/client_messages.hpp"
@@ -63,7 +64,7 @@ void TransportAdaptation::on_request(const View& view, AgentId client, std::uint
   if (rate.bits_per_second == 0 && hints_.is_idle()) return;
   const Group& clients = view.roster.group_of(client);
   // Any other protocol would receive a kind of message that it does not know.
-  if (clients.protocol != kConsensusClientName) return;
+  if (clients.protocol != ProtocolCatalog::built_in_name(kConsensusClientName)) return;
   const std::optional<AgentRange> block = hints_.on_request(view.now, clients.agents, client, number, rate);
   if (!block) return;
   std::vector<AgentId> receivers;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "core/component.hpp"
 #include "core/derivation.hpp"
 #include "core/roster.hpp"
 
@@ -48,7 +49,8 @@ class LayerEstimate {
   static constexpr std::uint64_t kHeaderBytes = 128;
 
   static std::uint64_t burst_of(const Deployment& deployment) {
-    const Value* traffic = deployment.estimate.options(deployment.group.name, "traffic");
+    const Value* traffic =
+        deployment.estimate.options(deployment.group.name, ProtocolCatalog::built_in_name("traffic"));
     const Value* burst = traffic ? traffic->find("burst") : nullptr;
     Diagnostics none;
     return burst ? std::max(ParamType<std::uint32_t>::read(*burst, none).value_or(1), 1u) : 1;

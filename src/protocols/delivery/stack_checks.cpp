@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/derivation.hpp"
 #include "core/groups/group_stack.hpp"
 #include "protocols/delivery/detail/inner_order.hpp"
@@ -46,13 +47,15 @@ bool is_ordering_layer(const ComponentInfo* layer) {
 
 /// The envelopes of an inner layer belong to conversation 0, so `conversations` gives them its first order.
 bool leaves_envelopes_unordered(const Deployment& deployment) {
-  const Value* options = deployment.estimate.options(deployment.group.name, "conversations");
+  const Value* options =
+      deployment.estimate.options(deployment.group.name, LayerCatalog::built_in_name("conversations"));
   const Value* orders = options ? options->find("orders") : nullptr;
   return orders && (orders->items.empty() ? *orders : orders->items.front()).text == "none";
 }
 
 bool is_retransmitting_layer(const ComponentInfo* layer) {
-  return layer->name == "exactly_once" || layer->name == "at_least_once";
+  return layer->name == LayerCatalog::built_in_name("exactly_once") ||
+         layer->name == LayerCatalog::built_in_name("at_least_once");
 }
 
 constexpr std::string_view kSupportedStack =

@@ -26,7 +26,7 @@ class Witness final : public Layer {
   Witness(const NoOptions&, const Deployment&) {}
 
   static void check(const NoOptions&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
-    if (deployment.group.protocol != "traffic") return;
+    if (deployment.group.protocol != ProtocolCatalog::built_in_name("traffic")) return;
     diagnostics.error(written.at, "`traffic` names its messages itself, and `witness` would name them once more",
                       "leave `witness` out");
   }

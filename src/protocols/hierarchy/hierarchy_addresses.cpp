@@ -6,7 +6,7 @@ namespace conclave {
 namespace {
 
 bool is_member_protocol(const ComponentInfo& protocol) {
-  return protocol.name == "hierarchy_member";
+  return protocol.name == ProtocolCatalog::built_in_name("hierarchy_member");
 }
 
 const bool registered = declare_address_option({"members", "member", is_member_protocol});

@@ -6,6 +6,7 @@
 #include <functional>
 #include <set>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/member/member_options.hpp"
@@ -174,7 +175,7 @@ void check_member_models(const MemberOptions& options, const Deployment& deploym
 void report_unused_caller(const MemberOptions& options, const Deployment& deployment, Derivation& derivation) {
   if (!options.caller) return;
   for (const Group& group : deployment.roster.groups()) {
-    const Value* owner = deployment.estimate.options(group.name, "job_owner");
+    const Value* owner = deployment.estimate.options(group.name, ProtocolCatalog::built_in_name("job_owner"));
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
     Diagnostics none;  // the owner has read it already
     const std::optional<JobSection> job = ParamType<JobSection>::read(*owner->find("job"), none);
@@ -185,7 +186,7 @@ void report_unused_caller(const MemberOptions& options, const Deployment& deploy
 
 void check_job_calls(const JobSection& job, const Value& written, const Group& members, const Deployment& deployment,
                      Diagnostics& diagnostics) {
-  const Value* member = deployment.estimate.options(members.name, "hierarchy_member");
+  const Value* member = deployment.estimate.options(members.name, ProtocolCatalog::built_in_name("hierarchy_member"));
   if (member && calls_models(job)) JobCallsCheck(job, written, members, *member, deployment, diagnostics).run();
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <set>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/variants.hpp"
@@ -173,12 +174,12 @@ void report_unused_job_options(const JobSection& job, bool has_model, const Grou
   if (!has_model && !creates && !job.types.empty())
     derivation.no_effect("job.types", "has no effect without `creates`");
   if (!job.workers.empty() && !any_times(job)) derivation.no_effect("job.workers", "has no effect without `times`");
-  if (const Value* member = estimate.options(members.name, "hierarchy_member"))
+  if (const Value* member = estimate.options(members.name, ProtocolCatalog::built_in_name("hierarchy_member")))
     report_beside_members(job, *member,
                           bidders_declare_memory(version_options(estimate, members.name, "auctioned"), estimate),
                           derivation);
   if (sells_work(estimate, members)) return report_inside_auctioned(job, derivation);
-  if (const Value* member = estimate.options(members.name, "hierarchy_member"))
+  if (const Value* member = estimate.options(members.name, ProtocolCatalog::built_in_name("hierarchy_member")))
     report_oversized_tasks(job, *member, estimate.of(members.agents).host_cores, derivation);
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/offers.hpp"
 #include "core/roster.hpp"
 #include "protocols/hierarchy/job_replay.hpp"
@@ -35,7 +36,7 @@ struct OwnerLoad {
 std::vector<OwnerLoad> owner_loads(const Deployment& deployment) {
   std::vector<OwnerLoad> owners;
   for (const Group& group : deployment.roster.groups()) {
-    const Value* owner = deployment.estimate.options(group.name, "job_owner");
+    const Value* owner = deployment.estimate.options(group.name, ProtocolCatalog::built_in_name("job_owner"));
     if (!owner || owner->find("members")->text != deployment.group.name) continue;
     Diagnostics none;  // the owner has read it already
     const std::optional<JobSection> section = ParamType<JobSection>::read(*owner->find("job"), none);

@@ -6,7 +6,7 @@ namespace conclave {
 namespace {
 
 bool is_provider_protocol(const ComponentInfo& protocol) {
-  return protocol.name == "model_provider";
+  return protocol.name == ProtocolCatalog::built_in_name("model_provider");
 }
 
 const bool registered = declare_address_option({"provider", "provider", is_provider_protocol});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/field_access.hpp"
+#include "core/record_names.hpp"
 
 namespace conclave::python {
 
@@ -75,7 +76,7 @@ DeclaredKind::DeclaredKind(const Object& declaration)
   }
   blank = made;
   name = own_name;
-  tag = record_tag(own_name);
+  tag = user_record_tag(own_name);
   decision = declaration["decision"].as<bool>();
   converted = declaration["converted"].as<bool>();
   datagram = declaration["datagram"].as<bool>();

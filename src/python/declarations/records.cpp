@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "core/record_names.hpp"
 #include "core/user_error.hpp"
 #include "python/declarations/record_objects.hpp"
 
@@ -188,7 +189,7 @@ Object to_python(const RecordPtr& record) {
   if (!record) return none();
   if (!DeclaredKind::of(*record->type)) {
     static const Py wrap = runtime("wrap_built_in").release();
-    return Object::borrow(wrap)(record->type->name, handle_of(record));
+    return Object::borrow(wrap)(selecting_name(*record->type), handle_of(record));
   }
   const auto& declared = static_cast<const DeclaredRecord&>(*record);
   if (declared.object) return declared.object;

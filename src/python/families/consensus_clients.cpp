@@ -8,6 +8,7 @@
 #include <variant>
 
 #include "core/clock.hpp"
+#include "core/component.hpp"
 #include "core/derivation.hpp"
 #include "core/groups/group_addressed.hpp"
 #include "core/offers.hpp"
@@ -48,7 +49,7 @@ const bool registered =
 
 void check_client_options(const Value& written, Diagnostics& diagnostics) {
   if (written.kind == Value::Kind::null) return;
-  ProtocolCatalog::configure(kEmbeddedClient, written, diagnostics);
+  ProtocolCatalog::configure(ProtocolCatalog::built_in_name(kEmbeddedClient), written, diagnostics);
   for (const Value::Entry& option : written.entries)
     if (option.key == "replicas" || option.key == "read_only" || option.key == "reads" || option.key == "closed_loop")
       diagnostics.error(option.at, fmt::format("`{}` does not apply to a client in Python", option.key),
@@ -65,7 +66,8 @@ std::vector<std::string> ConsensusClients::connect(const std::string& group) {
   given.set("replicas", Value::scalar(group, true));
   if (!given.find("outstanding")) given.set("outstanding", ParamType<std::uint32_t>::write(kSubmittingSessions));
   Diagnostics found;
-  ProtocolCatalog::Chosen client = ProtocolCatalog::configure(kEmbeddedClient, given, found);
+  ProtocolCatalog::Chosen client =
+      ProtocolCatalog::configure(ProtocolCatalog::built_in_name(kEmbeddedClient), given, found);
   client.check(deployment_, found);
   if (found.empty()) check_same_layers(deployment_, *replicas, {}, found);
   if (!found.empty())

@@ -8,6 +8,7 @@
 #include "core/diagnostics.hpp"
 #include "core/disk.hpp"
 #include "core/overlay.hpp"
+#include "core/record_names.hpp"
 #include "core/stake.hpp"
 #include "core/user_error.hpp"
 #include "python/context.hpp"
@@ -146,6 +147,7 @@ Object place_of_event() {
 const RecordType& built_in_type(const std::string& name) {
   const RecordType* type = find_record_type(name);
   if (type && !DeclaredKind::of(*type)) return *type;
+  if (const RecordType* yielded = find_built_in_record_type(name)) return *yielded;
   throw UserError(fmt::format("there is no built-in kind `{}`; {}", name, suggestion(name, record_type_names())));
 }
 

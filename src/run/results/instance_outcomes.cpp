@@ -20,7 +20,7 @@ namespace {
 
 std::span<const std::string> summed_paths(std::string_view outcome) {
   for (const OutcomeKeys& keys : declared_outcomes())
-    if (keys.outcome == outcome) return keys.summed;
+    if (OutcomeCatalog::built_in_name(keys.outcome) == outcome) return keys.summed;
   return {};
 }
 

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "core/checker.hpp"
-#include "core/new_checkers.hpp"
 #include "core/text/join_text.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
@@ -75,18 +74,6 @@ void add_edition_options_to_check(Value& entry, const Scenario& scenario) {
   entry.set(std::string(checker->name), std::move(options));
 }
 
-void note_shadowed_checkers(Draft& draft) {
-  for (const std::string& name : CheckerCatalog::names()) {
-    const std::string_view built_in = NewCheckerCatalog::current_name(name);
-    const auto is_either = [&](const auto& check) { return check.name == name || check.name == built_in; };
-    if (built_in == name || std::ranges::none_of(draft.scenario.checks, is_either)) continue;
-    draft.diagnostics.note(
-        "shadowed_checker",
-        fmt::format("`{}` is a checker of your own, so the built-in checker of that name is `{}` here", name, built_in),
-        {{"check", name}, {"built_in", built_in}});
-  }
-}
-
 }  // namespace
 
 // An entry whose bounds are derived later stays as written, because a default would look like a stated bound.
@@ -116,7 +103,6 @@ void read_checks(Draft& draft) {
   for (Value& entry : promised.items)
     if (std::ranges::none_of(listed.items, [&entry](const Value& own) { return is_same_check(own, entry); }))
       read(entry);
-  note_shadowed_checkers(draft);
 }
 
 }  // namespace conclave

@@ -10,7 +10,6 @@
 
 #include "core/checker.hpp"
 #include "core/groups/group_stack.hpp"
-#include "core/new_checkers.hpp"
 #include "core/options/default_promise.hpp"
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
@@ -39,9 +38,10 @@ std::vector<PromisedCheck> default_checks_of(const ComponentInfo& component) {
 
 /// The promise of a shipped component means the built-in checker, even if a user's checker has taken its name.
 std::string_view name_of_promised_checker(const ComponentInfo& component, std::string_view check) {
-  const std::string_view built_in = NewCheckerCatalog::current_name(check);
+  const std::string_view built_in = CheckerCatalog::built_in_name(check);
   if (built_in == check || !is_shipped(component)) return check;
-  const std::vector<PromisedCheck> shipped = promised_checks(promises_of(original_of(component.name)));
+  const std::string_view original = built_in_component_name(component.kind, original_of(component.name));
+  const std::vector<PromisedCheck> shipped = promised_checks(promises_of(original));
   return std::ranges::count(shipped, check, &PromisedCheck::name) > 0 ? built_in : check;
 }
 

@@ -62,7 +62,8 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, A
   std::vector<LabelledTable> of_agents;
   for (const ParamTable::Param& param : declared.params()) {
     Value* given = full.find(param.name);
-    if (const ComponentInfo* companion = find_component(ProtocolKind::kName, param.name);
+    if (const ComponentInfo* companion =
+            find_component(ProtocolKind::kName, ProtocolCatalog::built_in_name(param.name));
         given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
       *given = in_place(*given, *companion->params, agents, diagnostics);
     if (!given || !names_file(*given) || !param.type.ends_with(kOrTable)) continue;

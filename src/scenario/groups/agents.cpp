@@ -32,12 +32,20 @@ bool is_component(std::string_view name) {
                      [&](const ComponentInfo& component) { return component.name == name; });
 }
 
+/// A user's protocol or layer can have the name of a key of groups. A map under that key then holds its options, unless
+/// the key takes a map itself.
+bool holds_component_options(const Value& entry, const Value::Entry& key) {
+  const Value* stack = entry.find("stack");
+  if (!stack || !key.value.is_map() || std::ranges::count(stack->items, key.key, &Value::text) == 0) return false;
+  return !std::ranges::find(GroupSection::params().params(), key.key, &ParamTable::Param::name)->section;
+}
+
 /// Reads the declared keys and judges the others: each must be the name of something in the stack.
 GroupSection read_keys(const Value& entry, Diagnostics& diagnostics) {
   const std::vector<std::string> declared = GroupSection::params().names();
   Value keys = Value::map(entry.at);
   for (const Value::Entry& key : entry.entries)
-    if (contains(declared, key.key)) keys.entries.push_back(key);
+    if (contains(declared, key.key) && !holds_component_options(entry, key)) keys.entries.push_back(key);
   GroupSection group;
   GroupSection::params().read(keys, &group, diagnostics);
 

@@ -114,12 +114,17 @@ void check_quality_positions(const ConfiguredGroup& auctioneer, const Configured
   }
 }
 
+/// A user's protocol that has only the name of the built-in one has other options.
+bool runs_version_of(const ConfiguredGroup& group, std::string_view protocol) {
+  return is_version_of(group.protocol, protocol) && ProtocolCatalog::built_in_name(group.protocol) == group.protocol;
+}
+
 /// Calls visit(auctioneer, bidders) for each group of bidders that is asked.
 template <class Visit>
 void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
   for (const ConfiguredGroup& bidders : groups)
     for (const ConfiguredGroup& auctioneer : groups)
-      if (is_version_of(bidders.protocol, "bidder") && is_version_of(auctioneer.protocol, "auctioneer") &&
+      if (runs_version_of(bidders, "bidder") && runs_version_of(auctioneer, "auctioneer") &&
           asks(auctioneer.options, bidders.name))
         visit(auctioneer, bidders);
 }

@@ -1,25 +1,26 @@
 #include "words/auction/planned_abilities.hpp"
 
-#include <map>
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 
 namespace conclave {
 
 namespace {
 
-std::map<std::string_view, MakeAbilities>& ability_makers() {
-  static std::map<std::string_view, MakeAbilities> all;
+ComponentFacts<MakeAbilities>& ability_makers() {
+  static ComponentFacts<MakeAbilities> all;
   return all;
 }
 
 }  // namespace
 
 bool declare_abilities(std::string_view protocol, MakeAbilities make) {
-  return ability_makers().emplace(protocol, make).second;
+  return ability_makers().add(protocol, make);
 }
 
 std::vector<BidderAbility> planned_abilities(const RunFacts& facts, const Group& bidders) {
-  const auto maker = ability_makers().find(bidders.protocol);
-  return maker == ability_makers().end() ? std::vector<BidderAbility>() : maker->second(facts, bidders);
+  const auto* make = ability_makers().find(ProtocolKind::kName, bidders.protocol);
+  return make ? (*make)(facts, bidders) : std::vector<BidderAbility>();
 }
 
 }  // namespace conclave

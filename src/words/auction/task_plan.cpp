@@ -1,25 +1,26 @@
 #include "words/auction/task_plan.hpp"
 
-#include <map>
+#include "core/component.hpp"
+#include "core/component_names.hpp"
 
 namespace conclave {
 
 namespace {
 
-std::map<std::string_view, MakeTaskPlan>& task_plan_makers() {
-  static std::map<std::string_view, MakeTaskPlan> all;
+ComponentFacts<MakeTaskPlan>& task_plan_makers() {
+  static ComponentFacts<MakeTaskPlan> all;
   return all;
 }
 
 }  // namespace
 
 bool declare_task_plan(std::string_view protocol, MakeTaskPlan make) {
-  return task_plan_makers().emplace(protocol, make).second;
+  return task_plan_makers().add(protocol, make);
 }
 
 std::optional<TaskPlan> task_plan(const RunFacts& facts, const Group& auctioneers) {
-  const auto maker = task_plan_makers().find(auctioneers.protocol);
-  return maker == task_plan_makers().end() ? std::nullopt : maker->second(facts, auctioneers);
+  const auto* make = task_plan_makers().find(ProtocolKind::kName, auctioneers.protocol);
+  return make ? (*make)(facts, auctioneers) : std::nullopt;
 }
 
 }  // namespace conclave

@@ -1,11 +1,14 @@
 #include "words/consensus/forensics.hpp"
 
+#include "core/component.hpp"
+#include "core/component_names.hpp"
+
 namespace conclave {
 
 namespace {
 
-std::map<std::string_view, MakeInvestigation>& investigations() {
-  static std::map<std::string_view, MakeInvestigation> by_protocol;
+ComponentFacts<MakeInvestigation>& investigations() {
+  static ComponentFacts<MakeInvestigation> by_protocol;
   return by_protocol;
 }
 
@@ -43,12 +46,12 @@ std::vector<Accused> in_order(const std::map<AgentId, Accused>& accused) {
 }
 
 bool declare_forensics(std::string_view protocol, MakeInvestigation make) {
-  return investigations().emplace(protocol, make).second;
+  return investigations().add(protocol, make);
 }
 
 std::unique_ptr<Investigation> investigation(std::string_view protocol, Court& court, AgentRange replicas) {
-  const auto known = investigations().find(protocol);
-  return known == investigations().end() ? nullptr : known->second(court, replicas);
+  const auto* make = investigations().find(ProtocolKind::kName, protocol);
+  return make ? (*make)(court, replicas) : nullptr;
 }
 
 }  // namespace conclave

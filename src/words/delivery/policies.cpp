@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "words/delivery/directions.hpp"
@@ -38,7 +39,7 @@ DeliveryOrder resumable_order(std::string_view layer) {
 
 DeliveryPolicy DeliveryPolicy::of(const NetworkEstimate& estimate, const Group& group) {
   DeliveryPolicy policy;
-  policy.labelled = group.protocol == "traffic";
+  policy.labelled = group.protocol == ProtocolCatalog::built_in_name("traffic");
   if (const ComponentInfo* layer = layer_with(estimate, group, StackRole::order)) {
     const Value* options = estimate.options(group.name, layer->name);
     policy.order = resumable_order(layer->name);

@@ -6,18 +6,21 @@
 #include <charconv>
 #include <set>
 
+#include "core/component.hpp"
+
 namespace conclave {
 
 namespace {
 
 bool is_service(const Group& group) {
-  return group.agents.count == 1 && group.protocol.starts_with("maelstrom_") && group.protocol != "maelstrom_client";
+  return group.agents.count == 1 && group.protocol.starts_with("maelstrom_") &&
+         group.protocol != ProtocolCatalog::built_in_name("maelstrom_client");
 }
 
 }  // namespace
 
 std::uint32_t NodeNames::first_of(const Group& group) const {
-  return group.protocol == "maelstrom" ? first_ : 0;
+  return group.protocol == ProtocolCatalog::built_in_name("maelstrom") ? first_ : 0;
 }
 
 std::string NodeNames::of(AgentId id) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/setting_scope.hpp"
 
@@ -174,7 +175,7 @@ const ModelOptions* ProviderOptions::find(std::string_view model) const {
 }
 
 std::optional<ProviderOptions> provider_options(const NetworkEstimate& estimate, const Group& group) {
-  return stack_options<ProviderOptions>(estimate, group.name, kModelProvider);
+  return stack_options<ProviderOptions>(estimate, group.name, ProtocolCatalog::built_in_name(kModelProvider));
 }
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "core/component.hpp"
 #include "core/reporting.hpp"
 #include "words/models/events.hpp"
 #include "words/models/provider_options.hpp"
@@ -24,7 +25,8 @@ bool contains_text(const Value& options, const std::string& wanted) {
 bool is_named_by_caller(const std::string& model, const RunFacts& facts) {
   return std::ranges::any_of(facts.roster.groups(), [&](const Group& group) {
     const Value* options = facts.estimate.options(group.name, group.protocol);
-    return group.protocol != kModelProvider && options && contains_text(*options, model);
+    return group.protocol != ProtocolCatalog::built_in_name(kModelProvider) && options &&
+           contains_text(*options, model);
   });
 }
 

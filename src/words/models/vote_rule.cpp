@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/assert.hpp"
+#include "core/component.hpp"
 
 namespace conclave {
 
@@ -59,7 +60,7 @@ std::optional<std::uint32_t> VoteRule::sample_of(std::uint64_t poll, AgentId vot
 std::optional<VoteRule> vote_rule_of(AgentId requester, const Roster& roster, const NetworkEstimate& estimate) {
   static const auto table = vote_params<VoteOptions>();
   if (index(requester) >= roster.size()) return std::nullopt;
-  const Value* all = estimate.options(roster.group_of(requester).name, kVoteRequester);
+  const Value* all = estimate.options(roster.group_of(requester).name, ProtocolCatalog::built_in_name(kVoteRequester));
   if (!all) return std::nullopt;
   VoteOptions options;
   Diagnostics already_checked;

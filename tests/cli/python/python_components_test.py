@@ -77,8 +77,7 @@ class Messages(PythonTest):
                 self.assertIn(problem, self.failure())
 
     def test_bad_declarations_are_errors_of_the_scenario(self):
-        for code, problem in (("@conclave.message(name='prepare')\nclass A: pass", "there already is a kind of message or event"),
-                              ("@conclave.protocol('pbft')\nclass A(Base): pass", "named `pbft`, which is built in"),
+        for code, problem in (("@conclave.message(name='python_ask')\nclass A: pass", "there already is a kind of message"),
                               ("@conclave.protocol('mine')\nclass A(Base): pass", "named `mine`, declared in mine.py:"),
                               ("@conclave.message\nclass A:\n    x: complex", "field `x` of A"),
                               ("@conclave.protocol('a')\nclass A: pass", "must be a subclass of Agent"),

@@ -54,8 +54,8 @@ class ShadowedCheckers(AllocationTest):
         self.write("without.yaml", json.dumps({**document, "checks": ["task_precedence"]}))
         self.expect(OK, self.conclave("validate", "with.yaml", "without.yaml", "with.yaml"))
 
-    def test_other_names_are_still_taken(self):
-        for names, owner in (["completion"], "which is built in"), (["catch_up"] * 2, "declared in mine.py"):
+    def test_a_name_cannot_be_taken_twice(self):
+        for names, owner in (["no_exceptions"], "part of the program"), (["catch_up"] * 2, "declared in mine.py"):
             with self.subTest(names):
                 said = self.expect(USAGE, self.conclave("validate", self.write("a.yaml", json.dumps(self.document(*names)))))
                 self.assertIn(owner, said.stdout + said.stderr)

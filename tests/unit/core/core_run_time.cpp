@@ -7,8 +7,11 @@
 #include <map>
 
 #include "core/catalog.hpp"
+#include "core/component_names.hpp"
 #include "core/faults/field_transplant.hpp"
 #include "core/field_access.hpp"
+#include "core/promises.hpp"
+#include "core/record_names.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
@@ -80,11 +83,62 @@ TEST_CASE("record: a kind can be declared and withdrawn, but its name must be fr
   CHECK_FALSE(find_record_type("test_declared"));
 }
 
-TEST_CASE("catalog: a built-in component can be neither replaced nor withdrawn") {
-  CHECK_THROWS_WITH_AS(ProtocolCatalog::declare({.name = "pbft"}, NoOptions::params(), {}),
-                       "there already is a protocol named `pbft`, which is built in", UserError);
-  ProtocolCatalog::withdraw("pbft");
-  CHECK(ProtocolCatalog::has("pbft"));
+struct AddedLater : RecordOf<AddedLater> {
+  static constexpr std::string_view kName = "test_added_later";
+  static constexpr bool kReservedTag = true;
+  static void fields(auto&, auto&) {}
+};
+
+TEST_CASE("record: a user's kind takes the name of a built-in one, and the released tag stays") {
+  for (const RecordType* built_in : {AddedLater().type, find_record_type("prepare")}) {
+    RecordType own = kRecordType<Weighted>;
+    own.name = built_in->name;
+    own.tag = user_record_tag(own.name);
+    CHECK((own.name == "prepare" ? built_in->tag : own.tag) == record_tag(own.name));
+
+    declare_record_type(own);
+    CHECK(find_record_type(own.name) == &own);
+    CHECK(find_record_type(selecting_name(*built_in)) == built_in);
+
+    withdraw_record_type(own);
+    CHECK(find_record_type(own.name) == built_in);
+    CHECK(selecting_name(*built_in) == own.name);
+  }
+}
+
+TEST_CASE("component names: a name is yielded within one kind, until it is reclaimed") {
+  ComponentNames names;
+  CHECK(names.yield("link", "slow") == "built_in_slow");
+  CHECK(names.owner("link", "slow") == ComponentAuthor::user);
+  CHECK(names.owner("link", "built_in_slow") == ComponentAuthor::built_in);
+  CHECK(names.usual_name("link", "built_in_slow") == "slow");
+  CHECK(names.built_in_name("behaviour", "slow") == "slow");
+  CHECK_THROWS(names.yield("link", "slow"));
+
+  names.reclaim("link", "slow");
+  CHECK(names.built_in_name("link", "slow") == "slow");
+  CHECK(names.owner("link", "slow") == ComponentAuthor::built_in);
+}
+
+TEST_CASE("catalog: a built-in component lends its name but not its promises, and cannot be withdrawn") {
+  const auto configure = [](const Value&, Diagnostics&) { return ProtocolCatalog::Chosen(); };
+  const std::string_view promised = "validity";
+  ComponentInfo info{.name = "test_lender", .family = "any", .summary = "lends its name", .built_in = true};
+  ProtocolCatalog::declare(info, NoOptions::params(), configure);
+  declare_promises("test_lender", {.checks = promised});
+
+  info.built_in = false;
+  ProtocolCatalog::declare(info, NoOptions::params(), configure);
+  CHECK(promises_of("test_lender").checks.empty());
+  declare_promises("test_lender", {.checks = "agreement"});
+  CHECK(promises_of("test_lender").checks == "agreement");
+  CHECK(promises_of("built_in_test_lender").checks == promised);
+
+  ProtocolCatalog::withdraw("test_lender");
+  ProtocolCatalog::withdraw("test_lender");
+  CHECK(ProtocolCatalog::has("test_lender"));
+  CHECK_FALSE(ProtocolCatalog::has("built_in_test_lender"));
+  CHECK(promises_of("test_lender").checks == promised);
 }
 
 }  // namespace

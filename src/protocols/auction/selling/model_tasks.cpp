@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/derivation.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/variants.hpp"
@@ -44,7 +45,7 @@ Duration longest_retry_waits(const CallerOptions& caller, const ProviderOptions&
 }
 
 void check_task_calls(const TaskOptions& plan, const Deployment& deployment, Location at, Diagnostics& diagnostics) {
-  if (deployment.group.protocol != "auctioneer")
+  if (deployment.group.protocol != ProtocolCatalog::built_in_name("auctioneer"))
     diagnostics.error(at, "`auctioned` sells computations, so its tasks cannot have `calls`",
                       "expected a group with the protocol `auctioneer`");
   if (plan.operations.flops > 0)

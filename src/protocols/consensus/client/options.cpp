@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "core/component.hpp"
 #include "protocols/consensus/client_session.hpp"
 #include "protocols/consensus/common_options.hpp"
 #include "protocols/consensus/leaders.hpp"
@@ -34,7 +35,7 @@ void check_proposal_options(const ClientOptions& options, const Deployment& depl
                             Diagnostics& diagnostics) {
   for (const Value::Entry& entry : written.entries) {
     const bool needs_own_workload = entry.key == kProposalsOption || entry.key == kAcceptRefusalsOption;
-    if (needs_own_workload && deployment.group.protocol != kConsensusClientName)
+    if (needs_own_workload && deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName))
       diagnostics.error(entry.at, fmt::format("`{}` does not apply to a client inside another component", entry.key),
                         fmt::format("use a group with `stack: [{}]`", kConsensusClientName));
     if (entry.key == "read_only" && options.read_only != Probability() && !options.proposals.empty())
@@ -102,7 +103,7 @@ const ParamTable& ClientOptions::params() {
 }
 
 std::optional<ClientOptions> client_options_of(const NetworkEstimate& estimate, const Group& group) {
-  const Value* options = estimate.options(group.name, kConsensusClientName);
+  const Value* options = estimate.options(group.name, ProtocolCatalog::built_in_name(kConsensusClientName));
   if (!options) return std::nullopt;
   if (!options->find(kProposalsOption)) return resolved_options<ClientOptions>(*options);
   Value others = Value::map();
@@ -112,7 +113,7 @@ std::optional<ClientOptions> client_options_of(const NetworkEstimate& estimate, 
 }
 
 bool is_client_of(const NetworkEstimate& estimate, const Group& group, const Group& replicas) {
-  const Value* options = estimate.options(group.name, kConsensusClientName);
+  const Value* options = estimate.options(group.name, ProtocolCatalog::built_in_name(kConsensusClientName));
   const Value* used = options ? options->find("replicas") : nullptr;
   return used && used->text == replicas.name;
 }

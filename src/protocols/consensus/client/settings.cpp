@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/estimates/relay_estimate.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/work/unpaced_workload.hpp"
@@ -200,7 +201,7 @@ std::unique_ptr<RefusalVotes> refusal_votes(const Group& replicas, ReplyQuorum::
 ClientParts resolve_client(const ClientOptions& options, const Deployment& deployment) {
   const Group& replicas = *deployment.roster.find(options.replicas);
   const std::optional<ClientReads> reads = reads_with(options.reads, deployment.estimate, replicas);
-  const bool is_embedded = deployment.group.protocol != kConsensusClientName;
+  const bool is_embedded = deployment.group.protocol != ProtocolCatalog::built_in_name(kConsensusClientName);
   const ClientSettings settings{
       .replicas = replicas.agents,
       .retry = options.retry,

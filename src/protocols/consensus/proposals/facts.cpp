@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "core/replaceable_components.hpp"
 #include "protocols/consensus/proposals/fact_condition.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -48,7 +47,7 @@ DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& di
   conditions.reserve(written.entries.size());
   for (const Value::Entry& entry : written.entries) conditions.emplace_back(entry, diagnostics);
   DataContextCatalog::Chosen chosen;
-  chosen.name = kFactsContextInfo.name;
+  chosen.name = DataContextCatalog::built_in_name(kFactsContextInfo.name);
   chosen.options = written;
   chosen.make = [conditions](const Deployment&) { return std::make_unique<FactsContext>(conditions); };
   chosen.check = [](const Deployment&, Diagnostics&) {};  // proposal_rules.cpp compares it with the proposals.
@@ -56,9 +55,7 @@ DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& di
 }
 
 bool declare_facts_context() {
-  if (DataContextCatalog::has(kFactsContextInfo.name)) return false;
   DataContextCatalog::declare(kFactsContextInfo, NoOptions::params(), configure_facts);
-  allow_replacement(DataContextKind::kName, kFactsContextInfo.name, &DataContextCatalog::withdraw);
   return true;
 }
 

@@ -48,8 +48,9 @@ void check_fact_condition(const Value::Entry& entry, std::span<const ProposalLis
 void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const ConfiguredGroup> groups,
                            Diagnostics& diagnostics) {
   const Value* context = context_in(replicas.protocol, replicas.options);
-  const Value* conditions = context && context->is_map() ? context->find("facts") : nullptr;
-  if (!conditions || !find_component(DataContextKind::kName, "facts")->built_in) return;
+  const Value* conditions =
+      context && context->is_map() ? context->find(DataContextCatalog::built_in_name("facts")) : nullptr;
+  if (!conditions) return;
   std::vector<ProposalList> lists;
   for (const ConfiguredGroup& clients : groups)
     if (option_in<std::string>(&clients.options, "replicas") == replicas.name)

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/component.hpp"
 #include "core/group_rules.hpp"
 #include "protocols/consensus/raft/replica.hpp"
 
@@ -53,8 +54,8 @@ void check_readers(const ConfiguredGroup& replicas, const Raft::Options& options
                    std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics) {
   if (options.reads.value_or(RaftReads::log) != RaftReads::log) return;
   for (const ConfiguredGroup& clients : groups)
-    if (clients.protocol == "consensus_client" && option_is(clients, "replicas", replicas.name) &&
-        option_is(clients, "reads", "unordered"))
+    if (clients.protocol == ProtocolCatalog::built_in_name("consensus_client") &&
+        option_is(clients, "replicas", replicas.name) && option_is(clients, "reads", "unordered"))
       diagnostics.error(clients.place_of("reads"),
                         fmt::format("the group `{}` answers no unordered reads", replicas.name),
                         "set `reads: read_index` or `reads: lease` in its `raft` options, or use `reads: ordered`");
@@ -63,7 +64,7 @@ void check_readers(const ConfiguredGroup& replicas, const Raft::Options& options
 void check_raft_groups(std::span<const ConfiguredGroup> groups, Diagnostics& diagnostics, std::vector<std::string>&) {
   if (!diagnostics.empty()) return;
   for (const ConfiguredGroup& group : groups) {
-    if (group.protocol != "raft") continue;
+    if (group.protocol != ProtocolCatalog::built_in_name("raft")) continue;
     Raft::Options options;
     Diagnostics already_checked;
     Raft::Options::params().read(group.options, &options, already_checked);

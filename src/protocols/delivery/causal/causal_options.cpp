@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/estimates/layer_holds.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
@@ -46,7 +47,8 @@ LayerHold causal_hold(const CausalOptions& options, const Deployment& deployment
 }
 
 LayerHold hold_of_causal(const Deployment& deployment) {
-  const auto options = stack_options<CausalOptions>(deployment.estimate, deployment.group.name, "causal");
+  const auto options =
+      stack_options<CausalOptions>(deployment.estimate, deployment.group.name, LayerCatalog::built_in_name("causal"));
   return causal_hold(options.value_or(CausalOptions()), deployment);
 }
 
@@ -120,7 +122,8 @@ void CausalOptions::derive(const Deployment& deployment, Derivation& derivation)
 }
 
 std::vector<AgentRange> causal_groups(const Deployment& deployment) {
-  const bool direct = deployment.estimate.options(deployment.group.name, "causal") != nullptr;
+  const bool direct =
+      deployment.estimate.options(deployment.group.name, LayerCatalog::built_in_name("causal")) != nullptr;
   std::vector<AgentRange> groups;
   for (const Group& group : deployment.roster.groups())
     if (group.name == deployment.group.name ||

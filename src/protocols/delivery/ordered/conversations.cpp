@@ -104,7 +104,7 @@ class Conversations final : public Layer, public RefusalReader {
         if (options.algorithm.value_or(default_causal_algorithm(deployment)) == CausalAlgorithm::hybrid)
           given.set("dependencies", ParamType<std::uint32_t>::write(hybrid_dependencies(deployment)));
       }
-      lines_[i].layer = LayerCatalog::configure(kLayers[i], given, none).make(deployment);
+      lines_[i].layer = LayerCatalog::configure(LayerCatalog::built_in_name(kLayers[i]), given, none).make(deployment);
       const auto listen = [this, i](std::uint64_t) {
         auto ear = std::make_unique<Ear>();
         lines_[i].ear = ear.get();

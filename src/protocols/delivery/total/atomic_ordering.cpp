@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/component.hpp"
 #include "protocols/consensus/raft/messages.hpp"
 #include "protocols/delivery/total/atomic_broadcast.hpp"
 #include "words/consensus/events.hpp"
@@ -29,7 +30,7 @@ std::unique_ptr<Protocol> AtomicBroadcast::make_replica(const Options& options, 
   written.set("heartbeat", ParamType<Duration>::write(options.heartbeat));
   written.set("pre_vote", Value::scalar("true"));  // a member that returns from a partition does not depose the leader
   Diagnostics none;
-  auto raft = ProtocolCatalog::configure("raft", written, none);
+  auto raft = ProtocolCatalog::configure(ProtocolCatalog::built_in_name("raft"), written, none);
   std::vector<std::string> warned_by_derive;
   Derivation(deployment, "atomic_broadcast", warned_by_derive).apply("raft", raft);  // options that the layer hides
   return raft.make(deployment);

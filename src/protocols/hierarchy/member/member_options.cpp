@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "words/hierarchy/default_scheduler.hpp"
 
@@ -276,7 +277,7 @@ void check_staffing(const MemberOptions& options, const Deployment& deployment, 
                       "`data: direct`");
   bool has_owner = false;
   for (const Group& group : deployment.roster.groups()) {
-    const Value* owner = deployment.estimate.options(group.name, "job_owner");
+    const Value* owner = deployment.estimate.options(group.name, ProtocolCatalog::built_in_name("job_owner"));
     if (option_in<std::string>(owner, "members") != deployment.group.name) continue;
     has_owner = true;
     if (!option_in<Duration>(owner, "deadline"))

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "words/models/provider_options.hpp"
@@ -39,10 +40,10 @@ struct EnvelopeLayers {
 
 void check_provider(const std::string& name, const Deployment& deployment, Location at, Diagnostics& diagnostics) {
   const Group* group = deployment.roster.find(name);
-  if (!group || group->protocol != kModelProvider) {
+  if (!group || group->protocol != ProtocolCatalog::built_in_name(kModelProvider)) {
     std::vector<std::string> providers;
     for (const Group& known : deployment.roster.groups())
-      if (known.protocol == kModelProvider) providers.push_back(known.name);
+      if (known.protocol == ProtocolCatalog::built_in_name(kModelProvider)) providers.push_back(known.name);
     return diagnostics.error(
         at,
         group ? fmt::format("the group `{}` runs `{}`, which serves no models", name, group->protocol)

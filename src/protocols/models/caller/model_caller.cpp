@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/backoff.hpp"
+#include "core/component.hpp"
 #include "core/hash.hpp"
 #include "words/models/events.hpp"
 
@@ -68,7 +69,7 @@ ModelCaller::ModelCaller(const CallerOptions& options, const Deployment& deploym
       jitter_(Stream(seed_, "model backoff").child(deployment.roster.name_key(deployment.self)).child(session_)),
       contexts_(Stream(seed_, "model contexts").child(deployment.roster.name_key(deployment.self)).child(session_)) {
   for (const Group& group : deployment.roster.groups()) {
-    if (group.protocol != kModelProvider) continue;
+    if (group.protocol != ProtocolCatalog::built_in_name(kModelProvider)) continue;
     providers_.push_back(group.agents);
     providers_in_run_ += group.agents.count;
   }

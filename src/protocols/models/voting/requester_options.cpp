@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/component.hpp"
 #include "core/groups/group_stack.hpp"
 #include "protocols/models/caller/capped_backoff.hpp"
 #include "protocols/models/caller/model_caller.hpp"
@@ -30,7 +31,7 @@ void check_voter_group(const RequesterOptions& options, const std::string& name,
     for (const Group& known : deployment.roster.groups()) names.push_back(known.name);
     return diagnostics.error(at, fmt::format("there is no group `{}` of voters", name), suggestion(name, names));
   }
-  if (group->protocol != kModelVoter)
+  if (group->protocol != ProtocolCatalog::built_in_name(kModelVoter))
     return diagnostics.error(at, fmt::format("the group `{}` runs `{}`, which does not vote", name, group->protocol),
                              "expected a group with `model_voter`");
   if (std::ranges::count(options.voters->names, name) > 1)

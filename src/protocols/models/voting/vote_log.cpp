@@ -6,6 +6,7 @@
 #include <bit>
 
 #include "core/clock.hpp"
+#include "core/component.hpp"
 #include "protocols/models/caller/caller_options.hpp"
 #include "words/consensus/events.hpp"
 
@@ -38,7 +39,7 @@ std::optional<VoteLogOptions> ParamType<VoteLogOptions>::read(const Value& value
   Value given = value.kind == Value::Kind::null ? Value::map(value.at) : value;
   if (given.is_map() && !given.find("outstanding"))
     given.set("outstanding", ParamType<std::uint32_t>::write(kVoteLogSessions));
-  return VoteLogOptions{ProtocolCatalog::configure(kVoteLogClient, given, diagnostics)};
+  return VoteLogOptions{ProtocolCatalog::configure(ProtocolCatalog::built_in_name(kVoteLogClient), given, diagnostics)};
 }
 
 void VoteLogOptions::check(const Deployment& deployment, const Value& written, Diagnostics& diagnostics) const {
@@ -50,7 +51,9 @@ void VoteLogOptions::check(const Deployment& deployment, const Value& written, D
   const NetworkEstimate& estimate = deployment.estimate;
   const Value* key = written.find(kVoteLogClient);
   check_same_layers(deployment, group, key ? key->at : written.at, diagnostics);
-  if (!estimate.options(group.name, group.protocol) || estimate.options(group.name, kVoteTally)) return;
+  if (!estimate.options(group.name, group.protocol) ||
+      estimate.options(group.name, LayerCatalog::built_in_name(kVoteTally)))
+    return;
   diagnostics.error(key ? key->at : written.at, fmt::format("the replicas `{}` do not count votes", group.name),
                     fmt::format("put the layer `vote_tally` directly before `{}` in their `stack`", group.protocol));
 }

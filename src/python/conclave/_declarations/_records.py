@@ -107,7 +107,12 @@ def built_in(kind: str) -> type[BuiltIn]:
     """The class of a compiled kind of message or event, by its name in traces: `built_in("prepare")`."""
     if IN_SIMULATOR:
         native.field_names(kind)
-    return _built_in_classes.get(kind) or types.new_class(kind, (BuiltIn,), {"kind": kind})
+    if kind in _built_in_classes:
+        return _built_in_classes[kind]
+
+    # A record under its second name is still an instance of the class with the usual name.
+    usual = kind.removeprefix("built_in_")
+    return types.new_class(kind, (_built_in_classes.get(usual, BuiltIn),), {"kind": kind})
 
 
 def wrap_built_in(kind: str, handle: object) -> BuiltIn:
