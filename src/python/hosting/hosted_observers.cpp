@@ -126,9 +126,27 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   void after_step(const Object& object, const View& view) override {
     const Time now = true_time(view);
     call(now, nullptr, [&](const Object& self) {
-      if (!states_) states_ = self["_conclave_states"];
+      if (!states_) {
+        states_ = self["_conclave_states"];
+        if (instance_.configuration().component.has_flag("successors")) add_successors();
+      }
       if (states_.call<"copy_change">(object).as<bool>()) changes_.emplace(view.self, now);
     });
+  }
+
+  /// Makes a further instance of the checker for each time at which attacks begin. See `Succession` in the package.
+  void add_successors() {
+    std::vector<Object> hidden;
+    for (auto attack = attacks_.begin(); attack != attacks_.end(); ++attack) {
+      if (attack->first <= kStartOfRun) continue;
+      hidden.push_back(to_python(attack->second));
+
+      const auto next = std::next(attack);
+      if (next != attacks_.end() && next->first == attack->first) continue;
+      const Object checker =
+          instance_.entry().create(instance_.configuration().options.declared, kNobody, AgentRange());
+      states_["succession"].call<"add">(checker, hidden);
+    }
   }
 
   /// From a JSON object of numbers and texts.

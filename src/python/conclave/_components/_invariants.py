@@ -13,6 +13,7 @@ from ._component import Hook, Participant, is_async, place_of, reject_generators
 from ._logs import LogVersion, resolved
 from ._snapshots import Snapshots
 from ._state_values import change_text, short_text
+from ._successors import Succession
 
 CHANGES_SHOWN = 3  # before a violation
 Selectors = Mapping[str, Callable[[Any], Any]]
@@ -67,7 +68,6 @@ class _Invariant:
         self.names, self.selectors = list(selectors), list(selectors.values())
         self.is_flat = not any("." in name for name in selectors)
         self.watches: dict[int, _Watch] = collections.defaultdict(_Watch)
-        self.states: dict[int, Any] = {}  # at the checker's time
         self.calls = 0
 
     def take(self, participant: Any, watch: _Watch) -> list[Any]:
@@ -106,6 +106,7 @@ class WatchedStates:
     def __init__(self, checker: Any, wrap: Callable[[Hook], Hook]) -> None:
         cls = type(checker)
         self._checker = checker
+        self.succession = Succession(checker)  # It holds the states at the checker's time.
         self.invariants = [_Invariant(getattr(cls, name), wrap(getattr(cls, name)), *watched)
                            for name, watched in invariants_of(cls).items()]
         self._changes: dict[int, collections.deque[list[_Change]]] = collections.defaultdict(collections.deque)
@@ -130,25 +131,26 @@ class WatchedStates:
 
     def apply_change(self, agent: int, visible: bool) -> None:
         changes = self._changes[agent].popleft()
-        for each, _, values in changes:
-            if visible:
-                each.watches[agent].snapshots.restore()
-                each.states[agent] = None  # releases the earlier copy of a log, which can then be used again
-                each.states[agent] = each.state_of(values)
-            else:
-                each.states.pop(agent, None)
+        succession = self.succession
         if not visible:
+            succession.forget(agent)
             return
+
+        changed = []
+        for each, _, values in changes:
+            each.watches[agent].snapshots.restore()
+            succession.set_state(each.wrapped, agent, None)  # releases the earlier copy of a log, which can then be used again
+            succession.set_state(each.wrapped, agent, each.state_of(values))
+            each.calls += 1
+            changed.append(each.wrapped)
+
         if self._checker._conclave_violation is None:
             self._latest.append((agent, native.true_ns(), changes))
-        for each, _, _ in changes:
-            each.calls += 1
-            each.wrapped(self._checker, each.states)
+        succession.call(changed, agent)
 
     def forget(self, agent: int) -> None:
         """The agent has become Byzantine, so its last state says nothing about what it does."""
-        for each in self.invariants:
-            each.states.pop(agent, None)
+        self.succession.forget(agent)
 
     def unused(self) -> list[type]:
         """The watched classes of which no agent has taken a step."""

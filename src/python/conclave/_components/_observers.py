@@ -39,7 +39,9 @@ def checker(name: str, *, family: str = "any", byzantine: bool = False,
     declare(traits)  # rejects wrong arguments, also if the decorator has no parentheses
 
     def declare_with_invariants(cls: ClassT) -> ClassT:
-        declare(_with_scope(traits, byzantine, cls), invariants=bool(invariants_of(cls)))(cls)
+        scoped = _with_scope(traits, byzantine, cls)
+        is_widened = scoped.covers == "while_honest" and not (traits and traits.covers)
+        declare(scoped, invariants=bool(invariants_of(cls)), successors=is_widened)(cls)
         return cls
     return declare_with_invariants
 
