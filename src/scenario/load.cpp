@@ -6,6 +6,7 @@
 #include "core/work/derived_end.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/override.hpp"
+#include "scenario/document/replaced_stack.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
@@ -74,6 +75,7 @@ Scenario read_scenario(const Value& written, const std::filesystem::path& file, 
   assumed.complete_document(document);
   Draft draft{.document = document, .files = files, .diagnostics = diagnostics, .assumed = std::move(assumed)};
   if (!read_python(draft)) return {};  // or else every name that the files declare would be reported as unknown
+  restore_application_options(document, diagnostics);
   ScenarioSection::params().read(document, &draft.section, diagnostics);
   if (!document.find("stop_at")) draft.section.stop_at = kNoStopAt;
   apply_edition(draft);
@@ -190,7 +192,9 @@ Value ScenarioText::stated(const Overrides& overrides) const {
   Diagnostics none;
   OtherFiles files(file_.parent_path());
   Value document = with_included(overridden(document_.value_or(Value::map()), overrides, true, none), files, none);
-  return overridden(std::move(document), overrides, false, none);
+  document = overridden(std::move(document), overrides, false, none);
+  restore_application_options(document, none);
+  return document;
 }
 
 Loaded load_scenario_text(std::string_view text, const std::filesystem::path& file, const Overrides& overrides) {

@@ -9,6 +9,7 @@
 #include "run/results/report.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/document/override.hpp"
+#include "scenario/document/replaced_stack.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/explore_section.hpp"
 #include "scenario/files/named_file.hpp"
@@ -51,6 +52,7 @@ Value overridden_document(const fs::path& file, const std::vector<std::string>& 
   document = with_included(document, files, none);
   for (const std::string& change : set)
     if (!overrides_include(change)) apply_override(document, change, {}, none);
+  restore_application_options(document, none);
   return document;
 }
 

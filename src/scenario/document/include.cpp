@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "scenario/document/replaced_stack.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/files/named_file.hpp"
 
@@ -39,6 +40,8 @@ Value groups_laid_over(const Value& base, const Value& own) {
     if (known == all.items.end()) {
       all.items.push_back(group);
     } else {
+      if (known->find("stack") && group.find("stack"))
+        remove_replaced_options(*known, Value(*known->find("stack")), *group.find("stack"));
       *known = laid_over(*known, group);
     }
   }
