@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <new>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "scenario/files/named_file.hpp"
@@ -65,11 +67,15 @@ void DataFiles::guard(const std::string& file, Location at, const std::function<
 void DataFiles::add_report(const std::string& file, const FileReport& report) {
   add_file_texts(file, report.warnings, scenario_.warnings);
   add_file_texts(file, report.notes, scenario_.notes);
+
   std::vector<ColumnReading>& all = scenario_.columns_read;
-  for (const FileReport::Column& column : report.columns) {
-    ColumnReading reading{file, column.title, column.read_as, column.unit};
-    if (std::ranges::find(all, reading) == all.end()) all.push_back(std::move(reading));
-  }
+  std::set<std::tuple<std::string, std::string, std::string>> known;
+  for (const ColumnReading& reading : all)
+    if (reading.file == file) known.emplace(reading.column, reading.read_as, reading.unit);
+  for (const FileReport::Column& column : report.columns)
+    if (known.emplace(column.title, column.read_as, column.unit).second)
+      all.push_back({file, column.title, column.read_as, column.unit});
+
   readings_.push_back({file, report});
 }
 

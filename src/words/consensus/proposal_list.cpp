@@ -43,7 +43,8 @@ struct ParamType<WrittenProposalFacts> {
   }
   static Value write(const WrittenProposalFacts& facts) {
     Value map = facts.all.empty() ? Value() : Value::map();
-    for (const ProposalFact& fact : facts.all) map.set(fact.name, Value::scalar(fact.text, !fact.number));
+    for (const ProposalFact& fact : facts.all)
+      map.entries.push_back({fact.name, {}, Value::scalar(fact.text, !fact.number)});
     return map;
   }
 };

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "core/options/other_columns.hpp"
@@ -12,6 +13,21 @@
 namespace conclave {
 
 namespace {
+
+/// A spreadsheet has at most 16,384 columns. A run needs about 2.5 kB of memory for each cell.
+constexpr std::size_t kOpenColumnsMax = 20'000, kOpenRowsMax = 500'000, kOpenCellsMax = 2'000'000;
+
+void check_open_table_size(const TableRows& rows) {
+  const auto check = [](std::size_t found, std::size_t most, std::string_view things, std::string_view remedy) {
+    if (found > most)
+      throw TableError(fmt::format("the table has {} {}, expected at most {}; {}", found, things, most, remedy));
+  };
+
+  const std::size_t columns = rows.header.filled() + rows.others.size();
+  check(columns, kOpenColumnsMax, "columns", "remove unused columns");
+  check(rows.rows.size(), kOpenRowsMax, "rows", "select rows with `where`");
+  check(rows.rows.size() * columns, kOpenCellsMax, "cells", "remove unused columns, or select rows with `where`");
+}
 
 std::optional<std::string> unit_of_any_kind(const std::string& written) {
   if (written.empty()) return std::nullopt;
@@ -77,6 +93,8 @@ std::vector<Column> declared_open_columns(const std::string& first_key, const Re
 /// above it that is as wide and has the title in another column is the true header, so its titles are added to the
 /// search.
 std::vector<Column> columns_that_find_header(std::string_view text, std::vector<Column> columns) {
+  constexpr std::size_t kAddedTitlesMax = 16;  // A few titles identify the row, and each is compared with every cell.
+  const std::size_t columns_max = columns.size() + kAddedTitlesMax;
   if (holds_json(text)) return columns;
   FileReport reported_later;
   const TableRows rows = read_rows(text, columns, reported_later);
@@ -86,7 +104,7 @@ std::vector<Column> columns_that_find_header(std::string_view text, std::vector<
     if (above.is_comment() || above.filled() < rows.header.filled() || at == above.cells.size()) continue;
     if (is_title(rows.header.cell(at))) continue;
     for (const std::string& title : above.cells)
-      if (!title.empty()) columns.push_back({.name = title, .titles = {title}});
+      if (!title.empty() && columns.size() < columns_max) columns.push_back({.name = title, .titles = {title}});
     break;
   }
   return columns;
@@ -100,9 +118,12 @@ void add_open_columns(std::vector<Column>& columns, const TableRows& rows, const
     table.require(column);
     for (std::size_t row = 0; row < table.size(); row++) table.cell(row, column);
   }
+
+  std::set<std::string> names;
+  for (const Column& column : columns) names.insert(column.name);
   for (const TableRows::Other& other : table.unread()) {
     std::string name = open_column_name(other.title, key);
-    if (std::ranges::count(columns, name, &Column::name) > 0)
+    if (!names.insert(name).second)
       throw CellError(other.at, fmt::format("`{}` is the second column with the name `{}`", other.title, name),
                       "rename it, or give it another name, as in `columns: { NAME: TITLE }`");
     columns.push_back({.name = std::move(name),
@@ -172,6 +193,7 @@ Value read_open_records(std::string_view text, const ParamTable& keys, const Tab
   TableRows rows = read_rows(decoded, columns_that_find_header(decoded, columns),
                              holds_json(decoded) ? reported_again : messages.report, choice.where);
   if (rows.rows.empty()) throw TableError("there are no rows below the header");
+  check_open_table_size(rows);
   add_open_columns(columns, rows, key);
   // Records keep only the members that are declared.
   if (!rows.is_sheet()) rows = read_rows(decoded, columns, messages.report, choice.where);

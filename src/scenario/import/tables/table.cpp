@@ -86,6 +86,44 @@ std::string first_value(std::span<const SheetRow> rows, std::size_t column) {
   return {};
 }
 
+/// Matches titles like match_title(). A column that is chosen by its position is compared only with the title there,
+/// so that a table with a declared column for each title takes linear time.
+class TitleMatcher {
+ public:
+  TitleMatcher(std::span<const Column> columns, bool has_positions) : columns_(columns), has_positions_(has_positions) {
+    for (std::size_t i = 0; i < columns.size(); i++) {
+      const std::optional<std::size_t> position =
+          has_positions ? chosen_position(columns[i].chosen.value_or("")) : std::nullopt;
+      if (position) {
+        by_position_.emplace(*position, i);
+      } else {
+        by_title_.push_back(i);
+      }
+    }
+  }
+
+  std::vector<ColumnMatch> match(const std::string& title, std::size_t position) const {
+    if (by_position_.empty())
+      return match_title(columns_, title, has_positions_ ? std::optional(position) : std::nullopt);
+
+    std::vector<std::size_t> numbers = by_title_;
+    for (auto [next, last] = by_position_.equal_range(position); next != last; ++next) numbers.push_back(next->second);
+    std::vector<Column> candidates;
+    candidates.reserve(numbers.size());
+    for (const std::size_t number : numbers) candidates.push_back(columns_[number]);
+
+    std::vector<ColumnMatch> matches = match_title(candidates, title, position);
+    for (ColumnMatch& each : matches) each.column = numbers[each.column];
+    return matches;
+  }
+
+ private:
+  const std::span<const Column> columns_;
+  const bool has_positions_;
+  std::multimap<std::size_t, std::size_t> by_position_;
+  std::vector<std::size_t> by_title_;
+};
+
 }  // namespace
 
 bool Table::Cell::has_value() const {
@@ -116,12 +154,14 @@ void Table::bind_titles() {
   for (const Column& column : columns_) {
     const std::optional<std::size_t> index = column.chosen ? chosen_position(*column.chosen) : std::nullopt;
     const auto reaches = [&](const SheetRow& row) { return index && *index < row.cells.size(); };
-    if (index && std::ranges::any_of(rows_.rows, reaches)) indices.insert(*index);
+    if (index && !indices.contains(*index) && std::ranges::any_of(rows_.rows, reaches)) indices.insert(*index);
   }
+
+  const TitleMatcher matcher(columns_, rows_.is_sheet());
   for (const std::size_t i : indices) {
     const std::string& title = header.cell(i);
     const SheetRow& first = header.cells.empty() ? rows_.rows.front() : header;
-    for (ColumnMatch& match : match_title(columns_, title, rows_.is_sheet() ? std::optional(i) : std::nullopt)) {
+    for (ColumnMatch& match : matcher.match(title, i)) {
       const Column& column = columns_[match.column];
       const std::string below = unit_in_cell(rows_.units.cell(i));
       const bool chosen_unit = column.chosen && *column.chosen != title && !split_title(*column.chosen).unit.empty();
@@ -412,15 +452,15 @@ void Table::report_columns(std::string_view advice) {
       report_.notes.push_back(fmt::format("line {}, column {}: the unknown {} `{}` is ignored; did you mean `{}`?",
                                           close->at.line, close->at.column, noun(), close->found, close->expected));
   }
-  const auto is_read = [&](const std::string& title) {
-    return std::ranges::count(report_.columns, title, &FileReport::Column::title) > 0;
-  };
+
+  std::set<std::string_view> read_titles;
+  for (const FileReport::Column& column : report_.columns) read_titles.insert(column.title);
   for (std::size_t i = 0; size() > 0 && i < rows_.rows[0].width(); i++)
-    if (rows_.header.cell(i).empty() && !is_read(rows_.header.title(i)))
+    if (rows_.header.cell(i).empty() && !read_titles.contains(rows_.header.title(i)))
       report_.unused.push_back(rows_.header.title(i));
   std::vector<std::string> noted;
   for (const TableRows::Other& other : unread()) {
-    if (is_read(other.title)) continue;
+    if (read_titles.contains(other.title)) continue;
     report_.unused.push_back(other.title);
     const std::string key = title_key(other.title), value = folded(other.first_cell);
     const auto is_end = [&](std::string_view end) { return key.ends_with(title_key(end)); };
