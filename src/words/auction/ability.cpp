@@ -5,6 +5,7 @@
 
 #include "core/distribution.hpp"
 #include "core/text/utf8.hpp"
+#include "words/auction/joined_columns.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
@@ -64,6 +65,12 @@ std::optional<Millionths> KnownCosts::of(const std::string& name, std::uint64_t 
 
 std::optional<Millionths> BidderAbility::quality_at(const AuctionTask& task) const {
   if (!by_task) return quality;
+
+  if (task.name == kUnnamedTask && !known.tasks.empty()) {
+    const std::size_t of_cost = (task.number - 1) % known.tasks.size();
+    if (const auto column = joined_quality_column(known.tasks, of_cost, by_task->tasks, by_task->task_index))
+      return by_task->qualities[*column];
+  }
   return listed_value(by_task->tasks, by_task->task_index, by_task->qualities, task.name, task.number);
 }
 

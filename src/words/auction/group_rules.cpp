@@ -9,6 +9,7 @@
 
 #include "core/variants.hpp"
 #include "words/auction/ability.hpp"
+#include "words/auction/joined_columns.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
@@ -67,14 +68,54 @@ std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
   return chosen ? "" : "`first_score` without a quality whose worth grows with its root (`curve: root`)";
 }
 
+/// Returns no titles if the table is not given, or has no header.
+std::vector<std::string> column_titles(const ConfiguredGroup& bidders, std::string_view key) {
+  std::vector<std::string> titles;
+  if (const Value* table = bidders.options.find(key); table && !table->items.empty())
+    for (const Value& title : table->items[0].items) titles.push_back(title.text);
+  return titles;
+}
+
+/// A task without a name takes the quality at its position if the title of its cost has no match.
+void report_unmatched_titles(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders,
+                             Diagnostics& diagnostics) {
+  const Value* tasks = auctioneer.options.find("tasks");
+  const auto is_named = [](const Value& task) { return option(task, "name") != "task"; };
+  if (tasks && !tasks->items.empty() && std::ranges::all_of(tasks->items, is_named)) return;
+
+  const std::vector<std::string> costs = column_titles(bidders, "costs");
+  const std::vector<std::string> qualities = column_titles(bidders, "qualities");
+  if (qualities.empty()) return;
+
+  const CostColumnIndex quality_index(qualities);
+  const std::string* unmatched = nullptr;
+  bool is_reordered = false;
+  for (std::size_t column = 0; column < costs.size(); column++) {
+    const std::optional<std::size_t> match = joined_quality_column(costs, column, qualities, quality_index);
+    if (!match && !unmatched) unmatched = &costs[column];
+    is_reordered = is_reordered || match.value_or(column) != column;
+  }
+  if (!unmatched) return;
+
+  const std::string text =
+      fmt::format("`qualities` of `{}` has no title `{}`, so that column of `costs` is joined by position",
+                  bidders.name, *unmatched);
+  if (is_reordered) {
+    diagnostics.warn(
+        "unmatched_column",
+        fmt::format("{}, although the tables have different orders; {}", text, suggestion(*unmatched, qualities)),
+        {{"group", bidders.name}});
+  } else {
+    diagnostics.note("unmatched_column", text, {{"group", bidders.name}});
+  }
+}
+
 /// Tasks with names of their own need a column each in a table with names. `key` is the table's option.
 void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, std::string_view key,
                    Diagnostics& diagnostics) {
-  const Value* table = bidders.options.find(key);
+  const std::vector<std::string> columns = column_titles(bidders, key);
   const Value* tasks = auctioneer.options.find("tasks");
-  if (!table || !tasks || table->items.empty() || !table->items[0].is_list()) return;
-  std::vector<std::string> columns;
-  for (const Value& name : table->items[0].items) columns.push_back(name.text);
+  if (!tasks || columns.empty()) return;
   const CostColumnIndex column_index(columns);
   for (const Value& task : tasks->items) {
     if (diagnostics.count() >= kDiagnosticsMax) return;
@@ -201,6 +242,7 @@ void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& 
         if (std::string unused = unused_columns(auctioneer, bidders, table); !unused.empty())
           diagnostics.warn("unused_columns", std::move(unused), {{"group", bidders.name}});
     }
+    if (diagnostics.empty()) report_unmatched_titles(auctioneer, bidders, diagnostics);
     if (diagnostics.empty()) check_strategy(auctioneer, bidders, diagnostics);
     if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics);
   });

@@ -45,8 +45,13 @@ std::vector<Millionths> CalledColumns::qualities(const BidderAbility& ability) c
   const auto take = [&](std::size_t column) {
     if (const std::optional<Millionths>& quality = table.qualities[column]) found.push_back(*quality);
   };
-  if (table.tasks.empty() || names_.contains(kUnnamedTask))
-    for (std::size_t column = 0; column < table.qualities.size() && column < last_number_; column++) take(column);
+  if (table.tasks.empty() || names_.contains(kUnnamedTask)) {
+    const std::uint64_t columns = std::max(table.qualities.size(), ability.known.tasks.size());
+    AuctionTask unnamed;
+    unnamed.name = kUnnamedTask;
+    for (unnamed.number = 1; unnamed.number <= std::min(columns, last_number_); unnamed.number++)
+      if (const std::optional<Millionths> quality = ability.quality_at(unnamed)) found.push_back(*quality);
+  }
   for (const std::string& name : names_)
     if (const std::optional<std::size_t> column = table.task_index.find(table.tasks, name)) take(*column);
   return found;

@@ -1,0 +1,45 @@
+"""The columns of `costs` and `qualities` are joined by their titles."""
+
+import unittest
+
+from allocation_support import notes
+from support import CHECK_FAILED, OK, CliTest
+
+MARKET = """
+edition: 4
+agents:
+  - { group: buyer, stack: [auctioneer], workload: { requests: 4, every: 10s } }
+  - { group: model, count: 2, stack: [bidder], bidder: { costs: costs.csv, qualities: qualities.csv } }
+"""
+ROWS = "\nsmall,0.9,0.1\nlarge,0.8,0.9\n"
+
+
+class JoinedColumns(CliTest):
+    def simulate(self, qualities, *arguments, code=OK):
+        self.write("costs.csv", "model,summary,coding\nsmall,10,12\nlarge,20,30\n")
+        self.write("qualities.csv", qualities)
+        return self.run_json(self.write("s.yaml", MARKET), "--strict", *arguments, code=code)
+
+    def test_the_order_of_the_columns_does_not_matter(self):
+        plain = self.simulate("model,summary,coding" + ROWS)
+        self.assertEqual([], notes(plain, "unmatched_column"))
+
+        for case in (["model,coding,summary\nsmall,0.1,0.9\nlarge,0.9,0.8\n"],
+                     ["Model;Coding;Maths;Summary\r\nlarge;0,9;1;0,8\r\nsmall;0,1;-;0,9\r\n"],
+                     ["", "--set=agents.model.bidder.qualities=[[coding, summary], [0.1, 0.9], 0.9 0.8]"],
+                     ["", "--set=agents.model.bidder={costs: [['1', '2'], 10 12, 20 30], "
+                          "qualities: [['0', '1'], 0.9 0.1, 0.8 0.9]}"]):
+            with self.subTest(case):
+                report = self.simulate(*case)
+                self.assertEqual(plain["outcome"], report["outcome"])
+                self.assertEqual([], notes(report, "unmatched_column"))
+
+    def test_titles_without_a_match_are_reported(self):
+        for titles, code in ("model,first,second", OK), ("model,coding,sumary", CHECK_FAILED):
+            with self.subTest(titles):
+                (found,) = notes(self.simulate(titles + ROWS, code=code), "unmatched_column")
+                self.assertIn("has no title `summary`", found["text"])
+
+
+if __name__ == "__main__":
+    unittest.main()
