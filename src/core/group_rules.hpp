@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -23,6 +24,8 @@ struct ConfiguredGroup {
   bool disk = false;
   /// The largest share by which one agent's clock can be slower than another's, by `clock` and the clock faults.
   double clock_drift = 0;
+  /// The columns of the protocol's tables whose numbers are percentages only by their title, as in `Gaps (%)`.
+  std::set<std::string> percent_columns{};
 };
 
 /// Reports errors, warnings and notes to `diagnostics`. Texts that it appends to `warnings` get the kind

@@ -201,14 +201,34 @@ bool read_group(const Value& written, Draft& draft, Value& all_resolved) {
   return true;
 }
 
-/// The place of an option in the scenario, or that of all groups.
-Location written_at(const Value& entries, const GroupSection& group, std::string_view key) {
+/// The options of a group's protocol as the scenario writes them, or null.
+const Value* written_protocol_options(const Value& entries, const GroupSection& group) {
   const auto entry = std::find_if(entries.items.begin(), entries.items.end(), [&](const Value& each) {
     const Value* name = each.is_map() ? each.find("group") : nullptr;
     return name && name->text == group.name;
   });
   const Value* written = entry == entries.items.end() ? nullptr : entry->find(group.protocol.name);
-  return written && written->is_map() ? place_of(*written, key) : entries.at;
+  return written && written->is_map() ? written : nullptr;
+}
+
+/// The place of an option in the scenario, or that of all groups.
+Location written_at(const Value& entries, const GroupSection& group, std::string_view key) {
+  const Value* written = written_protocol_options(entries, group);
+  return written ? place_of(*written, key) : entries.at;
+}
+
+/// See ConfiguredGroup::percent_columns.
+std::set<std::string> percent_columns_of(const Value& entries, const GroupSection& group, const Scenario& scenario) {
+  std::set<std::string> names;
+  const Value* written = scenario.columns_read.empty() ? nullptr : written_protocol_options(entries, group);
+  if (!written) return names;
+
+  for (const Value::Entry& option : written->entries) {
+    const Value* file = option.value.is_map() ? option.value.find("file") : &option.value;
+    for (const ColumnReading& column : scenario.columns_read)
+      if (file && column.unit == "%" && column.file == file->text) names.insert(column.read_as);
+  }
+  return names;
 }
 
 void note_missing_workload(Draft& draft) {
@@ -235,7 +255,8 @@ void check_groups(Draft& draft) {
     groups.push_back({group.name, group.protocol.name, group.protocol.options,
                       group.workload ? std::optional<std::uint64_t>(group.workload->requests) : std::nullopt,
                       [&](std::string_view key) { return written_at(*entries, group, key); }, group.disk != nullptr,
-                      draft.diagnostics.empty() ? largest_clock_drift(group, draft.scenario) : 0});
+                      draft.diagnostics.empty() ? largest_clock_drift(group, draft.scenario) : 0,
+                      percent_columns_of(*entries, group, draft.scenario)});
   apply_group_rules(groups, draft.diagnostics, draft.scenario.warnings);
 }
 

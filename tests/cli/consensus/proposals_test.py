@@ -4,6 +4,7 @@ import json
 import unittest
 from typing import Any
 
+from allocation_support import notes
 from consensus_protocols import STAKED, with_option
 from support import CHECK_FAILED, OK, PROJECT, USAGE, CliTest
 
@@ -217,8 +218,8 @@ class Tables(BoardTest):
                 self.assertEqual(fingerprint, self.simulate(f"{CLIENT}.proposals=p.csv")["fingerprint"])
 
     def test_formatted_cells(self) -> None:
-        context = f"{CONTEXT}={{facts: {{gaps: '< 0.05', age: '< 1min', cost: '< 1500', ok: true, region: NA, rows: '> 1'}}}}"
-        expected = [None, "gaps is 20%, but must be < 0.05; age is 90s, but must be < 1min; cost is 2000.5, but must be < 1500; "
+        context = f"{CONTEXT}={{facts: {{gaps: '< 5%', age: '< 1min', cost: '< 1500', ok: true, region: NA, rows: '> 1'}}}}"
+        expected = [None, "gaps is 20%, but must be < 5%; age is 90s, but must be < 1min; cost is 2000.5, but must be < 1500; "
                           "ok is false, but must be true; region is missing, but must be NA; rows is missing, but must be > 1"]
         for table in ('Name,Gaps,Age (s),Cost,OK,Region,Rows,Due\n"a, b",1.5%,3,"$1,200.00",TRUE,NA,"12,000",3/4/2024\n'
                       'c,20.0%,90,"$2,000.50",FALSE,,n/a,3/5/2024\n',
@@ -227,9 +228,40 @@ class Tables(BoardTest):
             with self.subTest(table):
                 self.assertEqual(expected, self.reasons(table, context))
 
-    def test_a_percentage_needs_a_bound_in_percent(self) -> None:
-        self.write("p.csv", "name,Gaps (%)\na,3\nb,20\n")
-        self.assertIn("with `%` too", self.error(f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{gaps: '<= 5'}}}}"))
+    def mismatches(self, title: str, cells: str, condition: str, code: int) -> str:
+        self.write("p.csv", f"name,{title}\n" + "".join(f"p{row},{cell}\n" for row, cell in enumerate(cells.split("|"))))
+        result = self.simulate(f"{CLIENT}.proposals=p.csv", f"{CONTEXT}={{facts: {{x: '{condition}'}}}}", code=code)
+        return " ".join(each["text"] for each in notes(result, "mismatched_condition"))
+
+    def test_another_unit_or_type_is_a_warning(self) -> None:
+        for *case, advice in (("X (%)", "0.5|3|20", "<= 1", "both with `%`"), ("X (%)", "0.5|3|20", "<= 2", "both with `%`"),
+                              ("X (%)", "0.2|3|60", "<= 0.5", "both with `%`"), ("x", "3%|20%", "<= 5", "both with `%`"),
+                              ("x", "0|3|20", "<= 5%", "both with `%`"), ("x", "5 kg|50 kg", "<= 10", "plain numbers"),
+                              ("x", "1.2k|3k", "<= 2000", "plain numbers"), ("x", "TRUE|FALSE", "Yes", "`true` or `false`"),
+                              ("x", "2025-01-10|2026-01-01", "2025-01-01..2025-06-30", "20250630")):
+            with self.subTest(case):
+                self.assertIn(advice, self.mismatches(*case, CHECK_FAILED))
+
+    def test_a_sound_condition_is_no_warning(self) -> None:
+        for case in (("X (%)", "0.5|20", "<= 1%"), ("X (%)", "0|20", "> 0"), ("X (kg)", "5|50", "<= 10"), ("x", "20|30", "<= 10"),
+                     ("x", "5|unknown", "<= 10"), ("x", "20250110|20260101", "20250101..20250630"), ("x", "v1..v2|v3", "v1..v2")):
+            with self.subTest(case):
+                self.assertEqual("", self.mismatches(*case, OK))
+        for case in ("x", "1%|20%", "<= 0.05"), ("x", "1%|5%", "<= 0.05"), ("x", "0.01|0.2", "<= 5%"):
+            with self.subTest(case):
+                self.assertIn("1 means 100%", self.mismatches(*case, OK))
+
+    def test_the_widest_spreadsheet_loads_and_a_wider_table_is_refused(self) -> None:
+        def write_table(facts: int) -> None:
+            self.write("p.csv", "name" + "".join(f",f{i}" for i in range(facts)) + f"\na{',1' * facts}\nb{',1' * (facts - 1)},2\n")
+
+        write_table(16383)
+        text = BOARD.replace('missing_share: "<= 0.05", region: [eu, us]', ", ".join(f"f{i}: 1" for i in range(16383)))
+        self.assertEqual([None, "f16382 is 2, but must be 1"],
+                         column(self.simulate(f"{CLIENT}.proposals=p.csv", text=text), "reason"))
+
+        write_table(20000)
+        self.assertIn("20001 columns, expected at most 20000", self.error(f"{CLIENT}.proposals=p.csv"))
 
     def test_the_accounting_format(self) -> None:
         self.assertEqual(["profit is -1200, but must be >= 0", None],

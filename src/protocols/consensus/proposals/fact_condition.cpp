@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "core/options/number_range.hpp"
+#include "core/text/utf8.hpp"
 #include "words/consensus/proposal_list.hpp"
 
 namespace conclave {
@@ -65,7 +66,7 @@ void FactCondition::add(const Value& value, Diagnostics& diagnostics) {
     diagnostics.error(value.at,
                       fmt::format("`{}` is {}", value.text, range ? "an empty range" : "no number, bound or range"),
                       kFactConditionForms);
-  alternatives_.push_back({plain.text, range});
+  alternatives_.push_back({plain.text, range, compact.find('%') != compact.npos});
 }
 
 void FactCondition::add_tolerant(const Value& value, Diagnostics& diagnostics) {
@@ -81,7 +82,7 @@ void FactCondition::add_tolerant(const Value& value, Diagnostics& diagnostics) {
   if (!middle) return diagnostics.error(value.at, "a tolerance needs a numeric value", kFactConditionForms);
   const double width = std::abs(middle->low) * terms.tolerance.value();
   alternatives_.push_back({fmt::format("{} within {}", terms.value, conclave::text(terms.tolerance)),
-                           Range{middle->low - width, middle->high + width, middle->kind}});
+                           Range{middle->low - width, middle->high + width, middle->kind}, terms.value.ends_with('%')});
 }
 
 /// Zero needs no unit, whether it is the fact or a bound.
@@ -99,12 +100,35 @@ bool FactCondition::Alternative::allows(const ProposalFact& fact) const {
   return fact.number && shares_unit(fact) && *fact.number >= range->low && *fact.number <= range->high;
 }
 
-std::string FactCondition::refusal(const NamedProposal* proposal) const {
-  const ProposalFact* fact = proposal ? proposal->find(fact_) : nullptr;
+bool FactCondition::allows(const ProposalFact& fact) const {
+  return std::ranges::any_of(alternatives_, [&](const Alternative& each) { return each.allows(fact); });
+}
+
+bool FactCondition::is_numeric() const {
+  return std::ranges::all_of(alternatives_, [](const Alternative& each) { return each.range.has_value(); });
+}
+
+bool FactCondition::differs_in_percent(const ProposalFact& fact) const {
+  if (fact.number.value_or(0) == 0 || !fact.unit.empty()) return false;
+
+  return std::ranges::any_of(alternatives_, [&](const Alternative& each) {
+    const bool needs_unit = each.range && (std::isnormal(each.range->low) || std::isnormal(each.range->high));
+    return needs_unit && each.is_in_percent != fact.text.ends_with('%');
+  });
+}
+
+std::vector<std::string_view> FactCondition::texts_like_ranges() const {
+  std::vector<std::string_view> texts;
+  for (const Alternative& each : alternatives_)
+    if (!each.range && each.text.find("..") != std::string::npos && std::ranges::any_of(each.text, is_digit))
+      texts.emplace_back(each.text);
+  return texts;
+}
+
+std::string FactCondition::refusal(const ProposalFact* fact) const {
   if (!fact) return fmt::format("{} is missing, but must be {}", fact_, text_);
-  if (std::ranges::any_of(alternatives_, [&](const Alternative& each) { return each.allows(*fact); })) return {};
-  const auto is_numeric = [](const Alternative& each) { return each.range.has_value(); };
-  if (!fact->number && std::ranges::all_of(alternatives_, is_numeric))
+  if (allows(*fact)) return {};
+  if (!fact->number && is_numeric())
     return fmt::format("{} is the text \"{}\", but must be {}", fact_, fact->text, text_);
   return fmt::format("{} is {}, but must be {}", fact_, fact->text, text_);
 }
@@ -120,11 +144,7 @@ std::string_view FactCondition::mismatch(const ProposalFact& fact, bool has_only
     return "give both a unit of the same kind";
   if (has_only_numbers && all([](const Alternative& each) { return !each.range && !exact(each.text); }))
     return kFactConditionForms;
-  const auto exceeds_one = [](double bound) { return std::isfinite(bound) && std::abs(bound) > 1; };
   for (const Alternative& each : alternatives_) {
-    if (each.range && fact.text.ends_with('%') && each.text.find('%') == std::string::npos &&
-        (exceeds_one(each.range->low) || exceeds_one(each.range->high)))
-      return "write the condition with `%` too, because 1 means 100%";
     const std::optional<Range> quoted = each.range || each.text == fact.text ? std::nullopt : exact(each.text);
     if (quoted && quoted->low == *fact.number)
       return "the fact is a number and the condition a text; remove the quotes, or begin both with a letter";

@@ -17,11 +17,19 @@ class FactCondition {
   /// The entry's key is the name of the fact. Reports a condition that nothing can meet.
   FactCondition(const Value::Entry& entry, Diagnostics& diagnostics);
 
-  /// Returns an empty text if the proposal meets the condition. `proposal` is null if the request has none.
-  std::string refusal(const NamedProposal* proposal) const;
+  bool allows(const ProposalFact& fact) const;
+  /// Returns an empty text if the fact meets the condition. `fact` is null if the request lacks it.
+  std::string refusal(const ProposalFact* fact) const;
   /// Says how to write the two if their comparison could not be what the user means; otherwise returns an empty text.
   /// `has_only_numbers` is true if the fact is a number in every proposal that has it.
   std::string_view mismatch(const ProposalFact& fact, bool has_only_numbers) const;
+  /// Returns true if the condition allows only numbers.
+  bool is_numeric() const;
+  /// Returns true if `%` is written in only one of the fact and a number of the condition. Zero needs no unit.
+  bool differs_in_percent(const ProposalFact& fact) const;
+  /// Returns the allowed texts that look like ranges, such as `2025-01-01..2025-06-30`.
+  std::vector<std::string_view> texts_like_ranges() const;
+  const std::string& fact() const { return fact_; }
   const std::string& text() const { return text_; }
 
  private:
@@ -35,6 +43,7 @@ class FactCondition {
   struct Alternative {
     std::string text;
     std::optional<Range> range;
+    bool is_in_percent = false;
 
     bool shares_unit(const ProposalFact& fact) const;
     bool allows(const ProposalFact& fact) const;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -15,18 +16,27 @@ namespace {
 
 class FactsContext final : public DataContext {
  public:
-  explicit FactsContext(std::vector<FactCondition> conditions) : conditions_(std::move(conditions)) {}
+  explicit FactsContext(std::vector<FactCondition> conditions) : conditions_(std::move(conditions)) {
+    for (std::size_t i = 0; i < conditions_.size(); i++) positions_.emplace(conditions_[i].fact(), i);
+  }
 
   std::string refusal(const RequestFacts& request) const override {
+    std::vector<const ProposalFact*> facts(conditions_.size());
+    if (request.proposal)
+      for (const ProposalFact& fact : request.proposal->facts)
+        if (const auto position = positions_.find(fact.name); position != positions_.end())
+          facts[position->second] = &fact;
+
     std::string reasons;
-    for (const FactCondition& condition : conditions_)
-      if (const std::string reason = condition.refusal(request.proposal); !reason.empty())
+    for (std::size_t i = 0; i < conditions_.size(); i++)
+      if (const std::string reason = conditions_[i].refusal(facts[i]); !reason.empty())
         reasons += (reasons.empty() ? "" : "; ") + reason;
     return reasons;
   }
 
  private:
   const std::vector<FactCondition> conditions_;
+  std::map<std::string, std::size_t> positions_;  ///< The position of the condition on each fact.
 };
 
 constexpr ComponentInfo kFactsContextInfo{

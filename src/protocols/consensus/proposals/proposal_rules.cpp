@@ -3,46 +3,44 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <span>
 #include <vector>
 
 #include "core/group_rules.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/options/scenario_defaults.hpp"
-#include "protocols/consensus/proposals/fact_condition.hpp"
+#include "protocols/consensus/proposals/condition_fit.hpp"
 #include "words/consensus/data_context.hpp"
 #include "words/consensus/proposing_clients.hpp"
 
 namespace conclave {
 namespace {
 
-void check_fact_condition(const Value::Entry& entry, std::span<const ProposalList> lists, Location at,
-                          Diagnostics& diagnostics) {
-  const FactCondition condition(entry, diagnostics);
-  std::set<std::string> names;
-  std::vector<const NamedProposal*> holders;
-  for (const ProposalList& list : lists)
-    for (const NamedProposal& proposal : list.all()) {
-      for (const ProposalFact& fact : proposal.facts) names.insert(fact.name);
-      if (proposal.find(entry.key)) holders.push_back(&proposal);
-    }
-  const bool has_only_numbers = std::ranges::all_of(
-      holders, [&](const NamedProposal* proposal) { return proposal->find(entry.key)->number.has_value(); });
-  for (const NamedProposal* proposal : holders) {
-    const ProposalFact& fact = *proposal->find(entry.key);
-    if (const std::string_view remedy = condition.mismatch(fact, has_only_numbers); !remedy.empty())
-      return diagnostics.error(at,
-                               fmt::format("`{}` of the proposal `{}` is `{}`, which cannot be compared with `{}`",
-                                           entry.key, proposal->name, fact.text, condition.text()),
-                               std::string(remedy));
-  }
-  if (names.contains(entry.key)) return;
+using OfferedFacts = std::map<std::string_view, std::vector<OfferedFact>>;
+
+/// Each warning or note is compared with the earlier ones, so their number is limited.
+constexpr std::size_t kConditionAdvisoriesMax = 20;
+
+void report_unknown_fact(const Value::Entry& entry, const OfferedFacts& facts, Location at, Diagnostics& diagnostics) {
+  std::vector<std::string> names;
+  for (const auto& [name, values] : facts) names.emplace_back(name);
+
   diagnostics.error(at, fmt::format("no proposal has the fact `{}`", entry.key),
                     names.empty() ? fmt::format("give a client of this group proposals, as in `consensus_client: "
                                                 "{{ proposals: [{{ name: first, facts: {{ {}: VALUE }} }}] }}`",
                                                 entry.key)
-                                  : suggestion(entry.key, {names.begin(), names.end()}));
+                                  : suggestion(entry.key, names));
+}
+
+/// Keeps the first few advisories, and one that counts the others.
+std::vector<Advisory> first_condition_advisories(std::vector<Advisory> all) {
+  if (all.size() <= kConditionAdvisoriesMax + 1) return all;
+
+  const std::size_t others = all.size() - kConditionAdvisoriesMax;
+  all.erase(all.begin() + kConditionAdvisoriesMax + 1, all.end());
+  all.back().text = fmt::format("{} more conditions differ from their facts in the type or the unit", others);
+  return all;
 }
 
 void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const ConfiguredGroup> groups,
@@ -51,12 +49,34 @@ void check_fact_conditions(const ConfiguredGroup& replicas, std::span<const Conf
   const Value* conditions =
       context && context->is_map() ? context->find(DataContextCatalog::built_in_name("facts")) : nullptr;
   if (!conditions) return;
-  std::vector<ProposalList> lists;
-  for (const ConfiguredGroup& clients : groups)
-    if (option_in<std::string>(&clients.options, "replicas") == replicas.name)
-      lists.push_back(proposals_in(clients.protocol, clients.options));
-  for (const Value::Entry& entry : conditions->entries)
-    check_fact_condition(entry, lists, entry.at == Location() ? replicas.place_of("context") : entry.at, diagnostics);
+
+  std::vector<ProposalList> lists;  // They own the facts.
+  OfferedFacts facts;
+  for (const ConfiguredGroup& clients : groups) {
+    if (option_in<std::string>(&clients.options, "replicas") != replicas.name) continue;
+    lists.push_back(proposals_in(clients.protocol, clients.options));
+    for (const NamedProposal& proposal : lists.back().all())
+      for (const ProposalFact& fact : proposal.facts)
+        facts[fact.name].push_back({proposal.name, &fact, clients.percent_columns.contains(fact.name)});
+  }
+
+  std::vector<Advisory> warnings, notes;
+  for (const Value::Entry& entry : conditions->entries) {
+    if (diagnostics.count() > kDiagnosticsMax) return;
+    const Location at = entry.at == Location() ? replicas.place_of("context") : entry.at;
+    const auto values = facts.find(entry.key);
+    if (values == facts.end()) {
+      report_unknown_fact(entry, facts, at, diagnostics);
+      continue;
+    }
+
+    const Advisories found = check_condition_fit(FactCondition(entry, diagnostics), values->second, at, diagnostics);
+    warnings.insert(warnings.end(), found.warnings.begin(), found.warnings.end());
+    notes.insert(notes.end(), found.notes.begin(), found.notes.end());
+  }
+
+  for (const Advisory& each : first_condition_advisories(warnings)) diagnostics.warn(each.kind, each.text, each.values);
+  for (const Advisory& each : first_condition_advisories(notes)) diagnostics.note(each.kind, each.text, each.values);
 }
 
 void note_unoffered_proposals(const ConfiguredGroup& clients, Diagnostics& diagnostics) {
