@@ -33,7 +33,7 @@ std::string junit_xml(std::string_view suite, const std::vector<TestCase>& cases
   const auto failures =
       std::count_if(cases.begin(), cases.end(), [](const auto& test) { return !test.failure.empty(); });
   const std::string totals =
-      fmt::format(R"(tests="{}" failures="{}" time="{:.3f}")", cases.size(), failures, wall_time_s);
+      fmt::format(R"(tests="{}" failures="{}" errors="0" time="{:.3f}")", cases.size(), failures, wall_time_s);
   return fmt::format(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites {0}>\n  <testsuite name=\"{2}\" {0}>\n{1}"
       "  </testsuite>\n</testsuites>\n",

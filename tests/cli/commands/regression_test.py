@@ -378,6 +378,7 @@ class Junit(Regression):
         self.assertEqual("testsuites", root.tag)
         suite, = root
         self.assertEqual(("testsuite", "4", "2"), (suite.tag, suite.get("tests"), suite.get("failures")))
+        self.assertEqual("0", suite.get("errors"))
         cases = {case.get("name"): case for case in suite}
         self.assertEqual({"a.yaml", "b.yaml", "c.yaml", "new & <shiny>.yaml"}, set(cases))
         self.assertEqual("scenarios/deep", cases["b.yaml"].get("classname"))
