@@ -22,12 +22,24 @@ scenario:
     - group: replica
       count: 4
 """
+RETURNING_REPLICA = """\
+edition: 4
+faults: [{{ behaviour: crash, agents: "replica[2]", at: 1s, lasts: {lasts} }}]
+agents:
+  - {{ group: client, stack: [consensus_client], workload: {workload} }}
+  - group: replica
+    count: 4
+"""
+
+
+def stack_of_recipe(page: str, protocol: str) -> str:
+    (recipe,) = re.findall(rf"```yaml\n({protocol}:\n.*?)```", (PROJECT / "docs" / page).read_text(), re.DOTALL)
+    return f"stack: [{protocol}]\n{recipe}"
 
 
 class Recipes(CliTest):
     def check_recipe(self, page: str, protocol: str) -> None:
-        (recipe,) = re.findall(rf"```yaml\n({protocol}:\n.*?)```", (PROJECT / "docs" / page).read_text(), re.DOTALL)
-        self.write("s.yaml", SWEEP + textwrap.indent(f"stack: [{protocol}]\n{recipe}", " " * 6))
+        self.write("s.yaml", SWEEP + textwrap.indent(stack_of_recipe(page, protocol), " " * 6))
         self.expect(OK, self.conclave("run", "s.yaml", "--strict", "--no-trace", "--set", "stop_at=60s"))
         self.expect(OK, self.conclave("sweep", "run", "s.yaml"))
         lines = self.expect(OK, self.conclave("sweep", "export", "s.yaml", "--settings", "--format", "jsonl")).stdout
@@ -41,6 +53,18 @@ class Recipes(CliTest):
 
     def test_cometbft(self) -> None:
         self.check_recipe("consensus.md", "tendermint")
+
+    def test_a_replica_that_returns_needs_no_snapshot(self) -> None:
+        cases = (("raft.md", "raft", "{ requests: 12000, every: 1ms }", "10s", 5000),
+                 ("consensus.md", "tendermint", "{ requests: 1300, every: 8s }", "10000s", 1000))
+        for page, protocol, workload, lasts, short in cases:
+            with self.subTest(protocol):
+                self.write("s.yaml", RETURNING_REPLICA.format(workload=workload, lasts=lasts)
+                           + textwrap.indent(stack_of_recipe(page, protocol), " " * 4))
+                as_written = self.run_json("s.yaml", "--no-trace")
+                self.assertNotRegex(json.dumps(as_written["metrics"]), "install_snapshot|state_content")
+                shortened = self.run_json("s.yaml", "--no-trace", f"--set=agents.replica.{protocol}.history={short}")
+                self.assertRegex(json.dumps(shortened["metrics"]), "install_snapshot|state_content")
 
 
 if __name__ == "__main__":
