@@ -134,8 +134,12 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     });
   }
 
-  /// Makes a further instance of the checker for each time at which attacks begin. See `Succession` in the package.
+  /// Makes the further instances of the checker if attacks begin during the run. See `Succession` in the package.
   void add_successors() {
+    const auto new_checker = [&] {
+      return instance_.entry().create(instance_.configuration().options.declared, kNobody, AgentRange());
+    };
+
     std::vector<Object> hidden;
     for (auto attack = attacks_.begin(); attack != attacks_.end(); ++attack) {
       if (attack->first <= kStartOfRun) continue;
@@ -143,10 +147,12 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
 
       const auto next = std::next(attack);
       if (next != attacks_.end() && next->first == attack->first) continue;
-      const Object checker =
-          instance_.entry().create(instance_.configuration().options.declared, kNobody, AgentRange());
-      states_["succession"].call<"add">(checker, hidden);
+      states_["succession"].call<"add">(new_checker(), hidden);
     }
+    if (hidden.empty()) return;
+
+    const Object control = new_checker();
+    states_["succession"].call<"add_controls">(control, new_checker());
   }
 
   /// From a JSON object of numbers and texts.

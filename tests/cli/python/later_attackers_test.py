@@ -49,6 +49,38 @@ class Complete(conclave.Checker):
         self.seen |= set(nodes)
         self.require(self.now < 0.1 or len(self.seen) == 4, "an agent never started")
 
+@conclave.checker("waiting")
+class Waiting(conclave.Checker):
+    is_ready = False
+    @conclave.invariant(Counter, "count")
+    def compare(self, nodes):
+        self.is_ready |= sum(each.count > 0 for each in nodes.values()) == 4
+        self.require(not self.is_ready or all(each.count for each in nodes.values()), "a count is 0")
+
+@conclave.checker("shared")
+class Shared(conclave.Checker):
+    reported = set()
+    @conclave.invariant(Counter, "count")
+    def compare(self, nodes):
+        empty = {agent for agent, each in nodes.items() if self.now > 0.1 and not each.count}
+        self.require(empty <= self.reported, "a count is 0")
+        self.reported.update(empty)
+
+@conclave.checker("lookup")
+class Lookup(conclave.Checker):
+    started = ()
+    @conclave.invariant(Counter, "count")
+    def compare(self, nodes):
+        self.require(all(nodes[agent].count for agent in self.started), "a count is 0")
+        self.started = [agent for agent, each in nodes.items() if each.count]
+
+@conclave.checker("close")
+class Close(Total):
+    @conclave.invariant(Counter, "count")
+    def spread(self, nodes):
+        counts = [each.count for each in nodes.values()]
+        self.require(max(counts) - min(counts) <= 1, "an agent lags")
+
 @conclave.checker("declared", traits=conclave.Traits(covers="while_honest"))
 class Declared(Total):
     pass
@@ -66,9 +98,9 @@ faults:
 
 
 class LaterAttackers(CliTest):
-    def simulate(self, setting, code):
+    def simulate(self, setting, code, *more):
         self.write("ticks.py", CODE)
-        return self.run_json(self.write("s.yaml", SCENARIO), "--strict", "--cause-runs=0", f"--set={setting}", code=code)
+        return self.run_json(self.write("s.yaml", SCENARIO), "--strict", "--cause-runs=0", f"--set={setting}", *more, code=code)
 
     def test_attackers_may_leave_and_then_do_anything(self):
         report = self.simulate("agents.node.counter={culprit: 3, forgets_at: 7}", OK)
@@ -84,6 +116,16 @@ class LaterAttackers(CliTest):
 
     def test_a_checker_that_declares_its_scope_keeps_its_memory(self):
         self.assertIn("the total fell", self.simulate("checks=[declared]", CHECK_FAILED)["checks"][0]["detail"])
+
+    def test_only_a_failure_that_the_leaving_causes_is_overruled(self):
+        for check, culprit, request in ("waiting", 0, 7), ("shared", 0, 7), ("lookup", 3, 3):
+            with self.subTest(check):
+                report = self.simulate(f"agents.node.counter={{culprit: {culprit}, forgets_at: {request}}}", CHECK_FAILED,
+                                       f"--set=checks=[{check}]")
+                self.assertIn(f"at {(request - 1) / 10:g} s: a count is 0", report["checks"][0]["detail"])
+
+    def test_the_last_state_of_an_attacker_fails_no_other_invariant(self):
+        self.simulate("checks=[close, waiting, shared, lookup]", OK)
 
 
 if __name__ == "__main__":

@@ -94,6 +94,7 @@ class _Verdict(NamedTuple):
 class Checker(Observer):
     """A check that handles no event and requires nothing is vacuous, and fails."""
     _conclave_required = 0
+    _conclave_unmet = 0
     _conclave_returned_false: Hook | None = None
     _conclave_violation: _Verdict | None = None
 
@@ -113,7 +114,11 @@ class Checker(Observer):
         self._conclave_required += 1
         if condition is not True:
             _check_condition(condition, problem)
-        if not condition and self._conclave_violation is None:
+        if condition:
+            return
+
+        self._conclave_unmet += 1
+        if self._conclave_violation is None:
             current = native.event()
             prefix = f"{self.name_of(current[1])} at {self.now:g} s: " if current else ""
             self._conclave_violation = _Verdict(False, prefix + problem, 0, [current, *earlier] if current else list(earlier),
