@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/assert.hpp"
+#include "core/text/utf8.hpp"
 #include "words/consensus/proposal_list.hpp"
 
 namespace conclave {
@@ -20,14 +21,25 @@ bool is_offered_number(const OfferedFact& value) {
   return value.fact->number.has_value();
 }
 
-/// Returns an empty text unless the condition, or a part of it, has a type that none of the values can meet.
+/// Returns true for a text such as `5 kg` or `~5`, and false for one such as `unknown` or `#DIV/0!`.
+bool is_text_like_number(const ProposalFact& fact) {
+  const auto first = std::ranges::find_if(fact.text, [](char each) { return is_digit(each) || is_letter(each); });
+  return !fact.number && first != fact.text.end() && is_digit(*first);
+}
+
+/// Returns an empty text unless the condition, or a part of it, refuses values only because of their type.
 std::string fact_type_problem(const FactCondition& condition, std::span<const OfferedFact> values) {
   for (const std::string_view text : condition.texts_like_ranges())
     if (std::ranges::none_of(values, [&](const OfferedFact& value) { return value.fact->text == text; }))
       return fmt::format(
-          "the condition `{}` on `{}` is a text that no proposal has, because a range needs numbers; "
-          "write its ends and the facts as numbers, such as 20250630 for a date",
+          "the condition `{}` on `{}` is a text that no proposal has, because a range or a bound needs numbers; "
+          "write it with `..`, `<=` or `>=`, and use plain numbers in it and in the facts, such as 20250630 for a date",
           text, condition.fact());
+
+  for (const OfferedFact& value : values)
+    if (is_text_like_number(*value.fact) && condition.is_numeric() && !condition.allows(*value.fact))
+      return fmt::format("{}, which is a text, so it cannot meet `{}`; write the facts as plain numbers",
+                         offered_fact_text(value), condition.text());
 
   const auto is_allowed = [&](const OfferedFact& value) { return condition.allows(*value.fact); };
   if (std::ranges::any_of(values, is_offered_number) || std::ranges::any_of(values, is_allowed)) return {};
@@ -52,8 +64,8 @@ ProposalFact with_percent_toggled(const ProposalFact& fact) {
   return proposal_fact({}, fact.text.substr(0, fact.text.find_first_of(" %")));
 }
 
-/// A unit in a title must be in the condition too. Elsewhere `5%` may stand for 0.05. That gets a note if the digits
-/// alone would give other answers, and a warning if only they would tell the values apart, or allow any of them.
+/// A unit in a title must be in the condition too. Elsewhere `5%` may stand for 0.05. That gets a warning if the
+/// digits alone would give other answers, or only a note if the condition tells the values apart and they would not.
 void check_percent_fit(const FactCondition& condition, std::span<const OfferedFact> values, Advisories& found) {
   const OfferedFact* example = nullptr;
   bool has_percent_title = false;
@@ -74,8 +86,8 @@ void check_percent_fit(const FactCondition& condition, std::span<const OfferedFa
   const std::string text = fmt::format(
       "{}, which {} `{}`, because 1 means 100%; write both with `%`, or both without it", offered_fact_text(*example),
       condition.allows(*example->fact) ? "meets" : "does not meet", condition.text());
-  const bool treats_all_alike = allowed == 0 || allowed == compared;
-  if (has_percent_title || (treats_all_alike && allowed_by_digits > 0)) {
+  const auto tells_apart = [&](std::size_t count) { return count > 0 && count < compared; };
+  if (has_percent_title || !tells_apart(allowed) || tells_apart(allowed_by_digits)) {
     found.warn("mismatched_condition", text, {{"fact", condition.fact()}});
   } else {
     found.note("mismatched_condition", text, {{"fact", condition.fact()}});

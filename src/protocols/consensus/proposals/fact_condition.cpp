@@ -119,9 +119,11 @@ bool FactCondition::differs_in_percent(const ProposalFact& fact) const {
 
 std::vector<std::string_view> FactCondition::texts_like_ranges() const {
   std::vector<std::string_view> texts;
-  for (const Alternative& each : alternatives_)
-    if (!each.range && each.text.find("..") != std::string::npos && std::ranges::any_of(each.text, is_digit))
-      texts.emplace_back(each.text);
+  for (const Alternative& each : alternatives_) {
+    const std::string& text = each.text;
+    const bool compares = text.find("..") != std::string::npos || text.starts_with("≤") || text.starts_with("≥");
+    if (!each.range && compares && std::ranges::any_of(text, is_digit)) texts.emplace_back(text);
+  }
   return texts;
 }
 
