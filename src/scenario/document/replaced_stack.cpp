@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/component_names.hpp"
 #include "core/options/application_options.hpp"
 
 namespace conclave {
@@ -43,10 +44,24 @@ const ParamTable::Param* application_param(std::string_view protocol, const Appl
   return nullptr;
 }
 
+bool is_written_alike(const Value& first, const Value& second) {
+  const auto are_entries_alike = [](const Value::Entry& one, const Value::Entry& other) {
+    return one.key == other.key && is_written_alike(one.value, other.value);
+  };
+  return first.text == second.text && std::ranges::equal(first.items, second.items, is_written_alike) &&
+         std::ranges::equal(first.entries, second.entries, are_entries_alike);
+}
+
+/// An option that selects a component is named after its kind. Its default is never a user's namesake.
+bool is_default_of_param(const Value& value, const ParamTable::Param& param) {
+  const std::string_view usual = component_names().usual_name(param.name, param.default_value);
+  return value.is_scalar() && value.text == built_in_component_name(param.name, usual);
+}
+
 void restore_application_option(Value& group, const ApplicationOption& option, const std::string& old_protocol,
                                 const Value& value, Diagnostics& diagnostics) {
   const ParamTable::Param* old_param = application_param(old_protocol, option);
-  if (!old_param || (value.is_scalar() && value.text == old_param->default_value)) return;
+  if (!old_param || is_default_of_param(value, *old_param)) return;
 
   // The loader reports a malformed group.
   const Value* name = group.find("group");
@@ -56,17 +71,22 @@ void restore_application_option(Value& group, const ApplicationOption& option, c
   const std::string protocol = stack->items.back().text;
   const Value* given = group.find(protocol);
   Value options = given && given->kind != Value::Kind::null ? *given : Value::map(value.at);
-  if (!options.is_map() || options.find(option.name)) return;
+  if (!options.is_map()) return;
 
-  if (application_param(protocol, option)) {
+  const std::string path = fmt::format("agents.{}.{}.{}", name->text, old_protocol, option.name);
+  const std::string loss =
+      fmt::format("`{}` runs without the `{}` that the scenario gives to `{}`", name->text, option.name, old_protocol);
+
+  if (const Value* own = options.find(option.name)) {
+    if (is_written_alike(*own, value)) return;
+    diagnostics.note("lost_option", fmt::format("{}, because that of `{}` replaces all of it", loss, protocol),
+                     {{"option", path}, {"protocol", protocol}});
+  } else if (application_param(protocol, option)) {
     options.set(std::string(option.name), value);
     group.set(protocol, std::move(options));
   } else {
-    diagnostics.warn(
-        "lost_option",
-        fmt::format("`{}` runs without the `{}` that the scenario gives to `{}`, because `{}` has no such option",
-                    name->text, option.name, old_protocol, protocol),
-        {{"option", fmt::format("agents.{}.{}.{}", name->text, old_protocol, option.name)}, {"protocol", protocol}});
+    diagnostics.warn("lost_option", fmt::format("{}, because `{}` has no such option", loss, protocol),
+                     {{"option", path}, {"protocol", protocol}});
   }
 }
 

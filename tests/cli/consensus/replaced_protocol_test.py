@@ -49,6 +49,11 @@ class ReplacedProtocol(CliTest):
             with self.subTest(settings):
                 self.assertEqual(refused, self.edited(*settings)["outcome"]["consensus"]["proposals_refused"])
 
+    def test_a_context_that_gives_way_to_another_gets_a_note(self):
+        for size, count in (2, 1), (1, 0):
+            report = self.edited("stack=[hotstuff]", f"hotstuff.context.facts.size={size}")
+            self.assertEqual(count, len(notes(report, "lost_option")))
+
     def test_a_protocol_without_the_option_warns(self):
         for report in self.edited("stack=[raft]", code=CHECK_FAILED), self.included("raft", CHECK_FAILED):
             self.assertEqual(["agents.board.pbft.context", "agents.board.pbft.reply"],
