@@ -68,7 +68,8 @@ std::optional<Millionths> BidderAbility::quality_at(const AuctionTask& task) con
 
   if (task.name == kUnnamedTask && !known.tasks.empty()) {
     const std::size_t of_cost = (task.number - 1) % known.tasks.size();
-    if (const auto column = joined_quality_column(known.tasks, of_cost, by_task->tasks, by_task->task_index))
+    if (const auto column =
+            joined_quality_column(known.tasks, known.task_index, of_cost, by_task->tasks, by_task->task_index))
       return by_task->qualities[*column];
   }
   return listed_value(by_task->tasks, by_task->task_index, by_task->qualities, task.name, task.number);

@@ -87,24 +87,31 @@ void report_unmatched_titles(const ConfiguredGroup& auctioneer, const Configured
   const std::vector<std::string> qualities = column_titles(bidders, "qualities");
   if (qualities.empty()) return;
 
-  const CostColumnIndex quality_index(qualities);
-  const std::string* unmatched = nullptr;
+  const CostColumnIndex cost_index(costs), quality_index(qualities);
+  std::optional<std::size_t> unmatched;
   bool is_reordered = false;
   for (std::size_t column = 0; column < costs.size(); column++) {
-    const std::optional<std::size_t> match = joined_quality_column(costs, column, qualities, quality_index);
-    if (!match && !unmatched) unmatched = &costs[column];
+    const std::optional<std::size_t> match = joined_quality_column(costs, cost_index, column, qualities, quality_index);
+    if (!match && !unmatched) unmatched = column;
     is_reordered = is_reordered || match.value_or(column) != column;
   }
   if (!unmatched) return;
 
+  const std::string& title = costs[*unmatched];
+  const std::string& taken = qualities[*unmatched % qualities.size()];
+  const bool is_repeated = quality_index.find(qualities, title).has_value();
   const std::string text =
-      fmt::format("`qualities` of `{}` has no title `{}`, so that column of `costs` is joined by position",
-                  bidders.name, *unmatched);
-  if (is_reordered) {
-    diagnostics.warn(
-        "unmatched_column",
-        fmt::format("{}, although the tables have different orders; {}", text, suggestion(*unmatched, qualities)),
-        {{"group", bidders.name}});
+      fmt::format("`qualities` of `{}` has no {}title `{}`, so task {} gets the cost of `{}` and the quality of `{}`",
+                  bidders.name, is_repeated ? "further " : "", title, *unmatched + 1, title, taken);
+
+  const bool is_sold =
+      auctioneer.requests.value_or(costs.size()) * std::stoull(std::string(option(auctioneer.options, "lot"))) >
+      *unmatched;
+  if (!is_sold) return;
+
+  if (is_reordered || (taken != title && cost_index.find(costs, taken))) {
+    diagnostics.warn("unmatched_column", is_repeated ? text : fmt::format("{}; {}", text, suggestion(title, qualities)),
+                     {{"group", bidders.name}});
   } else {
     diagnostics.note("unmatched_column", text, {{"group", bidders.name}});
   }
@@ -170,6 +177,23 @@ void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
         visit(auctioneer, bidders);
 }
 
+/// Returns the title of a column among the first `sold` of `qualities` that none of the first `sold` tasks takes.
+std::optional<std::string> skipped_quality_title(const ConfiguredGroup& bidders, std::size_t sold) {
+  const std::vector<std::string> costs = column_titles(bidders, "costs");
+  const std::vector<std::string> qualities = column_titles(bidders, "qualities");
+  if (costs.empty() || qualities.size() < sold) return std::nullopt;
+
+  const CostColumnIndex cost_index(costs), quality_index(qualities);
+  std::vector<bool> is_taken(qualities.size());
+  for (std::size_t task = 0; task < sold; task++)
+    is_taken[joined_quality_column(costs, cost_index, task % costs.size(), qualities, quality_index).value_or(task)] =
+        true;
+
+  for (std::size_t column = 0; column < sold; column++)
+    if (!is_taken[column]) return qualities[column];
+  return std::nullopt;
+}
+
 /// A first column of row labels under an unknown title is read as values, which leaves a column over. Empty if the
 /// columns are used by name, or all of them are used.
 std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, std::string_view key) {
@@ -182,10 +206,12 @@ std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGr
   const std::uint64_t used =
       std::min(columns, *auctioneer.requests) * std::stoull(std::string(option(auctioneer.options, "lot")));
   if (used == 0 || used >= columns) return {};
+
+  const std::optional<std::string> skipped = key == "qualities" ? skipped_quality_title(bidders, used) : std::nullopt;
   return fmt::format(
-      "`{}` of `{}` has {} columns for {} tasks, so the last ones are unused; if the first column "
+      "`{}` of `{}` has {} columns for {} tasks, so {} unused; if the first column "
       "holds row labels, give it the title `id`",
-      key, bidders.name, columns, used);
+      key, bidders.name, columns, used, skipped ? fmt::format("`{}` is", *skipped) : "the last ones are");
 }
 
 bool in_equilibrium(const ConfiguredGroup& bidders) {

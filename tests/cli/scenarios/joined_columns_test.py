@@ -40,6 +40,19 @@ class JoinedColumns(CliTest):
                 (found,) = notes(self.simulate(titles + ROWS, code=code), "unmatched_column")
                 self.assertIn("has no title `summary`", found["text"])
 
+    def test_repeated_titles_are_joined_in_their_order(self):
+        costs = "--set=agents.model.bidder.costs=[[a, a, c], 10 20 30, 11 22 34]"
+        self.assertEqual(self.simulate("model,a,a,c\nsmall,0.9,0.1,0.2\nlarge,0.1,0.9,0.9\n", costs)["outcome"],
+                         self.simulate("model,c,a,a\nsmall,0.2,0.9,0.1\nlarge,0.9,0.1,0.9\n", costs)["outcome"])
+
+    def test_a_missing_or_spare_column_is_named(self):
+        report = self.simulate("model,summary\nsmall,0.9\nlarge,0.8\n", code=CHECK_FAILED)
+        self.assertIn("the cost of `coding` and the quality of `summary`", notes(report, "unmatched_column")[0]["text"])
+
+        report = self.simulate("model,maths,coding,summary\nsmall,1,0.1,0.9\nlarge,1,0.9,0.8\n",
+                               "--set=agents.buyer.workload.requests=2", code=CHECK_FAILED)
+        self.assertIn("`maths` is unused", notes(report, "unused_columns")[0]["text"])
+
 
 if __name__ == "__main__":
     unittest.main()
