@@ -5,6 +5,8 @@
 #include <algorithm>
 
 #include "core/component.hpp"
+#include "core/component_names.hpp"
+#include "core/record.hpp"
 
 namespace conclave {
 
@@ -21,6 +23,18 @@ bool has_key_or_text(const Value& value, std::string_view name) {
 bool may_use_component(const Scenario& scenario, std::string_view kind, std::string_view name) {
   if (kind == CheckerKind::kName) return std::ranges::count(scenario.checks, name, &CheckerCatalog::Chosen::name) > 0;
   return kind == OutcomeKind::kName || has_key_or_text(scenario.resolved, name);
+}
+
+void note_shadowed_records(const Scenario& scenario, Diagnostics& diagnostics) {
+  for (const std::string& built_in : record_type_names()) {
+    const RecordType* type = built_in.starts_with(kBuiltInPrefix) ? find_record_type(built_in) : nullptr;
+    if (!type || type->name == built_in || !has_key_or_text(scenario.resolved, type->name)) continue;
+
+    diagnostics.note("shadowed_component",
+                     fmt::format("`{}` is your own message or event, so the built-in one of that name is `{}` here",
+                                 type->name, built_in),
+                     {{"component", type->name}, {"built_in", built_in}});
+  }
 }
 
 }  // namespace
@@ -40,6 +54,8 @@ void note_shadowed_components(const Scenario& scenario, Diagnostics& diagnostics
       diagnostics.note("shadowed_component", text, {{"component", name}, {"built_in", built_in}});
     }
   }
+
+  note_shadowed_records(scenario, diagnostics);
 }
 
 }  // namespace conclave

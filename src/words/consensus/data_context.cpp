@@ -97,6 +97,10 @@ std::optional<DataContextChoice> ParamType<DataContextChoice>::read(const Value&
   return DataContextChoice{deployed_context(DataContextCatalog::configure(wanted, options, diagnostics))};
 }
 Value ParamType<DataContextChoice>::write(const DataContextChoice& choice) {
+  // The default is the built-in context, even if a user's context has its name.
+  if (!choice.chosen.make && choice.chosen.name == DataContextChoice().chosen.name)
+    return Value::scalar(std::string(DataContextCatalog::built_in_name(choice.chosen.name)));
+
   if (choice.chosen.options.entries.empty()) return Value::scalar(choice.chosen.name);
   Value written = Value::map();
   written.set(choice.chosen.name, choice.chosen.options);

@@ -23,7 +23,7 @@ ProposalList proposals_in(std::string_view protocol, const Value& options) {
 const Value* context_in(std::string_view protocol, const Value& options) {
   constexpr std::string_view kOption = "context";
   const Value* value = options.is_map() ? options.find(kOption) : nullptr;
-  if (!value || value->text == DataContextChoice().chosen.name) return nullptr;
+  if (!value || value->text == DataContextCatalog::built_in_name(DataContextChoice().chosen.name)) return nullptr;
   const ComponentInfo* info = find_component(ProtocolKind::kName, protocol);
   const auto selects_context = [&](const ParamTable::Param& param) {
     return param.name == kOption && param.type == ParamType<DataContextChoice>::name();

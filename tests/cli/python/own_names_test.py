@@ -67,6 +67,7 @@ class OwnNames(CliTest):
             lossy = self.conclave("run", file, "--json", "--cause-runs=0",
                                   f"--set=faults=[{{link: loss, probability: 100%, kinds: [{kind}]}}]")
             self.assertEqual(heard, list(json.loads(lossy.stdout)["outcome"]["heard"].values()))
+            self.assertEqual(kind == "consensus_refusal", bool(notes(json.loads(lossy.stdout), "shadowed_component")))
 
     def test_a_protocol_inherits_nothing_from_its_namesake(self):
         plain = self.run_json(self.scenario(NODE, NODES))
@@ -96,6 +97,15 @@ class OwnNames(CliTest):
         self.assertEqual(2, self.run_json(file)["work"]["requests"]["refused"])
         built_in = self.run_json(file, "--set=agents.board.pbft.context={built_in_facts: {size: 1}}")
         self.assertEqual(1, built_in["work"]["requests"]["refused"])
+
+    def test_a_context_named_any_applies_only_where_it_is_stated(self):
+        file = self.scenario("@conclave.consensus.context('any')\nclass Own(conclave.consensus.DataContext):\n"
+                             "    def refusal(self, proposal): return 'never'\n", BOARD.replace("{ facts: { size: 1 } }", "any"))
+        for setting, refused in ("count=4", 2), ("stack=[hotstuff]", 2), ("pbft={}", 0), ("pbft.context=built_in_any", 0):
+            with self.subTest(setting):
+                report = self.run_json(file, "--strict", f"--set=agents.board.{setting}")
+                self.assertEqual(refused, report["work"]["requests"].get("refused", 0))
+                self.assertEqual(refused > 0, "external_validity" in [check["name"] for check in report["checks"]])
 
     def test_an_outcome_has_its_own_keys(self):
         expected = "expect: { values: { outcome.consensus.own: 10, outcome.built_in_consensus.proposals_refused: 1 } }"
