@@ -16,7 +16,6 @@
 #include "core/assert.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
-#include "core/new_checkers.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "core/work/derived_end.hpp"
@@ -233,7 +232,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   bool is_idle_ = false;         ///< Nothing is pending, so more time would not help a replica that is behind.
 };
 
-const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
+const bool registered = CheckerCatalog::add<ReplicaCatchUp>(
     {.name = "catch_up",
      .family = "consensus",
      .summary = "every live replica reaches the last slot that an honest replica has decided",

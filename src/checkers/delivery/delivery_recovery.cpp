@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "checkers/delivery_checker.hpp"
+#include "core/component.hpp"
 #include "core/estimate.hpp"
-#include "core/new_checkers.hpp"
 #include "core/options/liveness_options.hpp"
 #include "core/text/wording.hpp"
 #include "observe/deadline_tally.hpp"
@@ -212,7 +212,7 @@ class DeliveryRecovery final : public DeliveryChecker, public TemporaryFaultsRea
   std::map<Route, Time> newest_arrived_;       ///< The latest submission that has arrived.
 };
 
-const bool registered = NewCheckerCatalog::add<DeliveryRecovery>(
+const bool registered = CheckerCatalog::add<DeliveryRecovery>(
     {.name = "delivery_recovery",
      .family = "delivery",
      .summary = "a message that is sent well after the faults arrives, also without retransmission",

@@ -10,6 +10,7 @@
 #include "core/component.hpp"
 #include "core/options/keyed_list.hpp"
 #include "core/text/join_text.hpp"
+#include "scenario/document/replaced_stack.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/schema/sections.hpp"
 
@@ -177,22 +178,6 @@ Value* walk_keyed(Value& list, const KeyedList& form, const Step& step, Value* a
   return entry;
 }
 
-bool has_overridden_part(const Value& value) {
-  return value.at.line == 0 || std::any_of(value.items.begin(), value.items.end(), has_overridden_part) ||
-         std::any_of(value.entries.begin(), value.entries.end(),
-                     [](const Value::Entry& entry) { return has_overridden_part(entry.value); });
-}
-
-/// Options that an override has set stay, so that the loader reports them.
-void remove_options_of_replaced(Value& group, const Value& old_stack, const Value& new_stack) {
-  const auto has = [](const Value& stack, const std::string& name) {
-    return std::any_of(stack.items.begin(), stack.items.end(), [&](const Value& item) { return item.text == name; });
-  };
-  std::erase_if(group.entries, [&](const Value::Entry& entry) {
-    return has(old_stack, entry.key) && !has(new_stack, entry.key) && !has_overridden_part(entry.value);
-  });
-}
-
 /// The whole paths for one that begins with the name of a group, or that is only `count`. `key` is its first key. The
 /// loader finds the place of any other misplaced key.
 std::vector<std::string> paths_below_agents(const Value& document, const std::string& key, std::string_view path) {
@@ -246,7 +231,7 @@ void apply_override(Value& document, std::string_view assignment, Location at, D
   }
   *target = std::move(*value);
   place_everything(*target, at);
-  if (group) remove_options_of_replaced(*group, old_stack, Value(*group->find("stack")));
+  if (group) remove_replaced_options(*group, old_stack, Value(*group->find("stack")));
 }
 
 }  // namespace conclave

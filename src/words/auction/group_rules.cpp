@@ -9,6 +9,7 @@
 
 #include "core/variants.hpp"
 #include "words/auction/ability.hpp"
+#include "words/auction/joined_columns.hpp"
 #include "words/auction/rules.hpp"
 
 namespace conclave {
@@ -67,14 +68,61 @@ std::string why_no_equilibrium(const Value& auctioneer, const Value& bidder) {
   return chosen ? "" : "`first_score` without a quality whose worth grows with its root (`curve: root`)";
 }
 
+/// Returns no titles if the table is not given, or has no header.
+std::vector<std::string> column_titles(const ConfiguredGroup& bidders, std::string_view key) {
+  std::vector<std::string> titles;
+  if (const Value* table = bidders.options.find(key); table && !table->items.empty())
+    for (const Value& title : table->items[0].items) titles.push_back(title.text);
+  return titles;
+}
+
+/// A task without a name takes the quality at its position if the title of its cost has no match.
+void report_unmatched_titles(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders,
+                             Diagnostics& diagnostics) {
+  const Value* tasks = auctioneer.options.find("tasks");
+  const auto is_named = [](const Value& task) { return option(task, "name") != "task"; };
+  if (tasks && !tasks->items.empty() && std::ranges::all_of(tasks->items, is_named)) return;
+
+  const std::vector<std::string> costs = column_titles(bidders, "costs");
+  const std::vector<std::string> qualities = column_titles(bidders, "qualities");
+  if (qualities.empty()) return;
+
+  const CostColumnIndex cost_index(costs), quality_index(qualities);
+  std::optional<std::size_t> unmatched;
+  bool is_reordered = false;
+  for (std::size_t column = 0; column < costs.size(); column++) {
+    const std::optional<std::size_t> match = joined_quality_column(costs, cost_index, column, qualities, quality_index);
+    if (!match && !unmatched) unmatched = column;
+    is_reordered = is_reordered || match.value_or(column) != column;
+  }
+  if (!unmatched) return;
+
+  const std::string& title = costs[*unmatched];
+  const std::string& taken = qualities[*unmatched % qualities.size()];
+  const bool is_repeated = quality_index.find(qualities, title).has_value();
+  const std::string text =
+      fmt::format("`qualities` of `{}` has no {}title `{}`, so task {} gets the cost of `{}` and the quality of `{}`",
+                  bidders.name, is_repeated ? "further " : "", title, *unmatched + 1, title, taken);
+
+  const bool is_sold =
+      auctioneer.requests.value_or(costs.size()) * std::stoull(std::string(option(auctioneer.options, "lot"))) >
+      *unmatched;
+  if (!is_sold) return;
+
+  if (is_reordered || (taken != title && cost_index.find(costs, taken))) {
+    diagnostics.warn("unmatched_column", is_repeated ? text : fmt::format("{}; {}", text, suggestion(title, qualities)),
+                     {{"group", bidders.name}});
+  } else {
+    diagnostics.note("unmatched_column", text, {{"group", bidders.name}});
+  }
+}
+
 /// Tasks with names of their own need a column each in a table with names. `key` is the table's option.
 void check_columns(const ConfiguredGroup& auctioneer, const ConfiguredGroup& bidders, std::string_view key,
                    Diagnostics& diagnostics) {
-  const Value* table = bidders.options.find(key);
+  const std::vector<std::string> columns = column_titles(bidders, key);
   const Value* tasks = auctioneer.options.find("tasks");
-  if (!table || !tasks || table->items.empty() || !table->items[0].is_list()) return;
-  std::vector<std::string> columns;
-  for (const Value& name : table->items[0].items) columns.push_back(name.text);
+  if (!tasks || columns.empty()) return;
   const CostColumnIndex column_index(columns);
   for (const Value& task : tasks->items) {
     if (diagnostics.count() >= kDiagnosticsMax) return;
@@ -114,14 +162,36 @@ void check_quality_positions(const ConfiguredGroup& auctioneer, const Configured
   }
 }
 
+/// A user's protocol that has only the name of the built-in one has other options.
+bool runs_version_of(const ConfiguredGroup& group, std::string_view protocol) {
+  return is_version_of(group.protocol, protocol) && ProtocolCatalog::built_in_name(group.protocol) == group.protocol;
+}
+
 /// Calls visit(auctioneer, bidders) for each group of bidders that is asked.
 template <class Visit>
 void each_asked(std::span<const ConfiguredGroup> groups, Visit&& visit) {
   for (const ConfiguredGroup& bidders : groups)
     for (const ConfiguredGroup& auctioneer : groups)
-      if (is_version_of(bidders.protocol, "bidder") && is_version_of(auctioneer.protocol, "auctioneer") &&
+      if (runs_version_of(bidders, "bidder") && runs_version_of(auctioneer, "auctioneer") &&
           asks(auctioneer.options, bidders.name))
         visit(auctioneer, bidders);
+}
+
+/// Returns the title of a column among the first `sold` of `qualities` that none of the first `sold` tasks takes.
+std::optional<std::string> skipped_quality_title(const ConfiguredGroup& bidders, std::size_t sold) {
+  const std::vector<std::string> costs = column_titles(bidders, "costs");
+  const std::vector<std::string> qualities = column_titles(bidders, "qualities");
+  if (costs.empty() || qualities.size() < sold) return std::nullopt;
+
+  const CostColumnIndex cost_index(costs), quality_index(qualities);
+  std::vector<bool> is_taken(qualities.size());
+  for (std::size_t task = 0; task < sold; task++)
+    is_taken[joined_quality_column(costs, cost_index, task % costs.size(), qualities, quality_index).value_or(task)] =
+        true;
+
+  for (std::size_t column = 0; column < sold; column++)
+    if (!is_taken[column]) return qualities[column];
+  return std::nullopt;
 }
 
 /// A first column of row labels under an unknown title is read as values, which leaves a column over. Empty if the
@@ -136,10 +206,12 @@ std::string unused_columns(const ConfiguredGroup& auctioneer, const ConfiguredGr
   const std::uint64_t used =
       std::min(columns, *auctioneer.requests) * std::stoull(std::string(option(auctioneer.options, "lot")));
   if (used == 0 || used >= columns) return {};
+
+  const std::optional<std::string> skipped = key == "qualities" ? skipped_quality_title(bidders, used) : std::nullopt;
   return fmt::format(
-      "`{}` of `{}` has {} columns for {} tasks, so the last ones are unused; if the first column "
+      "`{}` of `{}` has {} columns for {} tasks, so {} unused; if the first column "
       "holds row labels, give it the title `id`",
-      key, bidders.name, columns, used);
+      key, bidders.name, columns, used, skipped ? fmt::format("`{}` is", *skipped) : "the last ones are");
 }
 
 bool in_equilibrium(const ConfiguredGroup& bidders) {
@@ -196,6 +268,7 @@ void check_auction_groups(std::span<const ConfiguredGroup> groups, Diagnostics& 
         if (std::string unused = unused_columns(auctioneer, bidders, table); !unused.empty())
           diagnostics.warn("unused_columns", std::move(unused), {{"group", bidders.name}});
     }
+    if (diagnostics.empty()) report_unmatched_titles(auctioneer, bidders, diagnostics);
     if (diagnostics.empty()) check_strategy(auctioneer, bidders, diagnostics);
     if (in_equilibrium(bidders)) check_equilibrium(auctioneer, bidders, diagnostics);
   });

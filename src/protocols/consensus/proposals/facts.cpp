@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
 
-#include "core/replaceable_components.hpp"
 #include "protocols/consensus/proposals/fact_condition.hpp"
 #include "words/consensus/data_context.hpp"
 
@@ -16,18 +16,27 @@ namespace {
 
 class FactsContext final : public DataContext {
  public:
-  explicit FactsContext(std::vector<FactCondition> conditions) : conditions_(std::move(conditions)) {}
+  explicit FactsContext(std::vector<FactCondition> conditions) : conditions_(std::move(conditions)) {
+    for (std::size_t i = 0; i < conditions_.size(); i++) positions_.emplace(conditions_[i].fact(), i);
+  }
 
   std::string refusal(const RequestFacts& request) const override {
+    std::vector<const ProposalFact*> facts(conditions_.size());
+    if (request.proposal)
+      for (const ProposalFact& fact : request.proposal->facts)
+        if (const auto position = positions_.find(fact.name); position != positions_.end())
+          facts[position->second] = &fact;
+
     std::string reasons;
-    for (const FactCondition& condition : conditions_)
-      if (const std::string reason = condition.refusal(request.proposal); !reason.empty())
+    for (std::size_t i = 0; i < conditions_.size(); i++)
+      if (const std::string reason = conditions_[i].refusal(facts[i]); !reason.empty())
         reasons += (reasons.empty() ? "" : "; ") + reason;
     return reasons;
   }
 
  private:
   const std::vector<FactCondition> conditions_;
+  std::map<std::string, std::size_t> positions_;  ///< The position of the condition on each fact.
 };
 
 constexpr ComponentInfo kFactsContextInfo{
@@ -48,7 +57,7 @@ DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& di
   conditions.reserve(written.entries.size());
   for (const Value::Entry& entry : written.entries) conditions.emplace_back(entry, diagnostics);
   DataContextCatalog::Chosen chosen;
-  chosen.name = kFactsContextInfo.name;
+  chosen.name = DataContextCatalog::built_in_name(kFactsContextInfo.name);
   chosen.options = written;
   chosen.make = [conditions](const Deployment&) { return std::make_unique<FactsContext>(conditions); };
   chosen.check = [](const Deployment&, Diagnostics&) {};  // proposal_rules.cpp compares it with the proposals.
@@ -56,9 +65,7 @@ DataContextCatalog::Chosen configure_facts(const Value& written, Diagnostics& di
 }
 
 bool declare_facts_context() {
-  if (DataContextCatalog::has(kFactsContextInfo.name)) return false;
   DataContextCatalog::declare(kFactsContextInfo, NoOptions::params(), configure_facts);
-  allow_replacement(DataContextKind::kName, kFactsContextInfo.name, &DataContextCatalog::withdraw);
   return true;
 }
 

@@ -39,7 +39,9 @@ def checker(name: str, *, family: str = "any", byzantine: bool = False,
     declare(traits)  # rejects wrong arguments, also if the decorator has no parentheses
 
     def declare_with_invariants(cls: ClassT) -> ClassT:
-        declare(_with_scope(traits, byzantine, cls), invariants=bool(invariants_of(cls)))(cls)
+        scoped = _with_scope(traits, byzantine, cls)
+        is_widened = scoped.covers == "while_honest" and not (traits and traits.covers)
+        declare(scoped, invariants=bool(invariants_of(cls)), successors=is_widened)(cls)
         return cls
     return declare_with_invariants
 
@@ -92,6 +94,7 @@ class _Verdict(NamedTuple):
 class Checker(Observer):
     """A check that handles no event and requires nothing is vacuous, and fails."""
     _conclave_required = 0
+    _conclave_unmet = 0
     _conclave_returned_false: Hook | None = None
     _conclave_violation: _Verdict | None = None
 
@@ -111,7 +114,11 @@ class Checker(Observer):
         self._conclave_required += 1
         if condition is not True:
             _check_condition(condition, problem)
-        if not condition and self._conclave_violation is None:
+        if condition:
+            return
+
+        self._conclave_unmet += 1
+        if self._conclave_violation is None:
             current = native.event()
             prefix = f"{self.name_of(current[1])} at {self.now:g} s: " if current else ""
             self._conclave_violation = _Verdict(False, prefix + problem, 0, [current, *earlier] if current else list(earlier),

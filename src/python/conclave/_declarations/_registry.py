@@ -144,13 +144,23 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
     return declare
 
 
+class _HandledKind(NamedTuple):
+    name: str
+    is_compiled: bool
+
+    def selecting_name(self) -> str:
+        """A compiled kind has a second name while a declared kind has taken its own."""
+        has_yielded = self.is_compiled and any(isinstance(each, Kind) and each.name == self.name for each in declared)
+        return f"built_in_{self.name}" if has_yielded else self.name
+
+
 def on(*kinds: type) -> Callable[[FunctionT], FunctionT]:
     """Makes a method the handler of these kinds of messages or events. It is called with the agent and the message."""
     if not kinds or not all(isinstance(kind, type) and issubclass(kind, Record) for kind in kinds):
         raise TypeError("@on takes classes of messages or events, as in @on(Vote)")
 
     def mark(method: FunctionT) -> FunctionT:
-        names = tuple(getattr(kind, "_kind") for kind in kinds)
+        names = tuple(_HandledKind(getattr(kind, "_kind"), not hasattr(kind, "_written")) for kind in kinds)
         setattr(method, "_handles", getattr(method, "_handles", ()) + names)
         if "__qualname__" in (body := sys._getframe(1).f_locals):  # of a class
             body.setdefault("_conclave_handlers", []).append(method)
@@ -185,19 +195,19 @@ def cached_for_package(scan: Callable[[type], T]) -> Callable[[type], T]:
 
 
 @cached_for_package
-def _own_handlers(base: type) -> dict[str, str]:
+def _own_handlers(base: type) -> dict[_HandledKind, str]:
     """The name of the method for each kind."""
-    own: dict[str, str] = {}
+    own: dict[_HandledKind, str] = {}
     for name, member in vars(base).items():
         for kind in getattr(member, "_handles", ()) if callable(member) else ():
             if own.setdefault(kind, name) != name:
-                raise TypeError(f"{base.__name__} has two handlers for `{kind}`: {own[kind]} and {name}")
+                raise TypeError(f"{base.__name__} has two handlers for `{kind.name}`: {own[kind]} and {name}")
     return own
 
 
 def handlers_of(cls: type) -> dict[str, Callable[..., Any]]:
     """By the name of the kind. A method that overrides a handler is a handler too."""
-    methods: dict[str, str] = {}
+    methods: dict[_HandledKind, str] = {}
     for base in reversed(cls.__mro__):
         methods.update(_own_handlers(base))
-    return {kind: getattr(cls, name) for kind, name in methods.items()}
+    return {kind.selecting_name(): getattr(cls, name) for kind, name in methods.items()}

@@ -1,0 +1,123 @@
+#include "protocols/consensus/proposals/condition_fit.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+
+#include "core/assert.hpp"
+#include "core/text/utf8.hpp"
+#include "words/consensus/proposal_list.hpp"
+
+namespace conclave {
+
+namespace {
+
+std::string offered_fact_text(const OfferedFact& value) {
+  return fmt::format("`{}` of the proposal `{}` is `{}`", value.fact->name, value.proposal, value.fact->text);
+}
+
+bool is_offered_number(const OfferedFact& value) {
+  return value.fact->number.has_value();
+}
+
+/// Returns true for a text such as `5 kg` or `~5`, and false for one such as `unknown` or `#DIV/0!`.
+bool is_text_like_number(const ProposalFact& fact) {
+  const auto first = std::ranges::find_if(fact.text, [](char each) { return is_digit(each) || is_letter(each); });
+  return !fact.number && first != fact.text.end() && is_digit(*first);
+}
+
+/// Returns an empty text unless the condition, or a part of it, refuses values only because of their type.
+std::string fact_type_problem(const FactCondition& condition, std::span<const OfferedFact> values) {
+  for (const std::string_view text : condition.texts_like_ranges())
+    if (std::ranges::none_of(values, [&](const OfferedFact& value) { return value.fact->text == text; }))
+      return fmt::format(
+          "the condition `{}` on `{}` is a text that no proposal has, because a range or a bound needs numbers; "
+          "write it with `..`, `<=` or `>=`, and use plain numbers in it and in the facts, such as 20250630 for a date",
+          text, condition.fact());
+
+  for (const OfferedFact& value : values)
+    if (is_text_like_number(*value.fact) && condition.is_numeric() && !condition.allows(*value.fact))
+      return fmt::format("{}, which is a text, so it cannot meet `{}`; write the facts as plain numbers",
+                         offered_fact_text(value), condition.text());
+
+  const auto is_allowed = [&](const OfferedFact& value) { return condition.allows(*value.fact); };
+  if (std::ranges::any_of(values, is_offered_number) || std::ranges::any_of(values, is_allowed)) return {};
+
+  const auto is_truth_value = [](const OfferedFact& value) {
+    return value.fact->text == "true" || value.fact->text == "false";
+  };
+  if (std::ranges::all_of(values, is_truth_value) && !condition.allows({.text = "true"}) &&
+      !condition.allows({.text = "false"}))
+    return fmt::format("{}, and no truth value meets `{}`; write the condition as `true` or `false`",
+                       offered_fact_text(values.front()), condition.text());
+
+  if (!condition.is_numeric()) return {};
+  return fmt::format(
+      "{}, which is a text like all its values, so no proposal meets `{}`; write the facts as plain numbers",
+      offered_fact_text(values.front()), condition.text());
+}
+
+/// Returns 5 for `5%`, and `5%` for 5.
+ProposalFact with_percent_toggled(const ProposalFact& fact) {
+  if (!fact.text.ends_with('%')) return proposal_fact({}, fact.text + "%");
+  return proposal_fact({}, fact.text.substr(0, fact.text.find_first_of(" %")));
+}
+
+/// A unit in a title must be in the condition too. Elsewhere `5%` may stand for 0.05. That gets a warning if the
+/// digits alone would give other answers, or only a note if the condition tells the values apart and they would not.
+void check_percent_fit(const FactCondition& condition, std::span<const OfferedFact> values, Advisories& found) {
+  const OfferedFact* example = nullptr;
+  bool has_percent_title = false;
+  std::size_t compared = 0, allowed = 0, allowed_by_digits = 0;
+  for (const OfferedFact& value : values) {
+    if (!condition.differs_in_percent(*value.fact)) continue;
+    const bool is_allowed = condition.allows(*value.fact);
+    const bool is_allowed_by_digits = condition.allows(with_percent_toggled(*value.fact));
+
+    compared++;
+    allowed += is_allowed;
+    allowed_by_digits += is_allowed_by_digits;
+    has_percent_title = has_percent_title || value.has_percent_title;
+    if (is_allowed != is_allowed_by_digits || (!example && value.has_percent_title)) example = &value;
+  }
+  if (!example) return;
+
+  const std::string text = fmt::format(
+      "{}, which {} `{}`, because 1 means 100%; write both with `%`, or both without it", offered_fact_text(*example),
+      condition.allows(*example->fact) ? "meets" : "does not meet", condition.text());
+  const auto tells_apart = [&](std::size_t count) { return count > 0 && count < compared; };
+  if (has_percent_title || !tells_apart(allowed) || tells_apart(allowed_by_digits)) {
+    found.warn("mismatched_condition", text, {{"fact", condition.fact()}});
+  } else {
+    found.note("mismatched_condition", text, {{"fact", condition.fact()}});
+  }
+}
+
+}  // namespace
+
+Advisories check_condition_fit(const FactCondition& condition, std::span<const OfferedFact> values, Location at,
+                               Diagnostics& diagnostics) {
+  CONCLAVE_ASSERT(!values.empty());
+
+  const bool has_only_numbers = std::ranges::all_of(values, is_offered_number);
+  for (const OfferedFact& value : values) {
+    const std::string_view remedy = condition.mismatch(*value.fact, has_only_numbers);
+    if (remedy.empty()) continue;
+
+    diagnostics.error(at,
+                      fmt::format("{}, which cannot be compared with `{}`", offered_fact_text(value), condition.text()),
+                      std::string(remedy));
+    return {};
+  }
+
+  Advisories found;
+  if (const std::string problem = fact_type_problem(condition, values); !problem.empty()) {
+    found.warn("mismatched_condition", problem, {{"fact", condition.fact()}});
+  } else {
+    check_percent_fit(condition, values, found);
+  }
+  return found;
+}
+
+}  // namespace conclave
