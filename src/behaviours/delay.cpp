@@ -57,7 +57,7 @@ class Delay final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Delay>(
     {.name = "delay",
      .family = "any",
-     .summary = "delays the messages it sends",
+     .summary = "delays the messages it sends, reordering them if it has a `spread`",
      .about = "Each message leaves `by` later than it should, plus a random time of up to `spread`, so messages can"
               " overtake each other. This models a leader that stays just below every timeout, or votes that arrive"
               " too late to matter. At most 65,536 messages are held; further ones leave at once.",

@@ -149,7 +149,7 @@ constexpr EditionOption kEquivocateEditionOptions[] = {{4, "rival_values", "true
 const bool registered = BehaviourCatalog::add<Equivocate>(
     {.name = "equivocate",
      .family = "any",
-     .summary = "sends different, correctly signed versions of one message to different receivers",
+     .summary = "signs different versions of one message for different receivers (Byzantine)",
      .about = "Each receiver belongs to one of two sets for the whole run. One set gets the original message, and "
               "the other an altered one with a new signature. All equivocating agents of a run use the same sets "
               "and make the same alteration, so they collude. The named `fields` are altered; by default the "

@@ -63,7 +63,7 @@ class Omit final : public Behaviour {
 const bool registered = BehaviourCatalog::add<Omit>(
     {.name = "omit",
      .family = "any",
-     .summary = "omits some of the messages it should send or receive",
+     .summary = "omits some of the messages that it `sends` or `receives`, as a lossy agent",
      .about = "The omission fault: each copy that the agent sends is omitted with probability `sends`, "
               "independently per receiver, and each arriving message is ignored with probability `receives`. This "
               "models full buffers, broken network cards, and attackers that imitate them. The agent follows its "

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <tuple>
 
 #include "core/text/join_text.hpp"
 
@@ -122,21 +121,16 @@ std::string nearest(std::string_view wanted, const std::vector<std::string>& nam
 }
 
 std::string suggestion(std::string_view wanted, const std::vector<std::string>& names) {
-  constexpr std::size_t kListed = 40, kSimilarListed = 5, kCompared = 64;
+  constexpr std::size_t kListed = 40, kPartLeast = 3;
   if (const std::string near = nearest(wanted, names); !near.empty()) return fmt::format("did you mean `{}`?", near);
   if (names.empty()) return {};
   if (names.size() <= kListed) return fmt::format("expected one of: {}", join_text(names, ", "));
-  wanted = wanted.substr(0, kCompared);
-  // A name that contains the wanted one, or is a part of it, comes first.
-  std::vector<std::tuple<bool, std::size_t, std::string_view>> ranked;
-  ranked.reserve(names.size());
+
+  std::vector<std::string_view> containing;
   for (const std::string_view name : names)
-    ranked.emplace_back(name.find(wanted) == name.npos && wanted.find(name) == name.npos,
-                        edit_distance(wanted, name.substr(0, kCompared)), name);
-  std::partial_sort(ranked.begin(), ranked.begin() + kSimilarListed, ranked.end());
-  std::vector<std::string_view> similar(kSimilarListed);
-  for (std::size_t i = 0; i < kSimilarListed; i++) similar[i] = std::get<2>(ranked[i]);
-  return fmt::format("expected one of {} names; the most similar are: {}", names.size(), join_text(similar, ", "));
+    if (wanted.size() >= kPartLeast && name.find(wanted) != name.npos) containing.push_back(name);
+  if (containing.empty() || containing.size() > kListed) return fmt::format("expected one of {} names", names.size());
+  return fmt::format("expected one of {} names, such as: {}", names.size(), join_text(containing, ", "));
 }
 
 }  // namespace conclave

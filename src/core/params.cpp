@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "core/options/implied_options.hpp"
+#include "core/text/join_text.hpp"
 
 namespace conclave {
 
@@ -85,7 +86,8 @@ void ParamTable::set_condition(std::string_view condition, bool (*applies)(const
 
 void ParamTable::read(const Value& map, void* options, Diagnostics& diagnostics) const {
   if (!map.is_map() && map.kind != Value::Kind::null)
-    return params_detail::wrong_type(map, "a map of options", diagnostics);
+    return diagnostics.error(map.at, fmt::format("found {}, expected a map of options", map.describe()),
+                             params_.empty() ? "" : "its keys are: " + join_text(names(), ", "));
   const std::size_t errors_before = diagnostics.count();
   for (const Value::Entry& entry : map.entries) {
     bool known = false;

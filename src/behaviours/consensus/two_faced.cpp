@@ -164,7 +164,7 @@ class TwoFaced final : public Behaviour {
 const bool registered = BehaviourCatalog::add<TwoFaced>(
     {.name = "two_faced",
      .family = "consensus",
-     .summary = "runs two instances, each seen by part of the replicas: proposes and votes twice",
+     .summary = "proposes and votes as two instances, each seen by some replicas (Byzantine)",
      .about =
          "Two honest instances share one identity and receive the clients' requests in different orders. The result is "
          "an equivocating primary or a backup that votes twice. All such replicas collude, instance by instance. Of 3f "

@@ -29,6 +29,12 @@ const std::vector<EverydayTerm>& everyday_terms() {
        "The line `serves` in the description of a component names the kind of work that it does, such as `requests`. A "
        "run counts the units of that work, and `conclave explain requests` lists their metrics."},
       {{"utilization"}, "The results spell it `utilisation`.", "utilisation"},
+      {{"byzantine"},
+       "A Byzantine agent has a behaviour such as `equivocate` or `two_faced`. `conclave list behaviours` has the "
+       "others."},
+      {{"lossy"},
+       "A lossy agent has the behaviour `omit` with `sends` or `receives`, and a lossy link the fault `loss`."},
+      {{"reordering"}, "A reordering agent has the behaviour `delay` with `spread`, and a link the fault `reorder`."},
       {{"flapping", "flap"},
        "An agent that fails again and again has the behaviour `churn`, and a link the fault `burst_loss`. Both fail at "
        "random times. For a link that fails at fixed times, list one `partition` for each period, with its own `from` "

@@ -303,9 +303,8 @@ bool explain_everyday_term(const std::string& name) {
   const EverydayTerm* term = everyday_term_named(name);
   if (!term) return false;
   fmt::print("{}, common term\n\n{}\n", Style(colour_allowed(stdout)).bold(name), paragraph(term->answer));
-  if (term->same_as.empty()) return true;
-  fmt::print("\n");
-  return explain_name(std::string(term->same_as));
+  if (!term->same_as.empty() || !result_topics_named(name).empty()) fmt::print("\n");
+  return term->same_as.empty() || explain_name(std::string(term->same_as));
 }
 
 /// The names whose own words or description contain every word of `wanted`. Matches in the name alone come first.
@@ -364,7 +363,8 @@ int explain(const std::string& name) {
     fmt::print("{}", contracts_text());
     return kExitOk;
   }
-  if (explain_name(name) || explain_everyday_term(name)) return kExitOk;
+  const bool is_term = explain_everyday_term(name);
+  if (explain_name(name) || is_term) return kExitOk;
   // Such as `faults[2]`, `agents.replica` or `agents.replica.pbft`.
   const std::vector<std::string> keys = keys_of_option_path(name);
   const bool names_entry = !keys.empty() && std::ranges::count(ScenarioSection::params().names(), keys.front()) > 0 &&

@@ -4,21 +4,43 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/component.hpp"
 #include "core/diagnostics.hpp"
+#include "core/text/utf8.hpp"
 #include "scenario/faults/fault_period.hpp"
 
 namespace conclave {
 
-/// suggestion(), and the command that describes all components of this kind unless one name is near.
+/// True for the name of a built-in family of protocols.
+inline bool is_family_name(std::string_view name) {
+  return name != "any" && std::ranges::any_of(all_components(), [&](const ComponentInfo& each) {
+           return each.built_in && each.family == name;
+         });
+}
+
+/// A near name, or else the components whose summaries have the word, and the command that describes all of this kind.
 inline std::string component_hint(std::string_view kind, std::string_view wanted,
                                   const std::vector<std::string>& names) {
+  constexpr std::size_t kWordLeast = 5;  // Shorter words are mostly articles and prepositions.
   std::string hint = suggestion(wanted, names);
   if (!nearest(wanted, names).empty()) return hint;
+
+  const auto words_of = [](std::string_view text) {
+    std::string words = " ";
+    for (const char each : text) words += is_letter(each) ? static_cast<char>(std::tolower(each)) : ' ';
+    return words + ' ';
+  };
+  std::string described;
+  for (const ComponentInfo& each : all_components())
+    if (each.kind == kind && wanted.size() >= kWordLeast && words_of(each.summary).find(words_of(wanted)) != hint.npos)
+      described += fmt::format("`{}`: {}\n", each.name, each.summary);
+
+  if (!described.empty()) return fmt::format("{}`conclave list {}s` describes the others", described, kind);
   return fmt::format("{}{}`conclave list {}s` describes them", hint, hint.empty() ? "" : "; ", kind);
 }
 

@@ -9,6 +9,7 @@
 #include "core/component.hpp"
 #include "scenario/document/yaml.hpp"
 #include "scenario/faults/fault_period.hpp"
+#include "scenario/schema/component_hint.hpp"
 #include "scenario/schema/sections.hpp"
 
 namespace conclave {
@@ -37,11 +38,12 @@ constexpr std::pair<std::string_view, std::string_view> kKeySynonyms[] = {
     {"probability", "p rate chance percent"},
     {"repetitions", "seeds runs repeat repeats replications trials"},
     {"requests", "count messages jobs auctions operations"},
+    {"span", "fanout fan_out branching"},
     {"stack", "protocol protocols layers type"},
     {"stop_at", "duration end until time time_limit"},
     {"tasks", "count"},
     {"title", "name description"},
-    {"until", "to end stop heal heal_at recover recover_at restart_at"},
+    {"until", "to end stop heal heal_at recover recover_at restart restart_at"},
     {"workload", "load work"}};
 
 /// These keys describe the section in which they stand, so in another section they mean something else.
@@ -213,6 +215,10 @@ class KeyCorrector {
     if (!is_near && !item_around(home.written).empty() && is_inside("checks")) return;
     std::vector<std::string> keys = home.table->names();
     if (is_here(home)) keys = with_period_aliases(keys);
+    // A crash does not declare `until`, but the loader makes a restart of it.
+    if (is_here(home) && map.find(BehaviourKind::kName) &&
+        std::ranges::count(keys, "at") > std::ranges::count(keys, "until"))
+      keys.emplace_back("until");
     if (const Value* stack = home.table == &GroupSection::params() ? map.find("stack") : nullptr)
       for (const Value& name : stack->items) keys.push_back(name.text);
     const std::string least = entry_.key + "_least", most = entry_.key + "_most";
@@ -262,15 +268,15 @@ Value entry_with_name(const Value::Entry& entry, const Value& word, std::string_
   return map_with_entry(entry.key, value);
 }
 
-/// For a stack that names a part of a protocol's name, its family or one of its choices, or that lacks its protocol.
+/// For a stack that names a part of a protocol's name or one of its choices, or that lacks its protocol.
 std::vector<Correction> stack_corrections(const ValuePath& group, const Value::Entry& stack, const Value& word) {
   std::vector<Correction> found;
   if (&word != &stack.value.items.back() || ProtocolCatalog::has(word.text)) return found;
+  if (is_family_name(word.text) && !LayerCatalog::has(word.text)) return found;
   for (const ComponentInfo& protocol : all_components()) {
     if (protocol.kind != ProtocolKind::kName) continue;
     const Value replaced = entry_with_name(stack, word, protocol.name);
-    const bool is_part = has_whole_word(protocol.name, word.text, '_');
-    if (is_part || protocol.family == word.text) found.push_back({group, "", replaced, is_part ? 0U : 1U});
+    if (has_whole_word(protocol.name, word.text, '_')) found.push_back({group, "", replaced});
     for (const ComponentInfo& named : all_components()) {
       if (named.name != word.text || named.family != protocol.family) continue;
       if (named.kind == LayerKind::kName) {
@@ -283,7 +289,6 @@ std::vector<Correction> stack_corrections(const ValuePath& group, const Value::E
       }
     }
   }
-  std::ranges::stable_sort(found, {}, &Correction::rank);
   return found;
 }
 
@@ -315,6 +320,13 @@ std::vector<Correction> value_corrections(const Value& document, const ValuePath
   const Value::Entry& entry = value_at_path(document, here).entries[mistake.back()];
   if (entry.key == "stack" && entry.value.is_list()) return stack_corrections(here, entry, word);
   if (entry.key == "stack") return {{here, "", map_with_entry(entry.key, Value::list({word}))}};
+  if (entry.key == "platform") return {{here, "", map_with_entry(entry.key, map_with_entry("file", word))}};
+  if (const std::size_t of = word.text.find(" of "); of != word.text.npos) {
+    Value share = entry_with_name(entry, word, word.text.substr(of + std::string_view(" of ").size()));
+    share.set("count", Value::scalar(word.text.substr(0, of)));
+    return {{here, "", share}};
+  }
+
   std::vector<Correction> found;
   for (const std::string& group : written_group_names(document)) {
     const std::string selector = selector_meant_by(word.text, group), name = fmt::format("{}[{}]", group, selector);

@@ -57,6 +57,17 @@ std::string unknown_name_in(const std::string& test, const ParamTable& table, co
   return {};
 }
 
+/// Names the other protocols of the group's family that read a workload, after a semicolon.
+std::string workload_readers(const GroupSection& group) {
+  const ComponentInfo& own = *find_component(ProtocolKind::kName, group.protocol.name);
+  std::vector<std::string> stacks;
+  for (const ComponentInfo& other : all_components())
+    if (other.kind == own.kind && other.family == own.family && other.name != own.name &&
+        other.traits.reads.find("workload") != std::string_view::npos)
+      stacks.push_back(fmt::format("`stack: [{}]`", other.name));
+  return stacks.empty() ? "" : "; give it to a group with " + join_text(stacks, " or ");
+}
+
 class UnusedSettings {
  public:
   UnusedSettings(const Scenario& scenario, Diagnostics& diagnostics)
@@ -93,10 +104,11 @@ class UnusedSettings {
                           : param.name == "overlay" ? has_unread_overlay(position)
                                                     : false;
       if (unread)
-        diagnostics_.warn(kNoEffect,
-                          fmt::format("`{}{}` has no effect, because nothing in the stack [{}] reads it", prefix,
-                                      param.name, join_text(group.stack, ", ")),
-                          {{"option", fmt::format("{}{}", prefix, param.name)}});
+        diagnostics_.warn(
+            kNoEffect,
+            fmt::format("`{}{}` has no effect, because nothing in the stack [{}] reads it{}", prefix, param.name,
+                        join_text(group.stack, ", "), param.name == "workload" ? workload_readers(group) : ""),
+            {{"option", fmt::format("{}{}", prefix, param.name)}});
       else
         visit_option(prefix, param, entry_of(position), {&scope, 1});
     }

@@ -39,7 +39,7 @@ class Raises(conclave.Agent):
 class Hints(CliTest):
     def test_every_unknown_name_gets_one(self):
         errors = self.expect(USAGE, self.conclave("validate", self.write("x.yaml", UNKNOWN_NAMES))).stderr.split("error: ")
-        for name, hint in (("duration", "stop_at"), ("heartbeat_interval", "`heartbeat: 50ms`"), ("gossip", "[gossip_peer]"),
+        for name, hint in (("duration", "stop_at"), ("heartbeat_interval", "`heartbeat: 50ms`"), ("gossip", "scenario gossip"),
                            ("rate", "probability"), ("traitor", "`conclave list behaviours`"),
                            ("exactly_once", "`conclave list checkers`")):
             error, = [error for error in errors if f"`{name}`" in error.splitlines()[0]]

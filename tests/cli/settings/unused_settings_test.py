@@ -136,7 +136,7 @@ class UnusedSettingsTest(CliTest):
                     override = f"agents.{name}.{key}={value}"
                     stack = content["agents"][0]["stack"][0]
                     self.assertEqual([f"`agents.{name}.{key}` has no effect, because nothing in the stack [{stack}] reads it"],
-                                     self.simulate(content, override)["warnings"])
+                                     [each.partition(";")[0] for each in self.simulate(content, override)["warnings"]])
                     self.simulate(content, override, "strict=true", code=CHECK_FAILED)
         relayed = self.simulate(consensus(), "agents.replica.stack=[flood, pbft]", "agents.replica.overlay={k_out: {k: 2}}")
         self.assertEqual([], relayed["warnings"])

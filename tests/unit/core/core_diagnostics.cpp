@@ -98,8 +98,8 @@ TEST_CASE("a suggestion names the nearest, or all if they are few") {
   CHECK(suggestion("xyz", {}).empty());
   std::vector<std::string> many(40, "other");
   many.emplace_back("gossip_peer");
-  CHECK(suggestion("gossip", many) ==
-        "expected one of 41 names; the most similar are: gossip_peer, other, other, other, other");
+  CHECK(suggestion("gossip", many) == "expected one of 41 names, such as: gossip_peer");
+  CHECK(suggestion("byzantine", many) == "expected one of 41 names");
 }
 
 }  // namespace conclave
