@@ -246,7 +246,9 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
     {"stopped_after_write", AdvisoryLevels::note,
      "It names the source lines between which `after_write` has stopped an application."},
     {"stuck_main", AdvisoryLevels::warning, "`main` cannot return, because nothing is scheduled."},
-    {"stuck_request", AdvisoryLevels::warning, "`on_request` cannot return, and no fault explains that."},
+    {"stuck_request", AdvisoryLevels::either,
+     "`on_request` cannot return, and no fault explains that. It is a note if no call has returned in a run that stays "
+     "busy."},
     {"swallowed_assertion", AdvisoryLevels::warning,
      "A failed assertion was returned as a result, so it failed no check."},
     {"timer_too_short", AdvisoryLevels::either, "A timer expires before the event that it waits for.",

@@ -132,6 +132,16 @@ def waiting_tasks() -> list[Any]:
     return find_waits(event_loop.open_loops)
 
 
+def waiting_requests(agents: tuple[int, ...]) -> list[str]:
+    """The stack of each call of `on_request` that has not returned at these agents."""
+    event_loop = sys.modules.get(f"{__package__}._loop._event_loop")
+    if not event_loop:
+        return []
+    from ._loop._waiting import request_stacks
+    loops = {loop.agent: loop for loop in event_loop.open_loops}
+    return [stack for agent in agents if agent in loops for stack in request_stacks(loops[agent])]
+
+
 def describe_waits(waits: list[Any], names: tuple[str | None, ...], may_lack_messages: bool) -> list[list[str]]:
     """Each as its text and its kind. Takes the name of each agent, or None for one that is down or Byzantine."""
     if not waits:

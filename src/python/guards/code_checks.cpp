@@ -90,9 +90,18 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
   PythonWarnings& operator=(const PythonWarnings&) = delete;
   ~PythonWarnings() override { warning_readers--; }
 
-  EventKinds interests() const override { return kInterests; }
-  void observe(const Event& event) override { note_event(event); }
-  Advisories advisories(const RunFacts& facts) const override { return collect(facts); }
+  EventKinds interests() const override { return kInterests | EventKinds{EventKind::requested}; }
+  void observe(const Event& event) override {
+    note_event(event);
+    if (event.kind == EventKind::requested) requests_[event.agent]++;
+  }
+  Advisories advisories(const RunFacts& facts) const override {
+    Advisories found = collect(facts);
+    if (is_python_execution() && !has_raised() &&
+        std::ranges::count(found.warnings, "stuck_request", &Advisory::kind) == 0)
+      for (const Group& group : facts.roster.groups()) note_unreturned_requests(group, FaultTimeline(facts), found);
+    return found;
+  }
   // There are no bare texts, and the defaults of these two would collect the advisories again.
   std::vector<std::string> warnings(const RunFacts&) const override { return {}; }
   std::vector<std::string> notes(const RunFacts&) const override { return {}; }
@@ -103,6 +112,29 @@ class PythonWarnings final : public WarningSource, public CodeAdvisories {
       all.push_back({each["name"].as<std::string>(), each["calls"].as<std::uint64_t>(), each["is_counter"].as<bool>()});
     return all;
   }
+
+ private:
+  /// An agent that has crashed has lost its calls, so nothing is known about them.
+  void note_unreturned_requests(const Group& group, const FaultTimeline& faults, Advisories& found) const {
+    std::vector<std::uint64_t> agents;
+    std::uint64_t calls = 0;
+    for (auto each = requests_.lower_bound(group.agents.first);
+         each != requests_.end() && group.agents.contains(each->first); ++each) {
+      if (faults.lost_inputs(each->first, {kStartOfRun, kNever})) continue;
+      agents.push_back(index(each->first));
+      calls += each->second;
+    }
+    if (calls == 0) return;
+
+    const auto stacks = runtime("waiting_requests")(agents).as<std::vector<std::string>>();
+    if (stacks.size() == calls)
+      found.note(
+          "stuck_request",
+          fmt::format("no call of on_request() has returned at the agents of `{}` that stayed up: {} {}", group.name,
+                      counted(calls, "call still waits", "calls still wait, the first"), stacks.front()));
+  }
+
+  std::map<AgentId, std::uint64_t> requests_;
 };
 
 class PythonWarningCheck final : public Checker, public CodeAdvisories {

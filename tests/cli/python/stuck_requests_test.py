@@ -69,6 +69,13 @@ class StuckRequests(CliTest):
             with self.subTest(methods):
                 self.assertIn("stuck_request", self.kinds(methods, code=CHECK_FAILED))
 
+    def test_a_busy_run_notes_that_no_call_has_returned(self):
+        ticking = "    async def main(self):\n        while True:\n            await asyncio.sleep(1)\n"
+        stuck = WAITING % "self.granted.wait()" + ticking
+        self.assertIn("stuck_request", self.kinds(stuck))
+        self.assertIn("stuck_request", self.kinds(stuck, '--set=faults=[{behaviour: crash, agents: "node[1]", at: 5s}]'))
+        self.assertNotIn("stuck_request", self.kinds(WAITING % "asyncio.sleep(100 * self.id)" + ticking))
+
     def test_idle_workers_pass(self):
         self.assertIn("waiting_tasks", self.kinds(GRANTING))
         self.expect(OK, self.conclave("explore", "s.yaml", "--strict", "--jobs=1"))

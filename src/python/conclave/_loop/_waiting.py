@@ -53,14 +53,24 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
                 kind = "stuck_request"
             if locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER)):
                 kind = "deadlocked_tasks"
-            places = [place_of(frame) for frame in reversed(frames) if not _in_library(frame)]
-            stack = f"in {operation}()" if operation else "for a future"
-            stack += f" at {', called from '.join(places)}" if places else ""
-            waits.append(Wait(loop.agent, kind, stack))
+            waits.append(Wait(loop.agent, kind, _stack_text(frames)))
         waits += _thread_waits(loop)
         if loop.is_application and not listens(loop):  # _applications/_final_state.py reports where it waits
             clients.add(loop.agent)
     return [wait for wait in waits if wait.kind != "waiting_tasks" or wait.agent not in clients]
+
+
+def request_stacks(loop: AgentLoop) -> list[str]:
+    """Says where each call of `on_request` waits. The run need not be idle."""
+    tasks = (list(frames_of(task.get_coro())) for task in loop.tasks())
+    return [*(_stack_text(frames) for frames in tasks if _runs("on_request", frames, loop)),
+            *(wait.stack for wait in _thread_waits(loop) if wait.kind == "stuck_request")]
+
+
+def _stack_text(frames: list[types.FrameType]) -> str:
+    operation = _operation(frames)
+    places = [place_of(frame) for frame in reversed(frames) if not _in_library(frame)]
+    return (f"in {operation}()" if operation else "for a future") + (f" at {', called from '.join(places)}" if places else "")
 
 
 def listens(loop: AgentLoop) -> bool:
