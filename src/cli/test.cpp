@@ -51,7 +51,10 @@ std::string case_verdict(const SuiteCase& each, const Expectation& found) {
   const Expectations recorded = read_expectations(each.test.folder, reported_before);
   const auto record = recorded.find(each.test.name);
   const bool has_changed = record != recorded.end() && !record->second.is_met_by(found, false);
-  return has_changed ? "changed (its checks pass)" : "failed (its own run passes)";
+  if (has_changed) return "changed (its checks pass)";
+  if (each.verdict && !each.verdict->missed_expectations().empty()) return "failed (an expectation is not met)";
+  const bool has_no_reference = record == recorded.end() && each.verdict && each.verdict->expectations.empty();
+  return has_no_reference ? "failed (no recorded result)" : "failed (see below)";
 }
 
 /// A line for a test, and what went wrong below it.

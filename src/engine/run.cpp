@@ -175,7 +175,7 @@ std::optional<Advisory> transfers_note(const Simulation& simulation) {
   const std::uint64_t transfers = simulation.metrics.transfers;
   if (!simulation.tcp || transfers == 0) return std::nullopt;
   return Advisory("transfers_without_tcp",
-                  fmt::format("`network.transport` and link faults apply only to messages, so they did not slow the {} "
+                  fmt::format("`network.transport` applies only to messages, so it did not slow the {} "
                               "bulk transfer{} of task data",
                               transfers, transfers == 1 ? "" : "s"),
                   {{"transfers", transfers}});

@@ -37,8 +37,7 @@ std::string why_end_is_unknown(const Scenario& scenario) {
       return fmt::format("`{}` has a workload, but not the trait `serves`", protocol.name);
     for (const StackComponent& component : stack) {
       if (!declares_its_activity(*component.info))
-        return fmt::format("`{}` has none of the traits `promises`, `serves`, `quorum` and `idle_when_silent`",
-                           component.info->name);
+        return fmt::format("`{}` does not declare when its work ends", component.info->name);
     }
     has_work = has_work || group.workload || promises_of(protocol.name).creates_work_until;
   }

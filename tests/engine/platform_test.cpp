@@ -392,7 +392,7 @@ TEST_CASE("a trunk that is asked for too much is named where routes are looked u
       out.send(AgentId{index(view.self) + 2}, parcel(12'500'000));
   });
   REQUIRE(run.result.warnings.size() == 1);
-  CHECK(run.result.warnings[0].text.find("`trunk` was asked for 2.0 times") != std::string::npos);
+  CHECK(run.result.warnings[0].text.find("`trunk` was overloaded 2.0 times") != std::string::npos);
   REQUIRE(run.result.metrics.links.size() == 1);
   CHECK(run.result.metrics.links[0].peak == doctest::Approx(2).scale(0));
 }
@@ -409,7 +409,7 @@ TEST_CASE("a trunk that is asked for more than it can carry is named") {
   };
   const std::vector<Advisory> warnings = run_racks("2Gbps");
   REQUIRE(warnings.size() == 1);  // for the uplink of one rack and the downlink of the other
-  CHECK(warnings[0].text.find("` was asked for 2.0 times") != std::string::npos);
+  CHECK(warnings[0].text.find("` was overloaded 2.0 times") != std::string::npos);
   CHECK(warnings[0].text.find("`rack-") != std::string::npos);
   CHECK(warnings[0].text.find("1 other link was overloaded") != std::string::npos);
 }

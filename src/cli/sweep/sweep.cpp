@@ -42,7 +42,8 @@ void print_frequent_topics(std::string_view noun, std::uint64_t runs, const Verd
     if (plan) print_first_run(count, *plan);
   }
   if (texts.size() > kSweepWarningsShown)
-    fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - kSweepWarningsShown, noun);
+    fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - kSweepWarningsShown,
+               texts.size() == kSweepWarningsShown + 1 ? noun.substr(0, noun.size() - 1) : noun);
 }
 
 void require_checker(const std::string& name, const Store* store) {

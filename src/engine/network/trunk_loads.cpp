@@ -146,20 +146,19 @@ void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   }
   if (links.empty()) return;
   const std::string overload =
-      peak(worst) > kFull ? fmt::format("{:.1f} times what it can carry, within {}, and messages did not wait for it",
-                                        peak(worst), text(slice_))
-                          : fmt::format("more than it can carry, and messages would have waited up to {} for it",
-                                        rounded(Duration(static_cast<std::int64_t>(worst_wait_s * 1e9))));
+      peak(worst) > kFull
+          ? fmt::format("{:.1f} times within {}", peak(worst), text(slice_))
+          : fmt::format("by a queue of up to {}", rounded(Duration(static_cast<std::int64_t>(worst_wait_s * 1e9))));
   const std::string others =
       links.size() > 1
           ? fmt::format("; {} overloaded too", counted(links.size() - 1, "other link was", "other links were"))
           : "";
-  warnings.push_back(
-      {"overloaded_link",
-       fmt::format("link `{}` was asked for {}: with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
-                   "they share it{}",
-                   trunks[worst].link, overload, others),
-       {{"link", trunks[worst].link}, {"peak_load", peak(worst)}, {"links", links}}});
+  warnings.push_back({"overloaded_link",
+                      fmt::format("link `{}` was overloaded {}, which this model ignores, so the latencies are too "
+                                  "short; with `network: {{ transport: tcp }}` or `network: {{ model: flow }}` "
+                                  "messages share it{}",
+                                  trunks[worst].link, overload, others),
+                      {{"link", trunks[worst].link}, {"peak_load", peak(worst)}, {"links", links}}});
 }
 
 }  // namespace conclave

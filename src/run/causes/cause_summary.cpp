@@ -36,7 +36,7 @@ struct AlikeChecks {
 std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
   const auto conclusion = [](SummaryJson check) {
     check.erase("name");
-    if (check.at("result") == "needs_faults")
+    if (check.at("result") == "needs_faults" || (check.contains("vacuous") && check.contains("without_faults")))
       for (const char* text : {"detail", "reworded"}) check.at("without_faults").erase(text);
     return check;
   };
@@ -61,6 +61,8 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
                                                                                       : " is untested");
   if (faults.empty()) return lines.push_back(fmt::format("tested: {} without any fault; the scenario has none", fail));
   const SummaryJson& fault_free = check.at("without_faults");
+  if (check.at("result") == "fails_without_faults" && check.contains("vacuous"))
+    return lines.push_back(fmt::format("tested: the faults are not the reason why {}", fail));
   if (check.at("result") == "fails_without_faults")
     return lines.push_back(
         fmt::format("tested: {} without any fault too{}: {}", fail,

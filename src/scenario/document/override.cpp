@@ -86,7 +86,7 @@ Value* find_group(Value& list, std::string_view name, Location at, Diagnostics& 
     names.push_back(group->text);
   }
   if (names.empty()) {
-    diagnostics.error(at, fmt::format("`{}` is looked for in a list", name), "name an entry by its position: `[0]`");
+    diagnostics.error(at, fmt::format("the path before `{}` is a list", name), "name an entry by its position: `[0]`");
   } else {
     diagnostics.error(at, fmt::format("unknown group `{}`", name), suggestion(name, names));
   }

@@ -144,7 +144,8 @@ std::string SettingDifferences::derived_note(bool has_hold) const {
     if (named.size() < kNamedMax) named.push_back(name + " " + setting.range);
     if (!may_hold_path(setting.path)) unheld.push_back(name);
   }
-  std::string remedy = has_hold ? "`hold` fixes them only among points with the same reference" : "`hold` fixes them";
+  std::string remedy =
+      has_hold ? "`hold` keeps them constant only among points with the same reference" : "`hold` keeps them constant";
   if (unheld.size() == all.size())
     remedy = "they must fit the group or the workload, so `hold` leaves them";
   else if (!unheld.empty())

@@ -54,7 +54,7 @@ class ConsoleLines(CliTest):
         self.write("s.yaml", PBFT + "platform: { star: { latency: 2ms } }")
         self.assertIn("✘ s.yaml  changed (its checks pass)", self.expect(CHECK_FAILED, self.conclave("test", "s.yaml")).stdout)
         self.write("s.yaml", PBFT + "expect: { values: { work.requests.completed: 1 } }")
-        self.assertIn("✘ s.yaml  failed (its own run passes)", self.expect(CHECK_FAILED, self.conclave("test", "s.yaml")).stdout)
+        self.assertIn("failed (an expectation is not met)", self.expect(CHECK_FAILED, self.conclave("test", "s.yaml")).stdout)
 
     def test_a_scenario_without_an_edition_is_told_how_to_get_checks(self):
         self.write("s.yaml", PBFT.replace("edition: 4", "seed: 1\nplatform: { star: { hosts: 5 } }\nstop_at: 4s")

@@ -479,7 +479,7 @@ class Advice(TcpTest):
 
     def test_an_overloaded_link_between_regions_is_a_warning_without_tcp(self):
         plain = {"transport": "none"}
-        self.assertRegex(self.run_scenario(regions(50), self.PAIRS, plain)["warnings"][0], r"`a~b_UP` was asked for 8\.\d times")
+        self.assertRegex(self.run_scenario(regions(50), self.PAIRS, plain)["warnings"][0], r"`a~b_UP` was overloaded 8\.\d times")
         self.run_scenario(regions(50), self.PAIRS, plain, code=CHECK_FAILED, strict=True)
         self.assertEqual([], self.run_scenario(regions(800), self.PAIRS, plain)["warnings"])
         alone = [source(1_500_000, burst=5), sink(count=15)]  # one sender does queue there

@@ -55,7 +55,7 @@ class Studies(Sweeps):
 
 class Differences(Studies):
     def test_the_table_and_the_figure_name_them_and_a_strict_sweep_passes(self) -> None:
-        line = rf"{DIFFER}: .*shortest_window \d+ms to \d+ms.*; `hold` fixes them"
+        line = rf"{DIFFER}: .*shortest_window \d+ms to \d+ms.*; `hold` keeps them constant"
         self.assertRegex(self.study(FLEET), line)
         self.assertEqual(0, self.status()["checks_failed"])
         self.assertRegex(self.status()["setting_notes"][0], line)

@@ -64,7 +64,7 @@ TEST_CASE("errors of an override name the override") {
       {"checks[2]=validity", "error: `[2]` leads nowhere: there is a list of 2"},
       {"seed[0]=1", "error: `[0]` leads nowhere: there is `7`"},
       {"seed.x=1", "error: `x` leads nowhere: there is `7`"},
-      {"checks.agreement=1", "error: `agreement` is looked for in a list"},
+      {"checks.agreement=1", "error: the path before `agreement` is a list"},
       {"checks=[a", "error: the value, column 1: "},
       {"checks=*a", "error: the value, column 1: no anchor `&a` comes before this alias"},
       {"stop_at", "error: this is not of the form `path=value`"},

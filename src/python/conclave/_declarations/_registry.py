@@ -80,7 +80,8 @@ class Component(NamedTuple):
 
     @property
     def summary(self) -> str:
-        return self._paragraphs()[0].removesuffix(".") or f"a {self.kind} in Python"
+        """A failure prints the summary of a checker as its requirement, so a checker gets no default."""
+        return self._paragraphs()[0].removesuffix(".") or ("" if self.kind == "checker" else f"a {self.kind} in Python")
 
     @property
     def about(self) -> str:
