@@ -14,11 +14,14 @@
 #include "cli/run/instance_summary.hpp"
 #include "cli/run/work_rows.hpp"
 #include "cli/style.hpp"
+#include "core/derivation.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "report/wrapped_line.hpp"
+#include "run/causes/run_causes.hpp"
+#include "run/judge/strict_check.hpp"
 #include "run/results/usage/resource_names.hpp"
 #include "run/results/usage/tcp_summary.hpp"
 #include "run/results/verdicts/inapplicable_checks.hpp"
@@ -27,6 +30,7 @@
 #include "run/results/work/work_summary.hpp"
 #include "scenario/assumed_values.hpp"
 #include "scenario/edition.hpp"
+#include "scenario/expectations/promised_checks.hpp"
 #include "scenario/planned_times.hpp"
 #include "trace/counters/usage_history.hpp"
 
@@ -46,9 +50,8 @@ std::string per_second(std::uint64_t count, double wall_s) {
   return rounded_count(static_cast<std::uint64_t>(static_cast<double>(count) / std::max(wall_s, 1e-6)));
 }
 
-/// The utilisation from which the full and the short summary name a bottleneck.
+/// The utilisation from which the full summary names a bottleneck.
 constexpr double kBusy = 0.1;
-constexpr double kVeryBusy = 0.5;
 
 /// The causes that the short summary shows. The results list them with the most telling first.
 constexpr std::size_t kCausesShown = 3;
@@ -99,16 +102,14 @@ SummaryFigures network_figures(const Report& report, const Placement& placement)
     counts += fmt::format(" ({} by agents to themselves)", metrics.messages_to_self);
   if (metrics.messages_duplicated > 0) counts += " and " + counted(metrics.messages_duplicated, "duplicate");
   counts += fmt::format(": {} delivered", metrics.messages_delivered);
-  std::string undelivered;
-  if (metrics.dropped() > 0) undelivered += fmt::format(", {} dropped", metrics.dropped());
-  if (copies > ended) undelivered += fmt::format(", {} in flight", copies - ended);
+  if (metrics.messages_to_crashed > 0) counts += fmt::format(" ({} to crashed agents)", metrics.messages_to_crashed);
+  if (metrics.dropped() > 0) counts += fmt::format(", {} dropped", metrics.dropped());
+  if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
   SummaryFigures figures;
-  if (metrics.messages_to_crashed > 0)
-    figures.add(fmt::format("{} ({} to crashed agents){}", counts, metrics.messages_to_crashed, undelivered),
-                fmt::format("{} ({} to crashed){}", counts, metrics.messages_to_crashed, undelivered));
-  else
-    figures.add_key(counts + undelivered);
-  figures.add_key(rounded_bytes(metrics.bytes_sent));
+  figures.add_key(counts);
+  // One line has no room for the bytes beside both crashed agents and a bottleneck.
+  const bool is_crowded = metrics.messages_to_crashed > 0 && busiest_resource(metrics).utilisation >= kVeryBusy;
+  figures.add(rounded_bytes(metrics.bytes_sent), is_crowded ? "" : rounded_bytes(metrics.bytes_sent));
   figures.new_line();
   if (metrics.latency.count() > 0)
     figures.add(fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
@@ -182,7 +183,7 @@ class SummaryLines {
     std::string out;
     std::istringstream lines(text + '\n');
     for (std::string line; std::getline(lines, line);)
-      out += wrapped_line(std::exchange(head, ""), indent, line, breaks);
+      out += wrapped_line(std::exchange(head, std::string(indent, ' ')), indent, line, breaks);
     std::ranges::replace(out, kBoundSpace, ' ');
     return out;
   }
@@ -214,7 +215,10 @@ std::string findings_text(const Report& report, const SummaryLines& lines, const
     return report.cause_test.contains(key) ? report.cause_test.at(key).get<std::vector<std::string>>()
                                            : std::vector<std::string>();
   };
-  for (const std::string& line : of_test("summary")) {
+  for (std::string line : of_test("summary")) {
+    for (const CheckResult& check : report.checks)
+      if (const std::string shown = ": " + verdict_of(check).text(); line.ends_with(shown))
+        line.resize(line.size() - shown.size());
     const std::size_t clause = line.find(": ") + 2;
     out += lines.prose("    " + line.substr(0, clause), shown_finding(line.substr(clause)));
   }
@@ -329,6 +333,26 @@ class RunSummary {
     return out + untested;
   }
 
+  /// An exception in a checker fails two checks with one text, and `strict` quotes a warning that has its own line.
+  std::string without_repetition(const CheckVerdict& listed, std::size_t position) const {
+    if (listed.state != CheckState::violated) return listed.shown();
+    for (const CheckResult& earlier : std::span(report_.checks).first(position))
+      if (earlier.verdict.detail == listed.detail) return fmt::format("the same as `{}`", earlier.name);
+    for (const Advisory& warning : report_.all_warnings())
+      if (listed.name == kStrictCheck && listed.detail.ends_with(warning.text))
+        return fmt::format("{}`{}`, see below", listed.detail.substr(0, listed.detail.size() - warning.text.size()),
+                           warning.kind);
+    return listed.shown();
+  }
+
+  std::string deadline_remark(const CheckResult& check, std::size_t position) const {
+    if (!check.verdict.holds || check.vacuity != Vacuity::none || position >= scenario_.checks.size()) return {};
+    const CheckerCatalog::Chosen& chosen = scenario_.checks[position];
+    const bool is_derived = has_derived_rules(scenario_, position) && chosen.options.find("within") &&
+                            !(chosen.written && is_given(*chosen.written, "within"));
+    return is_derived ? " · the deadline is derived, not measured" : "";
+  }
+
   std::string check_lines(const CheckResult& check, std::size_t position) const {
     const Verdict& verdict = check.verdict;
     const bool untested = check.vacuity != Vacuity::none, has_tick = verdict.holds && !untested;
@@ -336,15 +360,16 @@ class RunSummary {
     CheckVerdict listed = verdict_of(check);
     if (untested) listed.state = CheckState::vacuous;
     const std::string cases = check.violated() ? "" : unjudged_cases_text(verdict);
-    std::string out = lines_.wrapped(fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
-                                     listed.shown() + (cases.empty() ? "" : " · " + cases),
-                                     has_tick ? LineBreaks::between_items : LineBreaks::between_words);
+    std::string out = lines_.wrapped(
+        fmt::format("  {} {:<{}}  ", mark, check.name, width_), width_ + 6,
+        without_repetition(listed, position) + deadline_remark(check, position) + (cases.empty() ? "" : " · " + cases),
+        has_tick ? LineBreaks::between_items : LineBreaks::between_words);
     const std::string required = verdict.holds ? "" : requirement_text(scenario_.resolved, position);
     if (required.empty()) return out;
     return out + lines_.prose(std::string(width_ + 6, ' ') + "required: ", required);
   }
 
-  /// The short summary names as many as fit about two lines. A failing run has the cause test instead.
+  /// The short summary names as many as fit about two lines.
   std::string injected_faults() const {
     const std::vector<std::string>& all = report_.injected_faults;
     if (all.empty() || full_) return join_text(all, " · ");
@@ -378,13 +403,13 @@ class RunSummary {
   }
 
   std::string checks_without_case() const {
-    std::vector<std::string> names;
+    std::string out;
     for (const CheckResult& check : report_.checks) {
-      if (check.vacuity != Vacuity::no_case || std::ranges::count(names, check.name) > 0) continue;
+      if (check.vacuity != Vacuity::no_case) continue;
       if (full_ || is_mostly_unjudged(check.verdict) || !could_not_apply(check.name, scenario_.resolved))
-        names.push_back(check.name);
+        out += lines_.prose("  - untested: ", fmt::format("{}: {}", check.name, verdict_of(check).text()));
     }
-    return names.empty() ? "" : lines_.prose("  - untested: ", join_text(names, ", "));
+    return out;
   }
 
   /// Empty if the text is.
@@ -412,7 +437,10 @@ class RunSummary {
       if (full_ && !series.contains("same_as"))
         series_lines += fmt::format("{}: {}\n", kind_in_words(work), series_text(series));
     out += row("over time", series_lines);
-    if (report_.passed()) out += row("faults", injected_faults());
+    // The cause test of a failing run names the faults, but it does not count their messages.
+    const auto has_messages = [](const nlohmann::ordered_json& fault) { return fault.at("messages") > 0; };
+    if (report_.passed() || std::any_of(report_.fault_counts.begin(), report_.fault_counts.end(), has_messages))
+      out += row("faults", injected_faults());
     if (full_) out += row("derived", join_text(report_.long_timers, " · "));
     out += row("placement", placement_text(report_.group_zones, full_));
     out += row("network", network_figures(report_, placement_));

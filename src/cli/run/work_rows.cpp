@@ -49,7 +49,7 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
   row.cells.push_back(gap_text(gap, from));
   // The length of such a gap depends on the end of the run, which can be long after its last event.
   if (work.open() > work.excused && from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
-    row.remarks.emplace_back("the gap lasted until the run stopped waiting for the open work");
+    row.remarks.emplace_back("service never resumed");
   const Duration later = duration_at(timing, "later_gap_ns");
   const bool is_measured = report.performance.is_null() || report.performance.value("kind", "") == work.kind;
   if (!report.injected_faults.empty() && (full || is_measured) && is_shown(later) && rounded(later) != rounded(gap))
@@ -88,9 +88,16 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
   const auto& timing = (is_steady ? report.over_time : report.work_timing).at(work.kind);
   const auto &latency = timing.at("latency_ns"), &rate = timing.at(is_steady ? "done_per_s" : "completed_per_s");
   const bool is_empty = latency.at("count") == 0 || rate.is_null();
-  if (is_steady)
-    row.remarks.push_back((is_empty ? "nothing to measure from " : "measured from ") + rounded(steps->after));
+  if (is_steady && is_empty) row.remarks.push_back("nothing to measure from " + rounded(steps->after));
   if (is_empty) return row;
+
+  if (is_steady)
+    row.remarks.push_back(fmt::format("measured from {}; the throughput counts the completions from {} to {}",
+                                      rounded(steps->after), rounded(duration_at(timing, "from_ns")),
+                                      rounded(duration_at(timing, "until_ns"))));
+  if (std::ranges::count(report.result.warnings, "overloaded_link", &Advisory::kind) > 0)
+    row.remarks.emplace_back("these latencies are too short, because a core link was overloaded");
+
   const std::string throughput = rounded_rate(rate.get<double>());
   row.cells.push_back(throughput.substr(0, throughput.find(' ')) + '/' + throughput[throughput.rfind(' ') + 1]);
   for (const char* key : {"mean", "p50", "p99", "max"}) row.cells.push_back(rounded(duration_at(latency, key)));

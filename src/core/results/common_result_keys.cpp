@@ -67,6 +67,7 @@ std::vector<ResultKeys> network_keys() {
       {"messages_to_self", "those of `messages_sent` that an agent addressed to itself, if any; they use no link"},
       {"messages_delivered", "messages delivered"},
       {"messages_to_crashed", "those of `messages_delivered` that reached a crashed agent; absent if 0"},
+      {"faults[]{entry$ messages crashes}", "what each fault did; a link fault counts only dropped messages"},
       {"messages_duplicated", "duplicates made by link faults"},
       {"messages_dropped", "messages dropped, for any reason"},
       {"messages_dropped_by_reason{host_off}", "messages dropped because a host was down"},

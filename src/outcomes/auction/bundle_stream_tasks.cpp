@@ -66,7 +66,7 @@ std::string_view BundleStreamTasks::cause_of(const BundleStreamLog::Task& task, 
   }
   if (!task.wins.empty() && task.wins.back().left == kNever) {
     unit.peer = task.wins.back().won.agent;
-    return faults_.down(unit.peer, end) ? "stayed with an agent that is down (`reallocate`, `silence`)" : "";
+    return faults_.down(unit.peer, end) ? "stayed with an agent that is down; see `reallocate` and `silence`" : "";
   }
   const auto is_running = [&](const EventPlace& wanted) { return !faults_.down(wanted.agent, end); };
   return std::ranges::any_of(task.wanted, is_running) ? "still waited for an agent (`capacity`, `quorum`)"

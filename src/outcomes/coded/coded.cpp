@@ -14,6 +14,7 @@
 #include "core/statistics/percentile.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/served_work.hpp"
 #include "outcomes/coded/reach.hpp"
 #include "outcomes/values.hpp"
@@ -33,7 +34,7 @@ struct FragmentTraffic {
   OrderedJson value() const { return {{"messages", messages}, {"fragments", fragments}, {"bytes", bytes}}; }
 };
 
-class CodedOutcome final : public Outcome {
+class CodedOutcome final : public Outcome, public CauseSource {
  public:
   CodedOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), estimate_(facts.estimate), reach_(facts.roster), uploads_(facts.roster.size()) {}
@@ -126,14 +127,15 @@ class CodedOutcome final : public Outcome {
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd&) const override {
-    std::vector<std::string> found;
+  RunCauses find_causes(const RunEnd&, std::string_view) const override {
+    RunCauses found;
     const auto short_of_quorum = std::ranges::count(
         reach_.broadcasts(), false, [](const BroadcastReach& each) { return each.stake[kQuorumMark].has_value(); });
     if (short_of_quorum > 0)
       found.push_back(
-          fmt::format("{} coded broadcasts reached no quorum of their group (`needed`, `repair`)", short_of_quorum));
-    if (!limits_.empty()) found.push_back(limits_text());
+          {fmt::format("{} coded broadcasts reached no quorum of their group (`needed`, `repair`)", short_of_quorum),
+           RunCause::symptom});
+    if (!limits_.empty()) found.push_back({limits_text()});
     return found;
   }
 

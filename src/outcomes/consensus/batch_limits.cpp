@@ -9,6 +9,20 @@
 
 namespace conclave {
 
+namespace {
+
+/// Elections have no backoff, and their derived timers shrink with a stated size. So the size needs the present timers.
+std::string timers_to_keep(const NetworkEstimate& estimate, const Group& group) {
+  const ReplicaTraits& traits = replica_traits(group);
+  const auto timeout = configured_option<Duration>(estimate, group, traits.leader_timeout);
+  const auto spread = configured_option<Duration>(estimate, group, traits.leader_timeout_spread);
+  if (!timeout || !spread) return {};
+  return fmt::format("; a stated size needs `{}: {}` and `{}: {}`", traits.leader_timeout, text(*timeout),
+                     traits.leader_timeout_spread, text(*spread));
+}
+
+}  // namespace
+
 void BatchLimits::observe(const Event& event, const BatchLimitChanged& change) {
   const Group& group = roster_.group_of(event.agent);
   if (!configured_option<ByteCount>(estimate_, group, "batch_bytes")) return;  // The replica is part of a layer.
@@ -41,8 +55,8 @@ std::vector<Advisory> BatchLimits::notes() const {
     if (smallest.applied)
       notes.emplace_back("batches_reduced",
                          fmt::format("{}, {} limited batches to as little as {} instead of {}, after a timeout on a "
-                                     "slow or lossy link; set `{}` for a fixed size",
-                                     period, replicas, size, usual, option),
+                                     "slow or lossy link",
+                                     period, replicas, size, usual),
                          values);
     else
       notes.emplace_back(
@@ -51,18 +65,20 @@ std::vector<Advisory> BatchLimits::notes() const {
               "{}, {} timed out on a slow or lossy link that suits batches of about {}, but `{}` is fixed at {}",
               period, replicas, size, option, usual),
           values);
+    notes.back().text += timers_to_keep(estimate_, roster_.group_of(first));
   }
   return notes;
 }
 
-std::vector<std::string> BatchLimits::causes() const {
-  std::vector<std::string> causes;
+RunCauses BatchLimits::causes() const {
+  RunCauses causes;
   for (const auto& [first, reduction] : groups_) {
     const Group& group = roster_.group_of(first);
-    causes.push_back(fmt::format(
-        "replicas timed out on slow or lossy links; if these can carry the load, set `{}` to {} or less, or raise `{}`",
-        timer_path(group, "batch_bytes"), rounded_bytes(reduction.smallest.bytes),
-        leader_timeout_option(estimate_, group)));
+    causes.push_back(
+        {fmt::format("replicas timed out on slow or lossy links; if these can carry the load, set `{}` to {} or less{}",
+                     timer_path(group, "batch_bytes"), rounded_bytes(reduction.smallest.bytes),
+                     timers_to_keep(estimate_, group)),
+         RunCause::setting});
   }
   return causes;
 }

@@ -10,6 +10,7 @@
 #include "core/advisory.hpp"
 #include "core/checker.hpp"
 #include "core/event.hpp"
+#include "observe/cause_source.hpp"
 #include "words/consensus/congestion.hpp"
 
 namespace conclave {
@@ -22,7 +23,7 @@ class BatchLimits {
   /// One note for each group that has reduced its batches, or whose fixed size was too large.
   std::vector<Advisory> notes() const;
   /// The settings that would have suited the slow transport, for a run with undone work.
-  std::vector<std::string> causes() const;
+  RunCauses causes() const;
 
  private:
   struct Reduction {

@@ -15,6 +15,7 @@
 #include "core/quorum.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/consensus/broadcast_offers.hpp"
 #include "observe/served_work.hpp"
 #include "observe/work_account.hpp"
@@ -25,7 +26,7 @@
 namespace conclave {
 namespace {
 
-class BroadcastOutcome final : public Outcome {
+class BroadcastOutcome final : public Outcome, public CauseSource {
  public:
   BroadcastOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -90,28 +91,30 @@ class BroadcastOutcome final : public Outcome {
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
-    std::vector<std::string> causes;
+  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
+    RunCauses causes;
     const WorkCount all = account_.count(end.at);
     if (all.failed > 0)
       causes.push_back(
-          fmt::format("{} of {} broadcasts were lost because their origin was down", all.failed, all.offered));
-    if (refused_ > 0) causes.push_back(fmt::format("agents rejected {} messages of broadcasts (`open`)", refused_));
+          {fmt::format("{} of {} broadcasts were lost because their origin was down", all.failed, all.offered)});
+    if (refused_ > 0) causes.push_back({fmt::format("agents rejected {} messages of broadcasts (`open`)", refused_)});
     std::set<AgentId> absent;
     for (const auto& [name, broadcast] : broadcasts_)
       for (const AgentId id : roster_.group_of(name.first).agents)
         if (lacks(id, broadcast) && crashed_during(id, {broadcast.begun(), kNever})) absent.insert(id);
     if (!absent.empty())
-      causes.push_back(fmt::format(
+      causes.push_back({fmt::format(
           "{}{} missed messages while down, and only a delivery layer retransmits them (`stack`)",
-          roster_.name(*absent.begin()), absent.size() > 1 ? fmt::format(" and {} others", absent.size() - 1) : ""));
+          roster_.name(*absent.begin()), absent.size() > 1 ? fmt::format(" and {} others", absent.size() - 1) : "")});
     for (const auto& [first, origins] : offers_->origins()) {
       const Group& group = roster_.group_of(first);
       const auto faulty = std::count_if(group.agents.begin(), group.agents.end(),
                                         [&](AgentId id) { return !timeline_.live(id, end.at); });
       if (faulty > most_faulty(group.agents.count))
-        causes.push_back(fmt::format("{} of {} `{}` were Byzantine or down, and {} tolerates {} (`count`)", faulty,
-                                     group.agents.count, group.name, group.protocol, most_faulty(group.agents.count)));
+        causes.push_back(
+            {fmt::format("{} of {} `{}` were Byzantine or down, and {} tolerates {}; change `count`", faulty,
+                         group.agents.count, group.name, group.protocol, most_faulty(group.agents.count)),
+             RunCause::assumption});
     }
     return causes;
   }

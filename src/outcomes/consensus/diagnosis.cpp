@@ -8,6 +8,7 @@
 #include "core/groups/group_stake.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "observe/fault_recorder.hpp"
 #include "outcomes/consensus/stake_results.hpp"
@@ -67,15 +68,48 @@ void ConsensusDiagnosis::observe(const Event& event) {
 
 std::uint64_t ConsensusDiagnosis::tolerated(const Group& group, const ConfigurationPeriod& members) const {
   if (group.plan) return group.plan->tolerated(members.stake);
-  const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
   if (group.stake) return tolerated_stake(group);
   const std::uint32_t n = group.agents.count;
-  if (protocol && protocol->crash_faults_only) return most_crashed(n);
+  if (tolerates_only_crashes(group)) return most_crashed(n);
   return configured_option<std::uint32_t>(estimate_, group, "f").value_or(most_faulty(n));
 }
 
-std::vector<std::string> ConsensusDiagnosis::causes(Time end) const {
-  std::vector<std::string> causes;
+std::uint64_t ConsensusDiagnosis::quorum(const Group& group, const ConfigurationPeriod& members) const {
+  const std::uint64_t total = members.stake.total(), f = tolerated(group, members);
+  const QuorumRule rule = replica_traits(group).quorum;
+  return rule == QuorumRule::majority                    ? total / 2 + 1
+         : rule == QuorumRule::two_thirds || group.stake ? members.stake.quorum()
+         : rule == QuorumRule::all_but_f                 ? total - f
+                                                         : (total + f) / 2 + 1;
+}
+
+bool ConsensusDiagnosis::could_reach_quorum(AgentId id, TimeWindow window) const {
+  const bool is_replica = groups_.contains(roster_.group_of(id).agents.first);
+  const auto answers = [&](AgentId other) {
+    return !roster_.is_attacker_at(other, window.until) && !timeline_.was_down(other, window) &&
+           !(connectivity_ && connectivity_->separates(id, other, window));
+  };
+
+  for (const auto& [first, replicas] : groups_) {
+    const Group& group = roster_.group_of(first);
+    if (is_replica && !group.agents.contains(id)) continue;
+    for (const ConfigurationPeriod& members : changes_.periods(group))
+      if (members.window.contains(window.until) && weight_in(group, members, answers) < quorum(group, members))
+        return false;
+  }
+  return true;
+}
+
+std::string ConsensusDiagnosis::untolerated_liars(const Group& group, const ConfigurationPeriod& members,
+                                                  std::string_view verb) const {
+  const std::uint64_t liars = weight_in(group, members, [&](AgentId id) { return !roster_.truthful(id); });
+  if (liars == 0 || !tolerates_only_crashes(group)) return {};
+  return fmt::format("{} {} Byzantine, and {} tolerates no Byzantine replica", replicas_text(group, members, liars),
+                     verb, group.protocol);
+}
+
+RunCauses ConsensusDiagnosis::causes(Time end) const {
+  RunCauses causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
     for (const ConfigurationPeriod& members : changes_.periods(group)) add_excess_faults(group, members, causes);
@@ -121,7 +155,7 @@ bool ConsensusDiagnosis::returned_with_state(const Group& group, const Stake& st
 }
 
 void ConsensusDiagnosis::add_excess_faults(const Group& group, const ConfigurationPeriod& members,
-                                           std::vector<std::string>& causes) const {
+                                           RunCauses& causes) const {
   const Stake& stake = members.stake;
   std::uint64_t byzantine = 0;
   std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // of the weight that is down
@@ -147,81 +181,77 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
     most_down = down;
     since = at;
   }
-  const std::uint64_t faulty = byzantine + static_cast<std::uint64_t>(most_down);
+
+  const std::uint64_t faulty = byzantine + static_cast<std::uint64_t>(most_down), bound = tolerated(group, members);
+  const std::string attacking = tolerates_only_crashes(group) ? "unresponsive" : "Byzantine";
+  const std::string excess =
+      fmt::format("{} were {}{}", replicas_text(group, members, faulty),
+                  byzantine == 0 ? "down" : attacking + (most_down == 0 ? "" : " or down"),
+                  most_down == 0 && since == kStartOfRun ? "" : " at " + rounded(since - kStartOfRun));
+  const std::string_view sizes = tolerates_only_crashes(group) ? "`count`" : "`count` or `f`";
+  const std::string_view options = group.plan ? "`members` or `changes`" : group.stake ? "`stake`" : sizes;
+
+  std::string cause = untolerated_liars(group, members, "were");
   // Replicas that return with their state can delay decisions, but they do not excuse a violation of safety.
-  if (faulty > tolerated(group, members) && byzantine <= tolerated(group, members) &&
-      returned_with_state(group, stake, since))
-    causes.push_back(fmt::format("{} were {} at {}, so {} had no quorum{} until they returned",
-                                 replicas_text(group, members, faulty), byzantine == 0 ? "down" : "Byzantine or down",
-                                 rounded(since - kStartOfRun), group.protocol,
-                                 byzantine == 0 ? "" : " of honest replicas"));
-  else if (faulty > tolerated(group, members))
-    causes.push_back(fmt::format("{} were {}{}, and {} tolerates {} ({})", replicas_text(group, members, faulty),
-                                 byzantine == 0   ? "down"
-                                 : most_down == 0 ? "Byzantine"
-                                                  : "Byzantine or down",
-                                 most_down == 0 && since == kStartOfRun ? "" : " at " + rounded(since - kStartOfRun),
-                                 group.protocol, tolerated(group, members),
-                                 group.plan    ? "`members`, `changes`"
-                                 : group.stake ? "`stake`"
-                                               : "`count`, `f`"));
+  if (cause.empty() && faulty > bound)
+    cause = byzantine <= bound && returned_with_state(group, stake, since)
+                ? fmt::format("{}, so {} had no quorum{} until they returned", excess, group.protocol,
+                              byzantine == 0 ? "" : " of honest replicas")
+                : fmt::format("{}, and {} tolerates {}; change {}", excess, group.protocol, bound, options);
+  if (!cause.empty()) causes.push_back({cause, RunCause::assumption});
   add_lost_states(group, members, byzantine, causes);
 }
 
 void ConsensusDiagnosis::add_lost_states(const Group& group, const ConfigurationPeriod& members,
-                                         std::uint64_t byzantine, std::vector<std::string>& causes) const {
-  const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
+                                         std::uint64_t byzantine, RunCauses& causes) const {
   const std::uint64_t amnesiacs =
       weight_in(group, members, [&](AgentId id) { return timeline_.lost_state(id, members.window); });
-  if (amnesiacs > 0 && ((protocol && protocol->crash_faults_only) || byzantine + amnesiacs > tolerated(group, members)))
-    causes.push_back(fmt::format("{} restarted without state, which exceeds the fault model of {} (`state`)",
-                                 replicas_text(group, members, amnesiacs), group.protocol));
+  if (amnesiacs > 0 && (tolerates_only_crashes(group) || byzantine + amnesiacs > tolerated(group, members)))
+    causes.push_back({fmt::format("{} restarted without state, which exceeds the fault model of {} (`state`)",
+                                  replicas_text(group, members, amnesiacs), group.protocol),
+                      RunCause::assumption});
 }
 
-bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, Time end, std::vector<std::string>& causes) const {
+bool ConsensusDiagnosis::explain_lost_quorum(const Group& group, Time end, RunCauses& causes) const {
   if (!connectivity_) return false;
   const ConfigurationPeriod members = changes_.periods(group).back();
-  const std::uint64_t total = members.stake.total(), f = tolerated(group, members);
-  const QuorumRule rule = replica_traits(group).quorum;
-  const std::uint64_t quorum = rule == QuorumRule::majority                    ? total / 2 + 1
-                               : rule == QuorumRule::two_thirds || group.stake ? members.stake.quorum()
-                               : rule == QuorumRule::all_but_f                 ? total - f
-                                                                               : (total + f) / 2 + 1;
   const std::uint64_t reachable = connectivity_->most_reachable(group.agents, members.stake, end);
-  if (reachable >= quorum) return false;
+  if (reachable >= quorum(group, members)) return false;
   if (connectivity_->divides(group.agents, instant_before(end)))
-    causes.push_back(fmt::format("at most {} could reach each other at the end, and {} needs a quorum of {}",
-                                 replicas_text(group, members, reachable), group.protocol, quorum));
+    causes.push_back({fmt::format("at most {} could reach each other at the end, and {} needs a quorum of {}",
+                                  replicas_text(group, members, reachable), group.protocol, quorum(group, members)),
+                      RunCause::assumption});
   return true;
 }
 
-void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas,
-                                            std::vector<std::string>& causes) const {
+void ConsensusDiagnosis::add_leader_changes(const Group& group, const Replicas& replicas, RunCauses& causes) const {
   const std::string_view option = leader_timeout_option(estimate_, group);
   if (replicas.elections.empty()) {
     if (const std::size_t views = replicas.timed_out.size(); views > 0)
-      causes.push_back(fmt::format("{} {}{} of `{}` timed out (`{}`)", views,
-                                   replica_traits(group).rounds_per_slot ? "round" : "view", views == 1 ? "" : "s",
-                                   group.name, option));
+      causes.push_back({fmt::format("{} {}{} of `{}` timed out (`{}`)", views,
+                                    replica_traits(group).rounds_per_slot ? "round" : "view", views == 1 ? "" : "s",
+                                    group.name, option),
+                        RunCause::symptom});
     return;
   }
-  std::size_t split = 0, unanswered = 0, won = 0;
-  for (const auto& [term, election] : replicas.elections)
-    (election.won ? won : election.candidates.size() > 1 ? split : unanswered)++;
-  const auto add = [&](std::size_t count, std::string_view evidence, std::string_view named) {
-    if (count > 0)
-      causes.push_back(
-          fmt::format("{} election{} of `{}` {} (`{}`)", count, count == 1 ? "" : "s", group.name, evidence, named));
-  };
+
+  std::size_t split = 0, won = 0;
+  for (const auto& [term, election] : replicas.elections) {
+    won += election.won;
+    split += !election.won && election.candidates.size() > 1;
+  }
+  if (won == 1 && replicas.elections.size() == 1) return;
+
   const std::string_view spread = replica_traits(group).leader_timeout_spread;
-  add(split, "ended with split votes", spread.empty() ? option : spread);
-  add(unanswered, "had one candidate but no majority", option);
-  add(won > 0 ? won - 1 : 0, "replaced a leader", option);
+  const bool always_splits = split == replicas.elections.size() && !spread.empty();
+  causes.push_back(
+      {fmt::format("`{}` held {}, of which {} found a leader and {} ended with split votes (`{}`)", group.name,
+                   counted(replicas.elections.size(), "election"), won, split, always_splits ? spread : option),
+       RunCause::symptom});
 }
 
 /// A member is behind if it has been up, and has lacked a slot that others executed, for two leader timeouts.
-void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replicas, Time end,
-                                      std::vector<std::string>& causes) const {
+void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replicas, Time end, RunCauses& causes) const {
   const auto& slots = replicas.first_executed;
   const Duration grace = std::max<Duration>(2 * leader_timeout(estimate_, group), std::chrono::seconds(1));
   const Stake stake = changes_.periods(group).back().stake;
@@ -236,9 +266,10 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
     if (behind++ == 0 || reached_[id] < reached_[last]) last = id;
   }
   if (behind == 0) return;
-  causes.push_back(fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
-                               reached_[last], replicas.highest_executed,
-                               behind > 1 ? fmt::format(", and {} more replicas are behind", behind - 1) : ""));
+  causes.push_back({fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
+                                reached_[last], replicas.highest_executed,
+                                behind > 1 ? fmt::format(", and {} more replicas are behind", behind - 1) : ""),
+                    RunCause::symptom});
 }
 
 }  // namespace conclave

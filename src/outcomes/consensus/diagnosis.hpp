@@ -1,4 +1,4 @@
-// Collects the evidence of why consensus requests are late or incomplete. See Outcome::causes().
+// Collects the evidence of why consensus requests are late or incomplete. See CauseSource.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@
 #include "core/containers/packed_table.hpp"
 #include "core/digest.hpp"
 #include "observe/agent_table.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/connectivity.hpp"
 #include "observe/consensus/member_changes.hpp"
 #include "observe/fault_timeline.hpp"
@@ -27,11 +28,16 @@ class ConsensusDiagnosis {
   /// Requires an event that a truthful agent has emitted.
   void observe(const Event& event);
   /// The causes that lie with the replicas.
-  std::vector<std::string> causes(Time end) const;
+  RunCauses causes(Time end) const;
   /// Names each group whose first election took at least half as long as the longest wait of a request.
   std::vector<std::string> late_first_leaders(const WorkAccount& requests, Time end) const;
   /// The weight of faulty replicas that the group is configured to tolerate. Without stake that is their number.
   std::uint64_t tolerated(const Group& group, const ConfigurationPeriod& members) const;
+  /// Says that a protocol for crashes has Byzantine members, or returns an empty text. `verb` is "are" or "were".
+  std::string untolerated_liars(const Group& group, const ConfigurationPeriod& members, std::string_view verb) const;
+  /// True if the agent could reach a quorum of honest replicas that were up in the whole window. A replica needs that
+  /// of its own group, and a client those of all groups.
+  bool could_reach_quorum(AgentId id, TimeWindow window) const;
 
  private:
   struct Election {
@@ -50,16 +56,16 @@ class ConsensusDiagnosis {
     Time led_from = kNever;  ///< the first sign of a leader
   };
 
-  void add_excess_faults(const Group& group, const ConfigurationPeriod& members,
-                         std::vector<std::string>& causes) const;
+  std::uint64_t quorum(const Group& group, const ConfigurationPeriod& members) const;
+  void add_excess_faults(const Group& group, const ConfigurationPeriod& members, RunCauses& causes) const;
   void add_lost_states(const Group& group, const ConfigurationPeriod& members, std::uint64_t byzantine,
-                       std::vector<std::string>& causes) const;
+                       RunCauses& causes) const;
   /// True if every member that was down at that time has returned with its state or from its disk.
   bool returned_with_state(const Group& group, const Stake& stake, Time at) const;
   /// True if no replica could reach a quorum at the end. Adds a cause if cuts have a part in that.
-  bool explain_lost_quorum(const Group& group, Time end, std::vector<std::string>& causes) const;
-  void add_leader_changes(const Group& group, const Replicas& replicas, std::vector<std::string>& causes) const;
-  void add_laggards(const Group& group, const Replicas& replicas, Time end, std::vector<std::string>& causes) const;
+  bool explain_lost_quorum(const Group& group, Time end, RunCauses& causes) const;
+  void add_leader_changes(const Group& group, const Replicas& replicas, RunCauses& causes) const;
+  void add_laggards(const Group& group, const Replicas& replicas, Time end, RunCauses& causes) const;
   Replicas& replicas_of(AgentId id) { return groups_[roster_.group_of(id).agents.first]; }
 
   const Roster& roster_;

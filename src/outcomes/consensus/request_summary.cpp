@@ -92,8 +92,8 @@ void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
     figures.add_key(fmt::format("write latency {} median", rounded(latency_of(false).p50)));
 }
 
-std::vector<std::string> RequestSummary::causes(Time end) const {
-  std::vector<std::string> causes;
+RunCauses RequestSummary::causes(Time end) const {
+  RunCauses causes;
   const WorkCount all = account().count(end);
   std::uint64_t bundles = 0;
   account().each(end, [&](const WorkUnit& request) {
@@ -102,10 +102,10 @@ std::vector<std::string> RequestSummary::causes(Time end) const {
   });
   if (all.failed > bundles)
     causes.push_back(
-        fmt::format("{} of {} requests were lost because their client was down", all.failed - bundles, all.offered));
+        {fmt::format("{} of {} requests were lost because their client was down", all.failed - bundles, all.offered)});
   if (bundles > 0)
-    causes.push_back(fmt::format("{} of {} requests were lost because the replica that had bundled them went down",
-                                 bundles, all.offered));
+    causes.push_back({fmt::format("{} of {} requests were lost because the replica that had bundled them went down",
+                                  bundles, all.offered)});
 
   std::uint64_t waited = 0, waiting = 0;
   Duration longest{};
@@ -119,9 +119,10 @@ std::vector<std::string> RequestSummary::causes(Time end) const {
     }
   });
   if (waited + waiting > 0)
-    causes.push_back(fmt::format("{} of {} requests queued in their client for up to {}{} (`outstanding`, `every`)",
-                                 waited + waiting, all.offered, rounded(longest),
-                                 waiting > 0 ? fmt::format(", and {} of them were never issued", waiting) : ""));
+    causes.push_back({fmt::format("{} of {} requests queued in their client for up to {}{} (`outstanding`, `every`)",
+                                  waited + waiting, all.offered, rounded(longest),
+                                  waiting > 0 ? fmt::format(", and {} of them were never issued", waiting) : ""),
+                      RunCause::limit});
   return causes;
 }
 

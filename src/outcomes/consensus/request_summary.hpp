@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/summary_figures.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/consensus/request_work.hpp"
 #include "observe/work_recorder.hpp"
 
@@ -28,7 +29,7 @@ class RequestSummary {
   /// For the console; adds nothing if no request has completed.
   void add_latencies(SummaryFigures& figures, Time end) const;
   /// The causes that lie with the clients.
-  std::vector<std::string> causes(Time end) const;
+  RunCauses causes(Time end) const;
 
  private:
   using Completed = RequestWork::Completed;

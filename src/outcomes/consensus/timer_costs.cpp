@@ -22,7 +22,7 @@ namespace {
 /// A timer gets a note from this many stalls on, if they make up this share of the time with open requests.
 constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledPercentForNote = 20;
-/// After a fault, a leader timeout gets it for fewer stalls if they alone make up this share.
+/// A leader timeout gets it for fewer stalls if they alone make up this share.
 constexpr double kStalledPercentOfFew = 50;
 /// A leader timeout of this length gets it for any stall.
 constexpr Duration kLongLeaderTimeout = std::chrono::seconds(5);
@@ -53,8 +53,13 @@ std::string timer_path(const Group& group, std::string_view option) {
   return fmt::format("agents.{}.{}.{}", group.name, group.protocol, option);
 }
 
-TimerCosts::TimerCosts(const RunFacts& facts)
-    : roster_(facts.roster), estimate_(facts.estimate), executed_at_(facts.roster) {
+TimerCosts::TimerCosts(const RunFacts& facts, const FaultTimeline& timeline, const ConsensusDiagnosis& diagnosis)
+    : roster_(facts.roster),
+      estimate_(facts.estimate),
+      timeline_(timeline),
+      diagnosis_(diagnosis),
+      executed_at_(facts.roster),
+      leaders_(facts.roster) {
   for (const Group& group : roster_.groups())
     if (group.agents.count > 0)
       groups_[group.agents.first] = {.group = &group,
@@ -72,17 +77,15 @@ bool TimerCosts::has_retry_timer(AgentId id) const {
 
 void TimerCosts::observe(const Event& event) {
   if (event.kind == EventKind::dropped) {
-    const auto reason = static_cast<DropReason>(event.amount);
-    if (is_cut(reason)) cut_at_ = event.time;
-    if (reason != DropReason::host_off) lost_at_ = event.time;
-    disturbed_ = has_losses_ = true;
+    if (static_cast<DropReason>(event.amount) != DropReason::host_off) lost_at_ = event.time;
+    has_losses_ = true;
     return;
   }
   GroupCosts* costs = costs_of(event.agent);
   if (!costs || costs->retry.option.empty() || event.copy != 0 || event.amount != costs->retry.name) return;
   const Cost& cost = cost_of(*costs, costs->retry.option);
   const bool progressed = event.time - executed_at_[event.agent] < cost.length;
-  if (!costs->retry.periodic || !progressed) charge(*costs, costs->retry.option, event.time);
+  if (!costs->retry.periodic || !progressed) charge(*costs, costs->retry.option, event.agent, event.time);
 }
 
 TimerCosts::GroupCosts* TimerCosts::costs_of(AgentId id) {
@@ -110,10 +113,16 @@ void TimerCosts::on_emitted(const Event& event) {
   } else if (record.as<RequestCompleted>()) {
     if (GroupCosts* costs = costs_of(event.agent)) costs->progressed_at = event.time;
   } else if (const auto* timeout = record.as<PhaseTimedOut>(); timeout && timeout->phase != "fetch") {
-    if (GroupCosts* costs = costs_of(event.agent))
-      charge(*costs, option_of_phase(estimate_, *costs->group, timeout->phase), event.time);
+    GroupCosts* costs = costs_of(event.agent);
+    if (!costs) return;
+    // A protocol without elections need not announce its first leader.
+    if (!leaders_[event.agent] && timeout->view == 0 && replica_traits(*costs->group).leader_timeout_spread.empty())
+      leaders_[event.agent] =
+          costs->group->agents[first_leader_rank(estimate_, *costs->group) % costs->group->agents.count];
+    charge(*costs, option_of_phase(estimate_, *costs->group, timeout->phase), event.agent, event.time);
+  } else if (const auto* entered = record.as<ViewEntered>(); entered && index(entered->leader) < roster_.size()) {
+    leaders_[event.agent] = entered->leader;
   } else if (const auto* fault = record.as<FaultInjected>()) {
-    disturbed_ = true;
     (only_delays(fault->what) ? delayed_at_ : lost_at_) = event.time;
     has_losses_ = has_losses_ || lost_at_;
   }
@@ -125,7 +134,7 @@ TimerCosts::Cost& TimerCosts::cost_of(GroupCosts& costs, std::string_view option
   return costs.by_option[std::string(option)] = {.length = length};
 }
 
-void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) const {
+void TimerCosts::charge(GroupCosts& costs, std::string_view option, AgentId id, Time now) const {
   Cost& cost = cost_of(costs, option);
   cost.expiries++;
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
@@ -143,7 +152,16 @@ void TimerCosts::charge(GroupCosts& costs, std::string_view option, Time now) co
   stall.after_loss = lost_at_ && *lost_at_ + cost.length >= stalled_since;
   stall.delayed = delayed_at_ && *delayed_at_ + cost.length >= stalled_since;
   cost.waited += std::min(most, now - std::exchange(stall.charged.until, now));
-  stall.cut = cut_at_ > stalled_since;
+
+  if (stall.has_faulty_leader) return;
+  const auto is_faulty = [&](AgentId leader) {
+    return roster_.is_attacker(leader) || timeline_.was_down(leader, stall.charged);
+  };
+  stall.witness = id;
+  stall.has_faulty_leader = leaders_[id] && is_faulty(*leaders_[id]);
+  // If every replica proposes, a round announces only its first leader, and can wait for the block of any other.
+  if (is_first && replica_traits(*costs.group).every_replica_proposes)
+    stall.has_faulty_leader = std::any_of(costs.group->agents.begin(), costs.group->agents.end(), is_faulty);
 }
 
 bool TimerCosts::GroupCosts::is_retry(std::string_view option) const {
@@ -178,14 +196,17 @@ nlohmann::ordered_json TimerCosts::value() const {
 
 /// Agents retransmit in vain if nothing is missing, and while they wait for a leader's timeout. Only a client's retry
 /// helps long after a fault, because it goes to other replicas, which is useless once a leader has proposed. A stall
-/// that never ends shows no effect of any timer.
+/// that never ends shows no effect of any timer, and no timer can shorten one without a quorum. A timeout that replaces
+/// a sound leader is too short rather than too long.
 TimerCosts::Blame TimerCosts::blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const {
   const bool of_replicas = costs.executed > 0;
   Blame sum{.option = option};
   for (const Stall& stall : cost.stalls) {
     if (costs.progressed_at <= stall.charged.from) continue;
     const bool missing = !stall.delayed && (of_replicas || stall.proposed ? stall.after_loss : has_losses_);
-    if (stall.cut || (costs.is_retry(option) && (!missing || overlaps_leader_timeout(stall.charged)))) continue;
+    const bool was_needed =
+        costs.is_retry(option) ? missing && !overlaps_leader_timeout(stall.charged) : stall.has_faulty_leader;
+    if (!was_needed || !diagnosis_.could_reach_quorum(stall.witness, stall.charged)) continue;
     sum.stalls++;
     sum.stalled += stall.own;
     sum.waited += stall.waited;
@@ -206,9 +227,8 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
       for (const auto& [option, cost] : costs.by_option) {
         if (of_retries != costs.is_retry(option)) continue;
         const Blame each = blame(costs, option, cost);
-        const bool dominates =
-            disturbed_ && !of_retries && each.stalls > 0 && percent(each.stalled) >= kStalledPercentOfFew;
-        const bool is_long = disturbed_ && !of_retries && each.stalls > 0 && cost.length >= kLongLeaderTimeout;
+        const bool dominates = !of_retries && each.stalls > 0 && percent(each.stalled) >= kStalledPercentOfFew;
+        const bool is_long = !of_retries && each.stalls > 0 && cost.length >= kLongLeaderTimeout;
         if (each.stalls < kStallsForNote && !dominates && !is_long) continue;
         has_long_stall = has_long_stall || is_long;
         together += each.stalled;
@@ -226,7 +246,7 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
           {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
       if (most.stalls < kStallsForNote && percent(most.stalled) >= kStalledPercentOfFew)
         note.values.emplace_back("bottleneck", fmt::format("the wait for `{}`", path));
-      else if (most.stalls >= kStallsForNote && !of_retries && disturbed_)
+      else if (most.stalls >= kStallsForNote && !of_retries)
         suggest_skipping(estimate_, *costs.group, note);
       return note;
     }

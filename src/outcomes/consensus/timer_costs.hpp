@@ -22,6 +22,7 @@
 #include "core/options/time_window.hpp"
 #include "core/traits.hpp"
 #include "observe/agent_table.hpp"
+#include "outcomes/consensus/diagnosis.hpp"
 #include "words/consensus/events.hpp"
 
 namespace conclave {
@@ -31,13 +32,14 @@ std::string timer_path(const Group& group, std::string_view option);
 
 class TimerCosts {
  public:
-  explicit TimerCosts(const RunFacts& facts);
+  /// Borrows the timeline and the diagnosis, which its owner keeps up to date.
+  TimerCosts(const RunFacts& facts, const FaultTimeline& timeline, const ConsensusDiagnosis& diagnosis);
 
   /// False if no group has a timer that it could count, so that timer events need not be built.
   bool needs_timer_events() const;
   bool has_retry_timer(AgentId id) const;
   static bool reads_record(const RecordType& kind) {
-    return is_kind_among<Proposed, Executed, RequestCompleted, PhaseTimedOut, FaultInjected>(kind);
+    return is_kind_among<Proposed, Executed, RequestCompleted, PhaseTimedOut, ViewEntered, FaultInjected>(kind);
   }
   /// Takes the `timer` and `dropped` events of all agents.
   void observe(const Event& event);
@@ -53,13 +55,14 @@ class TimerCosts {
 
  private:
   struct Stall {
-    TimeWindow charged;       ///< from its start to the timer's last expiry in it
-    bool proposed = false;    ///< a replica made a proposal in it, before the timer's first expiry
-    bool cut = false;         ///< a partition or link outage dropped a message meanwhile
-    bool after_loss = false;  ///< something was lost in it, or within one timer before it
-    bool delayed = false;     ///< a fault delayed a message or a step in that time, which no retry shortens
-    Duration own{};           ///< the part of `charged` that no other leader timeout was charged with before
-    Duration waited{};        ///< the part of `own` after the timer was set
+    TimeWindow charged;              ///< from its start to the timer's last expiry in it
+    bool proposed = false;           ///< a replica made a proposal in it, before the timer's first expiry
+    AgentId witness = kNobody;       ///< an agent whose timer expired in it
+    bool has_faulty_leader = false;  ///< the witness waited for a leader that was down or Byzantine
+    bool after_loss = false;         ///< something was lost in it, or within one timer before it
+    bool delayed = false;            ///< a fault delayed a message or a step in that time, which no retry shortens
+    Duration own{};                  ///< the part of `charged` that no other leader timeout was charged with before
+    Duration waited{};               ///< the part of `own` after the timer was set
   };
   /// The stalls that only one timer explains.
   struct Blame {
@@ -88,17 +91,18 @@ class TimerCosts {
   /// Returns null for a Byzantine agent, and for a client of several instances, which is in none of their groups.
   GroupCosts* costs_of(AgentId id);
   Cost& cost_of(GroupCosts& costs, std::string_view option) const;
-  void charge(GroupCosts& costs, std::string_view option, Time now) const;
+  void charge(GroupCosts& costs, std::string_view option, AgentId id, Time now) const;
   Blame blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const;
   bool overlaps_leader_timeout(TimeWindow window) const;
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;
-  std::map<AgentId, GroupCosts> groups_;  ///< by their first agent
-  AgentTable<Time> executed_at_;          ///< by agent
-  bool disturbed_ = false;                ///< a message was dropped, or a fault has acted on an agent
-  Time cut_at_{};                         ///< when a partition or link outage last dropped a message
-  std::optional<Time> lost_at_;           ///< the last loss, apart from drops at a host that was off
+  const FaultTimeline& timeline_;
+  const ConsensusDiagnosis& diagnosis_;
+  std::map<AgentId, GroupCosts> groups_;        ///< by their first agent
+  AgentTable<Time> executed_at_;                ///< by agent
+  AgentTable<std::optional<AgentId>> leaders_;  ///< the last leader that each replica has followed
+  std::optional<Time> lost_at_;                 ///< the last loss, apart from drops at a host that was off
   std::optional<Time> delayed_at_;
   Time proposed_at_{};
   bool has_losses_ = false;

@@ -18,6 +18,7 @@
 #include "core/outcome.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "observe/delivery/restart_losses.hpp"
 #include "observe/served_work.hpp"
@@ -94,7 +95,7 @@ struct SenderStack {
   }
 };
 
-class DeliveryOutcome final : public Outcome {
+class DeliveryOutcome final : public Outcome, public CauseSource {
  public:
   DeliveryOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -197,13 +198,13 @@ class DeliveryOutcome final : public Outcome {
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
-    std::vector<std::string> clauses = causes_.clauses(end.at);
+  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
+    RunCauses clauses = causes_.clauses(end.at);
     if (const std::uint64_t lost = restarts_.lost(); lost > 0)
       clauses.push_back(
-          fmt::format("a receiver restarted after it had acknowledged or recorded {} that it had not delivered "
-                      "(`acknowledge`, `record`)",
-                      counted(lost, "message")));
+          {fmt::format("a receiver restarted after it had acknowledged or recorded {} that it had not delivered "
+                       "(`acknowledge`, `record`)",
+                       counted(lost, "message"))});
     return clauses;
   }
 

@@ -42,11 +42,10 @@ std::string_view explained(std::string_view reason) {
   return reason;
 }
 
-void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::string_view verb,
-                   std::vector<std::string>& clauses) {
+void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::string_view verb, RunCauses& clauses) {
   for (const auto& [reason, count] : counts)
-    clauses.push_back(fmt::format("{} {} {} because {}", counted(count, "transmission"), count == 1 ? "was" : "were",
-                                  verb, explained(reason)));
+    clauses.push_back({fmt::format("{} {} {} because {}", counted(count, "transmission"), count == 1 ? "was" : "were",
+                                   verb, explained(reason))});
 }
 
 }  // namespace
@@ -135,7 +134,7 @@ void DeliveryCauses::observe(const Event& event) {
   }
 }
 
-void DeliveryCauses::add_retransmissions(std::vector<std::string>& clauses) const {
+void DeliveryCauses::add_retransmissions(RunCauses& clauses) const {
   std::uint64_t repeated = 0, all = 0;
   for (const Agent& sender : agents_) {
     repeated += sender.retransmissions;
@@ -143,8 +142,10 @@ void DeliveryCauses::add_retransmissions(std::vector<std::string>& clauses) cons
   }
   if (repeated < kRetransmissionsLeast) return;
   if (const double share = static_cast<double>(repeated) / static_cast<double>(all); share >= kRetransmittedShare)
-    clauses.push_back(fmt::format(
-        "{:.0f}% of the {} transmissions were retransmissions (`timeout`, `congestion_control`)", share * 100, all));
+    clauses.push_back(
+        {fmt::format("{:.0f}% of the {} transmissions were retransmissions (`timeout`, `congestion_control`)",
+                     share * 100, all),
+         RunCause::symptom});
 }
 
 DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
@@ -175,7 +176,7 @@ DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
 
 /// A group that orders by consensus survives losses of state that are far enough apart. So this is a cause only if it
 /// has delivered nothing that was submitted after the last of them.
-void DeliveryCauses::add_lost_majority(const Group& group, Time end, std::vector<std::string>& clauses) const {
+void DeliveryCauses::add_lost_majority(const Group& group, Time end, RunCauses& clauses) const {
   const FaultTimeline& timeline = work_->timeline();
   std::vector<AgentId> restarted;
   bool elects = false, open = false;
@@ -194,14 +195,15 @@ void DeliveryCauses::add_lost_majority(const Group& group, Time end, std::vector
   for (const ComponentInfo* layer : stack_layers(*estimate_, group))
     if (layer->traits.stack.role == StackRole::total_order)
       clauses.push_back(
-          fmt::format("{} of {} `{}` restarted without state, and no later message was delivered: {} needs a majority "
-                      "that has kept or regained its state (`state`)",
-                      restarted.size(), group.agents.count, group.name, layer->name));
+          {fmt::format("{} of {} `{}` restarted without state, and no later message was delivered: {} needs a majority "
+                       "that has kept or regained its state (`state`)",
+                       restarted.size(), group.agents.count, group.name, layer->name),
+           RunCause::assumption});
 }
 
 /// Causal order blocks if a sender stays down when only some receivers have its messages. This names the first receiver
 /// that lacks such a message, still buffers others, and lacks later messages of live senders too.
-void DeliveryCauses::add_missing_predecessor(Time end, std::vector<std::string>& clauses) const {
+void DeliveryCauses::add_missing_predecessor(Time end, RunCauses& clauses) const {
   const FaultTimeline& timeline = work_->timeline();
   const auto is_blocked = [&](AgentId id) {
     return agents_[index(id)].buffered > 0 && !timeline.down(id, end) && !timeline.lost_state(id, {}) &&
@@ -219,20 +221,22 @@ void DeliveryCauses::add_missing_predecessor(Time end, std::vector<std::string>&
   const auto first = std::ranges::find_if(lost, [&](const auto& entry) { return waiting.contains(entry.first); });
   if (first == lost.end()) return;
   const auto& [receiver, copy] = *first;
-  clauses.push_back(fmt::format(
-      "{} lacks message {} of {}, which is down, and {} of live senders: `causal` buffers those that depend on a "
-      "missing one, and no agent relays it",
-      roster_->name(receiver), copy.number, roster_->name(copy.owner), counted(waiting[receiver], "message")));
+  clauses.push_back(
+      {fmt::format(
+           "{} lacks message {} of {}, which is down, and {} of live senders: `causal` buffers those that depend on a "
+           "missing one, and no agent relays it",
+           roster_->name(receiver), copy.number, roster_->name(copy.owner), counted(waiting[receiver], "message")),
+       RunCause::assumption});
 }
 
-std::vector<std::string> DeliveryCauses::clauses(Time end) const {
+RunCauses DeliveryCauses::clauses(Time end) const {
   const MissingCopies missing = missing_copies(end);
-  std::vector<std::string> clauses;
+  RunCauses clauses;
   for (const Group& group : roster_->groups()) add_lost_majority(group, end, clauses);
   const bool gaps_matter = clauses.empty() && !missing.all_due_to_downtime();
   if (held_ > drained_ && missing.sender_failed > 0) add_missing_predecessor(end, clauses);
   const auto add = [&](std::uint64_t count, std::string_view rest, std::string_view unit = "message") {
-    if (count > 0) clauses.push_back(fmt::format("{} {}s {}", count, unit, rest));
+    if (count > 0) clauses.push_back({fmt::format("{} {}s {}", count, unit, rest)});
   };
   std::multimap<std::uint64_t, std::string, std::greater<>> by_count{
       {missing.receiver_down, "are addressed to agents that were down at the end"},
@@ -247,7 +251,7 @@ std::vector<std::string> DeliveryCauses::clauses(Time end) const {
   add_by_reason(dead_letters_, "given up", clauses);
   if (gaps_matter)
     for (const std::string& reason : skipped_)
-      clauses.push_back("an ordering layer skipped sequence numbers because " + reason);
+      clauses.push_back({"an ordering layer skipped sequence numbers because " + reason});
   add_by_reason(refused_, "rejected", clauses);
   add(too_old_, "were discarded because they arrived after their number had been skipped (`window`, `naks`)",
       "transmission");

@@ -10,6 +10,7 @@
 
 #include "core/event.hpp"
 #include "core/roster.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/connectivity.hpp"
 #include "observe/delivery/message_work.hpp"
 #include "words/delivery/events.hpp"
@@ -28,7 +29,7 @@ class DeliveryCauses {
   /// Takes any emitted event, and needs those with such a record.
   void observe(const Event& event);
   /// One clause for each kind of evidence; see Outcome::causes().
-  std::vector<std::string> clauses(Time end) const;
+  RunCauses clauses(Time end) const;
 
  private:
   struct Agent {
@@ -45,9 +46,9 @@ class DeliveryCauses {
   bool is_unreachable(AgentId sender, AgentId receiver, Time at) const;
   MissingCopies missing_copies(Time end) const;
   void on_gap(AgentId receiver, const GapSkipped& gap);
-  void add_lost_majority(const Group& group, Time end, std::vector<std::string>& clauses) const;
-  void add_missing_predecessor(Time end, std::vector<std::string>& clauses) const;
-  void add_retransmissions(std::vector<std::string>& clauses) const;
+  void add_lost_majority(const Group& group, Time end, RunCauses& clauses) const;
+  void add_missing_predecessor(Time end, RunCauses& clauses) const;
+  void add_retransmissions(RunCauses& clauses) const;
 
   const Roster* roster_;
   const NetworkEstimate* estimate_;

@@ -15,7 +15,7 @@
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
 #include "core/work/run_end.hpp"
-#include "observe/dissemination_causes.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/work_recorder.hpp"
 #include "outcomes/gossip/gossip_traffic.hpp"
 #include "outcomes/gossip/gossip_work.hpp"
@@ -63,7 +63,7 @@ std::string coverage_text(double coverage) {
   return fmt::format("{:g}%", static_cast<double>(static_cast<std::int64_t>(coverage * 10'000)) / 100);
 }
 
-class GossipOutcome final : public Outcome, public TimeDemand, public DisseminationCauses {
+class GossipOutcome final : public Outcome, public TimeDemand, public CauseSource {
  public:
   GossipOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster), source_(facts), work_(facts, *source_, [this](Time end) -> const GossipSpread& {
@@ -156,21 +156,21 @@ class GossipOutcome final : public Outcome, public TimeDemand, public Disseminat
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override { return causes_with(end, "`stack`"); }
-
-  std::vector<std::string> causes_with(const RunEnd& end, std::string_view settings) const override {
+  RunCauses find_causes(const RunEnd& end, std::string_view settings) const override {
     const GossipSpread& all = spread(end);
-    std::vector<std::string> found;
+    RunCauses found;
     if (const std::uint64_t skipped = work_.lost_unpublished(end.at); skipped > 0)
-      found.push_back(fmt::format("{} gossip messages were not published, because their origin was down", skipped));
+      found.push_back({fmt::format("{} gossip messages were not published, because their origin was down", skipped)});
     if (const std::uint64_t lost = lost_with_origin(all); lost > 0)
-      found.push_back(fmt::format("{} gossip messages reached nobody before their origin went down", lost));
+      found.push_back({fmt::format("{} gossip messages reached nobody before their origin went down", lost)});
     if (all.first_missed != kNobody)
-      found.push_back(fmt::format("{} of {} receipts by live peers are missing, the first at {} ({})",
-                                  all.live - all.latencies.size(), all.live, roster_.name(all.first_missed), settings));
-    if (evicted_ > 0) found.push_back(fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_));
-    if (rejected_ > 0) found.push_back(fmt::format("peers rejected {} malformed or forged transmissions", rejected_));
-    if (!limits_.empty()) found.push_back(limits_text());
+      found.push_back({fmt::format("{} of {} receipts by live peers are missing, the first at {} ({})",
+                                   all.live - all.latencies.size(), all.live, roster_.name(all.first_missed), settings),
+                       RunCause::symptom});
+    if (evicted_ > 0)
+      found.push_back({fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_)});
+    if (rejected_ > 0) found.push_back({fmt::format("peers rejected {} malformed or forged transmissions", rejected_)});
+    if (!limits_.empty()) found.push_back({limits_text()});
     return found;
   }
 

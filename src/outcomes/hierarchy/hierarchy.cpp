@@ -23,6 +23,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/computation_borrower.hpp"
 #include "observe/warm_up_reader.hpp"
 #include "outcomes/hierarchy/hierarchy_waste.hpp"
@@ -156,7 +157,12 @@ OrderedJson coordination_of(const Value* options, const RecordPtr& designed) {
   return out;
 }
 
+/// After this reorganisation, the root records its own span as a given one. Both texts are part of fingerprints.
+constexpr std::string_view kOverloadReason = "a manager is overloaded", kGivenSpanReason = "the span is given";
+constexpr std::string_view kNarrowedText = "the root halved the span, because a manager was overloaded (`overload`)";
+
 class HierarchyOutcome final : public Outcome,
+                               public CauseSource,
                                public ComputationReader,
                                public ComputationBorrower,
                                public LinkContentionReader,
@@ -248,6 +254,7 @@ class HierarchyOutcome final : public Outcome,
     put_list(out, "jobs", std::move(jobs), jobs_.size());
     progress_.add_ends(out, whole_->warm_up_end_, end.at);
     if (designed_) out["structure"] = value_of(designed_);
+    if (is_narrowed_) out["structure"]["reason"] = kNarrowedText;
     if (!members_.empty()) out["coordination"] = coordination_of(member_options(), designed_);
     add_assignments(out);
     OrderedJson& unassigned = out["unassigned_roles"] = OrderedJson::array();
@@ -288,11 +295,13 @@ class HierarchyOutcome final : public Outcome,
     if (tasks.failed > 0) done += fmt::format(" ({} of {} failed)", tasks.failed, counted(tasks.offered, "task"));
     const StructureDesigned* design = designed_ ? designed_->as<StructureDesigned>() : nullptr;
     if (design)
-      structure = fmt::format("{}{} of {}, span {}, {}", design->structure,
-                              design->structure == "tree" ? "" : " structure", counted(design->members, "member"),
-                              design->span, counted(design->levels, "level"));
+      structure =
+          fmt::format("{}{} {} {}, span {}, {}", design->structure, design->structure == "tree" ? "" : " structure",
+                      changes_ == 0 && design->members == members_.size() ? "of" : "designed for",
+                      counted(design->members, "member"), design->span, counted(design->levels, "level"));
     SummaryFigures figures;
     figures.add(design ? fmt::format("{} by a {}", done, structure) : done, structure);
+    if (is_narrowed_) figures.add_key(std::string(kNarrowedText));
     figures.add_key(job_changes_.summary());
     figures.add_key(progress_.deadline_summary(end.at));
     progress_.policies().add_figures(figures, jobs.offered);
@@ -317,7 +326,7 @@ class HierarchyOutcome final : public Outcome,
   std::vector<const WorkAccount*> work_accounts() const override {
     return {&progress_.jobs(), &progress_.tasks(), &executions_.account()};
   }
-  std::vector<std::string> causes(const RunEnd& end) const override { return progress_.causes(end); }
+  RunCauses find_causes(const RunEnd& end, std::string_view) const override { return progress_.causes(end); }
   std::vector<Advisory> notes(const RunEnd& end) const override { return progress_.notes(end.at); }
 
  private:
@@ -363,7 +372,8 @@ class HierarchyOutcome final : public Outcome,
                       .is_sold = job.sold,
                       .has_moved_tasks = moved != whole_->moved_.end() && moved->first == id,
                       .has_overestimated_tasks = whole_->overestimated_jobs_.contains(id),
-                      .undisturbed_makespan = waste_.was_undisturbed(id) ? job.makespan : std::nullopt,
+                      .makespan = job.makespan,
+                      .interference = waste_.interference(id),
                       .began = job.began.value_or(kStartOfRun),
                       .contention = whole_->contention_});
   }
@@ -469,6 +479,7 @@ class HierarchyOutcome final : public Outcome,
   void on_reorganised(const Event& event, const Reorganised& change) {
     changes_ += std::exchange(last_change_, change.epoch) != change.epoch;  // one change may remove several members
     down_since_ = down_since_.value_or(event.time);
+    if (change.reason == kOverloadReason) narrowed_by_ = event.agent;
     // Only a removal ends a role. A member that is placed or elected anew may keep its role, which is not announced
     // again.
     if (std::ranges::find(kRemovalReasons, change.reason) == kRemovalReasons.end()) return;
@@ -580,6 +591,7 @@ class HierarchyOutcome final : public Outcome,
 
   void on_designed(const Event& event, const StructureDesigned& designed) {
     designed_ = event.record;
+    is_narrowed_ = event.agent == narrowed_by_ && designed.reason == kGivenSpanReason;
     designs_++;
     unassigned_.clear(), weights_.clear(), designed_roles_.clear();
     designer_ = &roster_.group_of(event.agent);
@@ -828,6 +840,8 @@ class HierarchyOutcome final : public Outcome,
   std::map<std::uint64_t, Job> jobs_;
   Places places_;
   RecordPtr designed_;
+  AgentId narrowed_by_ = kNobody;  ///< The last root that has halved the span.
+  bool is_narrowed_ = false;       ///< The last design has that span.
   std::map<AgentId, std::vector<RecordPtr>> roles_;
   std::map<AgentId, std::pair<Epoch, std::vector<RecordPtr>>> removed_;  ///< when, and from which roles
   std::map<AgentId, std::uint64_t> terms_;  ///< by group: the highest in which a place was taken

@@ -47,7 +47,9 @@ void HierarchyWaste::observe(const Event& event) {
     Job& job = jobs_.at(finished.job);
     job.makespan = event.time - job.began;
     job.has_failed_tasks = finished.failed > 0;
-    job.was_undisturbed = !faults_ && job.jobs_begun == jobs_.size();
+    job.interference = faults_ ? JobInterference::fault : JobInterference::none;
+    if (job.jobs_begun != jobs_.size())
+      job.interference = job.jobs_begun == 1 ? JobInterference::unforeseen_jobs : JobInterference::other_jobs;
   };
   if (const auto* stopped = event.record->as<JobStopped>()) {
     open_.erase(stopped->job);
@@ -124,9 +126,9 @@ std::optional<Duration> HierarchyWaste::lower_bound(std::uint64_t job) const {
   return known == jobs_.end() ? std::nullopt : known->second.lower;
 }
 
-bool HierarchyWaste::was_undisturbed(std::uint64_t job) const {
+JobInterference HierarchyWaste::interference(std::uint64_t job) const {
   const auto known = jobs_.find(job);
-  return known != jobs_.end() && known->second.was_undisturbed;
+  return known == jobs_.end() ? JobInterference::fault : known->second.interference;
 }
 
 std::optional<HierarchyWaste::Comparison> HierarchyWaste::least_efficient() const {

@@ -12,6 +12,7 @@
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/summary_figures.hpp"
+#include "outcomes/hierarchy/prediction_marks.hpp"
 #include "outcomes/task_executions.hpp"
 #include "outcomes/values.hpp"
 
@@ -29,8 +30,8 @@ class HierarchyWaste {
   /// Why the upper bound that the root has predicted does not apply to this job; empty if it does.
   std::string_view why_unbounded(std::uint64_t job) const;
   std::optional<Duration> lower_bound(std::uint64_t job) const;
-  /// True if the job has ended before any fault, and no other job was open beside it.
-  bool was_undisturbed(std::uint64_t job) const;
+  /// Says what has interfered with a job that has ended.
+  JobInterference interference(std::uint64_t job) const;
 
   /// `unplaced` counts the live members without a role at the end.
   OrderedJson value(std::uint64_t unplaced, const TaskExecutions::Totals& times) const;
@@ -44,7 +45,7 @@ class HierarchyWaste {
     std::string_view unbounded{};  ///< the first reason that came up
     /// The number of jobs that had begun with it. It is 0 if another job was open then.
     std::size_t jobs_begun = 0;
-    bool was_undisturbed = false;
+    JobInterference interference = JobInterference::fault;
     bool has_failed_tasks = false;
   };
   struct Comparison {

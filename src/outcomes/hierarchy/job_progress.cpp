@@ -273,8 +273,8 @@ std::optional<Duration> JobProgress::latency(std::uint64_t job) const {
   return work_->job(job).ended - work_->job(job).offered;
 }
 
-std::vector<std::string> JobProgress::causes(const RunEnd& end) const {
-  std::vector<std::string> causes;
+RunCauses JobProgress::causes(const RunEnd& end) const {
+  RunCauses causes;
   if (jobs().count(end.at).offered == 0) return causes;
   explain_failures(causes);
   explain_unplaceable(causes);
@@ -305,7 +305,7 @@ std::vector<Advisory> JobProgress::notes(Time end) const {
   return notes;
 }
 
-void JobProgress::explain_failures(std::vector<std::string>& causes) const {
+void JobProgress::explain_failures(RunCauses& causes) const {
   std::vector<std::string> roles;
   roles.reserve(vacancies_.size());
   for (const auto& [role, why] : vacancies_) roles.push_back(fmt::format("`{}`", role));
@@ -326,20 +326,20 @@ void JobProgress::explain_failures(std::vector<std::string>& causes) const {
       {kPredecessorFailed, "failed because a predecessor had failed"}};
   for (const auto& [reason, tasks] : failures_) {
     const auto known = texts.find(reason);
-    causes.push_back(fmt::format("{} tasks {}", tasks, known == texts.end() ? "failed: " + reason : known->second));
+    causes.push_back({fmt::format("{} tasks {}", tasks, known == texts.end() ? "failed: " + reason : known->second)});
   }
 }
 
-void JobProgress::explain_unplaceable(std::vector<std::string>& causes) const {
+void JobProgress::explain_unplaceable(RunCauses& causes) const {
   if (unplaceable_.empty()) return;
   const TaskUnplaceable& first = unplaceable_.begin()->second;
-  causes.push_back(fmt::format(
+  causes.push_back({fmt::format(
       "{} tasks fitted no worker, such as task {} with `cores: {}` and `memory: {}` (`all_cores` and `memory` of the "
       "members, `workers` of the job)",
-      unplaceable_.size(), first.task, first.cores, text(ByteCount{first.memory})));
+      unplaceable_.size(), first.task, first.cores, text(ByteCount{first.memory}))});
 }
 
-void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>& causes) const {
+void JobProgress::explain_open_jobs(const RunEnd& end, RunCauses& causes) const {
   std::uint64_t owner_down = 0, unreported = 0, waiting = 0, running = 0, overdue = 0, started = 0, queued = 0;
   work_->each_unsubmitted(end.at, [&](const WorkUnit& unit) {
     (lost_by_owner(unit, timeline(), end.at) ? owner_down : queued) += unit.count;
@@ -361,57 +361,68 @@ void JobProgress::explain_open_jobs(const RunEnd& end, std::vector<std::string>&
       }
     }
   }
-  const auto add = [&](std::uint64_t count, std::string_view text) {
-    if (count > 0) causes.push_back(fmt::format("{} {}", count, text));
-  };
+
   const auto add_jobs = [&](std::uint64_t count, std::string_view text) {
-    add(count, fmt::format("{} {}", count == 1 ? "job" : "jobs", text));
+    if (count > 0) causes.push_back({fmt::format("{} {}", counted(count, "job"), text), RunCause::symptom});
   };
   add_jobs(owner_down, "failed because the owner was down or lost its state");
   add_jobs(queued, "still waited for a busy owner");
   add_jobs(unreported, "had ended, but the report had not reached the owner (`retry` of the owner)");
-  const bool has_root = root_ != kNobody && !timeline().down(root_, end.at);
-  add_jobs(waiting, has_root ? "had not been started by any root (`electors`, `retry` of the owner)"
-                             : "had not been started by any root (`electors`)");
+  add_jobs(waiting, "had not been started by any root");
   add_jobs(running, "had a predicted end after the run (`stop_at`)");
+
+  // Managers that enforce deadlines replace overdue tasks, so they lacked only the time for that.
+  const bool is_enforced = std::ranges::any_of(roster_.groups(), [&](const Group& group) {
+    return option_in<bool>(estimate_.options(group.name, group.protocol), "enforce_deadlines") == true;
+  });
   if (overdue > 0 && end.at - last_result_ > std::chrono::seconds(1))
-    add(overdue, fmt::format("tasks were overdue, {} of them started, and no result had arrived since {} "
-                             "(`enforce_deadlines`, `task_timeout`)",
-                             started, rounded(last_result_ - kStartOfRun)));
+    causes.push_back(
+        {fmt::format("{} tasks were overdue, {} of them started, and no result had arrived since {} ({})", overdue,
+                     started, rounded(last_result_ - kStartOfRun),
+                     is_enforced ? "`within` of `completion`, `stop_at`" : "`enforce_deadlines`, `task_timeout`"),
+         is_enforced ? RunCause::limit : RunCause::symptom});
   if (open_jobs_most_ > 2)
-    causes.push_back(fmt::format("up to {} jobs were open at once and shared the workers (`every` of the workload)",
-                                 open_jobs_most_));
+    causes.push_back({fmt::format("up to {} jobs were open at once and shared the workers (`every` of the workload)",
+                                  open_jobs_most_),
+                      RunCause::symptom});
 }
 
-void JobProgress::explain_organisation(const RunEnd& end, std::vector<std::string>& causes) const {
+void JobProgress::explain_organisation(const RunEnd& end, RunCauses& causes) const {
   if (byzantine_root_ != kNobody)
-    causes.push_back(fmt::format("the hierarchy assumes an honest root, but {} had that role and is Byzantine",
-                                 roster_.name(byzantine_root_)));
+    causes.push_back({fmt::format("the hierarchy assumes an honest root, but {} had that role and is Byzantine",
+                                  roster_.name(byzantine_root_)),
+                      RunCause::assumption});
   const bool rooted = root_ != kNobody && placed_.at(root_) && !timeline().down(root_, end.at);
   if (electing_since_ && !rooted)
-    causes.push_back(fmt::format("no root has been elected since {} (`electors`, `election`, `answer_within`)",
-                                 rounded(*electing_since_ - kStartOfRun)));
+    causes.push_back({fmt::format("no root has been elected since {} (`electors`, `election`)",
+                                  rounded(*electing_since_ - kStartOfRun)),
+                      RunCause::symptom});
   for (const Group& group : roster_.groups()) {
     const std::optional<Electorate> electors = Electorate::of(group, estimate_);
     // An owner has the option `electors` too, but it counts the members that get its jobs.
     if (!electors || estimate_.options(group.name, group.protocol)->find("job")) continue;
     const TimeWindow gap = electors->longest_shortage(timeline(), end.at);
     if (gap.until - gap.from > std::chrono::seconds(1))
-      causes.push_back(fmt::format(
-          "too few electors of `{}` were up from {} until {}, because a root needs {} of {} (`electors`)", group.name,
-          rounded(gap.from - kStartOfRun), gap.until == end.at ? "the end" : rounded(gap.until - kStartOfRun),
-          electors->needed, electors->agents.count));
+      causes.push_back(
+          {fmt::format("too few electors of `{}` were up from {} until {}, because a root needs {} of {} (`electors`)",
+                       group.name, rounded(gap.from - kStartOfRun),
+                       gap.until == end.at ? "the end" : rounded(gap.until - kStartOfRun), electors->needed,
+                       electors->agents.count),
+           RunCause::assumption});
   }
   if (live_suspects_ > 0)
-    causes.push_back(fmt::format("{} of {} concerned members that were up (`timeout`, `heartbeat`)", live_suspects_,
-                                 counted(suspicions_, "suspicion")));
+    causes.push_back(
+        {fmt::format("{} of {} concerned members that were up", live_suspects_, counted(suspicions_, "suspicion")),
+         RunCause::symptom});
   const auto outside = std::count_if(placed_.begin(), placed_.end(), [&](const auto& member) {
     return !member.second && !policies_.is_spare(member.first) && timeline().live(member.first, end.at);
   });
   if (designed_ && outside > 0)
-    causes.push_back(fmt::format("{} of {} members were up but outside the tree at the end", outside, placed_.size()));
+    causes.push_back({fmt::format("{} of {} members were up but outside the tree at the end", outside, placed_.size()),
+                      RunCause::symptom});
   if (results_lost_ > 0)
-    causes.push_back(fmt::format("{} results were lost with their workers and computed again (`data`)", results_lost_));
+    causes.push_back(
+        {fmt::format("{} results were lost with their workers and computed again (`data`)", results_lost_)});
 }
 
 }  // namespace conclave

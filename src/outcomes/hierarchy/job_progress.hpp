@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/outcome.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/connectivity.hpp"
 #include "observe/hierarchy/job_work.hpp"
 #include "observe/work_recorder.hpp"
@@ -38,7 +39,7 @@ class JobProgress {
   /// Empty if no job had a deadline.
   std::string deadline_summary(Time end) const;
   std::uint64_t results_lost() const { return results_lost_; }
-  std::vector<std::string> causes(const RunEnd& end) const;
+  RunCauses causes(const RunEnd& end) const;
   std::vector<Advisory> notes(Time end) const;
 
  private:
@@ -81,14 +82,14 @@ class JobProgress {
   void on_submitted(const JobSubmitted& submitted);
   void on_created(const Event& event, const TaskCreated& created);
   void on_settled(const Event& event, const TaskSettled& settled);
-  void explain_unplaceable(std::vector<std::string>& causes) const;
+  void explain_unplaceable(RunCauses& causes) const;
   static void apply_report(Job& job, Time at);
   void note_job_event(const Event& event);
   void note_organisation_event(const Event& event);
   Task* find_task(std::uint64_t job, std::uint32_t task);
-  void explain_failures(std::vector<std::string>& causes) const;
-  void explain_open_jobs(const RunEnd& end, std::vector<std::string>& causes) const;
-  void explain_organisation(const RunEnd& end, std::vector<std::string>& causes) const;
+  void explain_failures(RunCauses& causes) const;
+  void explain_open_jobs(const RunEnd& end, RunCauses& causes) const;
+  void explain_organisation(const RunEnd& end, RunCauses& causes) const;
 
   const Roster& roster_;
   const NetworkEstimate& estimate_;

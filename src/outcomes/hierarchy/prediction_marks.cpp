@@ -54,13 +54,13 @@ Duration contended_time(const std::vector<ContendedPeriod>& periods, TimeWindow 
 
 /// Names the most contended core link, if its busy time accounts for most of the job's delay. Requires a makespan.
 std::optional<PredictionMark> shared_link_mark(const PredictionMarks::PredictedJob& job) {
-  const Duration delay = *job.undisturbed_makespan - job.predicted.makespan;
+  const Duration delay = *job.makespan - job.predicted.makespan;
   if (delay <= Duration::zero()) return std::nullopt;
 
   std::optional<PredictionMark> mark;
   Duration most = delay / 2;
   for (const auto& [link, periods] : job.contention) {
-    const Duration busy = contended_time(periods, {job.began, job.began + *job.undisturbed_makespan});
+    const Duration busy = contended_time(periods, {job.began, job.began + *job.makespan});
     if (busy <= most) continue;
     most = busy;
     mark = {fmt::format("without contention for the link {}", link),
@@ -94,10 +94,16 @@ void PredictionMarks::observe(const Record& record) {
 
 std::vector<PredictionMark> PredictionMarks::of(const PredictedJob& job) const {
   std::vector<PredictionMark> marks = known_omissions(job);
-  const bool has_missed =
-      job.undisturbed_makespan && misses_prediction(*job.undisturbed_makespan, job.predicted.makespan);
-  if (const auto link = has_missed ? shared_link_mark(job) : std::nullopt) marks.push_back(*link);
-  return marks.empty() && has_missed ? broken_assumptions(job) : marks;
+  if (!job.makespan || !misses_prediction(*job.makespan, job.predicted.makespan)) return marks;
+
+  if (marks.empty() && job.interference == JobInterference::unforeseen_jobs)
+    marks.push_back({"for the job alone", "no other job shares the workers"});
+  if (marks.empty() && job.interference == JobInterference::other_jobs)
+    marks.push_back({"for an estimated load", "other jobs arrive at their recent rate, and run as in the forecast"});
+  if (job.interference != JobInterference::none) return marks;
+
+  if (const auto link = shared_link_mark(job)) marks.push_back(*link);
+  return marks.empty() ? broken_assumptions(job) : marks;
 }
 
 std::vector<PredictionMark> PredictionMarks::broken_assumptions(const PredictedJob& job) const {

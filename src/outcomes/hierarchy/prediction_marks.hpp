@@ -25,6 +25,9 @@ struct PredictionMark {
   std::string assumption;
 };
 
+/// The forecast for the first job cannot foresee any other. Later forecasts estimate their load.
+enum class JobInterference : std::uint8_t { none, fault, unforeseen_jobs, other_jobs };
+
 class PredictionMarks {
  public:
   struct PredictedJob {
@@ -34,8 +37,9 @@ class PredictionMarks {
     bool is_sold = false;
     bool has_moved_tasks = false;
     bool has_overestimated_tasks = false;
-    /// Empty if the job has not ended, or if a fault or another job may explain its makespan.
-    std::optional<Duration> undisturbed_makespan{};
+    /// Empty if the job has not ended.
+    std::optional<Duration> makespan{};
+    JobInterference interference = JobInterference::none;
     Time began{};
     const LinkContention& contention;
   };

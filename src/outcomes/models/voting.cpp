@@ -10,6 +10,7 @@
 #include "core/component.hpp"
 #include "core/outcome.hpp"
 #include "core/text/wording.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/models/unfunded_tasks.hpp"
 #include "observe/offer_log.hpp"
 #include "observe/served_work.hpp"
@@ -21,7 +22,7 @@
 namespace conclave {
 namespace {
 
-class VotingOutcome final : public Outcome {
+class VotingOutcome final : public Outcome, public CauseSource {
  public:
   VotingOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -103,19 +104,21 @@ class VotingOutcome final : public Outcome {
     return figures;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
-    std::vector<std::string> causes;
+  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
+    RunCauses causes;
     if (abstained_ > 0)
-      causes.push_back(fmt::format("{} votes were abstentions, because a conversation failed (`caller`)", abstained_));
-    if (late_ > 0) causes.push_back(fmt::format("{} votes had not arrived at the `deadline`", late_));
+      causes.push_back(
+          {fmt::format("{} votes were abstentions, because a conversation failed (`caller`)", abstained_)});
+    if (late_ > 0) causes.push_back({fmt::format("{} votes had not arrived at the `deadline`", late_)});
     if (ended(kNoTally) > 0)
       causes.push_back(
-          fmt::format("too few replicas reported {} polls; a replica that skips log entries drops its "
-                      "open polls",
-                      ended(kNoTally)));
+          {fmt::format("too few replicas reported {} polls; a replica that skips log entries drops its "
+                       "open polls",
+                       ended(kNoTally))});
     if (const std::uint64_t open = polls_.empty() ? 0 : account_.count(end.at).open(); open > 0)
       causes.push_back(
-          fmt::format("{} polls still waited for votes or replicas (`deadline`, `early`, `stop_at`)", open));
+          {fmt::format("{} polls still waited for votes or replicas (`deadline`, `early`, `stop_at`)", open),
+           RunCause::symptom});
     return causes;
   }
 

@@ -11,7 +11,7 @@
 
 namespace conclave {
 
-void add_oversized_batch_causes(const NetworkEstimate& estimate, Report& report) {
+void add_oversized_batch_causes(const NetworkEstimate& estimate, const Report& report, RunCauses& causes) {
   const Scenario& scenario = report.scenario;
   const auto slows_links = [&](const LinkFault& fault) {
     if (!is_permanent(fault) || !find_component(LinkKind::kName, fault.rule.name)->built_in) return false;
@@ -28,11 +28,10 @@ void add_oversized_batch_causes(const NetworkEstimate& estimate, Report& report)
     const std::string path = fmt::format("agents.{}.{}.batch_bytes", group.name, group.protocol);
     const auto names_it = [&](const Advisory& note) { return text_named(note.values, "option") == path; };
     if (!size || size->bytes <= small_bytes || std::ranges::any_of(report.notes, names_it)) continue;
-    // The short summary shows only the first causes.
-    report.causes.insert(report.causes.begin() + (report.causes.empty() ? 0 : 1),
-                         fmt::format("`{}` is {}, although some links are limited or lossy; if leaders time out "
-                                     "because a quorum needs these links, set a smaller size",
-                                     path, rounded_bytes(size->bytes)));
+    causes.push_back({fmt::format("`{}` is {}, although some links are limited or lossy; if leaders time out "
+                                  "because a quorum needs these links, set a smaller size",
+                                  path, rounded_bytes(size->bytes)),
+                      RunCause::setting});
   }
 }
 

@@ -9,7 +9,6 @@
 #include "run/advice/load_generator.hpp"
 #include "run/advice/long_timers.hpp"
 #include "run/advice/measurement_notes.hpp"
-#include "run/advice/oversized_batches.hpp"
 #include "run/advice/retry_load.hpp"
 #include "run/advice/session_limit.hpp"
 
@@ -36,8 +35,6 @@ void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::ve
   for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = retry_load_note(report.result.metrics, report.scenario.roster, run.estimate()))
     notes.push_back(*note);
-  if (std::ranges::any_of(report.work, [&](const WorkCount& work) { return ledger.has_overdue(work); }))
-    add_oversized_batch_causes(run.estimate(), report);
   if (auto note = heartbeats_.note(report.result.metrics.messages_sent)) notes.push_back(*note);
   if (auto note = stall_.note(ledger, report.result)) notes.push_back(*note);
 }

@@ -229,8 +229,8 @@ class SuspectGroups {
 
 }  // namespace
 
-void name_broken_assumptions(const RunFacts& facts, Report& report) {
-  if (report.result.end.interrupted) return;
+std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& report) {
+  if (report.result.end.interrupted) return {};
   const auto fails = [](const CheckResult& check) { return !check.verdict.holds; };
   const SuspectGroups suspects(report);
   const bool is_untested = std::ranges::any_of(
@@ -253,7 +253,7 @@ void name_broken_assumptions(const RunFacts& facts, Report& report) {
     assumptions.add_broken(causes);
     if (lacks_progress && facts.estimate.load(group.agents.first)) assumptions.add_unreachable_servers(causes);
   }
-  report.causes.insert(report.causes.begin(), causes.begin(), causes.end());
+  return causes;
 }
 
 }  // namespace conclave

@@ -7,8 +7,8 @@
 
 namespace conclave {
 
-/// If a check has failed, puts the broken assumptions ahead of the report's causes. Otherwise it notes a group that is
+/// If a check has failed, returns the broken assumptions. Otherwise it notes a group that is
 /// Byzantine only because it loses or delays messages. Requires `facts.faults`.
-void name_broken_assumptions(const RunFacts& facts, Report& report);
+std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& report);
 
 }  // namespace conclave

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "core/component.hpp"
+#include "core/faults/fault_traits.hpp"
 #include "core/link_rule.hpp"
 #include "core/params.hpp"
 #include "core/text/join_text.hpp"
@@ -75,7 +76,10 @@ ListedFault listed_fault(const Value& entry, bool outage) {
     add("to", "receivers");
   } else {
     fault.what = fault.name = entry_text(entry, "behaviour");
-    add("of", "agents");
+    // Most behaviours are named by a verb or an adjective, which cannot stand before "of".
+    const BenignFault kind = benign_fault(fault.name);
+    const bool is_noun = kind == BenignFault::stop || kind == BenignFault::pause;
+    fault.what += (is_noun ? " of " : ": ") + entry_text(entry, "agents");
   }
   const std::optional<Time> at = entry_time(entry, "at"), until = entry_time(entry, "until");
   fault.window = {at.value_or(entry_time(entry, "from").value_or(kStartOfRun)), until.value_or(kNever)};

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <span>
 #include <string_view>
 
@@ -16,6 +17,7 @@
 #include "core/meaning.hpp"
 #include "core/record.hpp"
 #include "core/text/join_text.hpp"
+#include "core/text/wording.hpp"
 #include "core/units.hpp"
 
 namespace conclave {
@@ -91,6 +93,13 @@ std::string no_failure_text(std::string_view kind, const std::string& fault, std
                      restarts ? "no agent left" : "it affected no message", join_text(intervals, "` or `"));
 }
 
+std::uint64_t affected_messages(const FaultInjected& fault) {
+  // These effects count the numbers that they have changed in one message.
+  constexpr std::string_view kWithinMessage[] = {"left out numbers", "inflated clocks", "forged dependencies"};
+  if (fault.message.empty()) return 0;
+  return std::ranges::count(kWithinMessage, fault.what) > 0 ? 1 : fault.count;
+}
+
 std::string due_after_end(Time due, Time end) {
   return fmt::format("it was due at {}, and the run ended at {}", rounded(due - kStartOfRun),
                      rounded(end - kStartOfRun));
@@ -105,13 +114,13 @@ Advisory never_began_warning(std::string_view option, std::string_view what, Tim
 }
 
 FaultCoverage::FaultCoverage(const Scenario& scenario)
-    : scenario_(scenario), first_reports_(scenario.fault_wholes.size()) {
+    : scenario_(scenario), first_reports_(scenario.fault_wholes.size()), counts_(first_reports_.size()) {
   if (const Value* faults = scenario.resolved.find("faults")) collect_phases(*faults, named_phases_);
 }
 
 EventKinds FaultCoverage::interests() const {
-  if (named_phases_.empty()) return {EventKind::emitted};
-  return {EventKind::emitted, EventKind::sent};
+  if (named_phases_.empty()) return {EventKind::emitted, EventKind::dropped};
+  return {EventKind::emitted, EventKind::dropped, EventKind::sent};
 }
 
 Advisories FaultCoverage::unknown_phases() const {
@@ -143,8 +152,21 @@ void FaultCoverage::observe(const Event& event) {
         sent_phases_.emplace(phase);
     return;
   }
-  if (!event.record->as<FaultInjected>()) return;
-  for (const std::size_t entry : event.faults) first_reports_.at(entry).try_emplace(event.agent, event.time);
+
+  const FaultInjected* fault = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
+  for (const std::size_t entry : event.faults) {
+    if (fault) first_reports_.at(entry).try_emplace(event.agent, event.time);
+    counts_.at(entry).messages += fault ? affected_messages(*fault) : event.kind == EventKind::dropped;
+    counts_.at(entry).crashes += fault && effect_of(fault->what) == FaultEffect::crashed;
+  }
+}
+
+nlohmann::ordered_json FaultCoverage::counts_value() const {
+  nlohmann::ordered_json all;
+  for (std::size_t i = 0; i < counts_.size(); i++)
+    if (const auto [messages, crashes] = counts_[i]; messages + crashes > 0)
+      all.push_back({{"entry", fmt::format("faults[{}]", i)}, {"messages", messages}, {"crashes", crashes}});
+  return all;
 }
 
 std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
@@ -178,16 +200,18 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
   };
   std::vector<WholeFault> wholes;
   std::map<ListedFault::Type, std::size_t> counts;
-  auto next_name = scenario_.fault_wholes.begin();
+  std::size_t entry = 0;  // Outages follow the entries of `faults`.
   for (ListedFault& fault : list_faults(scenario_.resolved)) {
     const std::size_t position = counts[fault.type]++;
     const bool triggered = has_triggered(fault, position);
-    const std::string name = next_name == scenario_.fault_wholes.end() ? "" : *next_name++;
-    const auto known = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
-    if (known == wholes.end())
-      wholes.push_back({std::move(fault), position, name, triggered});
-    else
-      known->triggered = known->triggered || triggered;
+    const std::string name = entry < counts_.size() ? scenario_.fault_wholes[entry] : "";
+    const Counts own = entry < counts_.size() ? counts_[entry++] : Counts();
+
+    auto whole = name.empty() ? wholes.end() : std::ranges::find(wholes, name, &WholeFault::name);
+    if (whole == wholes.end()) whole = wholes.insert(whole, {std::move(fault), position, name, false});
+    whole->triggered |= triggered;
+    whole->counts.messages += own.messages;
+    whole->counts.crashes += own.crashes;
   }
   std::size_t samples = scenario_.drawn.size();  // they are the last entries of `faults`
   for (auto whole = wholes.rbegin(); whole != wholes.rend() && samples > 0; ++whole) {
@@ -287,11 +311,13 @@ std::vector<TriggeredFault> FaultCoverage::triggered_entries(const RunResult& re
 
 std::vector<std::string> FaultCoverage::injected(const RunResult& result) const {
   std::vector<std::string> all;
-  for (const auto& [first, position, name, triggered, sampled] : whole_faults(result)) {
+  for (const auto& [first, position, name, triggered, sampled, counts] : whole_faults(result)) {
     std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
-    // Many faults are named by a verb, which reads badly before "of".
     if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
-    if (triggered) all.push_back(what + first.when);
+    what += first.when;
+    if (counts.crashes > 1) what += fmt::format(", {} crashes", counts.crashes);
+    if (counts.messages > 0) what += ", " + counted(counts.messages, "message");
+    if (triggered) all.push_back(what);
   }
   return all;
 }

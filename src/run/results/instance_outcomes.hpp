@@ -31,9 +31,10 @@ class InstanceOutcomes {
   std::vector<const WorkAccount*> accounts(std::string_view family, std::size_t first_group) const;
   /// Requires the report's checks, and the run's measurement period.
   std::vector<WorkAssessment> conclude(const PartResources& resources, Report& report) const;
-  /// Removes the causes that only sound instances have, if another instance has failed a check or left work undone.
+  /// The outcomes of the instances that have failed a check or left work undone, or else those of the sound ones.
   /// `assessed` is the result of conclude().
-  void remove_bystander_causes(const std::vector<WorkAssessment>& assessed, Report& report) const;
+  std::vector<const Outcome*> outcomes(bool of_failed, const std::vector<WorkAssessment>& assessed,
+                                       const Report& report) const;
   /// Replaces those totals of an outcome that the metric catalogue declares as sums of the instances' values.
   static void add_up(std::string_view name, const Report& report, nlohmann::ordered_json& totals);
   /// True if add_up() has something to replace. The summary of the whole run's outcome then mixes the instances up.

@@ -70,6 +70,7 @@ Json metrics_value(const Report& report) {
     put_list(metrics, key, std::move(all), total);
   }
   if (report.disk) metrics["disk"] = report.disk->value();
+  if (!report.fault_counts.is_null()) metrics["faults"] = report.fault_counts;
   return metrics;
 }
 

@@ -72,6 +72,7 @@ struct Report {
   /// The requests of workloads that the run did not reach, by the kind of work that they were for.
   std::map<std::string, std::uint64_t> never_offered{};
   std::vector<std::string> long_timers{};  ///< the derived timers far above their base values, in words
+  nlohmann::ordered_json fault_counts{};   ///< the list `faults` of the metrics; null if it is empty
 
   /// The busiest resource of the whole run.
   ResourceUse bottleneck() const;

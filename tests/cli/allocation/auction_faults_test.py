@@ -74,7 +74,7 @@ class Overlap(AuctionTest):
     def test_without_retries_the_cause_is_capacity(self):
         report = self.simulate(auction("busy_retries: 0", workload="requests: 10, every: 100ms"))
         self.assert_work(report, 10, 5, 5)
-        self.assert_cause(report, "5 tasks found no bidder with free `capacity`")
+        self.assert_cause(report, "5 tasks found no bidder with free capacity")
 
 
 class EarlyClose(AuctionTest):
@@ -122,7 +122,7 @@ class Recovery(AuctionTest):
         self.assert_work(self.simulate(auction("mechanism: first_price", bad, "requests: 1", 12)), 1, 1)
         report = self.simulate(auction("mechanism: first_price, reawards: 3", bad, "requests: 1", 12, checks="auction_progress"))
         self.assert_work(report, 1, 0, 1)
-        self.assert_cause(report, "ran out of retries (`reawards`, `recalls`)")
+        self.assert_cause(report, "ran out of retries")
 
     def test_tasks_outlast_a_long_partition(self):
         self.assert_work(self.simulate(auction(faults="{ link: partition, between: [auctioneer, bidder], until: 60s }")), 10, 10)
@@ -160,7 +160,7 @@ class Verdicts(AuctionTest):
     def test_a_bid_is_on_time_if_its_verification_begins_before_the_deadline(self):
         text = auction("bid_window: 100ms", workload="requests: 1").replace("modelled", "modelled, verify: 30ms")
         self.assert_cause(self.simulate(text.replace("auction_progress", "{ auction_progress: { within: 1ms } }"), CHECK_FAILED),
-                          "2 of 6 bids arrived after `bid_window`")
+                          "2 of 6 bids arrived too late")
         self.simulate(text)
 
     def test_within_applies_to_late_work(self):
@@ -173,7 +173,7 @@ class Verdicts(AuctionTest):
     def test_late_bids_are_not_called_missing(self):
         report = self.simulate(auction("bid_window: 100ms, reawards: 0", workload="requests: 1", latency="30ms",
                                        checks="auction_progress"))
-        self.assert_cause(report, "6 of 6 bids arrived after `bid_window`")
+        self.assert_cause(report, "6 of 6 bids arrived too late")
         self.assertIn("6 bids arrived after `bid_window`", report["outcome"]["auction"]["auctions"][0]["tasks"][0]["why"])
 
     def test_trust_sees_through_layers(self):
@@ -246,7 +246,7 @@ class Bundles(AuctionTest):
     def test_tasks_without_capacity_are_reported(self):
         report = self.simulate(robots().replace("capacity: 3", "capacity: 1"))
         self.assert_work(report, 12, 6, 6, "bundle_tasks")
-        self.assert_cause(report, "6 tasks found no agent with free `capacity`")
+        self.assert_cause(report, "6 tasks found no agent with free capacity")
 
 
 class Excuses(AuctionTest):

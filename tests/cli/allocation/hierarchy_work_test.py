@@ -143,7 +143,7 @@ class Verdicts(HierarchyTest):
         hoard = {"behaviour": "hoard", "agents": "member[0]"}
         report = self.report(scenario(4, {}, owner({"tasks": 6}), faults=[hoard], checks=[]))
         self.assertEqual(6, report["work"]["job_tasks"]["open"])
-        self.assertIn("`enforce_deadlines`", " ".join(report["causes"]))
+        self.assertIn("6 tasks were overdue, 0 of them started", " ".join(report["causes"]))
 
     def test_conflicting_options_are_rejected(self):
         for options, text in (({"structure": "heft", "scheduler": "least_loaded"}, "cannot use the scheduler"),

@@ -135,7 +135,7 @@ agents:
   - { group: owner, stack: [job_owner], job_owner: { job: { tasks: 4 } }, workload: { rate: 2/s, duration: 5s } }
 faults: [{ behaviour: crash, agents: "member[1..2]", at: 3s }]
 """)
-        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("run", "s.yaml")).stdout, "cause: no root .*`electors`")
+        self.assertRegex(self.expect(CHECK_FAILED, self.conclave("run", "s.yaml")).stdout, "cause: too few electors .*`electors`")
         for remedy in ('faults[0].agents="member[3..4]"', "agents.member.hierarchy_member.electors=5"):
             self.said("run", "s.yaml", "--set", remedy)
 

@@ -95,15 +95,15 @@ class Causes(ConsensusTest):
 
     def test_split_votes(self):
         content = scenario("raft", 5, {"requests": 1}, options={"election_spread": "0s"})
-        self.assertRegex(self.causes(content), r"\d\d elections of `replica` ended with split votes \(`election_spread`\)")
+        self.assertRegex(self.causes(content), r"\d\d elections, .* \d\d ended with split votes \(`election_spread`\)")
 
     def test_view_changes(self):
         content = scenario("pbft", 7, {"requests": 1}, faults=[crash("replica[0..1]", "0s")])
-        self.assertIn("2 views of `replica` timed out (`view_timeout`)", self.causes(content))
+        self.assertIn("2 views of `replica` timed out | ", self.causes(content))
 
     def test_the_timeout_that_was_set_is_named(self):
         for option in "timeout", "timeout_propose":
-            content = scenario("tendermint", 7, {"requests": 1}, options={option: "1s"}, faults=[crash("replica[1..2]", "0s")])
+            content = scenario("tendermint", 7, {"requests": 1}, options={option: "10ms"}, star={"latency": "500ms"})
             self.assertIn(f"of `replica` timed out (`{option}`)", self.causes(content))
 
     def test_a_replica_that_is_behind(self):

@@ -16,6 +16,7 @@ WORK = ("^<completed> of <offered>", "<failed> failed", "<open> open", "<cancell
         "<refused> refused", "<rate> +<latency_ns.mean> +<latency_ns.p50> +<latency_ns.p99> +<latency_ns.max>",
         r"first completion <later_gap_ns> \(at <later_gap_from_ns>", r"<longest_gap_ns> \(at <longest_gap_from_ns>",
         "<excused> excused", "<left_out.byzantine> of Byzantine", "<left_out.down> whose", "<left_out.in_flight> in flight",
+        "completions from <from_ns> to <until_ns>",
         "measured? from <>", "<> requests? never offered")  # restate the scenario
 PHRASES = {
     "consensus": (
@@ -27,7 +28,7 @@ PHRASES = {
           for how in ("committed", "skipped")),
         "slot latency <> median, <> worst",  # recounted by recomputed_test.py
         "up to <_client_wait> in the client", "read latency <_read_latency> median", "write latency <_write_latency> median",
-        "[^·]* are faulty, and [^·]*", "refused: [^·]*"),  # restate the scenario
+        "[^·]* are (?:faulty|Byzantine), and [^·]*", "refused: [^·]*"),  # restate the scenario
     "auction": (
         "paid <paid>, welfare <welfare>", "<shortfall> below the optimum, <optimum>", "<_of_bound> of (?:its|the) ",
         "(?:upper bound|optimum) is <optimum>",
@@ -36,7 +37,7 @@ PHRASES = {
         "<waste.accusations> accusations?", "<waste.fallback_awards> awards? to the", "<waste.repeated_executions> repeated",
         r"<waste.unpaid_executions> unpaid executions?(?: \(<waste.unpaid_ns>\))?"),
     "hierarchy": (
-        "of <structure.members> members?, span <structure.span>, <structure.levels> levels?",
+        "(?:of|for) <structure.members> members?, span <structure.span>, <structure.levels> levels?",
         "<deadlines.met> of <deadlines.jobs> deadlines? met",
         r"job took <_first.measured.makespan_ns> after the tree was built \(<_first.predicted.makespan> predicted",
         "job took <_ratio> times its minimum of <_bound>",

@@ -488,7 +488,7 @@ class Advice(TcpTest):
     def test_a_short_overload_in_a_long_run_is_a_warning(self):
         agents = [source(1_500_000, count=8, pattern="pair", requests=2, every="1000s"), sink(count=8)]
         warnings = self.run_scenario(regions(50), agents, {"transport": "none"})["warnings"]
-        self.assertRegex(warnings[0], r"`a~b_UP`.* waited up to 1\.[67]\d* s")  # 1.92 s of work arrive within 0.24 s
+        self.assertRegex(warnings[0], r"`a~b_UP`.* queue of up to 1\.[67]\d* s")  # 1.92 s of work arrive within 0.24 s
 
     def test_large_messages_on_long_paths_get_a_note_without_tcp(self):
         def notes(payload, round_trip_ms, transport="none"):

@@ -77,8 +77,8 @@ class Faults(Pages):
         ticks = {text.text: float(text.get("x")) for text in plot.findall(".//{*}text[@text-anchor='middle']")}
         starts = {mark.findtext("{*}text"): float(mark.find("{*}line").get("x1"))
                   for mark in plot.findall(".//{*}g[@class='fault-start']")}
-        self.assertEqual(["equivocate of replica[0]", "crash of replica[0]"], list(starts))
-        self.assertAlmostEqual(ticks["2"], starts["equivocate of replica[0]"], delta=1)
+        self.assertEqual(["equivocate: replica[0]", "crash of replica[0]"], list(starts))
+        self.assertAlmostEqual(ticks["2"], starts["equivocate: replica[0]"], delta=1)
         self.assertAlmostEqual((ticks["4"] + ticks["6"]) / 2, starts["crash of replica[0]"], delta=1)
 
     def test_without_faults_the_first_request_is_explained(self):

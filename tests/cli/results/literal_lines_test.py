@@ -37,7 +37,7 @@ class Lines(Console):
 
     def test_a_passing_run_names_the_faults_that_triggered(self):
         document = cluster("pbft", {"link": "loss", "kinds": ["new_view"]}, {"behaviour": "silent", "agents": "replica[3]"})
-        self.assertRegex(self.summary(document), r"\n    faults +silent: replica\[3\]\n")
+        self.assertRegex(self.summary(document), r"\n    faults +silent: replica\[3\], 21 messages\n")
         self.assertIn("warning in 2 runs, first with seed 1: `link: loss`", self.summary(document, "--seeds", 2))
 
     def test_spare_slots_do_not_read_as_undecided(self):

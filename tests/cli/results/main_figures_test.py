@@ -90,7 +90,7 @@ class MainFigures(CliTest):
 
     def test_a_gap_that_never_ends_says_so(self):
         halted = self.write("s.yaml", RAFT.replace("[leader]", "[0..1]"))
-        self.assertIn("until the run stopped waiting", self.said("run", halted, code=CHECK_FAILED))
+        self.assertIn("service never resumed", self.said("run", halted, code=CHECK_FAILED))
 
     def test_lost_work_is_a_gap_only_until_other_work_completes(self):
         bare, five = PEERS.replace("at_least_once, ", ""), PEERS.replace("count: 2", "count: 5")

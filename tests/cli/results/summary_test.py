@@ -126,10 +126,11 @@ class Summary(CliTest):
             self.expect(code, self.conclave("test", "--update", "a.yaml"))
 
     def test_a_failure_shows_three_causes(self):
-        lost = (PROJECT / "scenarios/gallery/lost_write.yaml").read_text()
+        crashes = [{"behaviour": "crash", "agents": f"replica[{rank}]", "at": f"{rank + 1}ms"} for rank in range(3)]
+        lost = SMALL + f"edition: 4\nfaults: {crashes}"
         short, full = (self.printed(lost, "--cause-runs=0", *flags, code=CHECK_FAILED) for flags in ((), ("--verbose",)))
         self.assertEqual(3, short.count("cause: "))
-        self.assertRegex(short, rf"(?s)cause: replica\[1\]'s disk lost.* {full.count('cause: ') - 3} more with --verbose")
+        self.assertRegex(short, rf"(?s)cause: 3 of 4 .* {full.count('cause: ') - 3} more with --verbose")
 
     def test_the_reasons_for_missing_messages_begin_with_the_most_frequent(self):
         causes = self.run_json(PROJECT / "scenarios/delivery/atomic_broadcast.yaml")["causes"]

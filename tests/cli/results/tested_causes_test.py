@@ -167,9 +167,9 @@ class Width(CliTest):
         self.assertIn(name, result.printed.splitlines()[2])
         self.assertTrue(command.endswith(f"run '{name}' --seed 7 --set strict=true"), command)
         report = json.loads(self.conclave(*arguments, "--json").stdout)
-        wrapped = [text for text in (*report["warnings"], *report["cause_test"]["summary"], report["checks"][-1]["detail"])
-                   if text not in result.printed]
+        wrapped = [text for text in (*report["warnings"], *report["cause_test"]["summary"]) if text not in result.printed]
         self.assertTrue(wrapped)
+        self.assertEqual(1, result.stdout.count(report["warnings"][0]))
         for text in wrapped:
             self.assertIn(text, result.stdout)
         self.assertRegex(result.printed, re.compile(r"^  ! warning: .*\n {13}\S", re.MULTILINE))

@@ -83,6 +83,7 @@ SENTENCE_READERS = {
     "programs/program.cpp": "a mark in an executable",
     "regression/test_expectations.cpp": "the heading of a stored file",
     "scenario/files/file_kind.cpp": "the signature of a file format",
+    "scenario/schema/corrections.cpp": "a selection of agents that a user wrote in words",
     "sweep/cluster/submit.cpp": "an error of Slurm",
     "sweep/design/where.cpp": "the grammar of an option",
     "words/maelstrom/events.hpp": "the error code of an external program",

@@ -171,7 +171,7 @@ TEST_CASE("what is wrong is refused with the reason") {
         "found `x`, expected an integer\nfound `y`, expected an integer\n");
   CHECK(errors("inner", map_of("dept", text_value("1"))) == "unknown key `dept`; did you mean `depth`?\n");
   CHECK(errors("inner", map_of("depth", text_value("10"))) == "`10` is out of range; expected 1 to 9\n");
-  CHECK(errors("inner", text_value("1")) == "found `1`, expected a map of options\n");
+  CHECK(errors("inner", text_value("1")) == "found `1`, expected a map of options; its keys are: depth\n");
 }
 
 TEST_CASE("errors stand where their value does") {

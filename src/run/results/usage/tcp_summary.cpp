@@ -14,16 +14,14 @@ namespace {
 struct TcpWait {
   Duration mean;
   std::string_view what;
-  std::string_view options;  ///< that change it
+  RunCause::Kind kind;
 };
 
 std::array<TcpWait, 4> waits_of(const TcpMetrics& tcp) {
-  return {{{tcp.mean(tcp.window_wait_us), "for the congestion window",
-            " (`network.idle_restart`, `network.initial_window`)"},
-           {tcp.mean(tcp.buffer_wait_us), "for full socket buffers",
-            " (a busy receiver, `network.send_buffer`, `network.receive_buffer`)"},
-           {tcp.mean(tcp.repair_wait_us), "for the retransmission of lost segments", ""},
-           {tcp.mean(tcp.core_wait_us), "at shared core links", ""}}};
+  return {{{tcp.mean(tcp.window_wait_us), "for the congestion window", RunCause::circumstance},
+           {tcp.mean(tcp.buffer_wait_us), "for full socket buffers", RunCause::circumstance},
+           {tcp.mean(tcp.repair_wait_us), "for the retransmission of lost segments", RunCause::resource},
+           {tcp.mean(tcp.core_wait_us), "at shared core links", RunCause::resource}}};
 }
 
 std::string tcp_count(std::uint64_t count, std::string_view noun) {
@@ -43,7 +41,7 @@ std::string tcp_text(const Metrics& metrics) {
   return text;
 }
 
-void add_tcp_causes(const Metrics& metrics, std::vector<std::string>& causes) {
+void add_tcp_causes(const Metrics& metrics, RunCauses& causes) {
   constexpr std::int64_t kNotablePart = 4;  // of the mean latency
   if (!metrics.tcp) return;
   const TcpMetrics& tcp = *metrics.tcp;
@@ -51,16 +49,16 @@ void add_tcp_causes(const Metrics& metrics, std::vector<std::string>& causes) {
     std::string cause = fmt::format("{} still in the send buffer of a TCP connection at the end",
                                     tcp_count(tcp.queued, "message") + (tcp.queued == 1 ? " was" : " were"));
     if (tcp.stalled > 0)
-      cause += fmt::format("; {} waited for a retransmission timeout, which doubles up to `network.max_rto`",
-                           tcp_count(tcp.stalled, "connection"));
-    causes.push_back(std::move(cause));
+      cause += fmt::format("; {} waited for a retransmission timeout", tcp_count(tcp.stalled, "connection"));
+    causes.push_back({std::move(cause), RunCause::circumstance});
   }
   if (tcp.broken > 0)
     causes.push_back(
-        fmt::format("{} broke after `network.user_timeout` without progress", tcp_count(tcp.broken, "TCP connection")));
+        {fmt::format("{} broke after `network.user_timeout` without progress", tcp_count(tcp.broken, "TCP connection")),
+         RunCause::circumstance});
   for (const TcpWait& wait : waits_of(tcp)) {
     if (wait.mean == Duration::zero() || wait.mean < metrics.latency.mean() / kNotablePart) continue;
-    causes.push_back(fmt::format("messages waited {} on average {}{}", rounded(wait.mean), wait.what, wait.options));
+    causes.push_back({fmt::format("messages waited {} on average {}", rounded(wait.mean), wait.what), wait.kind});
   }
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "observe/cause_source.hpp"
 #include "trace/counters/metrics.hpp"
 
 namespace conclave {
@@ -11,6 +12,6 @@ namespace conclave {
 /// One line. Requires `metrics.tcp`.
 std::string tcp_text(const Metrics& metrics);
 /// Why TCP can have made work late or incomplete. Adds nothing without TCP.
-void add_tcp_causes(const Metrics& metrics, std::vector<std::string>& causes);
+void add_tcp_causes(const Metrics& metrics, RunCauses& causes);
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// The work of a run across its families: the counts, a warning for work that is not completed, and the evidence of why.
+// The work of a run across its families: the counts, and a warning for work that is not completed.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -9,15 +9,19 @@
 
 namespace conclave {
 
-class FaultLog;
 class WorkLedger;
 struct Report;
 struct WorkAssessment;
 
-/// Sets `work`, `work_timing` and `causes`, and adds the warnings and notes. Requires the report's result, checks, disk
+struct UndoneWork {
+  bool is_incomplete = false;  ///< Some work has failed or is overdue.
+  bool is_overdue = false;
+};
+
+/// Sets `work` and `work_timing`, and adds the warnings and notes. Requires the report's result, checks, disk
 /// and `over_time`.
-void summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
-                    std::span<const WorkAssessment> instances, const FaultLog& faults, Report& report);
+UndoneWork summarise_work(const WorkLedger& ledger, std::span<const Outcome* const> outcomes,
+                          std::span<const WorkAssessment> instances, Report& report);
 
 /// The object `work` of the results.
 nlohmann::ordered_json work_value(std::span<const WorkCount> work);
