@@ -37,6 +37,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
 #include "core/units.hpp"
+#include "observe/cause_source.hpp"
 #include "observe/consensus/lagging_replicas.hpp"
 #include "observe/consensus/short_digest.hpp"
 #include "observe/group_table.hpp"
@@ -69,7 +70,7 @@ constexpr std::size_t kOpenListed = 1000;
 /// Accusations written out at most; the counts cover all.
 constexpr std::size_t kAccusationsListed = 1000;
 
-class ConsensusOutcome final : public StreamedOutcome {
+class ConsensusOutcome final : public StreamedOutcome, public CauseSource {
  public:
   ConsensusOutcome(const NoOptions&, const RunFacts& facts)
       : roster_(facts.roster),
@@ -77,7 +78,7 @@ class ConsensusOutcome final : public StreamedOutcome {
         workload_(facts),
         changes_(facts),
         diagnosis_(facts, workload_.timeline(), *changes_),
-        timers_(facts),
+        timers_(facts, workload_.timeline(), diagnosis_),
         retries_(facts, workload_.timeline()),
         lagging_(facts.roster, workload_.timeline(), *changes_),
         twins_(facts.roster),
@@ -213,7 +214,7 @@ class ConsensusOutcome final : public StreamedOutcome {
     if (views_ > 0)
       figures.add_key(fmt::format("{} {}{}", has_terms && !has_views ? "the last leader had term" : "reached view",
                                   views_, rotates ? " (views advance without faults too)" : ""));
-    add_excess_faults(figures, end.at);
+    add_excess_faults(figures, end.at, stuck || rounds_split_ > 0);
     if (!caught_.empty())
       figures.add_key("detected as Byzantine: " + join_text(ranges({caught_.begin(), caught_.end()}), ", "));
     return figures;
@@ -248,19 +249,19 @@ class ConsensusOutcome final : public StreamedOutcome {
     return causes;
   }
 
-  std::vector<std::string> causes(const RunEnd& end) const override {
+  RunCauses find_causes(const RunEnd& end, std::string_view) const override {
     if (empty() && workload_.account().count(end.at).offered == 0) return {};
-    std::vector<std::string> causes = diagnosis_.causes(end.at);
+    RunCauses causes = diagnosis_.causes(end.at);
     std::map<std::string, std::size_t> refusals;
     std::set<Digest> open;
     for (const auto& [name, digest] : requests_.open()) open.insert(digest);
     for (const auto& [digest, reason] : refused_)
       if (requests_.refused() == 0 || open.contains(digest)) refusals[reason]++;  // An answered request is no cause.
     for (const auto& [reason, count] : refusals)
-      causes.push_back(fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
-                                   requests_.issued(), reason));
-    for (std::string& cause : batch_limits_.causes()) causes.push_back(std::move(cause));
-    for (std::string& cause : workload_.causes(end.at)) causes.push_back(std::move(cause));
+      causes.push_back({fmt::format("the replicas rejected {} of {} issued requests: {} (`context`)", count,
+                                    requests_.issued(), reason)});
+    for (RunCause& cause : batch_limits_.causes()) causes.push_back(std::move(cause));
+    for (RunCause& cause : workload_.causes(end.at)) causes.push_back(std::move(cause));
     return causes;
   }
 
@@ -496,7 +497,8 @@ class ConsensusOutcome final : public StreamedOutcome {
   }
 
   /// Says so where more replicas are faulty than their protocol bears: it has then promised nothing.
-  void add_excess_faults(SummaryFigures& figures, Time end) const {
+  /// If that has done harm, a cause says it in the short summary.
+  void add_excess_faults(SummaryFigures& figures, Time end, bool has_harmed) const {
     for (const Group& group : roster_.groups()) {
       const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
       const auto rounds = groups_.entries().find(group.agents.first);
@@ -508,9 +510,11 @@ class ConsensusOutcome final : public StreamedOutcome {
           return !roster_.honest(id) &&
                  (!workload_.timeline().live(id, end) || workload_.timeline().lost_state(id, members.window));
         });
-        if (faulty > borne)
-          figures.add_key(fmt::format("{} are faulty, and {} tolerates {}", replicas_text(group, members, faulty),
-                                      group.protocol, borne));
+        std::string excess = diagnosis_.untolerated_liars(group, members, "are");
+        if (excess.empty() && faulty > borne)
+          excess = fmt::format("{} are faulty, and {} tolerates {}", replicas_text(group, members, faulty),
+                               group.protocol, borne);
+        if (!excess.empty()) figures.add(excess, has_harmed ? "" : excess);
       }
     }
   }

@@ -1,5 +1,3 @@
-#include "protocols/hierarchy/timers.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +10,7 @@
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
+#include "protocols/hierarchy/timers.hpp"
 #include "words/consensus/commit_estimate.hpp"
 
 namespace conclave {
@@ -136,7 +135,8 @@ void derive_planning(MemberOptions& options, const PathEstimate& path, Derivatio
   derivation.at_least("register_for", options.register_for, delay + 2 * queueing);
 }
 
-void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uint32_t span, Derivation& derivation) {
+Duration suitable_heartbeat(MemberOptions options, const PathEstimate& path, std::uint32_t span,
+                            const Derivation& derivation) {
   const Duration cost = cost_per_message(path);
   const Duration assumed = derivation.given("message_cost") ? std::min(cost, options.message_cost) : cost;
   Duration wanted = std::max(path.worst, repeated(assumed, kHeartbeatHeadroom * span));
@@ -148,8 +148,8 @@ void derive_heartbeat(MemberOptions& options, const PathEstimate& path, std::uin
     if (derivation.given("lease") && options.election == ElectionKind::lease && options.lease <= options.heartbeat)
       options.heartbeat = std::max(options.lease / 4, Duration(1));
   }
-  derivation.at_least("heartbeat", options.heartbeat, wanted, repeated(cost, span),
-                      fmt::format("a manager needs that long for the heartbeats of {} subordinates", span));
+  derivation.at_least("heartbeat", options.heartbeat, std::max(wanted, repeated(cost, span)));
+  return options.heartbeat;
 }
 
 /// The time for which a lost message holds up the heartbeats and probes behind it, if the first repair is lost too. TCP
@@ -175,17 +175,30 @@ void derive_speculation(MemberOptions& options, Duration queue, const Derivation
   derivation.at_least("speculate_after", options.speculate_after.emplace(), queue);
 }
 
+/// `heartbeat_for` gives the heartbeat that other options would get.
 void derive_failure_detection(MemberOptions& options, Duration round_trip, Duration burst, Duration stall,
-                              Derivation& derivation) {
+                              const auto& heartbeat_for, Derivation& derivation) {
   const Duration beat = options.heartbeat;
   const Duration delays = 2 * (round_trip + burst) + stall;
   const bool by_timeout = options.detector == DetectorKind::timeout;
   const bool by_lease = options.election == ElectionKind::lease && options.electors > 1;
+
+  // Raising a stated timer lengthens the heartbeat, and with it the need. A heartbeat is bounded, so this loop ends.
+  const auto need = [&](std::string_view name, Duration MemberOptions::*timer, std::int64_t beats) {
+    MemberOptions raised = options;
+    Duration needed = beat * beats + round_trip;
+    while (derivation.given(name) && raised.*timer < std::min(needed, kLongestDuration)) {
+      raised.*timer = rounded_up(needed);
+      needed = std::max(needed, heartbeat_for(raised) * beats + round_trip);
+    }
+    return needed;
+  };
+
   derivation.at_least("timeout", options.timeout, std::max(beat * 7 / 2, beat + delays),
-                      by_timeout ? beat + round_trip : Duration(),
+                      by_timeout ? need("timeout", &MemberOptions::timeout, 1) : Duration(),
                       "the first heartbeat of a new subordinate may take that long");
   derivation.at_least("lease", options.lease, wanted_lease(beat, round_trip, burst, stall),
-                      by_lease ? beat * 2 + round_trip : Duration(),
+                      by_lease ? need("lease", &MemberOptions::lease, 2) : Duration(),
                       "a distant elector confirms a heartbeat of the root after that time");
 }
 
@@ -250,13 +263,20 @@ void derive_timers(MemberOptions& options, const Deployment& deployment, Derivat
   Duration burst = burst_time(options, path, largest_job(owners));
   const Duration placing = round_trip + commit_delay(deployment, HierarchyCharter::kName);
   if (options.heartbeat > Duration()) {
-    derive_heartbeat(options, path, shape.span, derivation);
+    const auto heartbeat_for = [&, plain = options.heartbeat](MemberOptions changed) {
+      changed.heartbeat = plain;
+      return suitable_heartbeat(std::move(changed), path, shape.span, derivation);
+    };
+    options.heartbeat = heartbeat_for(options);
+    derivation.at_least("heartbeat", options.heartbeat, {}, repeated(cost_per_message(path), shape.span),
+                        fmt::format("a manager needs that long for the heartbeats of {} subordinates", shape.span));
+
     const Duration queue =
         critical_result_queue(result_queue_time(options, path.receivers, owners), options.heartbeat,
                               wanted_lease(options.heartbeat, placing, burst, heartbeat_stall(path)));
     if (queue > burst) derive_speculation(options, queue, derivation);
     burst = std::max(burst, queue);
-    derive_failure_detection(options, placing, burst, heartbeat_stall(path), derivation);
+    derive_failure_detection(options, placing, burst, heartbeat_stall(path), heartbeat_for, derivation);
   }
   derivation.at_least("answer_within", options.answer_within, 2 * round_trip,
                       options.electors > 1 ? round_trip : Duration(), "an elector's answer may take that long");

@@ -1,5 +1,3 @@
-#include "run/results/instance_outcomes.hpp"
-
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -10,6 +8,7 @@
 #include "core/results/metric_catalogue.hpp"
 #include "observe/computation_borrower.hpp"
 #include "observe/served_work.hpp"
+#include "run/results/instance_outcomes.hpp"
 #include "run/results/usage/measurement_period.hpp"
 #include "run/results/work/work_ledger.hpp"
 #include "run/results/work/work_summary.hpp"
@@ -158,7 +157,8 @@ std::vector<WorkAssessment> InstanceOutcomes::conclude(const PartResources& reso
   return assessments;
 }
 
-void InstanceOutcomes::remove_bystander_causes(const std::vector<WorkAssessment>& assessed, Report& report) const {
+std::vector<const Outcome*> InstanceOutcomes::outcomes(bool of_failed, const std::vector<WorkAssessment>& assessed,
+                                                       const Report& report) const {
   CONCLAVE_ASSERT(assessed.size() == entries_.size());
   std::set<std::string> failed;
   for (const CheckResult& check : report.checks)
@@ -166,15 +166,12 @@ void InstanceOutcomes::remove_bystander_causes(const std::vector<WorkAssessment>
       if (!check.verdict.holds && verdict.state != CheckState::holds) failed.insert(verdict.instance);
   for (const WorkAssessment& work : assessed)
     if (!work.incomplete.empty()) failed.insert(work.instance);
-  if (failed.empty()) return;
-  const RunEnd& end = report.result.end;
-  std::set<std::string> of_failed, of_sound;
+
+  std::vector<const Outcome*> found;
   for (std::size_t i = 0; i < entries_.size(); i++)
     for (const auto& [name, outcome] : entries_[i].outcomes)
-      for (const std::vector<std::string>& causes : {outcome->delay_causes(end), outcome->causes(end)})
-        (failed.contains(assessed[i].instance) ? of_failed : of_sound).insert(causes.begin(), causes.end());
-  std::erase_if(report.causes,
-                [&](const std::string& cause) { return of_sound.contains(cause) && !of_failed.contains(cause); });
+      if (failed.contains(assessed[i].instance) == of_failed) found.push_back(&*outcome);
+  return found;
 }
 
 bool InstanceOutcomes::is_summed(std::string_view name, const Report& report) {

@@ -75,6 +75,10 @@ void report_misfit(const std::string& name, Location at, bool last, Diagnostics&
   if (!last && ProtocolCatalog::has(name))
     return diagnostics.error(at, fmt::format("the protocol `{}` is not the last of the stack", name),
                              "a stack is layers, outermost first, and then one protocol");
+  if (is_family_name(name))
+    return diagnostics.error(
+        at, fmt::format("`{}` is a family, not a protocol or layer", name),
+        fmt::format("`conclave new scenario {}` writes a scenario with the groups that it needs", name));
   const std::string kind(last ? ProtocolKind::kName : LayerKind::kName);
   diagnostics.error(at, fmt::format("unknown {} `{}`", kind, name),
                     component_hint(kind, name, last ? ProtocolCatalog::names() : LayerCatalog::names()));
