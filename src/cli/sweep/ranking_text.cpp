@@ -121,7 +121,10 @@ class RankingText {
 std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const Where& where) {
   const nlohmann::ordered_json ranking = ranking_json(store, plan);
   if (!ranking.is_null() && where.empty()) return RankingText(ranking).text();
-  std::string answer = comparison_text(store, plan, where);
+
+  const ComparedPoints comparison = compare_points(store, plan, where);
+  std::string answer = console_text(comparison);
+  for (const std::string& line : comparison.advice) answer += line + "\n";
   for (const std::string& note : setting_notes(store, plan, where)) answer += note + "\n";
   return answer;
 }

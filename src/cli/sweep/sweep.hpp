@@ -65,7 +65,7 @@ void require_divisible(const Sweep& sweep);
 
 /// The line of progress: the runs that are done, their rate, and the time left.
 std::string sweep_progress_text(const SweepRunState& state, double seconds);
-/// The ranking of settings if the sweep has `sensitivity`, and otherwise comparison_text() and setting_notes(). A
+/// The ranking of settings if the sweep has `sensitivity`, and otherwise compare_points() and setting_notes(). A
 /// ranking needs all runs, so a selection gets the latter too.
 std::string sweep_answer_text(const Store& store, const SweepPlan& plan, const Where& where);
 

@@ -21,34 +21,7 @@ namespace conclave {
 
 namespace {
 
-constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16, kComparisonWidth = 120;
-
-std::size_t characters_in(const std::string& text) {
-  return std::ranges::count_if(text, [](char byte) { return (byte & 0xc0) != 0x80; });
-}
-
-using TextRows = std::vector<std::vector<std::string>>;
-
-/// Columns that do not fit continue below, beside a copy of the first.
-std::string aligned_rows(const TextRows& rows) {
-  constexpr std::size_t kGap = 3;
-  std::vector<std::size_t> widths(rows.front().size());
-  for (const auto& row : rows)
-    for (std::size_t i = 0; i < row.size() && row.size() > 1; i++)
-      widths[i] = std::max(widths[i], characters_in(row[i]) + kGap);
-  std::string text;
-  for (std::size_t from = 1, until = 1; from < widths.size(); from = until) {
-    std::size_t width = widths[0] + widths[until++];
-    while (until < widths.size() && width + widths[until] <= kComparisonWidth) width += widths[until++];
-    for (const auto& row : rows) {
-      std::string line = "  ";
-      for (std::size_t i = 0; i < std::min(until, row.size()); i = std::max(i + 1, from))
-        line += row[i] + std::string(widths[i] - std::min(widths[i], characters_in(row[i])), ' ');
-      if (line.erase(line.find_last_not_of(' ') + 1); !line.empty()) text += line + '\n';
-    }
-  }
-  return text;
-}
+constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16;
 
 /// The letters that qualify a mean.
 class CaveatMarks {
@@ -79,9 +52,10 @@ class CaveatMarks {
   }
 
   /// A line for each mark that was used.
-  std::string legend() const {
-    std::string lines;
-    for (const auto& [mark, meaning] : meanings_) lines += fmt::format("  {}  {}\n", mark, meaning);
+  std::vector<std::string> legend() const {
+    std::vector<std::string> lines;
+    lines.reserve(meanings_.size());
+    for (const auto& [mark, meaning] : meanings_) lines.push_back(fmt::format("  {}  {}", mark, meaning));
     return lines;
   }
 
@@ -104,7 +78,7 @@ class SweepComparison {
         statistics_(summary.statistics),
         selection_{plan_.points, plan_.paths, summary.points} {}
 
-  std::string text() {
+  ComparedPoints compare() && {
     std::vector<const MetricSamples*> metrics;
     for (const MetricSamples* metric : statistics_.metrics(false)) {
       const nlohmann::ordered_json declared = declaration_of(*metric);
@@ -116,6 +90,7 @@ class SweepComparison {
       else if (!std::ranges::all_of(summary_.points, is_zero))
         further_.push_back(metric);
     }
+
     // Optional figures give up their own tables first, because they can still appear in the shared one.
     for (auto each = metrics.end(); each != metrics.begin() && metrics.size() > kComparedMetricsMax;) {
       --each;
@@ -123,31 +98,43 @@ class SweepComparison {
       further_.insert(further_.begin(), *each);
       each = metrics.erase(each);
     }
+
     const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
-    std::string out;
     if (plan_.limit) {
-      out = limit_table(shown);
+      add_limit_table(shown);
+    } else if (!metrics.empty() && plan_.sampled.empty()) {
+      add_tables(shown);
     } else if (!metrics.empty()) {
-      out = plan_.sampled.empty() ? tables(shown) : correlation_tables(shown);
+      add_correlation_tables(shown);
     }
-    if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
-      out += fmt::format("`report` draws the series: {}\n", join_text(series, ", "));
-    out += marks_.legend();
-    if (marks_.are_all_intervals_empty())
-      out += "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`\n";
-    out += offered_load_remark();
-    std::vector<std::string> omitted;
-    if (const std::size_t left = metrics.size() - shown.size() + further_.size(); left > 0)
-      omitted.push_back(counted(left, "metric"));
-    if (!cells_.empty() && summary_.points.size() > cells_.size())
-      omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
-    if (!omitted.empty())
-      out +=
-          fmt::format("not shown: {}; --where selects points, and `report` shows all\n", join_text(omitted, " and "));
-    return out;
+
+    for (std::string& line : marks_.legend()) result_.caption.push_back(std::move(line));
+    result_.omitted = omitted_text(metrics.size() - shown.size() + further_.size());
+    add_advice();
+    return std::move(result_);
   }
 
  private:
+  std::string omitted_text(std::size_t metrics) const {
+    std::vector<std::string> omitted;
+    if (metrics > 0) omitted.push_back(counted(metrics, "metric"));
+    if (!cells_.empty() && summary_.points.size() > cells_.size())
+      omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
+    return omitted.empty() ? "" : "not shown: " + join_text(omitted, " and ");
+  }
+
+  void add_advice() {
+    std::vector<std::string>& advice = result_.advice;
+    if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
+      advice.push_back("`report` draws the series: " + join_text(series, ", "));
+    if (marks_.are_all_intervals_empty())
+      advice.emplace_back(
+          "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`");
+    if (!similar_throughputs_.empty()) advice.push_back(offered_load_remark());
+    if (!result_.omitted.empty())
+      advice.push_back(result_.omitted + "; --where selects points, and `report` shows all");
+  }
+
   std::string value(std::size_t point, const std::string& path) const {
     const std::string* own = plan_.points[point].find(path);
     return own ? shown_value(*own) : path.empty() ? "" : "not set";
@@ -155,7 +142,7 @@ class SweepComparison {
 
   using Metrics = std::span<const MetricSamples* const>;
 
-  std::string tables(Metrics metrics) {
+  void add_tables(Metrics metrics) {
     design_ = design_parameter(plan_.paths);
     others_ = selection_.free_parameters({design_});
     if (!others_.empty()) {
@@ -163,20 +150,21 @@ class SweepComparison {
       others_.erase(others_.begin());
     }
     for (const std::size_t point : summary_.points) place(point);
-    std::string out;
-    for (const MetricSamples* metric : metrics) out += table(*metric);
-    out += further_table();
+
+    for (const MetricSamples* metric : metrics) add_table(*metric);
+    add_further_table();
+
     const bool medians = std::ranges::all_of(metrics, &MetricSamples::median);
-    return out +
-           fmt::format("\n{}{}\n",
-                       has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
-                       : medians      ? "medians, whose intervals need 6 `repetitions`"
-                                      : "single runs, so raise `repetitions` for intervals",
-                       designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
+    result_.caption.push_back(
+        fmt::format("{}{}",
+                    has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
+                    : medians      ? "medians, whose intervals need 6 `repetitions`"
+                                   : "single runs, so raise `repetitions` for intervals",
+                    designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : ""));
   }
 
   /// A row for each limit, with the metrics at its value.
-  std::string limit_table(Metrics metrics) {
+  void add_limit_table(Metrics metrics) {
     TextRows rows{{"", "limit", "95% interval", "runs that meet it"}};
     for (const MetricSamples* metric : metrics)
       rows.front().push_back(metric_heading(*metric, metric->display_unit().first));
@@ -192,14 +180,12 @@ class SweepComparison {
         rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
     }
     const std::string label = statistics_.label(plan_.limit.value_or(LimitRule()).parameter, plan_.paths);
-    std::string out = fmt::format("\n{}\n{}\n", limit_heading(plan_, label), aligned_rows(rows));
-    for (const std::string& remark : limit_remarks(plan_, summary_.limits)) out += remark + '\n';
-    return out;
+    result_.tables.push_back({limit_heading(plan_, label), std::move(rows)});
+    result_.caption = limit_remarks(plan_, summary_.limits);
   }
 
   /// For each metric, a row for each sampled parameter and a column for each design.
-  std::string correlation_tables(Metrics metrics) {
-    std::string out;
+  void add_correlation_tables(Metrics metrics) {
     bool has_gaps = false;
     for (const MetricSamples* metric : metrics) {
       TextRows rows{{""}};
@@ -211,11 +197,15 @@ class SweepComparison {
         rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true));
         has_gaps = has_gaps || effects[i].correlation.values == 0;
       }
-      out += fmt::format("\nrank correlation of {} with each sampled parameter\n{}", metric->label, aligned_rows(rows));
+      result_.tables.push_back(
+          {fmt::format("rank correlation of {} with each sampled parameter", metric->label), std::move(rows)});
     }
-    out += "\nSpearman's coefficients with 95% confidence intervals; `report` draws the scatter plots\n";
-    return has_gaps ? out + "  –  no coefficient: the parameter is not a number, or it or the metric does not vary\n"
-                    : out;
+
+    result_.caption.emplace_back(
+        "Spearman's coefficients with 95% confidence intervals; `report` draws the scatter plots");
+    if (has_gaps)
+      result_.caption.emplace_back(
+          "  –  no coefficient: the parameter is not a number, or it or the metric does not vary");
   }
 
   void place(std::size_t point) {
@@ -257,7 +247,6 @@ class SweepComparison {
 
   /// Names the columns that it concerns, and their groups of rows unless it concerns all.
   std::string offered_load_remark() const {
-    if (similar_throughputs_.empty()) return {};
     std::vector<std::string> places;
     for (const std::string& column : columns_) {
       std::vector<std::string> groups = groups_;
@@ -269,7 +258,7 @@ class SweepComparison {
     }
     const std::string head =
         across_.empty() ? "" : fmt::format("{} {}: ", statistics_.label(across_, plan_.paths), join_text(places, ", "));
-    return head + "under an open loop that all designs keep up with, throughputs differ only by the work in flight\n";
+    return head + "under an open loop that all designs keep up with, throughputs differ only by the work in flight";
   }
 
   void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
@@ -302,7 +291,7 @@ class SweepComparison {
     if (compared) rows.push_back(std::move(differences));
   }
 
-  std::string table(const MetricSamples& metric) {
+  void add_table(const MetricSamples& metric) {
     const auto [unit, factor] = metric.display_unit();
     TextRows rows{{statistics_.label(across_, plan_.paths)}};
     rows.front().insert(rows.front().end(), columns_.begin(), columns_.end());
@@ -310,11 +299,11 @@ class SweepComparison {
       if (!design_.empty() && !group.empty()) rows.push_back({group + ":"});
       for (const std::string& design : designs_) add_rows(metric, factor, group, design, rows);
     }
-    return fmt::format("\n{}\n{}", metric_heading(metric, unit), aligned_rows(rows));
+    result_.tables.push_back({metric_heading(metric, unit), std::move(rows)});
   }
 
   /// The remaining main figures share one table without differences, as far as they fit.
-  std::string further_table() {
+  void add_further_table() {
     constexpr std::size_t kRowsMax = 24;
     const std::size_t rows_each = groups_.size() * designs_.size();
     TextRows rows{{statistics_.label(across_, plan_.paths)}};
@@ -332,7 +321,7 @@ class SweepComparison {
           rows.emplace_back(std::move(own.front())).front() = join_text(names, ", ");
         }
     }
-    return rows.size() == 1 ? "" : "\nother main figures\n" + aligned_rows(rows);
+    if (rows.size() > 1) result_.tables.push_back({"other main figures", std::move(rows)});
   }
 
   const SweepSummary& summary_;
@@ -349,6 +338,7 @@ class SweepComparison {
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
   CaveatMarks marks_;
+  ComparedPoints result_;
 };
 
 }  // namespace
@@ -372,8 +362,8 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
   return text;
 }
 
-std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
-  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).text();
+ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where) {
+  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).compare();
   // The sweep has stored all numbers under their paths. Messages per unit are counted only on request, so their total
   // gets a table.
   auto presentation =
@@ -390,7 +380,7 @@ std::string comparison_text(const Store& store, const SweepPlan& plan, const Whe
   SweepPlan shown = plan;
   shown.presentation = json_line(presentation);
   const SweepSummary summary(store, shown, where, paths);
-  return SweepComparison(summary).text();
+  return SweepComparison(summary).compare();
 }
 
 std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {
@@ -404,7 +394,9 @@ std::string point_table(const std::vector<MetricSamples>& metrics, const PointCa
     rows.back().push_back(estimate_text(estimate, factor, false) +
                           marks.of(caveats, estimate, complete, metric.is_duration()));
   }
-  return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" + marks.legend();
+
+  return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" +
+         console_text({.caption = marks.legend()});
 }
 
 }  // namespace conclave

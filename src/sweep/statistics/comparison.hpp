@@ -8,11 +8,17 @@
 #include "sweep/design/where.hpp"
 #include "sweep/statistics/point_statistics.hpp"
 #include "sweep/storage/store.hpp"
+#include "sweep/tables/text_table.hpp"
 
 namespace conclave {
 
-/// Empty if the sweep names no metrics, or no selected run has one.
-std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where);
+struct ComparedPoints : CaptionedTables {
+  std::string omitted;              ///< The text counts the metrics and points for which the tables have no room.
+  std::vector<std::string> advice;  ///< These lines address the user, so they belong in no caption.
+};
+
+/// The result has no tables if no selected run has a metric.
+ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where);
 
 /// `12.3 ± 1.4`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. `factor` is the size of the unit to show.
 std::string estimate_text(const PointEstimate& estimate, double factor, bool with_sign);
