@@ -29,7 +29,8 @@ class CaveatMarks {
   /// `complete` is false if some runs of the point are not done. Only a duration omits incomplete work.
   std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete, bool is_duration) {
     std::string found;
-    if (estimate.half_width && estimate.values > 1) widest_ = std::max(widest_.value_or(0), *estimate.half_width);
+    if (estimate.interval && estimate.values > 1)
+      widest_ = std::max(widest_.value_or(0), estimate.interval->high - estimate.interval->low);
     if (caveats.session_limited > 0)
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0 && is_duration)
@@ -63,7 +64,7 @@ class CaveatMarks {
 
  private:
   std::map<char, std::string_view> meanings_;
-  std::optional<double> widest_;  ///< of the half widths of all intervals
+  std::optional<double> widest_;  ///< The width of the widest interval.
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
