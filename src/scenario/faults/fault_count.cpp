@@ -8,6 +8,7 @@
 #include "core/random.hpp"
 #include "core/text/wording.hpp"
 #include "scenario/draft.hpp"
+#include "scenario/faults/leaders.hpp"
 #include "scenario/groups/selection.hpp"
 
 namespace conclave {
@@ -61,6 +62,18 @@ std::optional<Value> VictimSampler::with_victims(Value entry) {
 
   const Stream draws(draft_.section.seed, "fault victims");
   const std::uint64_t first_draw = faults_++ << 32;
+
+  // A leader is not known yet, so it cannot be sampled among other agents.
+  const std::vector<Value> terms = agents->is_list() ? agents->items : std::vector{*agents};
+  if (const auto leader = std::ranges::find_if(terms, is_leader_term); leader != terms.end()) {
+    if (terms.size() == 1 && wanted->of(1) == 1) return entry;
+    if (wanted->share ? wanted->share->numerator > 0 : wanted->number > 0)
+      diagnostics.error(written.at,
+                        fmt::format("`count` is {}, but `{}` cannot be sampled", written.text, leader->text),
+                        "expected 0 to leave the fault out, or 1 if `agents` names only the leader");
+    return std::nullopt;
+  }
+
   std::vector<std::tuple<bool, std::uint64_t, AgentId>> order;
   for (const AgentRange range : select_agents(*agents, draft_.scenario.roster, diagnostics))
     for (const AgentId id : range) order.emplace_back(sampled_.contains(id), draws.at(first_draw + order.size()), id);
