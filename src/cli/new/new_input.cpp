@@ -11,6 +11,7 @@
 #include "cli/commands.hpp"
 #include "cli/explain/families.hpp"
 #include "cli/new/starters.hpp"
+#include "core/faults/fault_options.hpp"
 #include "core/main_figures.hpp"
 #include "core/options/quantity.hpp"
 #include "core/text/join_text.hpp"
@@ -20,6 +21,7 @@
 #include "run/trials/given_scenario.hpp"
 #include "scenario/document/include.hpp"
 #include "scenario/expectations/known_results.hpp"
+#include "scenario/faults/fault_count.hpp"
 #include "scenario/files/input_files.hpp"
 #include "scenario/files/shipped.hpp"
 #include "trace/output.hpp"
@@ -81,16 +83,77 @@ std::optional<Quantity> written_quantity(const Value* map, std::string_view key)
   return written ? parse_quantity(written->text) : std::nullopt;
 }
 
-/// The first value is the baseline without the fault. A rare fault changes a latency by less than the seeds do, so the
-/// probabilities go up to at least 10%.
-SuggestedParameter fault_probabilities(std::size_t position, const Value& fault) {
+/// The first value is `off`, the baseline without the fault. A rare fault changes a latency by less than the seeds do,
+/// so probabilities go up to at least 10%.
+SuggestedParameter amounts_from(const std::string& path, Quantity off, Quantity stated) {
   constexpr double kHighestLeast = 0.1, kStepsOfCertainty = 1e8;
-  const std::optional<Quantity> written = written_quantity(&fault, "probability");
-  if (!written) return {};
-  const double highest = std::round(std::max(written->number(), kHighestLeast) * kStepsOfCertainty);
-  return scaled_parameter(fmt::format("faults[{}].probability", position),
-                          Quantity{Quantity::Kind::probability, static_cast<std::uint64_t>(highest)},
-                          {0, 0.1, 0.2, 0.5, 1});
+  if (off.kind == Quantity::Kind::probability) {
+    const double highest = std::round(std::max(stated.number(), kHighestLeast) * kStepsOfCertainty);
+    return scaled_parameter(path, Quantity{off.kind, static_cast<std::uint64_t>(highest)}, {0, 0.1, 0.2, 0.5, 1});
+  }
+
+  if (stated.number() <= off.number()) return {};
+  SuggestedParameter parameter = scaled_parameter(path, stated, {0.5, 1, 2});
+  if (stated.number() <= 2 * off.number()) parameter.values.erase(parameter.values.begin());
+  parameter.values.insert(parameter.values.begin(),
+                          off.kind == Quantity::Kind::duration && off.steps == 0 ? "0s" : text(off));
+  return parameter;
+}
+
+/// An amount is an option for which the fault's condition `off_if` has a test `KEY is QUANTITY`. The defaults count
+/// only if the entry states no amount.
+std::vector<SuggestedParameter> fault_amounts(const std::string& prefix, const Value& fault) {
+  const Value *link = fault.find("link"), *name = link ? link : fault.find("behaviour");
+  const std::string_view kind = link ? LinkKind::kName : BehaviourKind::kName;
+  const ComponentInfo* component = name ? find_component(kind, name->text) : nullptr;
+  if (!component) return {};
+
+  std::vector<SuggestedParameter> stated, by_default;
+  for (const ParamTable::Param& option : component->params->params()) {
+    const std::string condition = " " + fault_options_of(kind, name->text).off_if, test = " " + option.name + " is ";
+    const std::size_t at = condition.find(test);
+    if (at == std::string::npos) continue;
+    const std::string rest = condition.substr(at + test.size());
+    const std::optional<Quantity> off = parse_quantity(rest.substr(0, rest.find(' ')));
+    if (!off) continue;
+
+    if (const std::optional<Quantity> written = written_quantity(&fault, option.name)) {
+      stated.push_back(amounts_from(prefix + option.name, *off, *written));
+    } else if (const auto usual = parse_quantity(option.default_value); usual && usual->number() > off->number()) {
+      by_default.push_back(amounts_from(prefix + option.name, *off, *usual));
+    }
+  }
+  return stated.empty() ? by_default : stated;
+}
+
+/// The counts go from 0 to the stated one, and at least to 3. The caller removes those that exceed the fault's agents.
+SuggestedParameter victim_counts(const std::string& prefix, const Value& fault) {
+  Quantity most = written_quantity(&fault, "count").value_or(Quantity());
+  if (most.kind != Quantity::Kind::integer) return scaled_parameter(prefix + "count", most, {0, 0.5, 1});
+
+  most.steps = std::max<std::uint64_t>(most.steps, 3);
+  return scaled_parameter(prefix + "count", most, {0, 1.0 / 3, 2.0 / 3, 1});
+}
+
+/// Returns the probabilities of the faults, then their other amounts, and then their numbers of victims.
+std::vector<SuggestedParameter> fault_parameters(const std::vector<Value>& faults) {
+  constexpr std::size_t kFaultsMax = 12;  // Each value needs a load of the scenario.
+  std::vector<SuggestedParameter> all, amounts, counts;
+  for (std::size_t i = 0; i < std::min(faults.size(), kFaultsMax); i++) {
+    const std::string prefix = fmt::format("faults[{}].", i);
+    const std::optional<Quantity> probability = written_quantity(&faults[i], "probability");
+    if (probability)
+      all.push_back(amounts_from(prefix + "probability", {Quantity::Kind::probability, 0}, *probability));
+
+    const std::vector<SuggestedParameter> own = fault_amounts(prefix, faults[i]);
+    amounts.insert(amounts.end(), own.begin(), own.end());
+
+    if (has_agent_count(faults[i]) || (!probability && own.empty())) counts.push_back(victim_counts(prefix, faults[i]));
+  }
+
+  all.insert(all.end(), amounts.begin(), amounts.end());
+  all.insert(all.end(), counts.begin(), counts.end());
+  return all;
 }
 
 /// A small group grows, and a large one shrinks, so that no run takes much longer than a small or the given one.
@@ -102,16 +165,16 @@ SuggestedParameter group_sizes(const std::string& path, const Value& group) {
                           count->steps <= kGrownMax ? std::vector{1.0, 2.0, 4.0} : std::vector{0.25, 0.5, 1.0});
 }
 
-/// Probabilities of faults, sizes of groups and loads with which the scenario loads. The order is that of their usual
+/// Amounts of faults, sizes of groups and loads with which the scenario loads. The order is that of their usual
 /// effect: a light load can change a lot before a latency does.
 std::vector<SuggestedParameter> suggested_parameters(const fs::path& file) {
-  constexpr std::size_t kSuggestedMax = 4;
+  constexpr std::size_t kOfGroupsMax = 4;
   Diagnostics ignored;
   const Value document = read_document(*read_input(file, InputKind::yaml).text, file, ignored).value_or(Value());
   const auto items = [&](const char* key) { return document.find(key) ? document.find(key)->items : Value().items; };
-  std::vector<SuggestedParameter> all, loads, valid;
-  const std::vector<Value> faults = items("faults");
-  for (std::size_t i = 0; i < faults.size(); i++) all.push_back(fault_probabilities(i, faults[i]));
+
+  std::vector<SuggestedParameter> all = fault_parameters(items("faults")), loads, valid;
+  const std::size_t suggested_max = all.size() + kOfGroupsMax;
   for (const Value& group : items("agents")) {
     const std::string path = "agents." + group.find("group")->text;
     all.push_back(group_sizes(path, group));
@@ -119,12 +182,13 @@ std::vector<SuggestedParameter> suggested_parameters(const fs::path& file) {
         scaled_parameter(path + ".workload.rate", written_quantity(group.find("workload"), "rate"), {1, 2, 4}));
   }
   all.insert(all.end(), loads.begin(), loads.end());
-  for (const SuggestedParameter& parameter : all) {
-    const auto is_valid = [&](const std::string& value) {
-      return load_scenario(file, {.set = {parameter.path + "=" + value}}).scenario.has_value();
-    };
-    if (valid.size() < kSuggestedMax && !parameter.values.empty() && std::ranges::all_of(parameter.values, is_valid))
-      valid.push_back(parameter);
+
+  for (SuggestedParameter& parameter : all) {
+    if (valid.size() == suggested_max) break;
+    std::erase_if(parameter.values, [&](const std::string& value) {
+      return !load_scenario(file, {.set = {parameter.path + "=" + value}}).scenario;
+    });
+    if (parameter.values.size() > 1) valid.push_back(parameter);
   }
   return valid;
 }
@@ -178,10 +242,15 @@ std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
   for (const auto& [path, values] : parameters)
     grids += fmt::format("{}- grid: {{ \"{}\": [{}] }}\n", grids.empty() ? "parameters:\n  " : "  # ", path,
                          join_text(values, ", "));
-  if (std::ranges::any_of(parameters, [](const SuggestedParameter& each) { return each.path.ends_with(".count"); }))
+
+  const auto is_size = [](const SuggestedParameter& each) {
+    return each.path.starts_with("agents.") && each.path.ends_with(".count");
+  };
+  if (std::ranges::any_of(parameters, is_size))
     grids +=
         fmt::format("{}set: {{ random_streams: by_name }}   # an agent gets the same random numbers at every size\n",
-                    parameters.front().path.ends_with(".count") ? "" : "# ");
+                    is_size(parameters.front()) ? "" : "# ");
+
   return fmt::format(
       "# `conclave explain sweep` lists all keys, such as `designs` to compare alternatives.\n"
       "scenario: {}\n"
