@@ -68,6 +68,8 @@ class SweepConsole {
                static_cast<double>(state.done) / seconds,
                state.tally.without_results > 0 ? fmt::format(", {} without results", state.tally.without_results) : "",
                state.known > 0 ? fmt::format("; {} reused", state.known) : "");
+    if (!options.shard && !state.interrupted)
+      fmt::print("{}", sweep_answer_text(Store(options.database, Store::Access::read), plan_, options.where));
     print_checks_and_warnings(state.tally, plan_);
     print_precision(state.precision, plan_);
     print_plan_notes(plan_);
@@ -75,8 +77,6 @@ class SweepConsole {
       fmt::print("interrupted: run it again to go on\n");
       return kExitInterrupted;
     }
-    if (!options.shard)
-      fmt::print("{}", sweep_answer_text(Store(options.database, Store::Access::read), plan_, options.where));
     if (!state.journal.empty()) fmt::print("journal   {}\n", state.journal.string());
     if (!options.shard) fmt::print("database  {}\n", options.database.string());
     if (state.tally.without_results > 0 && !options.retry) fmt::print("`--retry` repeats the runs without results\n");

@@ -74,6 +74,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
     fmt::print("{}: {} of {} points have runs, from {} to {} each\n", plan.title, touched, plan.points.size(), *least,
                *most);
     fmt::print("{}\n", status.progress.text());
+    if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
     for (const auto& [name, runs] : tally.by_status) fmt::print("  {:>8}  {}\n", runs, name);
     print_checks_and_warnings(tally, plan);
     if (status.other_runs > 0)
@@ -81,7 +82,6 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
     print_precision(status.precision, plan);
     print_plan_notes(plan);
     if (status.parts) print_parts(*status.parts, command);
-    if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
     return;
   }
   std::map<std::string, std::uint64_t> by_check, by_vacuous_check, by_expectation;

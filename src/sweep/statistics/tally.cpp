@@ -5,7 +5,13 @@
 namespace conclave {
 
 void RunTally::add(const RunRecord& run) {
-  VerdictTally::add(stored_verdict(run), {run.point, run.seed});
+  RunVerdict verdict = stored_verdict(run);
+  VerdictTally::add(verdict, {run.point, run.seed});
+
+  for (RunAdvisory& advisory : verdict.advisories)
+    if (advisory.kind != kOtherAdvisory) advisory.topic = advisory.kind;
+  by_kind.add(verdict, {run.point, run.seed});
+
   by_status[run.status]++;
   without_results += !run.ok();
   for (const std::string& warning : std::set(run.warnings.begin(), run.warnings.end())) by_warning[warning]++;

@@ -16,6 +16,7 @@ struct RunTally : VerdictTally {
   std::map<std::string, std::uint64_t> by_status;
   std::map<std::string, std::uint64_t> by_warning;
   std::map<std::string, std::uint64_t> by_note;
+  VerdictTally by_kind;  ///< In this tally, all advisories of one kind count together.
 
   std::uint64_t with_failed_checks() const { return statuses.of(RunStatus::failed); }
   void add(const RunRecord& run);
