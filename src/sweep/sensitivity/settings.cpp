@@ -91,6 +91,9 @@ class SettingLister {
       if (const Value* entries = forms_below(scenario, key).written)
         for (std::size_t i = 0; i < entries->items.size(); i++)
           visit_fault(fmt::format("{}[{}].", key, i), entries->items[i], root);
+
+    // A sweep has its own seeds.
+    add_other_stated("", scenario.written, {"title", "include", "seed", "faults", "outages"});
     return std::move(settings_);
   }
 
@@ -115,9 +118,11 @@ class SettingLister {
       visit_keys(prefix + "workload.", {"payload"}, WorkloadSection::params(), workload, scope);
       add_other_stated(prefix + "workload.", workload.written);
     }
-    for (const char* key : {"overlay", "stake", "clock", "hosts"})
-      if (const Value* written = forms_below(group, key).written; written && !factor_)
-        visit_short_form(prefix + key, *written);
+
+    std::vector<std::string> not_settings{"group"};
+    for (const Value& name : stack) not_settings.push_back(name.text);
+    add_other_stated(prefix, group.written, not_settings);
+
     for (const Value& name : stack) {
       const std::string_view kind = &name == &stack.back() ? ProtocolKind::kName : LayerKind::kName;
       visit_section(prefix + name.text, *find_component(kind, name.text)->params, forms_below(group, name.text), scope);
@@ -150,9 +155,10 @@ class SettingLister {
   }
 
   /// Completes a description with the keys of a map that are not listed yet. `written` may be null.
-  void add_other_stated(const std::string& prefix, const Value* written) {
+  void add_other_stated(const std::string& prefix, const Value* written, const std::vector<std::string>& except = {}) {
     if (factor_ || !written) return;
     for (const Value::Entry& entry : written->entries) {
+      if (std::ranges::count(except, entry.key) > 0 || entry.key.starts_with("x-")) continue;
       const std::string path = prefix + entry.key, section = path + ".";
       const auto is_part = [&](const VariedSetting& each) {
         return each.path == path || each.path.starts_with(section);

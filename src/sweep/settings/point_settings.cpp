@@ -1,13 +1,17 @@
 #include "sweep/settings/point_settings.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
 
+#include "core/options/agent_defaults.hpp"
 #include "core/text/json.hpp"
 #include "engine/platform/placement.hpp"
 #include "engine/run.hpp"
+#include "scenario/schema/sections.hpp"
 #include "sweep/campaign.hpp"
 #include "sweep/sensitivity/settings.hpp"
 
@@ -33,7 +37,34 @@ std::vector<PointSetting> listed_at_point(const Campaign& campaign, std::size_t 
   return settings;
 }
 
+/// Gives the unset options of a group the defaults that its agents compute, as a range if those differ.
+void add_agent_defaults(const Roster& roster, const Group& group, const Run& run, std::vector<PointSetting>& settings) {
+  for (const AgentDefault& each : agent_defaults()) {
+    const std::string path = fmt::format("agents.{}.{}.{}", group.name, each.layer, each.option);
+    const auto setting = std::ranges::find(settings, path, &PointSetting::path);
+    if (setting == settings.end() || !setting->value.empty()) continue;
+
+    const Value& options = *run.estimate().options(group.name, each.layer);
+    std::set<std::uint32_t> values;
+    for (const AgentId agent : group.agents)
+      values.insert(each.value(options, {.roster = roster, .group = group, .self = agent, .estimate = run.estimate()}));
+
+    setting->value = std::to_string(*values.begin());
+    if (values.size() > 1) setting->value += fmt::format("..{}", *values.rbegin());
+    setting->origin = kDerivedOrigin;
+  }
+}
+
 }  // namespace
+
+bool PointSetting::is_of_stack() const {
+  constexpr std::string_view kGroups = "agents.";
+  if (!path.starts_with(kGroups)) return false;
+
+  const std::size_t start = path.find('.', kGroups.size()) + 1;
+  const std::string key = path.substr(start, path.find_first_of(".[", start) - start);
+  return key == "stack" || std::ranges::count(GroupSection::params().params(), key, &ParamTable::Param::name) == 0;
+}
 
 std::string PointSettings::text() const {
   nlohmann::json rows = nlohmann::json::array();
@@ -52,18 +83,30 @@ PointSettings PointSettings::from_text(const std::string& text) {
 PointSettings settings_of_point(const Campaign& campaign, std::size_t point, const Scenario& scenario, const Run& run) {
   std::vector<std::uint32_t> agents_on_host(run.placement().hosts.size());
   for (const std::uint32_t host : run.placement().host_of_agent) agents_on_host[host]++;
-  return {listed_at_point(campaign, point, scenario.resolved, run.resolved()), scenario.roster.size(),
-          std::ranges::max(agents_on_host)};
+
+  std::vector<PointSetting> settings = listed_at_point(campaign, point, scenario.resolved, run.resolved());
+  for (const Group& group : scenario.roster.groups()) add_agent_defaults(scenario.roster, group, run, settings);
+  return {std::move(settings), scenario.roster.size(), std::ranges::max(agents_on_host)};
 }
 
 PointSettings with_origins_at(const Campaign& campaign, std::size_t point, PointSettings stored) {
   const Loaded loaded = campaign.load(point, 0);
   if (!loaded.scenario) return stored;
   const Value& resolved = loaded.scenario->resolved;
-  for (const PointSetting& own : listed_at_point(campaign, point, resolved, resolved))
-    if (const auto setting = std::ranges::find(stored.settings, own.path, &PointSetting::path);
-        setting != stored.settings.end() && setting->origin != kDerivedOrigin)
+  const std::vector<PointSetting> listed = listed_at_point(campaign, point, resolved, resolved);
+
+  // Some settings of the environment are listed only where they are stated.
+  std::erase_if(stored.settings, [&](const PointSetting& setting) {
+    return !setting.is_of_stack() && std::ranges::count(listed, setting.path, &PointSetting::path) == 0;
+  });
+  for (const PointSetting& own : listed) {
+    const auto setting = std::ranges::find(stored.settings, own.path, &PointSetting::path);
+    if (setting == stored.settings.end()) {
+      if (!own.is_of_stack()) stored.settings.push_back(own);
+    } else if (setting->origin != kDerivedOrigin) {
       setting->origin = own.origin;
+    }
+  }
   return stored;
 }
 

@@ -18,6 +18,9 @@ struct PointSetting {
   std::string path;
   std::string value;   ///< The value is empty if the option is not set.
   std::string origin;  ///< `stated`, `derived`, `held` or `default`
+
+  /// Whether it is a group's stack, or an option of a protocol or layer. All other settings are the environment.
+  bool is_of_stack() const;
 };
 
 struct PointSettings {
