@@ -12,9 +12,9 @@
 #include "core/options/quantity.hpp"
 #include "core/options/unheld_options.hpp"
 #include "core/text/join_text.hpp"
-#include "run/trials/trial.hpp"
 #include "scenario/document/yaml.hpp"
 #include "sweep/sensitivity/settings.hpp"
+#include "sweep/settings/derived_stacks.hpp"
 
 namespace conclave {
 
@@ -40,7 +40,8 @@ bool can_be_restated(const Value& value) {
 class HeldPoint {
  public:
   /// `reference` has whole scenarios, and `stated` is the document of the point's scenario.
-  HeldPoint(const SettingForms& reference, const Scenario& scenario, const Value& stated) {
+  HeldPoint(const SettingForms& reference, const DerivedStacks& derived, const Scenario& scenario, const Value& stated)
+      : derived_(derived) {
     for (const GroupSection& group : scenario.groups) {
       const SettingForms from = forms_of_group(reference, group.name);
       const SettingForms own = forms_of_group({&stated, &scenario.resolved, nullptr}, group.name);
@@ -77,7 +78,7 @@ class HeldPoint {
     Value held = Value::map();
     for (const ParamTable::Param& param : table.params()) {
       const SettingForms from = forms_below(reference, param.name), own = forms_below(point, param.name);
-      if (!from.derived || !from.derived->is_scalar()) continue;
+      if (!from.derived || !from.derived->is_scalar() || !derived_.find(path + "." + param.name)) continue;
       const bool is_derived = !is_same(from.loaded, from.derived);
       if (is_stated(table, param.name, point)) {
         if (is_derived) own_statements_.insert(param.name);
@@ -124,30 +125,11 @@ class HeldPoint {
 
   static bool is_same(const Value* a, const Value* b) { return a && b && same_value(*a, *b); }
 
+  const DerivedStacks& derived_;  ///< These are the stacks of the reference.
   std::vector<std::string> overrides_;
   std::set<std::string> taken_statements_;
   std::set<std::string> own_statements_;
 };
-
-/// Lists are never held, and they can be too large to be parsed again.
-void remove_lists(Value& section) {
-  std::erase_if(section.entries, [](const Value::Entry& entry) { return entry.value.is_list(); });
-  for (Value::Entry& entry : section.entries) remove_lists(entry.value);
-}
-
-/// A document that has only the scenario's `agents`, with their derived options. Otherwise `problem` says why not.
-std::optional<Value> derive_in_child(const Scenario& scenario, Duration time_limit, std::string& problem) {
-  const auto job = [&] {
-    Value document = Value::map();
-    document.set("agents", *Run(scenario).resolved().find("agents"));
-    for (Value& group : document.find("agents")->items) remove_lists(group);
-    return trial_output(RunVerdict(), write_yaml(document));
-  };
-  const auto [verdict, text] = read_trial<std::string>(run_job(job, {.time_limit = time_limit}).value_or(JobResult()));
-  problem = verdict.reason;
-  Diagnostics none;
-  return text.empty() ? std::nullopt : parse_yaml(text, none);
-}
 
 }  // namespace
 
@@ -168,16 +150,19 @@ std::string hold_options(Campaign& campaign) {
   for (const auto& [reference, points] : held_by_reference) {
     const Loaded loaded = campaign.load(reference, 0);
     std::string problem = loaded.errors;
-    const auto derived = loaded.scenario ? derive_in_child(*loaded.scenario, sweep.time_limit, problem) : std::nullopt;
+    const Value stated = loaded.scenario ? campaign.stated(reference) : Value();
+    const auto derived =
+        loaded.scenario ? derive_stacks(*loaded.scenario, stated, sweep.time_limit, problem) : std::nullopt;
     if (!loaded.scenario || !derived)
       return fmt::format("{}:{}:{}: error: `hold`: the reference point {} cannot run:\n{}{}", sweep.file.string(),
                          rule.at.line, rule.at.column, sweep.points[reference].text(), problem,
                          problem.ends_with('\n') ? "" : "\n");
-    const Value stated = campaign.stated(reference);
+
     for (const std::size_t point : points) {
       const Loaded own = campaign.load(point, 0);
       if (!own.scenario) continue;  // Its runs are refused.
-      const HeldPoint held({&stated, &loaded.scenario->resolved, &*derived}, *own.scenario, campaign.stated(point));
+      const HeldPoint held({&stated, &loaded.scenario->resolved, &derived->document}, *derived, *own.scenario,
+                           campaign.stated(point));
       campaign.plan.held[sweep.points[point].key()] = held.overrides();
       taken.insert(held.taken_statements().begin(), held.taken_statements().end());
       restated.insert(held.own_statements().begin(), held.own_statements().end());
