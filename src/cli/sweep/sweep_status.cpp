@@ -105,6 +105,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
                               {"by_note", tally.by_note},
                               {"note_kinds", topics_json(tally.notes)},
                               {"notes", plan.notes},
+                              {"warnings", plan.warnings},
                               {"runs_per_point_least", *least},
                               {"runs_per_point_most", *most},
                               {"other_runs", status.other_runs}};

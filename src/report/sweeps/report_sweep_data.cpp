@@ -202,6 +202,7 @@ class SweepPages {
             fmt::format("{}: {}", each.precision.reached ? "reached" : "not reached", each.text());
       const std::string prefix = sweeps_.size() > 1 ? label_of(sweep) + ": " : "";
       if (!sweep.precision.empty()) notes.push_back(prefix + precision_summary(sweep.plan, sweep.precision));
+      for (const std::string& warning : sweep.plan.warnings) notes.push_back("Warning: " + prefix + warning);
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
     for (std::string& missed : table_.missed_expectations()) notes.push_back(std::move(missed));
@@ -435,6 +436,8 @@ SweepDrawing figure_of_sweeps(const std::vector<StoredSweep>& sweeps, std::size_
   for (std::string& note : pages.notes_on_settings(figure.value("where", "")))
     drawing.omissions.push_back(std::move(note));
   for (std::string& sentence : differing_metrics(sweeps)) drawing.omissions.push_back(std::move(sentence));
+  for (const StoredSweep& sweep : sweeps)
+    drawing.omissions.insert(drawing.omissions.end(), sweep.plan.warnings.begin(), sweep.plan.warnings.end());
   return drawing;
 }
 

@@ -4,17 +4,17 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
+#include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
 
 #include "core/derivation.hpp"
 #include "core/options/quantity.hpp"
 #include "core/options/unheld_options.hpp"
-#include "core/text/join_text.hpp"
 #include "scenario/document/yaml.hpp"
 #include "sweep/sensitivity/settings.hpp"
 #include "sweep/settings/derived_stacks.hpp"
+#include "sweep/settings/hold_warnings.hpp"
 
 namespace conclave {
 
@@ -56,10 +56,7 @@ class HeldPoint {
   }
 
   const std::vector<std::string>& overrides() const { return overrides_; }
-  /// The options that the point takes although the reference states them.
-  const std::set<std::string>& taken_statements() const { return taken_statements_; }
-  /// The options that the point states and the reference derives.
-  const std::set<std::string>& own_statements() const { return own_statements_; }
+  const HoldWarnings::HeldValues& values() const { return values_; }
 
  private:
   struct Section {
@@ -80,18 +77,15 @@ class HeldPoint {
       const SettingForms from = forms_below(reference, param.name), own = forms_below(point, param.name);
       if (!from.derived || !from.derived->is_scalar() || !derived_.find(path + "." + param.name)) continue;
       const bool is_derived = !is_same(from.loaded, from.derived);
-      if (is_stated(table, param.name, point)) {
-        if (is_derived) own_statements_.insert(param.name);
-        continue;
-      }
+      if (is_stated(table, param.name, point)) continue;
       if (component.empty() ? !is_derived : !may_hold(component, param.name)) continue;
       if (!is_derived && !is_same(from.loaded, own.loaded)) {
         if (!is_stated(table, param.name, reference)) continue;  // The default follows from the point's other options.
-        taken_statements_.insert(param.name);
       } else if (!is_derived && !derives) {
         continue;
       }
       held.set(param.name, *from.derived);
+      values_[path + "." + param.name] = from.derived->text;
     }
     add_overrides(path, std::move(held), point.written);
     for (const ParamTable::Param& param : table.params()) {
@@ -127,8 +121,7 @@ class HeldPoint {
 
   const DerivedStacks& derived_;  ///< These are the stacks of the reference.
   std::vector<std::string> overrides_;
-  std::set<std::string> taken_statements_;
-  std::set<std::string> own_statements_;
+  HoldWarnings::HeldValues values_;
 };
 
 }  // namespace
@@ -146,7 +139,8 @@ std::string hold_options(Campaign& campaign) {
   std::map<std::size_t, std::vector<std::size_t>> held_by_reference;
   for (std::size_t point = 0; point < sweep.points.size(); point++)
     if (rule.references[point] != point) held_by_reference[rule.references[point]].push_back(point);
-  std::set<std::string> taken, restated;
+
+  HoldWarnings warnings(campaign);
   for (const auto& [reference, points] : held_by_reference) {
     const Loaded loaded = campaign.load(reference, 0);
     std::string problem = loaded.errors;
@@ -164,20 +158,11 @@ std::string hold_options(Campaign& campaign) {
       const HeldPoint held({&stated, &loaded.scenario->resolved, &derived->document}, *derived, *own.scenario,
                            campaign.stated(point));
       campaign.plan.held[sweep.points[point].key()] = held.overrides();
-      taken.insert(held.taken_statements().begin(), held.taken_statements().end());
-      restated.insert(held.own_statements().begin(), held.own_statements().end());
+      warnings.add(point, reference, held.values());
     }
   }
-  if (!taken.empty())
-    campaign.plan.notes.push_back(
-        fmt::format("`hold` also gives the other points options that only `{}` states: {}; to compare such an option, "
-                    "state it at every point",
-                    rule.condition, join_text(taken, ", ")));
-  if (!restated.empty())
-    campaign.plan.notes.push_back(
-        fmt::format("points state options that `{}` derives: {}; under `hold`, that turns off no adaptation of a timer "
-                    "or size, so state the option that selects the mode too if you want a fixed value",
-                    rule.condition, join_text(restated, ", ")));
+
+  campaign.plan.present("warnings", warnings.texts());
   return {};
 }
 

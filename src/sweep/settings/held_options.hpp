@@ -11,8 +11,8 @@
 
 namespace conclave {
 
-/// Sets `plan.held` if the sweep has `hold`. Builds each reference point in a child process, but runs none. Returns the
-/// errors, if any.
+/// Sets `plan.held` and `plan.warnings` if the sweep has `hold`. Builds each reference point in a child process, but
+/// runs none. Returns the errors, if any.
 std::string hold_options(Campaign& campaign);
 
 /// False if `hold` leaves this option of a protocol or layer to each point (core/options/unheld_options.hpp).

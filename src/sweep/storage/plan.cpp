@@ -35,6 +35,13 @@ void SweepPlan::present(std::string text) {
   const auto parts = parse_json<nlohmann::ordered_json>(presentation.empty() ? "{}" : presentation);
   sampled = parts.value("sampled", std::vector<std::string>());
   limit = parts.contains("limit") ? std::optional(limit_rule_of(parts.at("limit"))) : std::nullopt;
+  warnings = parts.value("warnings", std::vector<std::string>());
+}
+
+void SweepPlan::present(const std::string& key, const nlohmann::ordered_json& part) {
+  auto parts = parse_json<nlohmann::ordered_json>(presentation);
+  parts[key] = part;
+  present(json_line(parts));
 }
 
 std::string SweepPlan::scenario_of(const Point& point) const {

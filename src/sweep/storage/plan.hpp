@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
@@ -41,9 +42,12 @@ struct SweepPlan {
   std::optional<LimitRule> limit{};    ///< likewise
   EntryNames entry_names{};            ///< The names for labels. Only a sweep file has them.
   HeldOverrides held{};
+  std::vector<std::string> warnings{};  ///< These say why the design may mislead. They are a part of `presentation`.
 
   /// Sets `presentation`, and the members that are parts of it.
   void present(std::string text);
+  /// Replaces one part of `presentation`, which must not be empty.
+  void present(const std::string& key, const nlohmann::ordered_json& part);
   /// The scenario file of a point, as the current folder finds it.
   std::string scenario_of(const Point& point) const;
 
