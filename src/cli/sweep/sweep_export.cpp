@@ -2,11 +2,15 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "cli/commands.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "core/text/wording.hpp"
 #include "sweep/settings/settings_table.hpp"
+#include "sweep/statistics/comparison.hpp"
 #include "sweep/storage/export.hpp"
+#include "sweep/tables/paper_table.hpp"
 
 namespace conclave {
 
@@ -22,6 +26,8 @@ struct SweepExportCommand {
   bool times = false;
   bool summary = false;
   bool settings = false;
+
+  bool is_for_paper() const { return format == "markdown" || format == "latex"; }
 };
 
 /// Says which points lack settings. Throws UserError if all do.
@@ -44,6 +50,45 @@ std::size_t write_settings_table(const SweepExportCommand& command, const Settin
   return command.wide ? table.write_wide(out) : table.write_long(out);
 }
 
+/// Prints the advice that the console has below its table. Throws UserError if there is no table.
+CaptionedTables exported_results(const Store& store, const SweepPlan& plan, const Where& where) {
+  ComparedPoints comparison = compare_points(store, plan, where);
+  if (comparison.tables.empty()) throw UserError("there is no table: no selected run has a metric with a single value");
+
+  for (const std::string& warning : plan.warnings) print_sweep_warning(warning);
+  for (const std::string& line : comparison.advice) fmt::print(stderr, "conclave: note: {}\n", line);
+  comparison.caption.push_back(comparison.omitted);
+  return {std::move(comparison.tables), std::move(comparison.caption)};
+}
+
+std::size_t write_paper_tables(const SweepExportCommand& command, const SweepPlan& plan, CaptionedTables tables,
+                               Output& out) {
+  tables.caption.insert(tables.caption.begin(), plan.title);
+  const std::string name = plan.sweep + (command.settings ? "-settings" : "");
+  out.write(command.format == "latex" ? latex_tables(tables, name) : markdown_tables(tables));
+
+  std::size_t rows = 0;
+  for (const TextTable& table : tables.tables) rows += table.rows.size() - table.header_rows;
+  return rows;
+}
+
+void warn_of_other_extension(const SweepExportCommand& command) {
+  struct Format {
+    std::string option, name;
+    std::vector<std::string> extensions;
+  };
+  const std::vector<Format> formats{{"csv", "CSV", {".csv"}},
+                                    {"jsonl", "JSON lines", {".jsonl", ".ndjson"}},
+                                    {"markdown", "Markdown", {".md", ".markdown"}},
+                                    {"latex", "LaTeX", {".tex"}}};
+
+  const Format& format = *std::ranges::find(formats, command.format, &Format::option);
+  const std::string extension = std::filesystem::path(command.output).extension().string();
+  if (extension.empty() || extension == ".txt" || std::ranges::count(format.extensions, extension) > 0) return;
+  print_sweep_warning(fmt::format("{} holds {}, whatever its extension; --format chooses csv, jsonl, markdown or latex",
+                                  command.output, format.name));
+}
+
 int execute(const SweepExportCommand& command) {
   const SweepSource source = open_source(command.source, command.database);
   const Store store(source.database, Store::Access::read);
@@ -52,11 +97,21 @@ int execute(const SweepExportCommand& command) {
   const ExportOptions options{settings ? Where() : chosen_by(command.where, plan, &store), command.wide, command.times};
   if (command.summary && (command.wide || command.times))
     throw UserError("--summary writes no single runs, so it goes with neither --wide nor --times");
-  if (command.wide && command.format != "csv")
+  if (command.wide && command.format == "jsonl")
     print_sweep_warning(fmt::format("--wide has no effect with --format jsonl, which always has one line per {}",
                                     settings ? "point" : "run"));
+
+  std::optional<CaptionedTables> paper;
+  if (command.is_for_paper()) {
+    if (command.times || (command.wide && !settings))
+      throw UserError(
+          fmt::format("--format {} writes no single runs, so it goes with neither --wide nor --times", command.format));
+    paper = settings ? settings->for_paper() : exported_results(store, plan, options.where);
+  }
+
   const auto write = [&](Output& out) {
-    const std::size_t rows = settings ? write_settings_table(command, *settings, out)
+    const std::size_t rows = paper      ? write_paper_tables(command, plan, *paper, out)
+                             : settings ? write_settings_table(command, *settings, out)
                              : command.summary
                                  ? export_summary(store, plan, options.where, command.format == "csv", out)
                              : command.format == "csv" ? export_csv(store, plan, options, out)
@@ -69,12 +124,7 @@ int execute(const SweepExportCommand& command) {
     write(out);
   } else {
     check_sweep_output(command.output, source, store, plan, "--output");
-    const std::string extension = std::filesystem::path(command.output).extension().string();
-    const bool csv = command.format == "csv";
-    const bool fits = csv ? extension == ".csv" : extension == ".jsonl" || extension == ".ndjson";
-    if (!fits && !extension.empty() && extension != ".txt")
-      print_sweep_warning(fmt::format("{} holds {}, whatever its extension; --format chooses csv or jsonl",
-                                      command.output, csv ? "CSV" : "JSON lines"));
+    warn_of_other_extension(command);
     Output out(command.output);
     const std::size_t rows = write(out);
     fmt::print("{}: {} rows\n", command.output, rows);
@@ -86,10 +136,11 @@ int execute(const SweepExportCommand& command) {
 
 void add_sweep_export(const Command& sweep) {
   auto command = std::make_shared<SweepExportCommand>();
-  const Command exported = sweep.add("export", "write the results of a sweep as CSV or JSON lines");
+  const Command exported = sweep.add("export", "write the results of a sweep as CSV, JSON lines, Markdown or LaTeX");
   exported.option("DB", command->source, "a database, or a sweep file").shipped().required();
   exported.option("--db", command->database, "the sweep file's database (default: results/NAME.sqlite)");
-  exported.option("--format", command->format, "csv or jsonl (default: csv)").one_of({"csv", "jsonl"});
+  exported.option("--format", command->format, "csv (the default) or jsonl for data; markdown or latex for the table")
+      .one_of({"csv", "jsonl", "markdown", "latex"});
   exported.option("-o,--output", command->output, "file to write (default: standard output)");
   exported.option("--where", command->where, "select runs, for example 'count >= 7 and status = ok'");
   exported.flag("--wide", command->wide, "write one CSV row per run instead of one per metric");
@@ -102,6 +153,7 @@ void add_sweep_export(const Command& sweep) {
       "conclave sweep export loss.yaml --wide -o loss.csv                  one row per run\n"
       "conclave sweep export loss.yaml --where 'failed_check = agreement'  only runs that violate agreement\n"
       "conclave sweep export loss.yaml --settings --wide                   a table of parameters\n"
+      "conclave sweep export loss.yaml --format latex -o loss.tex          the table, for a paper\n"
       "conclave sweep export results/loss.sqlite --format jsonl            without the sweep file");
   exported.runs([command] { return execute(*command); });
 }

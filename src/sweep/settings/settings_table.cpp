@@ -10,6 +10,8 @@
 #include "core/text/csv.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
+#include "core/text/wording.hpp"
+#include "sweep/statistics/point_statistics.hpp"
 
 namespace conclave {
 
@@ -28,7 +30,7 @@ std::size_t SettingsTable::write_long(Output& out) const {
   head.insert(head.end(), plan_.paths.begin(), plan_.paths.end());
   head.insert(head.end(), {"setting", "value", "origin"});
   out.write(csv_line(head));
-  std::size_t rows = 0;
+  std::size_t written = 0;
   for (const auto& [number, point] : points_) {
     std::vector<std::string> shared{plan_.sweep, std::to_string(number)};
     for (const std::string& path : plan_.paths) {
@@ -40,45 +42,93 @@ std::size_t SettingsTable::write_long(Output& out) const {
       cells.insert(cells.end(), {setting.path, setting.value, setting.origin});
       out.write(csv_line(cells));
     }
-    rows += point.settings.size();
+    written += point.settings.size();
   }
-  return rows;
+  return written;
+}
+
+bool SettingsTable::Row::varies() const {
+  return std::ranges::count(values, values.front()) < std::ssize(values);
+}
+
+std::vector<SettingsTable::Row> SettingsTable::rows() const {
+  std::vector<Row> all;
+  std::size_t column = 0;
+  for (const auto& [number, point] : points_) {
+    auto next = all.begin();
+    for (const PointSetting& setting : point.settings) {
+      auto row =
+          next != all.end() && next->path == setting.path ? next : std::ranges::find(all, setting.path, &Row::path);
+      if (row == all.end())  // A setting that earlier points lack goes beside its neighbour.
+        row = all.insert(next, {setting.path, {}, std::vector<std::string>(points_.size())});
+
+      row->origins.insert(setting.origin);
+      row->values[column] = setting.value;
+      next = row + 1;
+    }
+    column++;
+  }
+  return all;
 }
 
 std::size_t SettingsTable::write_wide(Output& out) const {
-  struct Row {
-    std::set<std::string> origins;
-    std::vector<std::string> values;
-  };
-  std::map<std::string, Row> rows;
-  std::vector<std::string> order, head{"setting", "origin", "varies"};
-  std::size_t column = 0;
+  std::vector<std::string> head{"setting", "origin", "varies"};
   for (const auto& [number, point] : points_) {
     std::vector<std::string> title;
     for (const auto& [path, value] : plan_.points[number].parameters)
       title.push_back(fmt::format("{}={}", short_parameter_name(path, plan_.paths), shown_value(value)));
     head.push_back(title.empty() ? "value" : join_text(title, " "));
-    const std::string* previous = nullptr;
-    for (const PointSetting& setting : point.settings) {
-      if (!rows.contains(setting.path))  // A setting that earlier points lack goes beside its neighbour.
-        order.insert(previous ? std::ranges::find(order, *previous) + 1 : order.begin(), setting.path);
-      previous = &setting.path;
-      Row& row = rows[setting.path];
-      row.origins.insert(setting.origin);
-      row.values.resize(points_.size());
-      row.values[column] = setting.value;
-    }
-    column++;
   }
   out.write(csv_line(head));
-  for (const std::string& path : order) {
-    const Row& row = rows.at(path);
-    const bool varies = std::ranges::count(row.values, row.values.front()) < std::ssize(row.values);
-    std::vector<std::string> cells{path, join_text(row.origins, " or "), varies ? "true" : "false"};
+
+  const std::vector<Row> all = rows();
+  for (const Row& row : all) {
+    std::vector<std::string> cells{row.path, join_text(row.origins, " or "), row.varies() ? "true" : "false"};
     cells.insert(cells.end(), row.values.begin(), row.values.end());
     out.write(csv_line(cells));
   }
-  return order.size();
+  return all.size();
+}
+
+TextRows SettingsTable::parameter_rows() const {
+  PointStatistics labels;
+  labels.present(plan_);
+
+  TextRows header;
+  for (const std::string& path : plan_.paths) {
+    TextRow& row = header.emplace_back(1, labels.label(path, plan_.paths));
+    for (const auto& [number, point] : points_) {
+      const std::string* value = plan_.points[number].find(path);
+      row.push_back(value ? shown_value(*value) : "–");
+    }
+  }
+  return header;
+}
+
+CaptionedTables SettingsTable::for_paper() const {
+  CaptionedTables result;
+  const std::vector<Row> all = rows();
+  for (const bool varying : {false, true}) {
+    const TextRows header = varying ? parameter_rows() : TextRows(1, TextRow{"setting", "value"});
+    std::vector<TextTable> by_origin;
+    for (const Row& row : all) {
+      const std::string origin = join_text(row.origins, " or ");
+      if (row.varies() != varying || origin == "default") continue;
+
+      auto table = std::ranges::find(by_origin, origin, &TextTable::heading);
+      if (table == by_origin.end()) table = by_origin.insert(table, {origin, header, header.size()});
+
+      TextRow& cells = table->rows.emplace_back(1, row.path);
+      for (std::size_t i = 0; i + 1 < header.front().size(); i++)
+        cells.push_back(row.values[i].empty() ? "–" : row.values[i]);
+    }
+    result.tables.insert(result.tables.end(), by_origin.begin(), by_origin.end());
+  }
+
+  result.caption.push_back(
+      fmt::format("settings by their origin, without the defaults of Conclave {}", plan_.provenance.version));
+  if (missing_points() > 0) result.caption.push_back("not shown: " + counted(missing_points(), "point"));
+  return result;
 }
 
 std::size_t SettingsTable::write_json_lines(Output& out) const {

@@ -3,10 +3,14 @@
 
 #include <cstddef>
 #include <map>
+#include <set>
+#include <string>
+#include <vector>
 
 #include "sweep/design/where.hpp"
 #include "sweep/settings/point_settings.hpp"
 #include "sweep/storage/store.hpp"
+#include "sweep/tables/text_table.hpp"
 #include "trace/output.hpp"
 
 namespace conclave {
@@ -27,8 +31,21 @@ class SettingsTable {
   std::size_t write_wide(Output& out) const;
   /// Writes a JSON line for each point.
   std::size_t write_json_lines(Output& out) const;
+  /// Returns the settings that are not defaults, by origin: first those that all points share, and then the others.
+  CaptionedTables for_paper() const;
 
  private:
+  struct Row {
+    std::string path;
+    std::set<std::string> origins;
+    std::vector<std::string> values;  ///< Each point has one, which is empty if it lacks the setting.
+
+    bool varies() const;
+  };
+  std::vector<Row> rows() const;
+  /// Returns a row for each parameter, with its value at each point.
+  TextRows parameter_rows() const;
+
   const SweepPlan& plan_;
   std::map<std::size_t, PointSettings> points_;
   std::size_t selected_points_ = 0;

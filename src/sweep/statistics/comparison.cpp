@@ -159,9 +159,12 @@ class SweepComparison {
     result_.caption.push_back(
         fmt::format("{}{}",
                     has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
-                    : medians      ? "medians, whose intervals need 6 `repetitions`"
-                                   : "single runs, so raise `repetitions` for intervals",
+                    : medians      ? "medians"
+                                   : "single runs",
                     designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : ""));
+    if (!has_intervals_)
+      result_.advice.emplace_back(medians ? "their intervals need 6 `repetitions`"
+                                          : "raise `repetitions` for intervals");
   }
 
   /// A row for each limit, with the metrics at its value.
@@ -202,8 +205,8 @@ class SweepComparison {
           {fmt::format("rank correlation of {} with each sampled parameter", metric->label), std::move(rows)});
     }
 
-    result_.caption.emplace_back(
-        "Spearman's coefficients with 95% confidence intervals; `report` draws the scatter plots");
+    result_.caption.emplace_back("Spearman's coefficients with 95% confidence intervals");
+    result_.advice.emplace_back("`report` draws the scatter plots");
     if (has_gaps)
       result_.caption.emplace_back(
           "  –  no coefficient: the parameter is not a number, or it or the metric does not vary");
