@@ -70,9 +70,9 @@ class SweepConsole {
                state.known > 0 ? fmt::format("; {} reused", state.known) : "");
     if (!options.shard && !state.interrupted)
       fmt::print("{}", sweep_answer_text(Store(options.database, Store::Access::read), plan_, options.where));
+    print_plan_notes(plan_);
     print_checks_and_warnings(state.tally, plan_);
     print_precision(state.precision, plan_);
-    print_plan_notes(plan_);
     if (state.interrupted) {
       fmt::print("interrupted: run it again to go on\n");
       return kExitInterrupted;

@@ -75,12 +75,12 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
                *most);
     fmt::print("{}\n", status.progress.text());
     if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
+    print_plan_notes(plan);
     for (const auto& [name, runs] : tally.by_status) fmt::print("  {:>8}  {}\n", runs, name);
     print_checks_and_warnings(tally, plan);
     if (status.other_runs > 0)
       fmt::print("  {:>8}  of other programs, inputs, metrics or points: kept, not shown\n", status.other_runs);
     print_precision(status.precision, plan);
-    print_plan_notes(plan);
     if (status.parts) print_parts(*status.parts, command);
     return;
   }

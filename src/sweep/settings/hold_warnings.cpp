@@ -121,8 +121,8 @@ void HoldWarnings::add(std::size_t point, std::size_t reference, const HeldValue
   if (replaced.empty()) return;
   warned_.insert(key);
   texts_.push_back(
-      fmt::format("`hold` replaces values that {}follow from {} at {}: {}; to compare that, state them too, or hold "
-                  "only the environment",
+      fmt::format("`hold` replaces values that {}follow from {} at {}: {}; to keep them, remove `hold`, or name only "
+                  "parameters of the environment in it",
                   is_certain ? "" : "may ", cause, campaign_.sweep.points[point].text(), replaced));
 }
 
