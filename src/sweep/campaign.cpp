@@ -15,6 +15,7 @@
 #include "sweep/design/completion_bound.hpp"
 #include "sweep/design/equal_points.hpp"
 #include "sweep/design/presentation.hpp"
+#include "sweep/references/references.hpp"
 #include "sweep/settings/held_options.hpp"
 #include "sweep/statistics/fault_marks.hpp"
 #include "sweep/statistics/limit_search.hpp"
@@ -239,6 +240,7 @@ std::string load_scenario_of(Campaign& campaign) {
   for (const std::string& hash : campaign.python_hashes) files.push_back({.name = "python", .hash = hash});
   campaign.plan.provenance = provenance_of(sweep, campaign.document, std::move(files), CONCLAVE_VERSION);
   campaign.plan.present(with_fault_marks(campaign));
+  if (!campaign.plan.entry_names.empty()) campaign.plan.present("entry_names", campaign.plan.entry_names);
   for (const Limit& limit : find_limits(campaign.plan, [](std::size_t) { return std::nullopt; }))
     campaign.sweep.searched_points_max += limit.tried_max();
   return hold_options(campaign);
@@ -288,6 +290,12 @@ LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use) {
   }
   if (use == SweepUse::run && !campaign.metric_errors.empty())
     return {.messages = campaign.metric_errors.text(file.string(), loaded.source)};
+
+  Diagnostics of_references;
+  read_references(campaign.sweep, campaign.plan, of_references);
+  if (!of_references.empty()) return {.messages = of_references.text(file.string(), loaded.source)};
+  for (const std::string& warning : of_references.warnings()) campaign.sweep.warnings.push_back(warning);
+
   std::string warnings;
   for (const std::string& warning : campaign.sweep.warnings)
     warnings += fmt::format("{}: warning: {}\n", file.string(), warning);

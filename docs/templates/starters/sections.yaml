@@ -444,6 +444,7 @@ parameters:
   - grid: { agents.replica.count: [4, 7], platform.star.latency: [1ms, 5ms] }
 metrics: { p99: performance.latency_ns.p99 }
 labels: { count: replicas }
+references: { p99: { five hops: 10 * latency } }
 figures: [{ x: count, y: p99, series: latency }]
 ---
 scenario: scenarios/gallery/pbft.yaml

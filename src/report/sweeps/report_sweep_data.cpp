@@ -306,6 +306,25 @@ class SweepPages {
     return list;
   }
 
+  /// Each has a value in the stored unit, or null, for each point. Those of one name in several sweeps are joined.
+  Json references_of(const std::string& metric) const {
+    Json list = Json::array();
+    std::map<std::string, std::size_t> positions;
+    for (const Part& sweep : sweeps_)
+      for (const MetricReference& reference : sweep.plan.references) {
+        if (reference.metric != metric) continue;
+        const auto [position, is_new] = positions.try_emplace(reference.name, list.size());
+        if (is_new)
+          list.push_back(
+              {{"name", reference.name}, {"is_formula", reference.is_formula}, {"values", Json::array_t(points_)}});
+
+        Json& values = list[position->second]["values"];
+        for (std::size_t i = 0; i < sweep.plan.points.size(); i++)
+          if (const auto value = reference.at(sweep.plan.points[i])) values[sweep.first_point + i] = *value;
+      }
+    return list;
+  }
+
   /// An estimate is [values, mean, half-width] in the stored unit, and then the ends of an interval that is not
   /// symmetric.
   Json metrics() const {
@@ -329,6 +348,7 @@ class SweepPages {
                       {"entry_of", metric->entry_of},
                       {"is_time", step_times_.contains(metric->entry_of)},
                       {"is_duration", metric->is_duration()},
+                      {"references", references_of(metric->name)},
                       {"estimates", std::move(estimates)}});
     }
     return list;

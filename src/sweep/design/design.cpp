@@ -24,12 +24,12 @@ namespace conclave {
 namespace {
 
 /// Parts that are read by their own rules.
-enum class Part { scenarios, designs, settings, blocks, points, metrics, labels };
+enum class Part { scenarios, designs, settings, blocks, points, metrics, labels, references };
 template <Part kPart>
 struct Written {
-  Value value = kPart == Part::settings || kPart == Part::labels     ? Value::map()
-                : kPart == Part::scenarios || kPart == Part::designs ? Value()
-                                                                     : Value::list();
+  Value value = kPart == Part::settings || kPart == Part::labels || kPart == Part::references ? Value::map()
+                : kPart == Part::scenarios || kPart == Part::designs                          ? Value()
+                                                                                              : Value::list();
 };
 
 /// The keys of the file.
@@ -50,6 +50,7 @@ struct SweepSection {
   std::optional<LimitSection> limit;
   Written<Part::metrics> metrics;
   Written<Part::labels> labels;
+  Written<Part::references> references;
   std::vector<FigureSection> figures;
   std::optional<SensitivitySection> sensitivity;
   Duration time_limit = std::chrono::minutes(10);
@@ -65,6 +66,7 @@ struct ParamType<Written<kPart>> {
       case Part::scenarios: return "file, list of files, or scenario";
       case Part::designs: return "map of `name: file` or `name: { path: value }`";
       case Part::labels: return "map of `name: text`";
+      case Part::references: return "map of `metric: { name: formula or file }`";
       case Part::settings: return "map of `path: value`";
       case Part::blocks: return "list of blocks";
       case Part::points: return "list of points";
@@ -78,6 +80,10 @@ struct ParamType<Written<kPart>> {
         return R"({"anyOf":[{"type":["string","object"]},{"type":"array","minItems":1,"items":{"type":"string"}}]})";
       case Part::designs: return R"({"type":"object","additionalProperties":{"type":["string","object","null"]}})";
       case Part::labels: return R"({"type":"object","additionalProperties":{"type":"string"}})";
+      case Part::references:
+        return R"({"type":"object","additionalProperties":{"type":"object","additionalProperties":{"anyOf":[)"
+               R"({"type":["string","number"]},{"type":"object","required":["file"],"additionalProperties":false,)"
+               R"("properties":{"file":{"type":"string"}}}]}}})";
       case Part::settings: return R"({"type":"object"})";
       case Part::blocks: return blocks_schema();
       case Part::points: return R"({"type":"array","items":{"type":"object","minProperties":1}})";
@@ -147,6 +153,10 @@ const ParamTable& sweep_params() {
                "is "
                "all numbers, or with `designs`, `figures` or `limit`: latency, throughput, completed and messages")
           .add("labels", &SweepSection::labels, "texts for metrics and parameters in tables and figures")
+          .add("references", &SweepSection::references,
+               "expected values to show beside a metric, under names that you choose: a formula of the parameters, as "
+               "in `derive`, or `{ file: FILE }` for a table with a column for the metric and for each parameter that "
+               "it depends on")
           .add("figures", &SweepSection::figures, "the figures that `conclave report` draws")
           .add("sensitivity", &SweepSection::sensitivity,
                "rank the settings that the points change one at a time; `conclave sweep sensitivity` writes it")
@@ -298,7 +308,8 @@ std::optional<Sweep> read_sweep(const Value& document, const std::filesystem::pa
               .until = section.until,
               .time_limit = section.time_limit,
               .memory_limit = section.memory_limit,
-              .inputs = section.inputs};
+              .inputs = section.inputs,
+              .references = section.references.value};
   if (section.set.value.is_map()) {
     for (const Value::Entry& entry : section.set.value.entries)
       sweep.fixed.push_back(fmt::format("{}={}", entry.key, flow_text(entry.value)));

@@ -77,6 +77,7 @@ struct Sweep {
   std::optional<LimitRule> limit{};
   std::size_t searched_points_max = 0;  ///< that the search for `limit` can need; the campaign sets it
   std::optional<HoldRule> hold{};
+  Value references{};  ///< The key is kept as it is written, for read_references().
 
   /// Repetitions of a point at most.
   std::uint32_t repetitions_max() const { return until ? until->max : repetitions; }

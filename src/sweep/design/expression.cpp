@@ -93,6 +93,7 @@ Operand apply_binary(const std::string& name, Operand a, Operand b) {
 struct Dimension {
   int time = 0;
   int bytes = 0;
+  int flops = 0;
   bool operator==(const Dimension&) const = default;
 
   static Dimension of(std::string_view unit) {
@@ -101,7 +102,7 @@ struct Dimension {
 
   std::string text() const {
     std::string above, below;
-    for (const auto& [name, power] : {std::pair("B", bytes), std::pair("s", time)}) {
+    for (const auto& [name, power] : {std::pair("B", bytes), std::pair("f", flops), std::pair("s", time)}) {
       const std::string factor = std::abs(power) > 1 ? fmt::format("{}^{}", name, std::abs(power)) : name;
       if (power > 0) above += (above.empty() ? "" : " ") + factor;
       if (power < 0) below += "/" + factor;
@@ -116,10 +117,24 @@ Dimension apply_unary(const std::string& name, Dimension a) {
 }
 
 Dimension apply_binary(const std::string& name, Dimension a, Dimension b) {
-  if (name == "*") return {a.time + b.time, a.bytes + b.bytes};
-  if (name == "/" || (name == "//" && (a == b || b == Dimension{}))) return {a.time - b.time, a.bytes - b.bytes};
+  if (name == "*") return {a.time + b.time, a.bytes + b.bytes, a.flops + b.flops};
+  if (name == "/" || (name == "//" && (a == b || b == Dimension{})))
+    return {a.time - b.time, a.bytes - b.bytes, a.flops - b.flops};
   if (a != b) throw ExpressionError(fmt::format("the units of `{}` do not match: {} and {}", name, a.text(), b.text()));
   return a;
+}
+
+/// Returns the value of a quantity in seconds, bytes and flops, and its dimension.
+std::pair<double, Dimension> measured_operand(const std::string& text) {
+  const auto [kind, value] = read_operand(text);
+  switch (kind) {
+    case Quantity::Kind::duration: return {value / 1e9, {.time = 1}};
+    case Quantity::Kind::size: return {value, {.bytes = 1}};
+    case Quantity::Kind::bandwidth: return {value / 8, {.time = -1, .bytes = 1}};
+    case Quantity::Kind::speed: return {value, {.flops = 1}};
+    case Quantity::Kind::rate: return {value, {.time = -1}};
+    default: return {value, {}};
+  }
 }
 
 /// As unit_of_path() names it.
@@ -280,6 +295,23 @@ std::optional<std::string> Expression::evaluate(const Lookup& lookup) const {
     return text ? std::optional(read_operand(*text)) : std::nullopt;
   });
   return result ? std::optional(result_text(*result)) : std::nullopt;
+}
+
+std::optional<Expression::Measure> Expression::measure(const Lookup& lookup) const {
+  const auto dimension = run<Dimension>([&](const std::string& name, bool constant) {
+    const std::string* text = constant ? &name : lookup(name);
+    return text ? std::optional(measured_operand(*text).second) : std::nullopt;
+  });
+  if (!dimension) return std::nullopt;
+
+  const auto value_of = [&](const std::string& name, bool constant) {
+    return std::optional(Operand{.value = measured_operand(constant ? name : *lookup(name)).first});
+  };
+  try {
+    return Measure{run<Operand>(value_of).value_or(Operand()).value, dimension->text()};
+  } catch (const ExpressionError&) {
+    return Measure{HUGE_VAL, dimension->text()};
+  }
 }
 
 Expression Expression::of_results(std::string_view text) {

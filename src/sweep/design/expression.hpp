@@ -40,6 +40,13 @@ class Expression {
   /// The result as a scenario would spell it; nothing if a parameter is not set. Throws ExpressionError.
   std::optional<std::string> evaluate(const Lookup& lookup) const;
 
+  struct Measure {
+    double value = 0;  ///< It is not finite if the result is undefined, as after a division by zero.
+    std::string unit;  ///< It consists of `s`, `B` and `f`, as in `B/s`, or it is `1`.
+  };
+  /// Like evaluate(), but the result is not rounded, can be negative, and can have any combination of units.
+  std::optional<Measure> measure(const Lookup& lookup) const;
+
  private:
   class Parser;
   Expression() = default;

@@ -29,8 +29,6 @@ class CaveatMarks {
   /// `complete` is false if some runs of the point are not done. Only a duration omits incomplete work.
   std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete, bool is_duration) {
     std::string found;
-    if (estimate.interval && estimate.values > 1)
-      widest_ = std::max(widest_.value_or(0), estimate.interval->high - estimate.interval->low);
     if (caveats.session_limited > 0)
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0 && is_duration)
@@ -60,15 +58,21 @@ class CaveatMarks {
     return lines;
   }
 
-  bool are_all_intervals_empty() const { return widest_ == 0.0; }
-
  private:
   std::map<char, std::string_view> meanings_;
-  std::optional<double> widest_;  ///< The width of the widest interval.
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
   return metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit)) + (metric.median ? ", median over seeds" : "");
+}
+
+/// Returns a text such as `29 (+3.4%)`. There is no relative deviation from zero.
+std::string reference_text(double expected, const PointEstimate& estimate, double factor) {
+  std::string text = estimate_text({.values = 1, .mean = expected}, factor, false);
+  if (estimate.values == 0 || expected == 0) return text;
+
+  const double percent = std::round(1000 * (estimate.mean - expected) / std::abs(expected)) / 10;
+  return text + (percent == 0 ? " (0.0%)" : fmt::format(" ({:+.1f}%)", percent));
 }
 
 class SweepComparison {
@@ -84,8 +88,7 @@ class SweepComparison {
     for (const MetricSamples* metric : statistics_.metrics(false)) {
       const nlohmann::ordered_json declared = declaration_of(*metric);
       const auto is_zero = [&](std::size_t point) { return metric->at(point).mean == 0; };
-      const bool optional = declared.value("optional", false),
-                 of_outcome = declared.value("path", "").starts_with("outcome.");
+      const bool optional = is_optional(*metric), of_outcome = declared.value("path", "").starts_with("outcome.");
       if (!optional || (of_outcome && metrics.size() < kComparedMetricsMax))
         metrics.push_back(metric);
       else if (!std::ranges::all_of(summary_.points, is_zero))
@@ -95,7 +98,7 @@ class SweepComparison {
     // Optional figures give up their own tables first, because they can still appear in the shared one.
     for (auto each = metrics.end(); each != metrics.begin() && metrics.size() > kComparedMetricsMax;) {
       --each;
-      if (!declaration_of(**each).value("optional", false)) continue;
+      if (!is_optional(**each)) continue;
       further_.insert(further_.begin(), *each);
       each = metrics.erase(each);
     }
@@ -128,7 +131,9 @@ class SweepComparison {
     std::vector<std::string>& advice = result_.advice;
     if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
       advice.push_back("`report` draws the series: " + join_text(series, ", "));
-    if (marks_.are_all_intervals_empty())
+    if (!plan_.references.empty() && (plan_.limit || !plan_.sampled.empty()))
+      advice.emplace_back("`report` draws the references");
+    if (has_repetitions_ && !has_variation_)
       advice.emplace_back(
           "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`");
     if (!similar_throughputs_.empty()) advice.push_back(offered_load_remark());
@@ -162,8 +167,10 @@ class SweepComparison {
                     : medians      ? "medians"
                                    : "single runs",
                     designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : ""));
+    if (has_references_)
+      result_.caption.emplace_back("in parentheses: the deviation of the result from that reference");
     if (!has_intervals_)
-      result_.advice.emplace_back(medians ? "their intervals need 6 `repetitions`"
+      result_.advice.emplace_back(medians ? "the intervals of medians need 6 `repetitions`"
                                           : "raise `repetitions` for intervals");
   }
 
@@ -237,6 +244,11 @@ class SweepComparison {
     return nlohmann::ordered_json::object();
   }
 
+  bool is_optional(const MetricSamples& metric) const {
+    return declaration_of(metric).value("optional", false) &&
+           std::ranges::count(plan_.references, metric.name, &MetricReference::metric) == 0;
+  }
+
   bool is_throughput(const MetricSamples& metric) const {
     return declaration_of(metric).value("path", metric.name) == "performance.completed_per_s";
   }
@@ -268,6 +280,8 @@ class SweepComparison {
   void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
                 TextRows& rows) {
     std::vector<std::string> means{design_.empty() ? group : design}, differences{"  difference"};
+    if (means.front().empty() && !plan_.references.empty()) means.front() = "simulated";
+
     bool present = false, compared = false;
     for (const std::string& column : columns_) {
       const auto own = cells_.find({group, design, column}), first = cells_.find({group, designs_.front(), column});
@@ -278,6 +292,8 @@ class SweepComparison {
              marks_.of(statistics_.caveats(own->second), estimate,
                        summary_.progress.of_point(plan_, own->second).complete(), metric.is_duration());
       present = true;
+      has_repetitions_ = has_repetitions_ || (estimate.values > 1 && !metric.binary);
+      has_variation_ = has_variation_ || metric.varies_at(own->second);
       has_intervals_ = has_intervals_ || estimate.interval;
       if (first == cells_.end() || first == own) continue;
       const PointEstimate paired = metric.difference(own->second, first->second);
@@ -295,13 +311,37 @@ class SweepComparison {
     if (compared) rows.push_back(std::move(differences));
   }
 
+  void add_reference_rows(const MetricSamples& metric, double factor, const std::string& group,
+                          const std::string& design, TextRows& rows) {
+    for (const MetricReference& reference : plan_.references) {
+      if (reference.metric != metric.name) continue;
+
+      TextRow row{"  " + reference.name};
+      bool has_values = false;
+      for (const std::string& column : columns_) {
+        const auto own = cells_.find({group, design, column});
+        const std::optional<double> expected =
+            own == cells_.end() ? std::nullopt : reference.at(plan_.points[own->second]);
+        row.push_back(expected ? reference_text(*expected, metric.at(own->second), factor) : "–");
+        has_values = has_values || expected;
+      }
+      if (!has_values) continue;
+
+      rows.push_back(std::move(row));
+      has_references_ = true;
+    }
+  }
+
   void add_table(const MetricSamples& metric) {
     const auto [unit, factor] = metric.display_unit();
     TextRows rows{{statistics_.label(across_, plan_.paths)}};
     rows.front().insert(rows.front().end(), columns_.begin(), columns_.end());
     for (const std::string& group : groups_) {
       if (!design_.empty() && !group.empty()) rows.push_back({group + ":"});
-      for (const std::string& design : designs_) add_rows(metric, factor, group, design, rows);
+      for (const std::string& design : designs_) {
+        add_rows(metric, factor, group, design, rows);
+        add_reference_rows(metric, factor, group, design, rows);
+      }
     }
     result_.tables.push_back({metric_heading(metric, unit), std::move(rows)});
   }
@@ -337,6 +377,9 @@ class SweepComparison {
   std::vector<std::string> groups_, designs_, columns_;
   std::vector<const MetricSamples*> further_;  ///< main figures that have no table yet
   bool has_intervals_ = false;
+  bool has_repetitions_ = false;  ///< Verdicts do not count, because they are equal in most sound studies.
+  bool has_variation_ = false;
+  bool has_references_ = false;
   /// The groups and columns in which all designs keep up, but their throughputs differ a little.
   std::set<std::pair<std::string, std::string>> similar_throughputs_;
   std::size_t groups_max_ = 0;

@@ -36,6 +36,12 @@ PointEstimate MetricSamples::at(std::size_t point) const {
   return binary ? share_estimate(values, *all) : bounded_mean_estimate(values, *all);
 }
 
+bool MetricSamples::varies_at(std::size_t point) const {
+  if (!samples_.contains(point)) return false;
+  const auto& own = samples_.at(point);
+  return std::ranges::any_of(own, [&](const auto& sample) { return sample.second != own.front().second; });
+}
+
 PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline) const {
   if (!samples_.contains(point) || !samples_.contains(baseline)) return {};
   const std::map<std::uint64_t, double> others(samples_.at(baseline).begin(), samples_.at(baseline).end());

@@ -28,6 +28,8 @@ class MetricSamples {
 
   void add(std::size_t point, std::uint64_t seed, double value) { samples_[point].emplace_back(seed, value); }
   PointEstimate at(std::size_t point) const;
+  /// Whether the runs of the point have different values.
+  bool varies_at(std::size_t point) const;
   /// The mean or median difference between runs with the same seed.
   PointEstimate difference(std::size_t point, std::size_t baseline) const;
   /// The unit that suits the median of the means, and its size in `unit`. That of a count is empty.

@@ -30,12 +30,24 @@ std::string set_options(const SweepPlan& plan, const Point& point) {
 
 }  // namespace
 
+std::optional<double> MetricReference::at(const Point& point) const {
+  const auto found = values.find(point.key());
+  return found == values.end() ? std::nullopt : std::optional(found->second);
+}
+
 void SweepPlan::present(std::string text) {
   presentation = std::move(text);
   const auto parts = parse_json<nlohmann::ordered_json>(presentation.empty() ? "{}" : presentation);
   sampled = parts.value("sampled", std::vector<std::string>());
   limit = parts.contains("limit") ? std::optional(limit_rule_of(parts.at("limit"))) : std::nullopt;
+  entry_names = parts.value("entry_names", entry_names);
   warnings = parts.value("warnings", std::vector<std::string>());
+
+  references.clear();
+  for (const auto& each : parts.value("references", nlohmann::ordered_json::array())) {
+    references.push_back({each.at("metric"), each.at("name"), each.at("is_formula")});
+    for (const auto& entry : each.at("values")) references.back().values[entry.at(0).get<std::string>()] = entry.at(1);
+  }
 }
 
 void SweepPlan::present(const std::string& key, const nlohmann::ordered_json& part) {

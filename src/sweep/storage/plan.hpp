@@ -23,6 +23,16 @@ inline constexpr int kPlanRevision = 3;
 /// The `path=value` overrides that `hold` adds to each point, by Point::key(). A reference point has none.
 using HeldOverrides = std::map<std::string, std::vector<std::string>>;
 
+/// The expected values of one metric, from a formula or a table.
+struct MetricReference {
+  std::string metric;
+  std::string name;
+  bool is_formula = false;
+  std::map<std::string, double> values{};  ///< The keys are Point::key(), and the values have the metric's unit.
+
+  std::optional<double> at(const Point& point) const;
+};
+
 struct SweepPlan {
   std::string sweep;
   std::string title;
@@ -40,9 +50,10 @@ struct SweepPlan {
   std::string presentation{};          ///< see sweep/design/presentation.hpp; earlier versions stored none
   std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
   std::optional<LimitRule> limit{};    ///< likewise
-  EntryNames entry_names{};            ///< The names for labels. Only a sweep file has them.
+  EntryNames entry_names{};            ///< The names for labels. They are a part of `presentation`.
   HeldOverrides held{};
   std::vector<std::string> warnings{};  ///< These say why the design may mislead. They are a part of `presentation`.
+  std::vector<MetricReference> references{};  ///< They are a part of `presentation`.
 
   /// Sets `presentation`, and the members that are parts of it.
   void present(std::string text);

@@ -51,7 +51,6 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
     stored.notes.emplace_back(
         "an earlier version stored these values without converting them to the `unit` of their metric");
   stored.present(campaign.plan.presentation);
-  stored.entry_names = campaign.plan.entry_names;
   return stored;
 }
 

@@ -62,7 +62,7 @@ class Labels(CliTest):
         self.assertNotIn("jitter mean", self.said("sweep", "export", "s.yaml", "--wide"))
         with closing(sqlite3.connect(self.folder / "results/s.sqlite")) as database:
             self.assertNotIn("jitter mean", "".join(database.iterdump()))
-        self.assertIn("\n  faults[0].mean   ", self.said("sweep", "status", "results/s.sqlite"))
+        self.assertIn("\n  jitter mean   ", self.said("sweep", "status", "results/s.sqlite"))
 
     def test_the_remark_on_throughputs_names_the_loads_that_all_designs_keep_up_with(self):
         table = self.table(LOADED + "designs: { near: {}, far: { platform.star.latency: 12ms } }\n")

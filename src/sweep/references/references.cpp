@@ -1,0 +1,151 @@
+#include "sweep/references/references.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+
+#include "core/text/wording.hpp"
+#include "scenario/files/input_files.hpp"
+#include "sweep/design/unit_conversion.hpp"
+#include "sweep/references/reference_table.hpp"
+
+namespace conclave {
+
+namespace {
+
+struct ReferenceFile {
+  std::string file;
+
+  static const ParamTable& params() {
+    static const auto table =
+        Params<ReferenceFile>().require("file", &ReferenceFile::file, "the table, relative to the sweep file");
+    return table;
+  }
+};
+
+/// Throws ExpressionError if the formula and the metric measure different things.
+double in_unit_of(const MetricSpec& metric, const Expression::Measure& measure) {
+  if (measure.unit == metric.unit || (measure.unit == "1" && measure.value == 0)) return measure.value;
+
+  const bool is_convertible = measure.unit == "1" || has_dimension(measure.unit);
+  if (const auto factor = is_convertible ? unit_factor(measure.unit, metric.unit) : std::nullopt)
+    return measure.value / *factor;
+
+  const auto described = [](const std::string& unit) { return unit == "1" ? "no unit" : "the unit `" + unit + "`"; };
+  throw ExpressionError(
+      fmt::format("the formula has {}, but `{}` has {}; multiply or divide by a quantity such as `1ms` or `1B`",
+                  described(measure.unit), metric.name, described(metric.unit)));
+}
+
+/// The operands are the parameters and the entries of `set`. Throws ExpressionError.
+ReferenceValues formula_values(const std::string& formula, const MetricSpec& metric, const Sweep& sweep,
+                               std::vector<std::string>& warnings) {
+  Point fixed;
+  std::vector<std::string> paths = sweep.paths;
+  for (const std::string& setting : sweep.fixed) {
+    const std::string path = setting.substr(0, setting.find('='));
+    fixed.parameters.push_back({path, shown_value(setting.substr(path.size() + 1))});
+    if (std::ranges::count(paths, path) == 0) paths.push_back(path);
+  }
+
+  const Expression expression(formula, paths);
+  ReferenceValues values;
+  std::vector<const Point*> undefined;
+  for (const Point& point : sweep.points) {
+    const auto measure = expression.measure(
+        [&](const std::string& path) { return point.find(path) ? point.find(path) : fixed.find(path); });
+    if (!measure) continue;
+
+    if (const double value = in_unit_of(metric, *measure); std::isfinite(value)) {
+      values.emplace_back(point.key(), value);
+    } else {
+      undefined.push_back(&point);
+    }
+  }
+
+  if (!undefined.empty())
+    warnings.push_back(fmt::format("the formula is undefined at {}, such as {}", counted(undefined.size(), "point"),
+                                   undefined.front()->text()));
+  return values;
+}
+
+/// Returns no values after reporting an error.
+ReferenceValues reference_values(const Value::Entry& entry, const MetricSpec& metric, const Sweep& sweep,
+                                 const SweepPlan& plan, Diagnostics& diagnostics) {
+  const Value& written = entry.value;
+  const std::size_t errors = diagnostics.count();
+  ReferenceFile table;
+  if (written.is_map()) {
+    ReferenceFile::params().read(written, &table, diagnostics);
+  } else if (!written.is_scalar()) {
+    params_detail::wrong_type(written, "a formula, or `{ file: FILE }`", diagnostics);
+  }
+  if (diagnostics.count() > errors) return {};
+
+  ReferenceValues values;
+  FileReport report;
+  try {
+    values = written.is_scalar()
+                 ? formula_values(written.text, metric, sweep, report.warnings)
+                 : read_reference_table(*read_input(sweep.file.parent_path() / table.file).text, metric, plan, report);
+    if (values.empty()) report.warnings.emplace_back("it has a value at no point");
+  } catch (const ExpressionError& error) {
+    diagnostics.error(
+        written.at, fmt::format("`{}`: {}", written.text, error.what()),
+        written.text.ends_with(".csv") ? fmt::format("for a table, write `{{ file: {} }}`", written.text) : "");
+  } catch (const InputError& error) {
+    diagnostics.error(written.at, error.what());
+  } catch (const TableError& error) {
+    diagnostics.error(written.at, fmt::format("{}: {}", table.file, error.what()));
+  }
+
+  for (const auto* texts : {&report.warnings, &report.notes})
+    for (const std::string& text : *texts)
+      diagnostics.warn(fmt::format("the reference `{}` of `{}`: {}", entry.key, metric.name, text));
+  return values;
+}
+
+/// Returns null after reporting an error.
+const MetricSpec* referenced_metric(const Value::Entry& entry, const Sweep& sweep, Diagnostics& diagnostics) {
+  const auto metric = std::ranges::find(sweep.metrics, entry.key, &MetricSpec::name);
+  if (metric == sweep.metrics.end()) {
+    std::vector<std::string> names(sweep.metrics.size());
+    std::ranges::transform(sweep.metrics, names.begin(), &MetricSpec::name);
+    diagnostics.error(
+        entry.at, fmt::format("`{}` is not among the `metrics`", entry.key),
+        names.empty() ? fmt::format("add `metrics: {{ {}: PATH }}`", entry.key) : suggestion(entry.key, names));
+  } else if (metric->shape != MetricShape::number && metric->shape != MetricShape::verdict) {
+    diagnostics.error(entry.at, fmt::format("`{}` is a series", entry.key),
+                      "expected a metric that is a single number");
+  } else if (!entry.value.is_map() || entry.value.find("file")) {
+    diagnostics.error(entry.value.at, "a reference needs a name",
+                      "expected such as `{ theory: 2 * count }` or `{ paper: { file: published.csv } }`");
+  } else {
+    return &*metric;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+void read_references(const Sweep& sweep, SweepPlan& plan, Diagnostics& diagnostics) {
+  if (!sweep.references.is_map())
+    params_detail::wrong_type(sweep.references, "a map of `metric: { name: formula }`", diagnostics);
+
+  auto all = nlohmann::ordered_json::array();
+  for (const Value::Entry& of_metric : sweep.references.entries) {
+    const MetricSpec* metric = referenced_metric(of_metric, sweep, diagnostics);
+    if (!metric) continue;
+
+    for (const Value::Entry& entry : of_metric.value.entries)
+      all.push_back({{"metric", metric->name},
+                     {"name", entry.key},
+                     {"is_formula", entry.value.is_scalar()},
+                     {"values", reference_values(entry, *metric, sweep, plan, diagnostics)}});
+  }
+  if (!all.empty()) plan.present("references", all);
+}
+
+}  // namespace conclave

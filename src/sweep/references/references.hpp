@@ -1,0 +1,12 @@
+// The key `references` of a sweep file: expected values, which tables and figures show beside the results.
+#pragma once
+
+#include "sweep/storage/plan.hpp"
+
+namespace conclave {
+
+/// Evaluates each reference at the sweep's points, and adds the values to the plan's presentation. Call it after the
+/// sweep's identity is known, so that a reference's table is no input of any run.
+void read_references(const Sweep& sweep, SweepPlan& plan, Diagnostics& diagnostics);
+
+}  // namespace conclave
