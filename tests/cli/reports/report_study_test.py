@@ -40,6 +40,22 @@ class Study(Pages):
         self.assertTrue(self.browser.run("!!document.querySelector('[aria-label=warnings] code')"))
         self.assertFalse(self.browser.run("document.querySelector('[aria-label=runs]').closest('details').open"))
 
+    def test_a_curve_is_drawn_once_with_its_reference_and_the_label_of_the_console(self) -> None:
+        self.write("s.yaml", RETRIES.split("parameters")[0] + """\
+parameters: [{ grid: { "faults[0].probability": [0%, 30%] } }]
+repetitions: 4
+metrics: { slowest: performance.latency_ns.max, sent: metrics.messages_sent }
+references: { sent: { theory: 8 / (1 - probability) } }
+""")
+        self.expect(OK, self.conclave("sweep", "run", "s.yaml", "--jobs", 1))
+        self.open(self.report("results/s.sqlite"))
+        self.assertIn("loss probability [%]", self.text("main"))
+        self.assertIn("ends in an arrow", self.text("main"))
+        drawn = "['.line', '.reference'].map(name => document.querySelectorAll('.panel ' + name).length)"
+        self.assertEqual([2, 1], self.browser.run(drawn))
+        self.browser.run("document.querySelector('[aria-labelledby=metrics] summary').click()")
+        self.assertEqual([3, 1], self.browser.run(drawn))
+
 
 if __name__ == "__main__":
     unittest.main()

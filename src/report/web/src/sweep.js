@@ -99,7 +99,7 @@ export function sweepReport(about) {
     about.sensitivity && rankingFigure(about.sensitivity),
     ...about.limits.map(limitSection),
     ...figures.map((declared) => declaredFigure(sweep, declared)),
-    !about.sensitivity && sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep),
+    !about.sensitivity && sweep.metrics.length > 0 && sweep.parameters.length > 0 && figureSection(sweep, figures),
     about.correlations.length > 0 && correlationSection(about.correlations),
     ...about.notes.map((note) => h('p', {class: 'note'}, note)),
     problems.failures,

@@ -161,8 +161,17 @@ export function rankingFigure(ranking) {
     h("div", { class: "picture", role: "img", "aria-label": `${title}. The CSV file has the values.` }, elementOf(tornado(ranking, PAGE_COLOURS).tree)));
 }
 
-/** Requires a metric and a parameter. */
-export function figureSection(sweep) {
-  const { tools, switches, holder } = new SweepFigure(sweep);
-  return section("Metrics", tools, holder, switches);
+/** Requires a metric and a parameter. If one of the `declared` figures already shows its first plot, it opens only on request. */
+export function figureSection(sweep, declared) {
+  const parts = () => {
+    const { tools, switches, holder } = new SweepFigure(sweep);
+    return [tools, holder, switches];
+  };
+  const first = firstPlot(sweep, sweep.parameters);
+  const showsFirst = ({ x, ys }) => x?.name === first.x.name && ys.some(({ name }) => name === first.y.name);
+  if (!declared.some((each) => showsFirst(choicesOf(sweep, each)))) return section("Metrics", parts());
+
+  const summary = h("summary", {}, "Plot any metric against any parameter");
+  summary.addEventListener("click", () => summary.after(...parts()), { once: true });
+  return section("Metrics", h("details", {}, summary));
 }

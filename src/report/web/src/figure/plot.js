@@ -24,6 +24,9 @@ const SIGNS = [
   ["failed", "failed runs", "m-7-7l14 14m0-14l-14 14"]];
 const HOLLOW = ["incomplete", "hollow: incomplete", MARKERS[0]];
 const TARGET_PEN = { fill: "none", "stroke-width": 1, "stroke-dasharray": "9 3" };
+/** A reference stays visible on top of a result that equals it, so its signs are large and open. */
+const REFERENCE_DASHES = ["4 4", "8 5", "1.6 3.5", "8 3 1.6 3"];
+const REFERENCE_MARKERS = ["m0-6.5l6.5 6.5-6.5 6.5-6.5-6.5z", "m-5-5h10v10h-10z", "m0-8l7 12h-14z", "m0 8l7-12h-14z"];
 
 export const PAGE_COLOURS = {
   paper: "var(--paper)", ink: "var(--ink)", grid: "var(--line)", lines: [1, 2, 3, 4, 5, 6, 7].map((i) => `var(--c${i})`) };
@@ -78,7 +81,7 @@ function spacedMarks(axis, across) {
   return { marks: kept, upright: false };
 }
 
-/** The confidence bars of a point at `px`, `py`. An end that lies outside the plot has no cap. */
+/** The confidence bars of a point at `px`, `py`. An end that lies outside the plot has no cap, and on the y axis an arrowhead. */
 function barsOf({ x, y }, [px, py], across, up) {
   const ends = ({ low, high }) => (low < high ? [low, high] : []);
   const [xs, ys] = [ends(x), ends(y)];
@@ -86,6 +89,10 @@ function barsOf({ x, y }, [px, py], across, up) {
     ys.length ? `M${px} ${up.at(ys[0])}V${up.at(ys[1])}` : "",
     xs.length ? `M${across.at(xs[0])} ${py}H${across.at(xs[1])}` : "",
     ...ys.filter(up.contains).map((end) => `M${px} ${up.at(end)}m${-CAP} 0h${2 * CAP}`),
+    ...ys.filter((end) => !up.contains(end)).map((end) => {
+      const length = end < y.mean ? 2 * CAP : -2 * CAP;
+      return `M${px} ${up.at(end)}m${-CAP} ${-length}l${CAP} ${length}l${CAP} ${-length}`;
+    }),
     ...xs.filter(across.contains).map((end) => `M${across.at(end)} ${py}m0 ${-CAP}v${2 * CAP}`),
   ].join("");
 }
@@ -166,16 +173,35 @@ function lineOf(line, { across, up, numeric, shift }, colours) {
         points.length <= TITLED_POINTS_MAX && node("title", {}, point.describe()))));
 }
 
+/** A formula is a dashed line if the panel joins its points. Anything else gets markers. */
+function referenceStyleOf({ isFormula, rank, style, points }, joins, colours) {
+  const pen = { fill: "none", stroke: style === undefined ? colours.ink : colours.lines[style % colours.lines.length], "stroke-width": 1 };
+  if (isFormula && joins && points.length > 1)
+    return { pen: { ...pen, "stroke-width": 1.6, "stroke-dasharray": REFERENCE_DASHES[rank % REFERENCE_DASHES.length] } };
+  return { pen, marker: REFERENCE_MARKERS[rank % REFERENCE_MARKERS.length] };
+}
+
+function referenceOf(reference, across, up, joins, colours) {
+  const { pen, marker } = referenceStyleOf(reference, joins, colours);
+  const places = reference.points.map(({ x, y }) => `${across.at(x.mean)} ${up.at(y.mean)}`);
+  const d = marker ? places.map((place) => `M${place}${marker}`).join("") : `M${places.join("L")}`;
+  return node("path", { class: "reference", d, ...pen }, node("title", {}, reference.name));
+}
+
 /** The entries flow in centred rows below `top`. */
-function legendOf({ kind, isCurves, chosen, drawn, x, xs, ys }, top, width, colours) {
+function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, width, colours) {
   const numeric = x.numeric && kind !== "scatter";
   const sign = (shape) => (at) => node("path", { d: `M${at}${shape}`, stroke: colours.ink, "stroke-width": 0.7, fill: "none" });
+  const references = panels.flatMap((panel) => panel.references)
+    .map((reference) => ({ name: reference.name, ...referenceStyleOf({ ...reference, style: undefined }, numeric, colours) }));
   const entries = [
-    ...chosen.filter((line) => line.name && kind !== "heat map").map((line) => {
+    ...chosen.filter((line) => (line.name || references.length > 0) && kind !== "heat map").map((line) => {
       const { stroke, marker, pen } = styleOf(line, colours, numeric);
-      return [line.name, numeric ? 34 : 14, (at) =>
+      return [line.name || "simulated", numeric ? 34 : 14, (at) =>
         [numeric && node("path", { d: `M${at}m-17 0h34`, ...pen }), !isCurves && node("path", { d: `M${at}${marker}`, stroke, fill: stroke })]];
     }),
+    ...grouped(references, JSON.stringify).map(([{ name, pen, marker }]) =>
+      [name, marker ? 14 : 34, (at) => node("path", { d: `M${at}${marker ?? "m-17 0h34"}`, ...pen })]),
     ...([...xs, ...ys].some(({ target }) => target !== undefined)
       ? [["target", 34, (at) => node("path", { d: `M${at}m-17 0h34`, stroke: colours.ink, ...TARGET_PEN })]] : []),
     ...[...SIGNS, HOLLOW]
@@ -204,7 +230,8 @@ function legendOf({ kind, isCurves, chosen, drawn, x, xs, ys }, top, width, colo
 function layoutOf({ xs, ys, panels }, width, height) {
   const top = 8 + ROW * largest(panels.map(({ title }) => wrapped(title ?? "", width - 70).length));
   const bottom = top + height;
-  const pointsOf = (axis) => panels.filter(({ x, y }) => x === axis || y === axis).flatMap((panel) => panel.lines).flatMap((line) => line.points);
+  const pointsOf = (axis) => panels.filter(({ x, y }) => x === axis || y === axis)
+    .flatMap((panel) => panel.lines.concat(panel.references)).flatMap((line) => line.points);
   const verticals = ys.map((y) => {
     const up = scaleOf(y, pointsOf(y).map((point) => point.y), bottom, top);
     const title = wrapped(y.title, height + 16);
@@ -246,6 +273,7 @@ function panelOf(view, panel, layout, colours) {
     node("rect", { class: "frame", x: left, y: top, width: right - left, height: bottom - top, fill: "none", stroke: colours.ink, "stroke-width": 0.7 }),
     guidesOf(panel, layout, across, up, colours),
     panel.lines.map(drawnLine),
+    panel.references.map((reference) => referenceOf(reference, across, up, numeric && view.kind !== "scatter", colours)),
     textRows((left + right) / 2, horizontal.below, horizontal.title),
     turned(left - margin + 14, (top + bottom) / 2, textRows(0, 0, title)),
   ];

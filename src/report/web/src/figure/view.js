@@ -4,6 +4,7 @@ import { grouped, shownAs, suitsLogarithm } from "./axes.js";
 import { curveChoices, curveOmissions, faultsOf } from "./curves.js";
 import { cellAxis } from "./heat_map.js";
 import { firstPlot, linesOf, unordered, valueName } from "./lines.js";
+import { referenceLines } from "./references.js";
 
 export const LINES_MAX = 28;
 const DEFAULT_METRICS_MAX = 6;
@@ -117,16 +118,20 @@ export function viewOf(sweep, choices) {
   const pointsIn = (own, across, y) => (curveOf
     ? own.slice(0, 1).flatMap((point) => curveOf(across, y, point))
     : own.filter((point) => isDrawn(point, across, y)).map((point) => plottedPoint(sweep, point, across, y, choices)));
+  const linesIn = (part) => chosen.map((line) => ({ ...line, points: line.points.filter((point) => panelOf(point) === panelOf(part[0])) }));
   const plots = ys.flatMap((y) => parts.slice(0, PANEL_VALUES_MAX).flatMap((part) => [x, ...furtherXs].map((across) => ({
     x: across,
     y,
     title: panels ? valueName(panels, part[0]) : (kind === "scatter" && correlationTitle(sweep, choices, across, y)) || undefined,
     faults: faultsOf(sweep, part, across),
-    lines: chosen.map((line) => ({ ...line, points: pointsIn(line.points.filter((point) => panelOf(point) === panelOf(part[0])), across, y) })),
+    lines: linesIn(part).map((line) => ({ ...line, points: pointsIn(line.points, across, y) })),
+    references: curveOf || colour ? [] : referenceLines(sweep, linesIn(part), across, y, (reason) => omitted.push(reason)),
   }))));
   const drawn = plots.flatMap((plot) => plot.lines).flatMap((line) => line.points);
   const omissions = [
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
+    ...((colour ?? x).references ?? []).filter(({ name }) => !plots.some((plot) => plot.references.some((drawn) => drawn.name === name)))
+      .map(({ name }) => `Not drawn: the reference ${name}, because ${(colour ?? x).label} is not on a y axis.`),
     chosen.length < lines.length && `The plot shows ${chosen.length} of ${count(lines.length)} lines.`,
     parts.length > PANEL_VALUES_MAX && `The panels show ${PANEL_VALUES_MAX} of ${count(parts.length)} values of ${panels.label}.`,
     omittedMetrics > 0 && `Not drawn: ${counted(omittedMetrics, "further metric")}.`,
@@ -135,6 +140,8 @@ export function viewOf(sweep, choices) {
   ].filter(Boolean);
   const caption = [
     meansSentence(drawn, choices),
+    kind === "lines" && plots.some(({ y, lines: own }) => y.log && own.some((line) => line.points.some((point) => point.y.low <= 0))) &&
+      "An interval that ends in an arrow continues beyond the axis.",
     "Failed runs count if they have the metric.",
     x.isTime && "A run whose work has ended counts as 0 in later rates. If a run was cut off, the curve ends before its last step.",
     drawn.some((point) => point.saturated) &&

@@ -1,0 +1,146 @@
+"""A sweep shows expected values beside its results, and writes its tables for a paper."""
+
+import re
+import subprocess
+import unittest
+import xml.etree.ElementTree
+
+from sizes import only_in_full
+from support import OK, PROJECT, USAGE
+from sweep_support import Sweeps
+
+SCENARIO = """\
+scenario:
+  edition: 4
+  platform: { star: { latency: 5ms } }
+  agents:
+    - { group: replica, count: 4, stack: [pbft] }
+    - { group: client, stack: [consensus_client], workload: { requests: 3, every: 1s } }
+"""
+SIZES = SCENARIO + """\
+parameters: [{ grid: { agents.replica.count: [4, 7, 10] } }]
+repetitions: 2
+metrics: { messages: performance.messages_per_unit }
+"""
+REFERENCES = "references: { messages: { theory: 2 * count * count - count + 1, paper: { file: published.csv } } }\n"
+DELAYS = SCENARIO + """\
+designs: { small: {}, large: { agents.replica.count: 7 } }
+parameters: [{ grid: { platform.star.latency: [1ms, 5ms] } }]
+metrics: { delay: performance.latency_ns.p50, rate: performance.completed_per_s, done: performance.completed_share }
+"""
+SIGNS = SIZES + r"""
+title: '50% of $x & \input{y} #1'
+designs: { '[a]_b | <i>': {}, '*λ ~^"--': { faults: [{ behaviour: crash, agents: "replica[0..1]", at: 1500ms }] } }
+"""
+
+
+class Paper(Sweeps):
+    def setUp(self):
+        super().setUp()
+        self.write("published.csv", "count,messages\n4,32\n10,400\n")
+
+    def study(self, text, code=OK):
+        self.write("sweep.yaml", text)
+        return self.run_sweep(code=code)
+
+
+class References(Paper):
+    def test_they_get_rows_and_repeat_no_run(self):
+        self.study(SIZES)
+        table = self.study(SIZES + REFERENCES).stdout
+        self.assertIn(" 0 runs done", table)
+        self.assertRegex(table, r"theory +29 \(0.0%\) +92 \(0.0%\) +191 \(0.0%\)\n +paper +32 \(-9.4%\) +– +400 \(-52.3%\)")
+        self.assertIn("32 (-9.4%)", self.export("results/sweep.sqlite", "--format", "markdown"))
+
+        self.write("published.csv", "Replica count;Messages\r\n4;14,5\r\n5;1\r\n")
+        again = self.run_sweep()
+        self.assertRegex(again.stdout, r"(?s) 0 runs done.*paper +14.50 \(\+100.0%\)")
+        self.assertIn("1 row for which the sweep has no point, such as line 3", again.stderr)
+        self.expect(USAGE, self.conclave("sweep", "export", "sweep.yaml", "-o", "published.csv"))
+
+    def test_a_formula_is_a_dashed_line_and_a_table_has_markers(self):
+        self.study(SIZES + REFERENCES)
+        self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "f.svg"))
+        figure = xml.etree.ElementTree.parse(self.folder / "f.svg")
+        theory, paper = figure.findall(".//*[@class='reference']")
+        self.assertIn("stroke-dasharray", theory.attrib)
+        self.assertEqual(figure.find(".//{*}polyline").get("points").split(), re.findall(r"[\d.]+", theory.get("d")))
+        self.assertEqual(2, paper.get("d").count("M"))
+        self.assertLessEqual({"simulated", "theory", "paper", "400"}, {each.text for each in figure.findall(".//{*}text")})
+
+    def test_units_are_converted_and_a_row_can_name_its_design(self):
+        self.write("t.csv", "design,latency (us),delay (s),rate (1/min),done (%)\nlarge,5000,0.1,120,80\n")
+        result = self.study(DELAYS + """\
+set: { platform.star.bandwidth: 8Gbps }
+references:
+  delay: { hops: 10 * latency + 1MB / bandwidth, paper: &table { file: t.csv } }
+  rate: { bound: 1 / (latency - 1ms), paper: *table }
+  done: { paper: *table }
+""")
+        self.assertRegex(result.stdout, r"(?s)hops +11 \S+ +51 .*large.*paper +– +100 .*bound +– +250 .*paper +– +2 .*80 \(\+25.0%")
+        self.assertEqual(3, result.stdout.count("paper"))
+        self.assertRegex(result.stderr, r"^.*undefined at 2 points.*\n$")
+
+    def test_mistakes_are_named(self):
+        file = "{ paper: { file: t.csv } }"
+        for reference, table, error in (
+                ("dealy: { a: 1ms }", "", "did you mean `delay`"), ("delay: { a: latenzy }", "", "latency"),
+                ("delay: { a: 5 }", "", "the formula has no unit"), ("delay: { a: latency * latency }", "", "`s^2`"),
+                ("delay: 5ms", "", "needs a name"), ("delay: { a: { file: none.csv } }", "", "none.csv"),
+                (f"delay: {file}", "latency,delay\n1ms,7\n", "`7` lacks its unit"),
+                (f"delay: {file}", "hop,delay\n1ms,7ms\n5ms,9ms\n", "same parameters as line 2"),
+                (f"done: {file}", "latency,done\n1ms,80\n", "at most 1")):
+            with self.subTest(reference):
+                self.write("t.csv", table)
+                refused = self.study(DELAYS + f"references: {{ {reference} }}", USAGE).stderr
+                self.assertRegex(refused, rf"(?s)sweep.yaml:10:\d+: error.*{re.escape(error)}")
+
+
+class Tables(Paper):
+    def test_they_have_the_marks_and_the_caption_and_keep_text_as_text(self):
+        self.study(SIGNS)
+        markdown, latex = (self.export("sweep.yaml", "--format", name) for name in ("markdown", "latex"))
+        self.assertIn(r"| [a]\_b \| \<i\> | 29 ± 0 | 92 ± 0 | 191 ± 0 |", markdown)
+        self.assertIn(r"{}[a]\_b $|$ $<$i$>$ & 29 $\pm$ 0 & ", latex)
+        self.assertIn(r"\caption{50\% of \$x \& $\backslash$input", latex)
+        for table in (markdown, latex):
+            self.assertIn(" F2 ", table)
+            self.assertRegex(table, "confidence intervals; differences to .* F = failed")
+
+    def test_the_settings_leave_out_the_defaults(self):
+        self.study(SIZES + "hold: count = 10")
+        table = self.export("sweep.yaml", "--format", "markdown", "--settings")
+        self.assertIn("| platform.star.latency | 5ms |", table)
+        self.assertIn("| agents.replica.count | 4 | 7 | 10 |", table)
+        self.assertIn("**derived or held**", table)
+        self.assertIn("handling", self.export("sweep.yaml", "--settings"))
+        self.assertNotIn("handling", table)
+
+    def compiled(self, sweep):
+        """Follows the manual, and returns the text of the PDF."""
+        self.study(sweep)
+        manual = (PROJECT / "docs/sweeps.md").read_text()
+        self.write("paper.tex", re.search(r"```latex\n(.*?)```", manual, re.DOTALL)[1])
+        self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "cost.svg"))
+        self.export("sweep.yaml", "--format", "latex", "-o", "results.tex")
+        self.export("sweep.yaml", "--format", "latex", "--settings", "-o", "settings.tex")
+
+        commands = re.search(r"```sh\n(rsvg-convert.*?)```", manual, re.DOTALL)[1] + "pdftotext -layout paper.pdf"
+        result = subprocess.run(["sh", "-ec", commands], cwd=self.folder, input="", capture_output=True, errors="replace")
+        self.assertEqual(0, result.returncode, result.stdout + result.stderr)
+        self.assertNotRegex(result.stdout, "Overfull|Float too large")
+        return (self.folder / "paper.txt").read_text()
+
+    @only_in_full
+    def test_latex_compiles_them(self):
+        text = self.compiled(SIGNS + REFERENCES)
+        self.assertIn(r"50% of $x & \input{y} #1", text)
+        self.assertRegex(text, r"(?s)theory.*Figure 1.*29 ± 0.*32 \(−9.4%\).*platform.star.latency +5ms")
+
+    @only_in_full
+    def test_wide_and_long_tables_fit_their_pages(self):
+        self.assertIn("continued", self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11"))
+
+
+if __name__ == "__main__":
+    unittest.main()
