@@ -57,8 +57,14 @@ def failover(rules: str) -> str:
 
 
 def waku(source: str) -> str:
-    columns = ("95th percentile", "mean of the first message")
-    return stated([row for column in columns for row in rows("gossipsub", column, f"{source}|")])
+    """The deviations stand in the row of the reference, which follows the rows of its design."""
+    design, deviations = "", []
+    for row in rows("gossipsub", "500 kB"):
+        if not row["messages"].startswith("&emsp;"):
+            design = row["messages"]
+        elif design == source and row["messages"].endswith("Waku"):
+            deviations += [numbers(cell)[-1] for cell in row.values() if cell.endswith("%)")]
+    return f"{max(deviations):.0f}%"
 
 
 def bugs_missed() -> str:
@@ -83,7 +89,7 @@ def summary() -> Iterator[tuple[str, str, str, str, str]]:
     raft = f"{measured}.md#raft-failover-against-etcd"
     yield "Raft, the paper's rules", raft, "etcd's failover time", failover("the paper's rules"), INDEPENDENT
     yield "GossipSub without TCP", "gossipsub.md", "Waku's latency on Shadow", waku("Conclave"), INDEPENDENT
-    yield "GossipSub with TCP", "gossipsub.md", "Waku's latency on Shadow", waku("Conclave, TCP"), DESIGN
+    yield "GossipSub with TCP", "gossipsub.md", "Waku's latency on Shadow", waku("Conclave with TCP"), DESIGN
     yield "Raft, etcd's rules", raft, "etcd's failover time", failover("etcd's rules"), DESIGN
     shadow, ec2 = (stated(rows(measured, "requests in flight", system)) for system in ("Shadow", "EC2"))
     yield ("HotStuff, PBFT", f"{measured}.md#published-throughput-and-latency", "published throughput and latency",
