@@ -3,33 +3,41 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
-#include "sweep/design/expression.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 
 namespace {
 
-std::vector<std::string> operand_paths(const PointSet& set, const Value& fixed) {
-  std::vector<std::string> paths = set.paths;
-  for (const Value::Entry& entry : fixed.entries)
-    if (std::find(paths.begin(), paths.end(), entry.key) == paths.end()) paths.push_back(entry.key);
-  return paths;
+void add_operand_paths(const std::vector<std::string>& settings, std::vector<std::string>& paths) {
+  for (const std::string& setting : settings) {
+    const std::string path = setting.substr(0, setting.find('='));
+    if (std::ranges::count(paths, path) == 0) paths.push_back(path);
+  }
+}
+
+void set_operand_values(const std::vector<std::string>& settings, std::map<std::string, std::string>& values) {
+  for (const std::string& setting : settings) {
+    const std::size_t sign = setting.find('=');
+    values[setting.substr(0, sign)] = shown_value(setting.substr(sign + 1));
+  }
 }
 
 /// Returns the number of points that got the parameter. Throws ExpressionError.
 std::size_t derive_parameter(PointSet& set, const Value::Entry& entry, const Value& fixed) {
-  const Expression expression(entry.value.text, operand_paths(set, fixed));
+  std::vector<std::string> settings;
+  for (const Value::Entry& each : fixed.entries) settings.push_back(each.key + "=" + flow_text(each.value));
+  const SweepOperands operands{set.paths, set.variants, settings};
+  const Expression expression = operands.parse(entry.value.text);
+
   std::size_t derived = 0;
   for (Point& point : set.points) {
     if (point.find(entry.key)) continue;
-    const auto operand = [&](const std::string& path) -> const std::string* {
-      if (const std::string* value = point.find(path)) return value;
-      const Value* value = fixed.find(path);
-      return value ? &value->text : nullptr;
-    };
     try {
-      const std::optional<std::string> value = expression.evaluate(operand);
+      const std::optional<std::string> value = expression.evaluate(operands.at(point));
       if (!value) continue;
       point.parameters.push_back({entry.key, *value});
       derived++;
@@ -41,6 +49,32 @@ std::size_t derive_parameter(PointSet& set, const Value::Entry& entry, const Val
 }
 
 }  // namespace
+
+Expression SweepOperands::parse(const std::string& text) const {
+  std::vector<std::string> paths = parameters;
+  add_operand_paths(fixed, paths);
+
+  // The paths of designs count only if they are needed, because they can make a short name ambiguous.
+  try {
+    return {text, paths};
+  } catch (const ExpressionError&) {
+    for (const Variant& variant : variants) add_operand_paths(variant.settings, paths);
+    return {text, paths};
+  }
+}
+
+Expression::Lookup SweepOperands::at(const Point& point) const {
+  std::map<std::string, std::string> values;
+  set_operand_values(fixed, values);
+  for (const Variant& variant : variants)
+    if (variant.applies_to(point)) set_operand_values(variant.settings_at(point), values);
+  for (const auto& [path, value] : point.parameters) values[path] = value;
+
+  return [values = std::move(values)](const std::string& path) {
+    const auto found = values.find(path);
+    return found == values.end() ? nullptr : &found->second;
+  };
+}
 
 void derive_parameters(PointSet& set, const Value& written, const Value& fixed, Diagnostics& diagnostics) {
   if (!written.is_map())

@@ -8,6 +8,7 @@
 
 #include "core/text/wording.hpp"
 #include "scenario/files/input_files.hpp"
+#include "sweep/design/derived.hpp"
 #include "sweep/design/unit_conversion.hpp"
 #include "sweep/references/reference_table.hpp"
 
@@ -39,23 +40,16 @@ double in_unit_of(const MetricSpec& metric, const Expression::Measure& measure) 
                   described(measure.unit), metric.name, described(metric.unit)));
 }
 
-/// The operands are the parameters and the entries of `set`. Throws ExpressionError.
+/// Throws ExpressionError.
 ReferenceValues formula_values(const std::string& formula, const MetricSpec& metric, const Sweep& sweep,
                                std::vector<std::string>& warnings) {
-  Point fixed;
-  std::vector<std::string> paths = sweep.paths;
-  for (const std::string& setting : sweep.fixed) {
-    const std::string path = setting.substr(0, setting.find('='));
-    fixed.parameters.push_back({path, shown_value(setting.substr(path.size() + 1))});
-    if (std::ranges::count(paths, path) == 0) paths.push_back(path);
-  }
+  const SweepOperands operands{sweep.paths, sweep.variants, sweep.fixed};
+  const Expression expression = operands.parse(formula);
 
-  const Expression expression(formula, paths);
   ReferenceValues values;
   std::vector<const Point*> undefined;
   for (const Point& point : sweep.points) {
-    const auto measure = expression.measure(
-        [&](const std::string& path) { return point.find(path) ? point.find(path) : fixed.find(path); });
+    const auto measure = expression.measure(operands.at(point));
     if (!measure) continue;
 
     if (const double value = in_unit_of(metric, *measure); std::isfinite(value)) {

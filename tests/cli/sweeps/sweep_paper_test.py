@@ -81,6 +81,19 @@ references:
         self.assertEqual(3, result.stdout.count("paper"))
         self.assertRegex(result.stderr, r"^.*undefined at 2 points.*\n$")
 
+    def test_formulas_and_derive_use_the_values_of_a_design(self):
+        for small in ("{} }\nset: { agents.replica.count: 4 }", "{ agents.replica.count: 4 } }"):
+            self.write("sweep.yaml", SCENARIO + "designs: { large: { agents.replica.count: 7 }, small: " + small + """
+derive: { platform.star.latency: count * 1ms }
+metrics: { messages: performance.messages_per_unit }
+references: { messages: { theory: 2 * count * count - count + 1 } }
+""")
+            self.assertRegex(self.run_sweep("--db", f"{len(small)}.sqlite").stdout, r"(?s)92 \(0.0%.*29 \(0.0%")
+            self.assertIn("large platform.star.latency=7ms", self.conclave("sweep", "plan", "sweep.yaml").stdout)
+
+    def test_a_design_does_not_make_the_name_of_a_parameter_ambiguous(self):
+        self.assertIn("92 (0.0%)", self.study(SIZES + REFERENCES + "designs: { one: { agents.client.count: 1 } }").stdout)
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
