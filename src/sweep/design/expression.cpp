@@ -32,8 +32,16 @@ struct Operand {
 
 Operand read_operand(const std::string& text) {
   const std::optional<Quantity> quantity = parse_quantity(text);
-  if (!quantity) throw ExpressionError(fmt::format("`{}` is neither a number nor a quantity", text));
-  return {quantity->kind == Quantity::Kind::integer ? Quantity::Kind::number : quantity->kind, quantity->number()};
+  if (quantity)
+    return {quantity->kind == Quantity::Kind::integer ? Quantity::Kind::number : quantity->kind, quantity->number()};
+
+  // A size per time, such as `1MB/s`, is a bandwidth.
+  if (const std::size_t slash = text.find('/'); slash != std::string::npos) {
+    const auto size = parse_quantity(text.substr(0, slash)), rate = parse_quantity("1" + text.substr(slash));
+    if (size && rate && size->kind == Quantity::Kind::size)
+      return {Quantity::Kind::bandwidth, 8 * size->number() * rate->number()};
+  }
+  throw ExpressionError(fmt::format("`{}` is neither a number nor a quantity", text));
 }
 
 std::string result_text(Operand result) {
@@ -124,8 +132,33 @@ Dimension apply_binary(const std::string& name, Dimension a, Dimension b) {
   return a;
 }
 
-/// Returns the value of a quantity in seconds, bytes and flops, and its dimension.
-std::pair<double, Dimension> measured_operand(const std::string& text) {
+/// A value in seconds, bytes and flops.
+struct MeasuredOperand {
+  double value = 0;
+  Dimension dimension;
+};
+
+MeasuredOperand apply_unary(const std::string& name, MeasuredOperand a) {
+  return {apply_unary(name, Operand{.value = a.value}).value, a.dimension};
+}
+
+MeasuredOperand apply_binary(const std::string& name, MeasuredOperand a, MeasuredOperand b) {
+  const Dimension dimension = apply_binary(name, a.dimension, b.dimension);
+
+  // As for a parameter, `//` rounds down to whole nanoseconds or bits per second.
+  double scale = 1;
+  if (name == "//") {
+    if (dimension == Dimension{.time = 1}) scale = 1e9;
+    if (dimension == Dimension{.time = -1, .bytes = 1}) scale = 8;
+
+    constexpr double kConversionError = 1e-13;
+    a.value *= scale;
+    if (std::abs(a.value - std::round(a.value)) < kConversionError * std::abs(a.value)) a.value = std::round(a.value);
+  }
+  return {apply_binary(name, Operand{.value = a.value}, Operand{.value = b.value}).value / scale, dimension};
+}
+
+MeasuredOperand measured_operand(const std::string& text) {
   const auto [kind, value] = read_operand(text);
   switch (kind) {
     case Quantity::Kind::duration: return {value / 1e9, {.time = 1}};
@@ -204,10 +237,23 @@ class Expression::Parser {
     if (word.empty()) fail(paths_ ? "a number, a parameter or `(`" : "a number, a path or `(`");
     if (take("(")) return call(word, depth);
     if (is_digit(word.front())) {
-      read_operand(word);
-      return steps_.push_back({Step::Kind::constant, word});
+      const std::string constant = word + take_rate_unit();
+      read_operand(constant);
+      return steps_.push_back({Step::Kind::constant, constant});
     }
     operand(word);
+  }
+
+  /// Takes `/s`, `/min` or `/h`, unless that is a division by a parameter or a function.
+  std::string take_rate_unit() {
+    const std::string_view before = rest_;
+    if (paths_ && take("/")) {
+      const std::string unit = take_word();
+      if (parse_quantity("1/" + unit) && !resolve(unit) && !take("(")) return "/" + unit;
+    }
+
+    rest_ = before;
+    return {};
   }
 
   std::optional<std::string> resolve(std::string_view name) const {
@@ -300,15 +346,15 @@ std::optional<std::string> Expression::evaluate(const Lookup& lookup) const {
 std::optional<Expression::Measure> Expression::measure(const Lookup& lookup) const {
   const auto dimension = run<Dimension>([&](const std::string& name, bool constant) {
     const std::string* text = constant ? &name : lookup(name);
-    return text ? std::optional(measured_operand(*text).second) : std::nullopt;
+    return text ? std::optional(measured_operand(*text).dimension) : std::nullopt;
   });
   if (!dimension) return std::nullopt;
 
   const auto value_of = [&](const std::string& name, bool constant) {
-    return std::optional(Operand{.value = measured_operand(constant ? name : *lookup(name)).first});
+    return std::optional(measured_operand(constant ? name : *lookup(name)));
   };
   try {
-    return Measure{run<Operand>(value_of).value_or(Operand()).value, dimension->text()};
+    return Measure{run<MeasuredOperand>(value_of).value_or(MeasuredOperand()).value, dimension->text()};
   } catch (const ExpressionError&) {
     return Measure{HUGE_VAL, dimension->text()};
   }

@@ -94,6 +94,14 @@ references: { messages: { theory: 2 * count * count - count + 1 } }
     def test_a_design_does_not_make_the_name_of_a_parameter_ambiguous(self):
         self.assertIn("92 (0.0%)", self.study(SIZES + REFERENCES + "designs: { one: { agents.client.count: 1 } }").stdout)
 
+    def test_formulas_have_rates_and_round_down_to_nanoseconds(self):
+        table = self.study(DELAYS + """\
+references:
+  delay: { third: latency//3, rest: (latency - latency//3 * 3) * 1e6, queue: 1/(100/s - 3000/min), wire: 3kB / 1MB/s }
+  rate: { function: "8/min(2s, 4s)" }
+""").stdout
+        self.assertRegex(table, r"(?s)third +0.3333 .*rest +1[.0]* \S+ +2[.0]* .*queue +20 .*wire +3 .*function +4 ")
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
