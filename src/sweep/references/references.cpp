@@ -6,6 +6,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "core/text/json.hpp"
 #include "core/text/wording.hpp"
 #include "scenario/files/input_files.hpp"
 #include "sweep/design/derived.hpp"
@@ -133,13 +134,25 @@ void read_references(const Sweep& sweep, SweepPlan& plan, Diagnostics& diagnosti
     const MetricSpec* metric = referenced_metric(of_metric, sweep, diagnostics);
     if (!metric) continue;
 
-    for (const Value::Entry& entry : of_metric.value.entries)
+    for (const Value::Entry& entry : of_metric.value.entries) {
       all.push_back({{"metric", metric->name},
                      {"name", entry.key},
                      {"is_formula", entry.value.is_scalar()},
                      {"values", reference_values(entry, *metric, sweep, plan, diagnostics)}});
+      if (const Value* file = entry.value.find("file")) all.back()["file"] = file->text;
+    }
   }
   if (!all.empty()) plan.present("references", all);
+}
+
+std::vector<std::filesystem::path> reference_files(const SweepPlan& plan) {
+  if (plan.references.empty()) return {};
+
+  std::vector<std::filesystem::path> files;
+  const auto presentation = parse_json<nlohmann::ordered_json>(plan.presentation);
+  for (const auto& each : presentation.at("references"))
+    if (each.contains("file")) files.push_back(std::filesystem::path(plan.folder) / each.value("file", ""));
+  return files;
 }
 
 }  // namespace conclave

@@ -9,4 +9,7 @@ namespace conclave {
 /// sweep's identity is known, so that a reference's table is no input of any run.
 void read_references(const Sweep& sweep, SweepPlan& plan, Diagnostics& diagnostics);
 
+/// Returns the files of the references' tables, which no output may overwrite.
+std::vector<std::filesystem::path> reference_files(const SweepPlan& plan);
+
 }  // namespace conclave

@@ -102,6 +102,10 @@ references:
 """).stdout
         self.assertRegex(table, r"(?s)third +0.3333 .*rest +1[.0]* \S+ +2[.0]* .*queue +20 .*wire +3 .*function +4 ")
 
+    def test_an_export_of_the_database_does_not_overwrite_a_table(self):
+        self.study(SIZES + REFERENCES)
+        self.expect(USAGE, self.conclave("sweep", "export", "results/sweep.sqlite", "-o", "published.csv"))
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
