@@ -30,6 +30,21 @@ QuantityKind column_kind(const std::string& unit, bool is_share) {
   return QuantityKind::amount;
 }
 
+/// Returns 1 for `req` and 1000 for `kops`. Returns nothing for an unknown word, which could stand for any factor.
+std::optional<double> counting_factor(const std::string& word) {
+  static const std::set<std::string> kThings{"",    "op",          "operation", "req",     "request", "tx",
+                                             "txn", "transaction", "msg",       "message", "task",    "job"};
+  static const std::map<std::string, double> kPrefixes{{"", 1}, {"k", 1e3}, {"K", 1e3}, {"M", 1e6}, {"G", 1e9}};
+
+  for (const auto& [prefix, factor] : kPrefixes) {
+    if (!word.starts_with(prefix)) continue;
+    std::string thing = folded(word.substr(prefix.size()));
+    if (thing.size() > 1 && thing.ends_with('s')) thing.pop_back();
+    if (kThings.contains(thing)) return factor;
+  }
+  return std::nullopt;
+}
+
 /// The columns are the sweep's parameters in their order, and then the metric.
 class ReferenceTable {
  public:
@@ -124,7 +139,11 @@ class ReferenceTable {
     if (error != std::errc() || !std::isfinite(value)) throw reject("a number");
 
     std::string unit = *suffix != '\0' ? suffix : cell.source->match.unit;
-    if (unit == "%") {
+    const auto bits = unit.ends_with("B/s") ? std::nullopt : standard_unit(QuantityKind::bandwidth, unit);
+    if (bits && unit_factor("B/s", wanted)) {
+      value *= unit_factor("bps", *bits).value_or(1) / 8;
+      unit = "B/s";
+    } else if (unit == "%") {
       value /= 100;
       unit.clear();
     } else if (*suffix != '\0' && !has_dimension(unit) && unit != wanted) {
@@ -138,10 +157,15 @@ class ReferenceTable {
       throw reject(has_dimension(wanted) ? fmt::format("a unit such as `{}` in the cell or the title", wanted)
                                          : "no unit");
 
-    // A word such as `kops` or `thousands` can stand for a factor.
     const std::string word = unit.substr(0, unit.find('/'));
-    if (!word.empty() && word != "1" && unit != wanted && !has_dimension(word) && unknown_words_.insert(word).second)
-      report_.warnings.push_back(fmt::format("line {}: `{}` is no known unit, so it counts as 1", cell.at.line, word));
+    if (word != "1" && word != wanted.substr(0, wanted.find('/')) && !has_dimension(word)) {
+      if (const std::optional<double> count = counting_factor(word)) {
+        value *= *count;
+      } else if (unknown_words_.insert(word).second) {
+        report_.warnings.push_back(
+            fmt::format("line {}: `{}` is no known unit, so it counts as 1", cell.at.line, word));
+      }
+    }
     return value / factor.value_or(1);
   }
 

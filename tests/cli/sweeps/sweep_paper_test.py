@@ -106,6 +106,16 @@ references:
         self.study(SIZES + REFERENCES)
         self.expect(USAGE, self.conclave("sweep", "export", "results/sweep.sqlite", "-o", "published.csv"))
 
+    def test_a_table_can_count_in_thousands_or_in_bits(self):
+        sweep = SCENARIO + "metrics: { rate: performance.completed_per_s, flow: metrics.bytes_sent / sim_time_s }\n"
+        for metric, unit, shown in (("rate", "req/s", 2), ("rate", "Msgs/s", 2), ("rate", "kops/s", 2000),
+                                    ("flow", "Mbit/s", 250000), ("flow", "kB/s", 2000)):
+            with self.subTest(unit):
+                self.write("t.csv", f"{metric} ({unit})\n2\n")
+                result = self.study(sweep + f"references: {{ {metric}: {{ paper: {{ file: t.csv }} }} }}")
+                self.assertRegex(result.stdout, rf"paper +{shown} ")
+                self.assertEqual("", result.stderr)
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
