@@ -19,6 +19,10 @@ SettingsTable::SettingsTable(const Store& store, const SweepPlan& plan, const Wh
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) selected_points_++;
   store.each_point_settings([&](std::size_t point, const std::string& stored) {
+    if (!plan.held.empty())
+      for (const PointSetting& setting : PointSettings::from_text(stored).settings)
+        if (setting.origin == "default") defaults_.emplace(setting.path, setting.value);
+
     if (!where.has(plan.points.at(point), point)) return;
     PointSettings& own = points_[point] = PointSettings::from_text(stored);
     std::erase_if(own.settings, [](const PointSetting& setting) { return setting.value.empty(); });
@@ -62,6 +66,8 @@ std::vector<SettingsTable::Row> SettingsTable::rows() const {
       if (row == all.end())  // A setting that earlier points lack goes beside its neighbour.
         row = all.insert(next, {setting.path, {}, std::vector<std::string>(points_.size())});
 
+      const bool holds_default = setting.origin == kHeldOrigin && defaults_.contains({setting.path, setting.value});
+      if (setting.origin != "default" && !holds_default) row->is_default = false;
       row->origins.insert(setting.origin);
       row->values[column] = setting.value;
       next = row + 1;
@@ -113,7 +119,7 @@ CaptionedTables SettingsTable::for_paper() const {
     std::vector<TextTable> by_origin;
     for (const Row& row : all) {
       const std::string origin = join_text(row.origins, " or ");
-      if (row.varies() != varying || origin == "default") continue;
+      if (row.varies() != varying || row.is_default) continue;
 
       auto table = std::ranges::find(by_origin, origin, &TextTable::heading);
       if (table == by_origin.end()) table = by_origin.insert(table, {origin, header, header.size()});

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sweep/design/where.hpp"
@@ -39,6 +40,7 @@ class SettingsTable {
     std::string path;
     std::set<std::string> origins;
     std::vector<std::string> values;  ///< Each point has one, which is empty if it lacks the setting.
+    bool is_default = true;           ///< Each value is a default, which may be held.
 
     bool varies() const;
   };
@@ -48,6 +50,8 @@ class SettingsTable {
 
   const SweepPlan& plan_;
   std::map<std::size_t, PointSettings> points_;
+  /// Under `hold`, some point has each of these paths and values as a default. That point need not be selected.
+  std::set<std::pair<std::string, std::string>> defaults_;
   std::size_t selected_points_ = 0;
 };
 

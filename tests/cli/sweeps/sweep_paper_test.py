@@ -151,6 +151,14 @@ class Tables(Paper):
         self.assertIn("handling", self.export("sweep.yaml", "--settings"))
         self.assertNotIn("handling", table)
 
+    def test_held_defaults_are_left_out_too(self):
+        self.study(SIZES + "hold: count = 10")
+        self.assertRegex(self.export("sweep.yaml", "--settings", "--wide"), r"pbft.checkpoint\w*,default or held")
+        for where in ("count > 0", "count = 4"):
+            table = self.export("sweep.yaml", "--format", "markdown", "--settings", "--where", where)
+            self.assertIn("pbft.batch", table)
+            self.assertNotIn("pbft.checkpoint", table)
+
     def compiled(self, sweep):
         """Follows the manual, and returns the text of the PDF."""
         self.study(sweep)
