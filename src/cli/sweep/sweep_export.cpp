@@ -10,6 +10,7 @@
 #include "sweep/settings/settings_table.hpp"
 #include "sweep/statistics/comparison.hpp"
 #include "sweep/storage/export.hpp"
+#include "sweep/tables/markup_text.hpp"
 #include "sweep/tables/paper_table.hpp"
 
 namespace conclave {
@@ -65,7 +66,17 @@ std::size_t write_paper_tables(const SweepExportCommand& command, const SweepPla
                                Output& out) {
   tables.caption.insert(tables.caption.begin(), plan.title);
   const std::string name = plan.sweep + (command.settings ? "-settings" : "");
-  out.write(command.format == "latex" ? latex_tables(tables, name) : markdown_tables(tables));
+
+  if (command.format == "latex") {
+    const std::string latex = latex_tables(tables, name);
+    if (const std::string lacking = characters_beyond_pdflatex(latex); !lacking.empty())
+      print_sweep_warning(fmt::format(
+          "pdflatex lacks these characters by default: {}; replace them, or use XeLaTeX with a font that has them",
+          lacking));
+    out.write(latex);
+  } else {
+    out.write(markdown_tables(tables));
+  }
 
   std::size_t rows = 0;
   for (const TextTable& table : tables.tables) rows += table.rows.size() - table.header_rows;

@@ -67,9 +67,36 @@ std::string_view latex_command(std::string_view character) {
                                                                       {"≈", "$\\approx$"},
                                                                       {"×", "$\\times$"},
                                                                       {"→", "$\\rightarrow$"},
+                                                                      {"√", "$\\surd$"},
+                                                                      {"⌈", "$\\lceil$"},
+                                                                      {"⌉", "$\\rceil$"},
+                                                                      {"⌊", "$\\lfloor$"},
+                                                                      {"⌋", "$\\rfloor$"},
+                                                                      {"∈", "$\\in$"},
+                                                                      {"∝", "$\\propto$"},
+                                                                      {"≠", "$\\neq$"},
+                                                                      {"✓", "{\\usefont{U}{msa}{m}{n}\\char88}"},
+                                                                      {"«", "$\\scriptstyle\\ll$"},
+                                                                      {"»", "$\\scriptstyle\\gg$"},
                                                                       {"∞", "$\\infty$"}};
   const auto found = kCommands.find(character);
   return found == kCommands.end() ? std::string_view() : found->second;
+}
+
+std::string_view take_character(std::string_view& text) {
+  const std::string_view character = text.substr(0, std::max<std::size_t>(character_length(text), 1));
+  text.remove_prefix(character.size());
+  return character;
+}
+
+/// Returns an empty text for a character that is neither a superscript nor a subscript.
+std::string latex_script(std::string_view character) {
+  std::string_view raised = "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻", lowered = "₀₁₂₃₄₅₆₇₈₉₊₋";
+  for (const char plain : std::string_view("0123456789+-")) {
+    if (take_character(raised) == character) return std::string("$^") + plain + '$';
+    if (take_character(lowered) == character) return std::string("$_") + plain + '$';
+  }
+  return {};
 }
 
 }  // namespace
@@ -90,12 +117,13 @@ std::string latex_text(std::string_view text) {
   std::string out = text.starts_with('[') || text.starts_with('*') ? "{}" : "";
 
   for (char previous = ' '; !text.empty();) {
-    const std::string_view character = text.substr(0, std::max<std::size_t>(character_length(text), 1));
-    text.remove_prefix(character.size());
+    const std::string_view character = take_character(text);
     const char sign = character.front(), next = text.empty() ? ' ' : text.front();
 
     if (const std::string_view command = latex_command(character); !command.empty()) {
       out += command;
+    } else if (const std::string script = latex_script(character); !script.empty()) {
+      out += script;
     } else if (is_control_sign(sign)) {
       out += ' ';
     } else if (sign == '-' && is_digit(next) && is_sign_among(previous, " ([")) {
@@ -108,6 +136,26 @@ std::string latex_text(std::string_view text) {
     previous = sign;
   }
   return out;
+}
+
+std::string characters_beyond_pdflatex(std::string_view latex) {
+  // LaTeX of 2022 has the Latin letters up to U+017F with some gaps, and a few later characters.
+  constexpr std::string_view kGaps = "ÐÞðþĄąĐđĘęĦħĮįĸĿŀŉŊŋŦŧŲųſ";
+  constexpr std::string_view kLater =
+      "ƒǄǅǆǇǈǉǊǋǌǍǎǏǐǑǒǓǔǢǣǦǧǨǩǰǴǵȘșȚțȲȳȷˆˇ˘˙˜˝฿ḂḃḍḞḟḠḡḥḰḱḷṃṅṇṛṣṭẎẏẐẑẞỲỳ"
+      "‐‑‒—―‖‘’“”†‡•…‰‱※‽⁄⁎⁒₡₤₦₩₫€₱℃№℗℞℠™℧℮←↑↓␢␣◦◯♪⟨⟩ﬀﬁﬂﬃﬄﬅﬆ";
+
+  std::string lacking;
+  while (!latex.empty()) {
+    const std::string_view character = take_character(latex);
+    const auto is_in = [&](std::string_view text) { return text.find(character) != std::string_view::npos; };
+    const bool is_latin = character <= "\x7f" || (character >= "\u00a0" && character <= "\u017f");
+    if ((is_latin && !is_in(kGaps)) || is_in(kLater) || is_in(lacking)) continue;
+
+    if (!lacking.empty()) lacking += ' ';
+    lacking += character;
+  }
+  return lacking;
 }
 
 }  // namespace conclave

@@ -12,4 +12,7 @@ std::string markdown_text(std::string_view text);
 /// Common symbols and Greek letters become mathematics. Other scripts stay in UTF-8.
 std::string latex_text(std::string_view text);
 
+/// Returns the characters of a LaTeX source that pdflatex lacks without packages, separated by spaces.
+std::string characters_beyond_pdflatex(std::string_view latex);
+
 }  // namespace conclave

@@ -29,7 +29,7 @@ parameters: [{ grid: { platform.star.latency: [1ms, 5ms] } }]
 metrics: { delay: performance.latency_ns.p50, rate: performance.completed_per_s, done: performance.completed_share }
 """
 SIGNS = SIZES + r"""
-title: '50% of $x & \input{y} #1'
+title: '50% of $x & \input{y} #1 √n t₁ 10⁻³ ⌈n⌉ ∈ ∝ ✓ «a»'
 designs: { '[a]_b | <i>': {}, '*λ ~^"--': { faults: [{ behaviour: crash, agents: "replica[0..1]", at: 1500ms }] } }
 """
 
@@ -158,6 +158,12 @@ class Tables(Paper):
             table = self.export("sweep.yaml", "--format", "markdown", "--settings", "--where", where)
             self.assertIn("pbft.batch", table)
             self.assertNotIn("pbft.checkpoint", table)
+
+    def test_characters_that_pdflatex_lacks_get_a_warning(self):
+        self.study(SIZES + "title: Größe √t₁ 10⁻³ 5€ Wałęsa Nguyễn ę")
+        result = self.conclave("sweep", "export", "sweep.yaml", "--format", "latex")
+        self.assertIn(r"$\surd$t$_1$ 10$^-$$^3$", result.stdout)
+        self.assertIn("by default: ę ễ;", result.stderr)
 
     def compiled(self, sweep):
         """Follows the manual, and returns the text of the PDF."""
