@@ -72,7 +72,8 @@ std::string reference_text(double expected, const PointEstimate& estimate, doubl
   if (estimate.values == 0 || expected == 0) return text;
 
   const double percent = std::round(1000 * (estimate.mean - expected) / std::abs(expected)) / 10;
-  return text + (percent == 0 ? " (0.0%)" : fmt::format(" ({:+.1f}%)", percent));
+  const int decimals = std::abs(percent) < 1000 ? 1 : 0;
+  return text + (percent == 0 ? " (0.0%)" : fmt::format(" ({:+.{}f}%)", percent, decimals));
 }
 
 class SweepComparison {

@@ -13,8 +13,8 @@ namespace conclave {
 
 namespace {
 
-/// The characters and lines of `\small` type that fit a page of the class `article`, beside a caption.
-constexpr std::size_t kLatexWidth = 78, kLatexLines = 38;
+/// The characters and lines of `\footnotesize` type that fit a page of the class `article`, beside a caption.
+constexpr std::size_t kLatexWidth = 88, kLatexLines = 44, kLatexGap = 2;
 /// A longer cell is broken into lines. The first column has the paths of settings, which cannot be broken.
 constexpr std::size_t kLatexNameWidth = 56, kLatexCellWidth = 30;
 
@@ -72,17 +72,65 @@ std::string markdown_row(const TextRow& row, std::size_t columns) {
   return "| " + join_text(cells, " | ") + " |\n";
 }
 
+/// Returns the position of the space at which a long title or a value with its deviation can be broken, or npos.
+std::size_t cell_break(const std::string& cell, bool is_title) {
+  constexpr std::size_t kUnbrokenTitleMax = 12;
+  if (!is_title) return cell.ends_with("%)") ? cell.rfind(" (") : std::string::npos;
+  if (characters_in(cell) <= kUnbrokenTitleMax) return std::string::npos;
+
+  const std::size_t space = cell.find(' ', cell.size() / 3);
+  return space == std::string::npos ? cell.rfind(' ') : space;
+}
+
+/// Narrows the columns by continuing their cells in a second row, which has no name.
+TextTable with_broken_cells(const TextTable& table) {
+  TextTable narrow{table.heading, {}, table.header_rows};
+  for (std::size_t i = 0; i < table.rows.size(); i++) {
+    TextRow& first = narrow.rows.emplace_back(table.rows[i]);
+    TextRow second(first.size());
+    for (std::size_t column = 1; column < first.size(); column++) {
+      const std::size_t space = cell_break(first[column], i < table.header_rows);
+      if (space == std::string::npos) continue;
+      second[column] = first[column].substr(space + 1);
+      first[column].resize(space);
+    }
+
+    if (first == table.rows[i]) continue;
+    narrow.rows.push_back(std::move(second));
+    if (i < table.header_rows) narrow.header_rows++;
+  }
+  return narrow;
+}
+
+/// Removes the rows that have no value, unless they head other rows.
+TextRows without_empty_rows(TextRows rows, std::size_t header_rows) {
+  const auto is_value = [](const std::string& cell) { return !cell.empty() && cell != "–"; };
+  for (std::size_t i = rows.size(); i-- > header_rows;) {
+    const std::string& name = rows[i].front();
+    const bool has_next = i + 1 < rows.size() && rows[i + 1].size() > 1;
+    const bool heads_indented =
+        has_next && !name.empty() && name.front() != ' ' && rows[i + 1].front().starts_with(' ');
+    if (heads_indented || (has_next && rows[i].size() == 1)) continue;
+
+    if (std::none_of(rows[i].begin() + 1, rows[i].end(), is_value))
+      rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+  return rows;
+}
+
 /// Collects tabulars in floats. A float cannot break across pages, so a long table continues in another one.
 class LatexFloats {
  public:
   void add(const TextRows& rows, std::size_t header_rows) {
+    is_tight_ = split_columns(rows, kLatexWidth, kLatexNameWidth, 2 * kLatexGap).size() > 1;
+
     const std::span header = std::span(rows).first(header_rows);
     if (lines_ + rows.size() > kLatexLines && !bodies_.back().empty()) begin_float();
     begin_tabular(header);
 
     for (std::size_t i = header_rows; i < rows.size(); i++) {
       const bool follows_values = i > header_rows && rows[i - 1].size() > 1;
-      if (follows_values && lines_ >= kLatexLines) {
+      if (follows_values && lines_ >= kLatexLines && !rows[i].front().empty()) {
         end_tabular();
         begin_float();
         begin_tabular(header);
@@ -104,6 +152,7 @@ class LatexFloats {
 
   void begin_tabular(std::span<const TextRow> header) {
     const std::size_t columns = header.front().size();
+    bodies_.back() += fmt::format("\\setlength{{\\tabcolsep}}{{{}pt}}\n", is_tight_ ? 3 : 6);
     bodies_.back() +=
         fmt::format("\\par\\medskip\n\\begin{{tabular}}{{@{{}}l{}@{{}}}}\n\\toprule\n", std::string(columns - 1, 'r'));
     for (const TextRow& row : header) add_row(row, columns);
@@ -137,6 +186,7 @@ class LatexFloats {
 
   std::vector<std::string> bodies_{""};
   std::size_t lines_ = 0;  ///< The last float has this many lines.
+  bool is_tight_ = false;  ///< The current tabular fits only with narrow gaps.
 };
 
 }  // namespace
@@ -153,10 +203,18 @@ std::string markdown_tables(const CaptionedTables& tables) {
 }
 
 std::string latex_tables(const CaptionedTables& tables, const std::string& name) {
+  const auto parts_of = [](const TextTable& table) {
+    return split_columns(table.rows, kLatexWidth, kLatexNameWidth, kLatexGap);
+  };
+
   LatexFloats floats;
-  for (const TextTable& table : joined_tables(tables.tables))
-    for (const TextRows& part : split_columns(table.rows, kLatexWidth, kLatexNameWidth))
-      floats.add(part, table.header_rows);
+  for (TextTable& table : joined_tables(tables.tables)) {
+    if (parts_of(table).size() > 1) table = with_broken_cells(table);
+
+    const std::vector<TextRows> parts = parts_of(table);
+    for (const TextRows& part : parts)
+      floats.add(parts.size() > 1 ? without_empty_rows(part, table.header_rows) : part, table.header_rows);
+  }
 
   std::string label = name;
   std::ranges::replace_if(
@@ -166,7 +224,7 @@ std::string latex_tables(const CaptionedTables& tables, const std::string& name)
   std::string caption =
       fmt::format("\\caption{{{}}}\n\\label{{tab:{}}}", latex_text(caption_sentences(tables.caption)), label);
   for (const std::string& body : floats.bodies()) {
-    out += fmt::format("\\begin{{table}}[htbp]\n{}\n\\centering\\small\n{}\\end{{table}}\n", caption, body);
+    out += fmt::format("\\begin{{table}}[htbp]\n{}\n\\centering\\footnotesize\n{}\\end{{table}}\n", caption, body);
     caption = fmt::format("\\caption{{Table~\\ref{{tab:{}}}, continued.}}", label);
   }
   return out;

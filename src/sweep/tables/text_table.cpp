@@ -13,11 +13,11 @@ namespace {
 constexpr std::size_t kColumnGap = 3, kConsoleWidth = 120;
 
 /// Each width includes the gap after the column.
-std::vector<std::size_t> column_widths(const TextRows& rows) {
+std::vector<std::size_t> column_widths(const TextRows& rows, std::size_t gap) {
   std::vector<std::size_t> widths(rows.front().size());
   for (const TextRow& row : rows)
     for (std::size_t i = 0; i < row.size() && row.size() > 1; i++)
-      widths[i] = std::max(widths[i], characters_in(row[i]) + kColumnGap);
+      widths[i] = std::max(widths[i], characters_in(row[i]) + gap);
   return widths;
 }
 
@@ -27,9 +27,10 @@ std::size_t characters_in(const std::string& text) {
   return std::ranges::count_if(text, starts_character);
 }
 
-std::vector<TextRows> split_columns(const TextRows& rows, std::size_t width, std::size_t column_width_max) {
-  std::vector<std::size_t> widths = column_widths(rows);
-  for (std::size_t& each : widths) each = std::min(each, column_width_max + kColumnGap);
+std::vector<TextRows> split_columns(const TextRows& rows, std::size_t width, std::size_t column_width_max,
+                                    std::size_t gap) {
+  std::vector<std::size_t> widths = column_widths(rows, gap);
+  for (std::size_t& each : widths) each = std::min(each, column_width_max + gap);
 
   std::vector<TextRows> parts;
   for (std::size_t from = 1, until = 1; from < widths.size(); from = until) {
@@ -47,8 +48,8 @@ std::vector<TextRows> split_columns(const TextRows& rows, std::size_t width, std
 
 std::string aligned_rows(const TextRows& rows) {
   std::string text;
-  for (const TextRows& part : split_columns(rows, kConsoleWidth, kConsoleWidth)) {
-    const std::vector<std::size_t> widths = column_widths(part);
+  for (const TextRows& part : split_columns(rows, kConsoleWidth, kConsoleWidth, kColumnGap)) {
+    const std::vector<std::size_t> widths = column_widths(part, kColumnGap);
     for (const TextRow& row : part) {
       std::string line = "  ";
       for (std::size_t i = 0; i < row.size(); i++)

@@ -25,8 +25,9 @@ struct CaptionedTables {
 std::size_t characters_in(const std::string& text);
 
 /// Divides the columns among parts of at most `width` characters, each of which has a copy of the first column. No
-/// column counts as wider than `column_width_max`.
-std::vector<TextRows> split_columns(const TextRows& rows, std::size_t width, std::size_t column_width_max);
+/// column counts as wider than `column_width_max`, plus the `gap` after it.
+std::vector<TextRows> split_columns(const TextRows& rows, std::size_t width, std::size_t column_width_max,
+                                    std::size_t gap);
 
 /// Returns the rows for the console. Columns that do not fit continue below.
 std::string aligned_rows(const TextRows& rows);

@@ -165,6 +165,15 @@ class Tables(Paper):
         self.assertIn(r"$\surd$t$_1$ 10$^-$$^3$", result.stdout)
         self.assertIn("by default: ę ễ;", result.stderr)
 
+    def test_wide_tables_are_compact(self):
+        designs = "designs: { PBFT with its defaults: {}, Raft with its defaults: { agents.replica.stack: [raft] } }"
+        self.study(SIZES.replace("[4, 7, 10]", "4..8") + REFERENCES + designs)
+        self.assertEqual(1, self.export("sweep.yaml", "--format", "latex").count("toprule"))
+
+        settings = self.export("sweep.yaml", "--format", "latex", "--settings")
+        self.assertLessEqual(settings.count("toprule"), 5)
+        self.assertNotRegex(settings, r"(?m)^\S+( & \{--\})+ \\\\")
+
     def compiled(self, sweep):
         """Follows the manual, and returns the text of the PDF."""
         self.study(sweep)
