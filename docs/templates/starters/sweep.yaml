@@ -15,3 +15,4 @@ repetitions: 5   # seeds for each combination
 metrics:         # `conclave explain metrics` lists them
   latency: performance.latency_ns.p50
   messages: performance.messages_per_unit
+# references: { messages: { paper: { file: published.csv } } }   # expected values: a table or a formula

@@ -258,7 +258,9 @@ std::string first_sweep_text(const fs::path& named, const Scenario& scenario) {
       "{}"
       "repetitions: 10   # seeds for each combination\n"
       "metrics:          # `conclave explain metrics` lists them\n"
-      "{}",
+      "{}"
+      "# references: {{ messages: {{ paper: {{ file: published.csv }} }} }}   # expected values: a table or a "
+      "formula\n",
       flow_text(Value::scalar(named.string(), true)),
       grids.empty() ? "# parameters: [{ grid: { platform.star.latency: [1ms, 10ms] } }]\n" : grids,
       first_metrics_text(scenario));

@@ -64,6 +64,7 @@ CaptionedTables exported_results(const Store& store, const SweepPlan& plan, cons
 
 std::size_t write_paper_tables(const SweepExportCommand& command, const SweepPlan& plan, CaptionedTables tables,
                                Output& out) {
+  if (!command.where.empty()) tables.caption.insert(tables.caption.begin(), "selection: " + command.where);
   tables.caption.insert(tables.caption.begin(), plan.title);
   const std::string name = plan.sweep + (command.settings ? "-settings" : "");
 

@@ -116,6 +116,13 @@ references:
                 self.assertRegex(result.stdout, rf"paper +{shown} ")
                 self.assertEqual("", result.stderr)
 
+    def test_a_new_sweep_offers_them(self):
+        self.write("own.yaml", SCENARIO.removeprefix("scenario:\n"))
+        for subject, name in (("own.yaml", "own_sweep.yaml"), ("fresh.yaml", "fresh.yaml")):
+            self.expect(OK, self.conclave("new", "sweep", subject))
+            self.write(name, (self.folder / name).read_text().replace("# references:", "references:"))
+            self.assertRegex(self.conclave("sweep", "run", name).stdout, r"paper +32 ")
+
     def test_mistakes_are_named(self):
         file = "{ paper: { file: t.csv } }"
         for reference, table, error in (
@@ -173,6 +180,10 @@ class Tables(Paper):
         settings = self.export("sweep.yaml", "--format", "latex", "--settings")
         self.assertLessEqual(settings.count("toprule"), 5)
         self.assertNotRegex(settings, r"(?m)^\S+( & \{--\})+ \\\\")
+
+    def test_the_caption_names_the_selection(self):
+        self.study(SIZES)
+        self.assertIn("Selection: count = 7.", self.export("sweep.yaml", "--format", "latex", "--where", "count = 7"))
 
     def compiled(self, sweep):
         """Follows the manual, and returns the text of the PDF."""
