@@ -45,6 +45,9 @@ SITE_TOOLS := mkdocs mkdocs-material python3-pymdownx python3-pygments
 # The browser in which the suite `browser` opens reports.
 BROWSER := chromium
 
+# What compiles a sweep's figure and tables, and reads the PDF. Only the slow tests install it.
+PAPER := texlive-latex-base texlive-latex-recommended librsvg2-bin poppler-utils
+
 # The cluster to which the suite `external` submits sweeps, and the compiler for its node in Go. If these cannot be installed,
 # ctest lists their tests as skipped, which fails CI.
 CLUSTER := slurmctld slurmd slurm-client munge
@@ -54,7 +57,7 @@ GO := golang-go
 TOOLS := clang clang-format clang-tidy libclang-dev llvm-dev libclang-rt-dev flake8 mypy
 
 .DEFAULT_GOAL := help
-.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-suites test-mutants test-slow test-all test-times test-packages base-packages python-packages browser-packages external-packages ci-packages races bench peer scaling swarm explore bugs chaos published elections lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
+.PHONY: help pipeline quick pip fetched variants sanitize-engine envelope tables page page-tools node packages tools build run install package wheel interpreters frameworks outside outside-tools container test test-suites test-mutants test-slow test-all test-times test-packages base-packages python-packages browser-packages external-packages slow-packages ci-packages races bench peer scaling swarm explore bugs chaos published elections lint check large-units matrix sanitize fuzz golden site pictures docs format clean closed-forms big figures
 
 # Installs what is missing of the packages in $(1). This and the build take a lock, so that several targets can run at once.
 # apt-get gets no input and keeps changed configuration files, so that it cannot wait for the answer to a hidden question.
@@ -186,6 +189,9 @@ external-packages: base-packages
 
 test-packages: $(addsuffix -packages,$(SUITES))
 
+slow-packages: test-packages
+	$(call install,$(PAPER))
+
 # What the steps of .ci/run install.
 ci-packages: test-packages tools
 	$(call install,$(WHEEL_TOOLS) file debootstrap)
@@ -196,7 +202,7 @@ ifeq ($(R),)
 	@$(CTEST) -LE $(call any_label,slow $(SUITES))
 else
 	@$(call has_test,-R '$(value R)') || $(MAKE) --no-print-directory build MUTANTS=ON
-	@for suite in $(SUITES); do ! $(call has_test,-R '$(value R)' -L "^($$suite|slow)$$") || \
+	@for suite in $(SUITES) slow; do ! $(call has_test,-R '$(value R)' -L "^($$suite|slow)$$") || \
 	  $(MAKE) --no-print-directory $$suite-packages || exit 1; done
 	@$(CTEST) -R '$(value R)'
 endif
@@ -211,10 +217,10 @@ test-mutants: TARGET := --target conclave_mutant_programs
 test-mutants: base-packages build ## only the deliberate bugs that checks must detect
 	@$(CTEST) -L mutants
 
-test-slow: test-packages build ## only the mutants, the slow tests, and the generators and searches at their full size (EXCEPT=regex, SHARD=1/3)
+test-slow: slow-packages build ## only the mutants, the slow tests, and the generators and searches at their full size (EXCEPT=regex, SHARD=1/3)
 	@$(CTEST) -L slow $(if $(value EXCEPT),-E '$(value EXCEPT)') $(if $(SHARD),-I $(subst /,$(COMMA)$(COMMA),$(SHARD)))
 
-test-all: test-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
+test-all: slow-packages build ## all tests and `make frameworks`; prints the slowest build steps and tests
 	@status=0; ($(CTEST)) || status=$$?; $(FRAMEWORKS) || status=$$?; /usr/bin/python3 tests/times/slowest.py $(BUILD); exit $$status
 
 test-times: ## record the times of the last test runs in tests/times/seconds.txt, by which tests are ordered

@@ -22,6 +22,7 @@ namespace {
 /// A sweep of more runs must be confirmed.
 constexpr std::uint64_t kRunsUnconfirmed = 10'000;
 constexpr std::size_t kSweepWarningsShown = 5;
+constexpr std::size_t kSweepNotesShown = 20;
 constexpr std::size_t kPrecisionsShown = 10;
 
 void print_first_run(const VerdictTally::Count& count, const SweepPlan& plan) {
@@ -31,19 +32,19 @@ void print_first_run(const VerdictTally::Count& count, const SweepPlan& plan) {
 
 /// With a plan, each also gets the command that reproduces it.
 void print_frequent_topics(std::string_view noun, std::uint64_t runs, const VerdictTally::Counts& topics,
-                           const SweepPlan* plan) {
+                           std::size_t shown, const SweepPlan* plan) {
   if (runs > 0) fmt::print("  {:>8}  with {}\n", runs, noun);
   std::vector<const VerdictTally::Count*> texts;
   for (const auto& [key, topic] : topics) texts.push_back(&topic);
   std::stable_sort(texts.begin(), texts.end(), [](const auto* a, const auto* b) { return a->runs > b->runs; });
-  for (std::size_t i = 0; i < std::min(texts.size(), kSweepWarningsShown); i++) {
+  for (std::size_t i = 0; i < std::min(texts.size(), shown); i++) {
     const VerdictTally::Count& count = *texts[i];
     fmt::print("  {:>8}    {}{}\n", count.runs, count.texts_differ ? count.name + ", for example: " : "", count.text);
     if (plan) print_first_run(count, *plan);
   }
-  if (texts.size() > kSweepWarningsShown)
-    fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - kSweepWarningsShown,
-               texts.size() == kSweepWarningsShown + 1 ? noun.substr(0, noun.size() - 1) : noun);
+  if (texts.size() > shown)
+    fmt::print("  {:>8}    `sweep export` has {} other {}\n", "", texts.size() - shown,
+               texts.size() == shown + 1 ? noun.substr(0, noun.size() - 1) : noun);
 }
 
 void require_checker(const std::string& name, const Store* store) {
@@ -184,8 +185,8 @@ void print_checks_and_warnings(const RunTally& tally, const SweepPlan& plan) {
     fmt::print("  {:>8}    for example: {}\n", count.runs, count.text);
     print_first_run(count, plan);
   }
-  print_frequent_topics("warnings", tally.with_warnings, tally.warnings, &plan);
-  print_frequent_topics("notes", tally.with_notes, tally.notes, nullptr);
+  print_frequent_topics("warnings", tally.with_warnings, tally.warnings, kSweepWarningsShown, &plan);
+  print_frequent_topics("notes", tally.with_notes, tally.by_kind.notes, kSweepNotesShown, nullptr);
 }
 
 void print_precision(const PrecisionTally& tally, const SweepPlan& plan) {
@@ -206,6 +207,7 @@ void print_precision(const PrecisionTally& tally, const SweepPlan& plan) {
 }
 
 void print_plan_notes(const SweepPlan& plan) {
+  for (const std::string& warning : plan.warnings) fmt::print("warning: {}\n", warning);
   for (const std::string& note : plan.notes) fmt::print("note: {}\n", note);
 }
 

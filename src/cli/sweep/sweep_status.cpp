@@ -74,14 +74,14 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
     fmt::print("{}: {} of {} points have runs, from {} to {} each\n", plan.title, touched, plan.points.size(), *least,
                *most);
     fmt::print("{}\n", status.progress.text());
+    if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
+    print_plan_notes(plan);
     for (const auto& [name, runs] : tally.by_status) fmt::print("  {:>8}  {}\n", runs, name);
     print_checks_and_warnings(tally, plan);
     if (status.other_runs > 0)
       fmt::print("  {:>8}  of other programs, inputs, metrics or points: kept, not shown\n", status.other_runs);
     print_precision(status.precision, plan);
-    print_plan_notes(plan);
     if (status.parts) print_parts(*status.parts, command);
-    if (store) fmt::print("{}", sweep_answer_text(*store, plan, where));
     return;
   }
   std::map<std::string, std::uint64_t> by_check, by_vacuous_check, by_expectation;
@@ -105,6 +105,7 @@ void print_status(const SweepStatus& status, const SweepPlan& plan, const Store*
                               {"by_note", tally.by_note},
                               {"note_kinds", topics_json(tally.notes)},
                               {"notes", plan.notes},
+                              {"warnings", plan.warnings},
                               {"runs_per_point_least", *least},
                               {"runs_per_point_most", *most},
                               {"other_runs", status.other_runs}};

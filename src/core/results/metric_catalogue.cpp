@@ -171,6 +171,12 @@ class ResultWalk {
     if (parent.ends_with('.')) parent.remove_suffix(1);
     if (node.children.empty()) return fmt::format("`{}` is a single value", parent);
     if (node.find(kListEntry)) return fmt::format("`{0}` is a list: expected `{0}[0]` or `{0}[]`", parent);
+    if (key == "performance" && node.find("work_timing"))
+      return fmt::format(
+          "only the whole run has `performance`; expected a path below `{0}.work_timing` or `{0}.work`, such as "
+          "`{0}.work_timing.requests.latency_ns.max`",
+          parent);
+
     std::vector<std::string> keys;
     keys.reserve(node.children.size());
     for (const ResultNode& each : node.children) keys.push_back(each.name);

@@ -32,8 +32,16 @@ struct Operand {
 
 Operand read_operand(const std::string& text) {
   const std::optional<Quantity> quantity = parse_quantity(text);
-  if (!quantity) throw ExpressionError(fmt::format("`{}` is neither a number nor a quantity", text));
-  return {quantity->kind == Quantity::Kind::integer ? Quantity::Kind::number : quantity->kind, quantity->number()};
+  if (quantity)
+    return {quantity->kind == Quantity::Kind::integer ? Quantity::Kind::number : quantity->kind, quantity->number()};
+
+  // A size per time, such as `1MB/s`, is a bandwidth.
+  if (const std::size_t slash = text.find('/'); slash != std::string::npos) {
+    const auto size = parse_quantity(text.substr(0, slash)), rate = parse_quantity("1" + text.substr(slash));
+    if (size && rate && size->kind == Quantity::Kind::size)
+      return {Quantity::Kind::bandwidth, 8 * size->number() * rate->number()};
+  }
+  throw ExpressionError(fmt::format("`{}` is neither a number nor a quantity", text));
 }
 
 std::string result_text(Operand result) {
@@ -93,6 +101,7 @@ Operand apply_binary(const std::string& name, Operand a, Operand b) {
 struct Dimension {
   int time = 0;
   int bytes = 0;
+  int flops = 0;
   bool operator==(const Dimension&) const = default;
 
   static Dimension of(std::string_view unit) {
@@ -101,7 +110,7 @@ struct Dimension {
 
   std::string text() const {
     std::string above, below;
-    for (const auto& [name, power] : {std::pair("B", bytes), std::pair("s", time)}) {
+    for (const auto& [name, power] : {std::pair("B", bytes), std::pair("f", flops), std::pair("s", time)}) {
       const std::string factor = std::abs(power) > 1 ? fmt::format("{}^{}", name, std::abs(power)) : name;
       if (power > 0) above += (above.empty() ? "" : " ") + factor;
       if (power < 0) below += "/" + factor;
@@ -116,10 +125,49 @@ Dimension apply_unary(const std::string& name, Dimension a) {
 }
 
 Dimension apply_binary(const std::string& name, Dimension a, Dimension b) {
-  if (name == "*") return {a.time + b.time, a.bytes + b.bytes};
-  if (name == "/" || (name == "//" && (a == b || b == Dimension{}))) return {a.time - b.time, a.bytes - b.bytes};
+  if (name == "*") return {a.time + b.time, a.bytes + b.bytes, a.flops + b.flops};
+  if (name == "/" || (name == "//" && (a == b || b == Dimension{})))
+    return {a.time - b.time, a.bytes - b.bytes, a.flops - b.flops};
   if (a != b) throw ExpressionError(fmt::format("the units of `{}` do not match: {} and {}", name, a.text(), b.text()));
   return a;
+}
+
+/// A value in seconds, bytes and flops.
+struct MeasuredOperand {
+  double value = 0;
+  Dimension dimension;
+};
+
+MeasuredOperand apply_unary(const std::string& name, MeasuredOperand a) {
+  return {apply_unary(name, Operand{.value = a.value}).value, a.dimension};
+}
+
+MeasuredOperand apply_binary(const std::string& name, MeasuredOperand a, MeasuredOperand b) {
+  const Dimension dimension = apply_binary(name, a.dimension, b.dimension);
+
+  // As for a parameter, `//` rounds down to whole nanoseconds or bits per second.
+  double scale = 1;
+  if (name == "//") {
+    if (dimension == Dimension{.time = 1}) scale = 1e9;
+    if (dimension == Dimension{.time = -1, .bytes = 1}) scale = 8;
+
+    constexpr double kConversionError = 1e-13;
+    a.value *= scale;
+    if (std::abs(a.value - std::round(a.value)) < kConversionError * std::abs(a.value)) a.value = std::round(a.value);
+  }
+  return {apply_binary(name, Operand{.value = a.value}, Operand{.value = b.value}).value / scale, dimension};
+}
+
+MeasuredOperand measured_operand(const std::string& text) {
+  const auto [kind, value] = read_operand(text);
+  switch (kind) {
+    case Quantity::Kind::duration: return {value / 1e9, {.time = 1}};
+    case Quantity::Kind::size: return {value, {.bytes = 1}};
+    case Quantity::Kind::bandwidth: return {value / 8, {.time = -1, .bytes = 1}};
+    case Quantity::Kind::speed: return {value, {.flops = 1}};
+    case Quantity::Kind::rate: return {value, {.time = -1}};
+    default: return {value, {}};
+  }
 }
 
 /// As unit_of_path() names it.
@@ -189,10 +237,23 @@ class Expression::Parser {
     if (word.empty()) fail(paths_ ? "a number, a parameter or `(`" : "a number, a path or `(`");
     if (take("(")) return call(word, depth);
     if (is_digit(word.front())) {
-      read_operand(word);
-      return steps_.push_back({Step::Kind::constant, word});
+      const std::string constant = word + take_rate_unit();
+      read_operand(constant);
+      return steps_.push_back({Step::Kind::constant, constant});
     }
     operand(word);
+  }
+
+  /// Takes `/s`, `/min` or `/h`, unless that is a division by a parameter or a function.
+  std::string take_rate_unit() {
+    const std::string_view before = rest_;
+    if (paths_ && take("/")) {
+      const std::string unit = take_word();
+      if (parse_quantity("1/" + unit) && !resolve(unit) && !take("(")) return "/" + unit;
+    }
+
+    rest_ = before;
+    return {};
   }
 
   std::optional<std::string> resolve(std::string_view name) const {
@@ -280,6 +341,23 @@ std::optional<std::string> Expression::evaluate(const Lookup& lookup) const {
     return text ? std::optional(read_operand(*text)) : std::nullopt;
   });
   return result ? std::optional(result_text(*result)) : std::nullopt;
+}
+
+std::optional<Expression::Measure> Expression::measure(const Lookup& lookup) const {
+  const auto dimension = run<Dimension>([&](const std::string& name, bool constant) {
+    const std::string* text = constant ? &name : lookup(name);
+    return text ? std::optional(measured_operand(*text).dimension) : std::nullopt;
+  });
+  if (!dimension) return std::nullopt;
+
+  const auto value_of = [&](const std::string& name, bool constant) {
+    return std::optional(measured_operand(constant ? name : *lookup(name)));
+  };
+  try {
+    return Measure{run<MeasuredOperand>(value_of).value_or(MeasuredOperand()).value, dimension->text()};
+  } catch (const ExpressionError&) {
+    return Measure{HUGE_VAL, dimension->text()};
+  }
 }
 
 Expression Expression::of_results(std::string_view text) {

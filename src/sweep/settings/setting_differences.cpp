@@ -12,7 +12,7 @@
 #include "core/text/join_text.hpp"
 #include "core/text/json.hpp"
 #include "core/units.hpp"
-#include "sweep/settings/held_options.hpp"
+#include "scenario/document/yaml.hpp"
 
 namespace conclave {
 
@@ -74,13 +74,6 @@ std::string distinct_path_end(const std::string& path, const std::vector<Differi
   return path;
 }
 
-/// The path ends in `COMPONENT.OPTION`.
-bool may_hold_path(std::string_view path) {
-  const std::size_t dot = path.rfind('.');
-  const std::string_view section = path.substr(0, dot);
-  return may_hold(section.substr(section.rfind('.') + 1), path.substr(dot + 1));
-}
-
 /// Takes `agents.GROUP.` off the path of an option, so that the line names it once for all groups.
 std::string path_within_group(const std::string& path) {
   return path.substr(path.find('.', path.find('.') + 1) + 1);
@@ -92,9 +85,33 @@ std::string protocol_in_stack(const std::string& stack) {
   return names.substr(names.find_last_of(" [,") + 1);
 }
 
+/// Says what `hold` can do about the differences.
+std::string hold_remedy(const std::vector<DifferingSetting>& all, const HoldAdvice& advice, const SweepPlan& plan) {
+  if (std::ranges::none_of(all, may_hold_setting, &DifferingSetting::path))
+    return "they must fit the group or the workload, so `hold` leaves them";
+  if (advice.environmental().empty()) return "these points have different stacks or stated options";
+  if (!plan.held.empty()) return "`hold` keeps them equal only among points with the same reference";
+
+  const std::optional<HoldAdvice::Choice> choice = advice.choose(plan);
+  if (!choice) return "state them to keep them equal";
+
+  std::vector<std::string> others;
+  for (const DifferingSetting& setting : all)
+    if (std::ranges::count(choice->equalised, setting.path, path_within_group) == 0)
+      others.push_back(distinct_path_end(setting.path, all));
+
+  const bool needs_quotes = choice->condition.find_first_of(":#") != std::string::npos;
+  return fmt::format("`hold: {}` keeps them equal{}{}{}",
+                     needs_quotes ? flow_text(Value::scalar(choice->condition, true)) : choice->condition,
+                     advice.has_several_configurations() ? " among points with the same stacks and options" : "",
+                     others.empty() ? "" : ", except ", join_text(others, ", "));
+}
+
 }  // namespace
 
-void SettingDifferences::add(const PointSettings& point) {
+void SettingDifferences::add(std::size_t number, const PointSettings& point) {
+  advice_.add(number, point);
+
   ProtocolByGroup protocols;
   for (const PointSetting& setting : point.settings)
     if (setting.path.ends_with(".stack")) protocols[setting.path] = protocol_in_stack(setting.value);
@@ -132,26 +149,19 @@ std::map<std::string, std::set<std::string>> SettingDifferences::differing() con
   return found;
 }
 
-std::string SettingDifferences::derived_note(bool has_hold) const {
+std::string SettingDifferences::derived_note(const SweepPlan& plan) const {
   constexpr std::size_t kNamedMax = 6;
   std::vector<DifferingSetting> all;
   for (const auto& [path, values] : differing()) all.push_back(describe_difference(path, values));
   if (all.empty()) return {};
   std::ranges::stable_sort(all, {}, [](const DifferingSetting& each) { return std::pair(each.kind, -each.ratio); });
-  std::vector<std::string> named, unheld;
-  for (const DifferingSetting& setting : all) {
-    const std::string name = distinct_path_end(setting.path, all);
-    if (named.size() < kNamedMax) named.push_back(name + " " + setting.range);
-    if (!may_hold_path(setting.path)) unheld.push_back(name);
-  }
-  std::string remedy =
-      has_hold ? "`hold` keeps them constant only among points with the same reference" : "`hold` keeps them constant";
-  if (unheld.size() == all.size())
-    remedy = "they must fit the group or the workload, so `hold` leaves them";
-  else if (!unheld.empty())
-    remedy += ", except " + join_text(unheld, ", ");
+
+  std::vector<std::string> named;
+  for (const DifferingSetting& setting : all)
+    if (named.size() < kNamedMax) named.push_back(distinct_path_end(setting.path, all) + " " + setting.range);
   return fmt::format("derived settings differ between the points: {}{}; {}", join_text(named, ", "),
-                     all.size() > named.size() ? fmt::format(" and {} more", all.size() - named.size()) : "", remedy);
+                     all.size() > named.size() ? fmt::format(" and {} more", all.size() - named.size()) : "",
+                     hold_remedy(all, advice_, plan));
 }
 
 std::string SettingDifferences::hosts_note() const {
@@ -167,9 +177,9 @@ std::vector<std::string> setting_notes(const Store& store, const SweepPlan& plan
   if (!plan.presentation.empty() && parse_json<nlohmann::json>(plan.presentation).contains("sensitivity")) return {};
   SettingDifferences differences;
   store.each_point_settings([&](std::size_t point, const std::string& stored) {
-    if (where.has(plan.points.at(point), point)) differences.add(PointSettings::from_text(stored));
+    if (where.has(plan.points.at(point), point)) differences.add(point, PointSettings::from_text(stored));
   });
-  std::vector<std::string> notes{differences.derived_note(!plan.held.empty()), differences.hosts_note()};
+  std::vector<std::string> notes{differences.derived_note(plan), differences.hosts_note()};
   std::erase(notes, "");
   return notes;
 }

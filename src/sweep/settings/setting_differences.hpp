@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sweep/design/where.hpp"
+#include "sweep/settings/hold_advice.hpp"
 #include "sweep/settings/point_settings.hpp"
 #include "sweep/storage/store.hpp"
 
@@ -16,11 +17,12 @@ namespace conclave {
 
 class SettingDifferences {
  public:
-  void add(const PointSettings& point);
+  /// The numbers of the points must ascend.
+  void add(std::size_t number, const PointSettings& point);
 
   /// The line that names the derived settings that differ, or an empty text. Points are compared only if their groups
   /// of the same name run the same protocol, because a client's timers are meant to follow its servers' protocol.
-  std::string derived_note(bool has_hold) const;
+  std::string derived_note(const SweepPlan& plan) const;
   /// The line that says that the larger points share hosts, or an empty text.
   std::string hosts_note() const;
 
@@ -37,6 +39,7 @@ class SettingDifferences {
   std::map<std::string, std::set<std::string>> differing() const;
 
   std::map<ProtocolByGroup, SpreadByPath> systems_;
+  HoldAdvice advice_;
   std::set<std::uint32_t> agent_counts_;
   std::uint32_t agents_per_host_max_ = 0;
   std::size_t points_ = 0;

@@ -21,34 +21,7 @@ namespace conclave {
 
 namespace {
 
-constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16, kComparisonWidth = 120;
-
-std::size_t characters_in(const std::string& text) {
-  return std::ranges::count_if(text, [](char byte) { return (byte & 0xc0) != 0x80; });
-}
-
-using TextRows = std::vector<std::vector<std::string>>;
-
-/// Columns that do not fit continue below, beside a copy of the first.
-std::string aligned_rows(const TextRows& rows) {
-  constexpr std::size_t kGap = 3;
-  std::vector<std::size_t> widths(rows.front().size());
-  for (const auto& row : rows)
-    for (std::size_t i = 0; i < row.size() && row.size() > 1; i++)
-      widths[i] = std::max(widths[i], characters_in(row[i]) + kGap);
-  std::string text;
-  for (std::size_t from = 1, until = 1; from < widths.size(); from = until) {
-    std::size_t width = widths[0] + widths[until++];
-    while (until < widths.size() && width + widths[until] <= kComparisonWidth) width += widths[until++];
-    for (const auto& row : rows) {
-      std::string line = "  ";
-      for (std::size_t i = 0; i < std::min(until, row.size()); i = std::max(i + 1, from))
-        line += row[i] + std::string(widths[i] - std::min(widths[i], characters_in(row[i])), ' ');
-      if (line.erase(line.find_last_not_of(' ') + 1); !line.empty()) text += line + '\n';
-    }
-  }
-  return text;
-}
+constexpr std::size_t kComparedMetricsMax = 6, kComparedColumnsMax = 8, kComparedRowsMax = 16;
 
 /// The letters that qualify a mean.
 class CaveatMarks {
@@ -56,7 +29,6 @@ class CaveatMarks {
   /// `complete` is false if some runs of the point are not done. Only a duration omits incomplete work.
   std::string of(const PointCaveats& caveats, const PointEstimate& estimate, bool complete, bool is_duration) {
     std::string found;
-    if (estimate.half_width && estimate.values > 1) widest_ = std::max(widest_.value_or(0), *estimate.half_width);
     if (caveats.session_limited > 0)
       found += use('C', "client: much of the latency is the wait for one of a client's default sessions");
     if (caveats.incomplete > 0 && is_duration)
@@ -79,21 +51,29 @@ class CaveatMarks {
   }
 
   /// A line for each mark that was used.
-  std::string legend() const {
-    std::string lines;
-    for (const auto& [mark, meaning] : meanings_) lines += fmt::format("  {}  {}\n", mark, meaning);
+  std::vector<std::string> legend() const {
+    std::vector<std::string> lines;
+    lines.reserve(meanings_.size());
+    for (const auto& [mark, meaning] : meanings_) lines.push_back(fmt::format("  {}  {}", mark, meaning));
     return lines;
   }
 
-  bool are_all_intervals_empty() const { return widest_ == 0.0; }
-
  private:
   std::map<char, std::string_view> meanings_;
-  std::optional<double> widest_;  ///< of the half widths of all intervals
 };
 
 std::string metric_heading(const MetricSamples& metric, const std::string& unit) {
   return metric.label + (unit.empty() ? "" : fmt::format(" [{}]", unit)) + (metric.median ? ", median over seeds" : "");
+}
+
+/// Returns a text such as `29 (+3.4%)`. There is no relative deviation from zero.
+std::string reference_text(double expected, const PointEstimate& estimate, double factor) {
+  std::string text = estimate_text({.values = 1, .mean = expected}, factor, false);
+  if (estimate.values == 0 || expected == 0) return text;
+
+  const double percent = std::round(1000 * (estimate.mean - expected) / std::abs(expected)) / 10;
+  const int decimals = std::abs(percent) < 1000 ? 1 : 0;
+  return text + (percent == 0 ? " (0.0%)" : fmt::format(" ({:+.{}f}%)", percent, decimals));
 }
 
 class SweepComparison {
@@ -104,50 +84,64 @@ class SweepComparison {
         statistics_(summary.statistics),
         selection_{plan_.points, plan_.paths, summary.points} {}
 
-  std::string text() {
+  ComparedPoints compare() && {
     std::vector<const MetricSamples*> metrics;
     for (const MetricSamples* metric : statistics_.metrics(false)) {
       const nlohmann::ordered_json declared = declaration_of(*metric);
       const auto is_zero = [&](std::size_t point) { return metric->at(point).mean == 0; };
-      const bool optional = declared.value("optional", false),
-                 of_outcome = declared.value("path", "").starts_with("outcome.");
+      const bool optional = is_optional(*metric), of_outcome = declared.value("path", "").starts_with("outcome.");
       if (!optional || (of_outcome && metrics.size() < kComparedMetricsMax))
         metrics.push_back(metric);
       else if (!std::ranges::all_of(summary_.points, is_zero))
         further_.push_back(metric);
     }
+
     // Optional figures give up their own tables first, because they can still appear in the shared one.
     for (auto each = metrics.end(); each != metrics.begin() && metrics.size() > kComparedMetricsMax;) {
       --each;
-      if (!declaration_of(**each).value("optional", false)) continue;
+      if (!is_optional(**each)) continue;
       further_.insert(further_.begin(), *each);
       each = metrics.erase(each);
     }
+
     const auto shown = std::span(metrics).first(std::min(metrics.size(), kComparedMetricsMax));
-    std::string out;
     if (plan_.limit) {
-      out = limit_table(shown);
+      add_limit_table(shown);
+    } else if (!metrics.empty() && plan_.sampled.empty()) {
+      add_tables(shown);
     } else if (!metrics.empty()) {
-      out = plan_.sampled.empty() ? tables(shown) : correlation_tables(shown);
+      add_correlation_tables(shown);
     }
-    if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
-      out += fmt::format("`report` draws the series: {}\n", join_text(series, ", "));
-    out += marks_.legend();
-    if (marks_.are_all_intervals_empty())
-      out += "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`\n";
-    out += offered_load_remark();
-    std::vector<std::string> omitted;
-    if (const std::size_t left = metrics.size() - shown.size() + further_.size(); left > 0)
-      omitted.push_back(counted(left, "metric"));
-    if (!cells_.empty() && summary_.points.size() > cells_.size())
-      omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
-    if (!omitted.empty())
-      out +=
-          fmt::format("not shown: {}; --where selects points, and `report` shows all\n", join_text(omitted, " and "));
-    return out;
+
+    for (std::string& line : marks_.legend()) result_.caption.push_back(std::move(line));
+    result_.omitted = omitted_text(metrics.size() - shown.size() + further_.size());
+    add_advice();
+    return std::move(result_);
   }
 
  private:
+  std::string omitted_text(std::size_t metrics) const {
+    std::vector<std::string> omitted;
+    if (metrics > 0) omitted.push_back(counted(metrics, "metric"));
+    if (!cells_.empty() && summary_.points.size() > cells_.size())
+      omitted.push_back(counted(summary_.points.size() - cells_.size(), "point"));
+    return omitted.empty() ? "" : "not shown: " + join_text(omitted, " and ");
+  }
+
+  void add_advice() {
+    std::vector<std::string>& advice = result_.advice;
+    if (const std::vector<std::string> series = statistics_.series_labels(); !series.empty())
+      advice.push_back("`report` draws the series: " + join_text(series, ", "));
+    if (!plan_.references.empty() && (plan_.limit || !plan_.sampled.empty()))
+      advice.emplace_back("`report` draws the references");
+    if (has_repetitions_ && !has_variation_)
+      advice.emplace_back(
+          "all seeds gave the same values; add the variation that you expect, such as the link fault `jitter`");
+    if (!similar_throughputs_.empty()) advice.push_back(offered_load_remark());
+    if (!result_.omitted.empty())
+      advice.push_back(result_.omitted + "; --where selects points, and `report` shows all");
+  }
+
   std::string value(std::size_t point, const std::string& path) const {
     const std::string* own = plan_.points[point].find(path);
     return own ? shown_value(*own) : path.empty() ? "" : "not set";
@@ -155,7 +149,7 @@ class SweepComparison {
 
   using Metrics = std::span<const MetricSamples* const>;
 
-  std::string tables(Metrics metrics) {
+  void add_tables(Metrics metrics) {
     design_ = design_parameter(plan_.paths);
     others_ = selection_.free_parameters({design_});
     if (!others_.empty()) {
@@ -163,20 +157,26 @@ class SweepComparison {
       others_.erase(others_.begin());
     }
     for (const std::size_t point : summary_.points) place(point);
-    std::string out;
-    for (const MetricSamples* metric : metrics) out += table(*metric);
-    out += further_table();
+
+    for (const MetricSamples* metric : metrics) add_table(*metric);
+    add_further_table();
+
     const bool medians = std::ranges::all_of(metrics, &MetricSamples::median);
-    return out +
-           fmt::format("\n{}{}\n",
-                       has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
-                       : medians      ? "medians, whose intervals need 6 `repetitions`"
-                                      : "single runs, so raise `repetitions` for intervals",
-                       designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : "");
+    result_.caption.push_back(
+        fmt::format("{}{}",
+                    has_intervals_ ? fmt::format("{} with 95% confidence intervals", medians ? "medians" : "means")
+                    : medians      ? "medians"
+                                   : "single runs",
+                    designs_.size() > 1 ? fmt::format("; differences to {}, paired by seed", designs_.front()) : ""));
+    if (has_references_)
+      result_.caption.emplace_back("in parentheses: the deviation of the result from that reference");
+    if (!has_intervals_)
+      result_.advice.emplace_back(medians ? "the intervals of medians need 6 `repetitions`"
+                                          : "raise `repetitions` for intervals");
   }
 
   /// A row for each limit, with the metrics at its value.
-  std::string limit_table(Metrics metrics) {
+  void add_limit_table(Metrics metrics) {
     TextRows rows{{"", "limit", "95% interval", "runs that meet it"}};
     for (const MetricSamples* metric : metrics)
       rows.front().push_back(metric_heading(*metric, metric->display_unit().first));
@@ -192,14 +192,12 @@ class SweepComparison {
         rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
     }
     const std::string label = statistics_.label(plan_.limit.value_or(LimitRule()).parameter, plan_.paths);
-    std::string out = fmt::format("\n{}\n{}\n", limit_heading(plan_, label), aligned_rows(rows));
-    for (const std::string& remark : limit_remarks(plan_, summary_.limits)) out += remark + '\n';
-    return out;
+    result_.tables.push_back({limit_heading(plan_, label), std::move(rows)});
+    result_.caption = limit_remarks(plan_, summary_.limits);
   }
 
   /// For each metric, a row for each sampled parameter and a column for each design.
-  std::string correlation_tables(Metrics metrics) {
-    std::string out;
+  void add_correlation_tables(Metrics metrics) {
     bool has_gaps = false;
     for (const MetricSamples* metric : metrics) {
       TextRows rows{{""}};
@@ -211,11 +209,15 @@ class SweepComparison {
         rows[row + 1].push_back(estimate_text(effects[i].correlation, 1, true));
         has_gaps = has_gaps || effects[i].correlation.values == 0;
       }
-      out += fmt::format("\nrank correlation of {} with each sampled parameter\n{}", metric->label, aligned_rows(rows));
+      result_.tables.push_back(
+          {fmt::format("rank correlation of {} with each sampled parameter", metric->label), std::move(rows)});
     }
-    out += "\nSpearman's coefficients with 95% confidence intervals; `report` draws the scatter plots\n";
-    return has_gaps ? out + "  –  no coefficient: the parameter is not a number, or it or the metric does not vary\n"
-                    : out;
+
+    result_.caption.emplace_back("Spearman's coefficients with 95% confidence intervals");
+    result_.advice.emplace_back("`report` draws the scatter plots");
+    if (has_gaps)
+      result_.caption.emplace_back(
+          "  –  no coefficient: the parameter is not a number, or it or the metric does not vary");
   }
 
   void place(std::size_t point) {
@@ -243,6 +245,11 @@ class SweepComparison {
     return nlohmann::ordered_json::object();
   }
 
+  bool is_optional(const MetricSamples& metric) const {
+    return declaration_of(metric).value("optional", false) &&
+           std::ranges::count(plan_.references, metric.name, &MetricReference::metric) == 0;
+  }
+
   bool is_throughput(const MetricSamples& metric) const {
     return declaration_of(metric).value("path", metric.name) == "performance.completed_per_s";
   }
@@ -257,7 +264,6 @@ class SweepComparison {
 
   /// Names the columns that it concerns, and their groups of rows unless it concerns all.
   std::string offered_load_remark() const {
-    if (similar_throughputs_.empty()) return {};
     std::vector<std::string> places;
     for (const std::string& column : columns_) {
       std::vector<std::string> groups = groups_;
@@ -269,12 +275,14 @@ class SweepComparison {
     }
     const std::string head =
         across_.empty() ? "" : fmt::format("{} {}: ", statistics_.label(across_, plan_.paths), join_text(places, ", "));
-    return head + "under an open loop that all designs keep up with, throughputs differ only by the work in flight\n";
+    return head + "under an open loop that all designs keep up with, throughputs differ only by the work in flight";
   }
 
   void add_rows(const MetricSamples& metric, double factor, const std::string& group, const std::string& design,
                 TextRows& rows) {
     std::vector<std::string> means{design_.empty() ? group : design}, differences{"  difference"};
+    if (means.front().empty() && !plan_.references.empty()) means.front() = "simulated";
+
     bool present = false, compared = false;
     for (const std::string& column : columns_) {
       const auto own = cells_.find({group, design, column}), first = cells_.find({group, designs_.front(), column});
@@ -285,6 +293,8 @@ class SweepComparison {
              marks_.of(statistics_.caveats(own->second), estimate,
                        summary_.progress.of_point(plan_, own->second).complete(), metric.is_duration());
       present = true;
+      has_repetitions_ = has_repetitions_ || (estimate.values > 1 && !metric.binary);
+      has_variation_ = has_variation_ || metric.varies_at(own->second);
       has_intervals_ = has_intervals_ || estimate.interval;
       if (first == cells_.end() || first == own) continue;
       const PointEstimate paired = metric.difference(own->second, first->second);
@@ -302,19 +312,43 @@ class SweepComparison {
     if (compared) rows.push_back(std::move(differences));
   }
 
-  std::string table(const MetricSamples& metric) {
+  void add_reference_rows(const MetricSamples& metric, double factor, const std::string& group,
+                          const std::string& design, TextRows& rows) {
+    for (const MetricReference& reference : plan_.references) {
+      if (reference.metric != metric.name) continue;
+
+      TextRow row{"  " + reference.name};
+      bool has_values = false;
+      for (const std::string& column : columns_) {
+        const auto own = cells_.find({group, design, column});
+        const std::optional<double> expected =
+            own == cells_.end() ? std::nullopt : reference.at(plan_.points[own->second]);
+        row.push_back(expected ? reference_text(*expected, metric.at(own->second), factor) : "–");
+        has_values = has_values || expected;
+      }
+      if (!has_values) continue;
+
+      rows.push_back(std::move(row));
+      has_references_ = true;
+    }
+  }
+
+  void add_table(const MetricSamples& metric) {
     const auto [unit, factor] = metric.display_unit();
     TextRows rows{{statistics_.label(across_, plan_.paths)}};
     rows.front().insert(rows.front().end(), columns_.begin(), columns_.end());
     for (const std::string& group : groups_) {
       if (!design_.empty() && !group.empty()) rows.push_back({group + ":"});
-      for (const std::string& design : designs_) add_rows(metric, factor, group, design, rows);
+      for (const std::string& design : designs_) {
+        add_rows(metric, factor, group, design, rows);
+        add_reference_rows(metric, factor, group, design, rows);
+      }
     }
-    return fmt::format("\n{}\n{}", metric_heading(metric, unit), aligned_rows(rows));
+    result_.tables.push_back({metric_heading(metric, unit), std::move(rows)});
   }
 
   /// The remaining main figures share one table without differences, as far as they fit.
-  std::string further_table() {
+  void add_further_table() {
     constexpr std::size_t kRowsMax = 24;
     const std::size_t rows_each = groups_.size() * designs_.size();
     TextRows rows{{statistics_.label(across_, plan_.paths)}};
@@ -332,7 +366,7 @@ class SweepComparison {
           rows.emplace_back(std::move(own.front())).front() = join_text(names, ", ");
         }
     }
-    return rows.size() == 1 ? "" : "\nother main figures\n" + aligned_rows(rows);
+    if (rows.size() > 1) result_.tables.push_back({"other main figures", std::move(rows)});
   }
 
   const SweepSummary& summary_;
@@ -344,11 +378,15 @@ class SweepComparison {
   std::vector<std::string> groups_, designs_, columns_;
   std::vector<const MetricSamples*> further_;  ///< main figures that have no table yet
   bool has_intervals_ = false;
+  bool has_repetitions_ = false;  ///< Verdicts do not count, because they are equal in most sound studies.
+  bool has_variation_ = false;
+  bool has_references_ = false;
   /// The groups and columns in which all designs keep up, but their throughputs differ a little.
   std::set<std::pair<std::string, std::string>> similar_throughputs_;
   std::size_t groups_max_ = 0;
   std::map<std::array<std::string, 3>, std::size_t> cells_;  ///< the points by group, design and column
   CaveatMarks marks_;
+  ComparedPoints result_;
 };
 
 }  // namespace
@@ -372,8 +410,8 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
   return text;
 }
 
-std::string comparison_text(const Store& store, const SweepPlan& plan, const Where& where) {
-  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).text();
+ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where) {
+  if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).compare();
   // The sweep has stored all numbers under their paths. Messages per unit are counted only on request, so their total
   // gets a table.
   auto presentation =
@@ -390,7 +428,7 @@ std::string comparison_text(const Store& store, const SweepPlan& plan, const Whe
   SweepPlan shown = plan;
   shown.presentation = json_line(presentation);
   const SweepSummary summary(store, shown, where, paths);
-  return SweepComparison(summary).text();
+  return SweepComparison(summary).compare();
 }
 
 std::string point_table(const std::vector<MetricSamples>& metrics, const PointCaveats& caveats, bool complete) {
@@ -404,7 +442,9 @@ std::string point_table(const std::vector<MetricSamples>& metrics, const PointCa
     rows.back().push_back(estimate_text(estimate, factor, false) +
                           marks.of(caveats, estimate, complete, metric.is_duration()));
   }
-  return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" + marks.legend();
+
+  return aligned_rows(rows) + "\nmeans with 95% confidence intervals; --verbose prints all results\n" +
+         console_text({.caption = marks.legend()});
 }
 
 }  // namespace conclave

@@ -55,12 +55,18 @@ class Studies(Sweeps):
 
 class Differences(Studies):
     def test_the_table_and_the_figure_name_them_and_a_strict_sweep_passes(self) -> None:
-        line = rf"{DIFFER}: .*shortest_window \d+ms to \d+ms.*; `hold` keeps them constant"
+        line = rf"{DIFFER}: .*shortest_window \d+ms to \d+ms.*; `hold: count = 30` keeps them equal"
         self.assertRegex(self.study(FLEET), line)
         self.assertEqual(0, self.status()["checks_failed"])
         self.assertRegex(self.status()["setting_notes"][0], line)
         self.assertRegex(self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "f.svg")).stderr, line)
         self.assertNotIn(DIFFER, self.run_sweep("--where", "count = 4").stdout)
+
+    def test_the_advised_hold_removes_them_without_a_warning(self) -> None:
+        for varied in ("agents.replica.count: [3, 15]", "agents.replica.stack: [[raft], [pbft]]"):
+            sweep = RAFT + f"parameters: [{{ grid: {{ platform.star.latency: [80ms, 50ms], {varied} }} }}]\n"
+            advice = re.search(r"`(hold: latency = 80ms.*)` keeps them equal", self.study(sweep))[1]
+            self.assertNotRegex(self.study(sweep + advice), f"{DIFFER}|warning")
 
     def test_different_protocols_are_not_compared(self) -> None:
         near = RAFT.replace("50ms", "5ms")
@@ -103,6 +109,25 @@ class Stored(Studies):
         self.assertIn("1 reused", self.study(RAFT + "parameters: [{ grid: { agents.replica.handling: [0s, 1ms] } }]"))
         self.assertEqual([("0ns", "stated"), ("1ms", "stated")], self.setting("agents.replica.handling"))
 
+    def test_every_stated_key_is_listed_even_for_a_reused_run(self) -> None:
+        sweep = RAFT + "  heal_at: 2s\n  over_time: { every: 1s, after: 1s }\n"
+        self.study(sweep)
+        self.assertIn("1 reused", self.study(sweep + "set: { executor: automatic }"))
+        for path, value in (("heal_at", "2s"), ("over_time.after", "1s"), ("executor", "automatic")):
+            self.assertEqual([(value, "stated")], self.setting(path))
+
+    def test_gossip_defaults_are_those_of_the_run_and_are_not_held(self) -> None:
+        for layer, option, stated in (("forward_once", "fanout", ""), ("push", "rounds", ""), ("rumour", "k", ""),
+                                      ("rumour", "rounds", "faults: [{ behaviour: crash, agents: 'peer[1..29]', at: 0s }],")):
+            with self.subTest(layer=layer, option=option):
+                sweep = (f"scenario: {{ edition: 4, stop_at: 1min, {stated} agents: [{{ group: peer, "
+                         f"stack: [{layer}, gossip_peer], gossip_peer: {{ messages: 1 }} }}] }}\n"
+                         "parameters: [{ grid: { agents.peer.count: [30, 100] } }]\n")
+                self.assertRegex(self.study(sweep + "hold: count = 100"), rf"{option} \d+ to \d+.*`hold` leaves them")
+                path, before = f"agents.peer.{layer}.{option}", self.fingerprints("count = 30")
+                self.study(sweep + f"set: {{ {path}: {self.setting(path)[0][0]} }}")
+                self.assertEqual(before, self.fingerprints("count = 30"))
+
     def test_a_database_without_settings_says_so(self) -> None:
         self.study(FLEET)
         with contextlib.closing(sqlite3.connect(self.folder / "results/sweep.sqlite")) as database:
@@ -142,8 +167,25 @@ class Hold(Studies):
         ((timeout, _),) = self.setting("agents.replica.raft.election_timeout")
         designs = RAFT + f"designs: {{ derived: {{}}, stated: {{ agents.replica.raft.election_timeout: {timeout} }} }}\n"
         self.assertRegex(self.study(designs), f"{DIFFER}: .*election_spread")
-        self.assertIn("derives: election_timeout;", self.study(designs + "hold: design = derived"))
+        self.assertRegex(self.study(designs + "hold: design = derived"), "from `election_timeout: .*`election_spread` is")
         self.assertEqual(self.fingerprints("design = derived"), self.fingerprints("design = stated"))
+
+    def test_it_warns_of_what_follows_from_the_compared_option_or_stack(self) -> None:
+        attempts = FLEET.replace("alive: {}", "alive: {}\n  once: { agents.buyer.auctioneer.reawards: 0 }")
+        self.assertNotIn("`hold", self.study(attempts.replace("[4, 30]", "[4]")))
+        self.study(attempts + "hold: design = alive and count = 30")
+        (warning,) = self.status()["warnings"]
+        self.assertRegex(warning, "follow from `reawards: 0` at design=once.*`recalls` is 16 instead of")
+        self.assertNotIn("bid_window", warning)
+        self.assertIn(warning, self.conclave("report", "sweep.yaml", "-o", "f.svg").stderr)
+
+        protocols = RAFT.replace("50ms", "5ms") + "designs: { Raft: {}, PBFT: { agents.replica.stack: [pbft] } }\n"
+        self.assertRegex(self.study(protocols + "hold: design = PBFT"), r"warning: .*`stack: \[ ?raft ?\]`.*`retry` is 1s")
+
+    def test_an_option_without_effect_in_the_reference_is_not_held(self) -> None:
+        self.study(FLEET.split("designs")[0] + "parameters: [{ grid: { agents.buyer.auctioneer.mechanism: [vcg, bertsekas] } }]\n"
+                   "hold: mechanism = vcg")
+        self.assertEqual(["derived"], [origin for _, origin in self.setting("agents.buyer.auctioneer.round")])
 
     def test_stated_values_win_and_f_follows_the_size(self) -> None:
         table = self.study(RAFT + """\
@@ -156,7 +198,7 @@ hold: design = large
         self.assertEqual(("eager", "stated"), self.setting("agents.replica.raft.retransmit")[1])
         self.assertEqual([("3", "stated")], self.setting("agents.replica.raft.f"))
         self.assertEqual([("77", "stated"), ("77", "held")], self.setting("agents.replica.raft.history"))
-        self.assertIn("options that only `design = large` states: history;", table)
+        self.assertRegex(table, "warning: .*the default of `history`.*`history` is 77 instead of")
 
     def test_each_point_has_the_reference_with_its_other_parameters(self) -> None:
         table = self.study(RAFT + """\

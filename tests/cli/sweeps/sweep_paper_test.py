@@ -1,0 +1,215 @@
+"""A sweep shows expected values beside its results, and writes its tables for a paper."""
+
+import re
+import subprocess
+import unittest
+import xml.etree.ElementTree
+
+from sizes import only_in_full
+from support import OK, PROJECT, USAGE
+from sweep_support import Sweeps
+
+SCENARIO = """\
+scenario:
+  edition: 4
+  platform: { star: { latency: 5ms } }
+  agents:
+    - { group: replica, count: 4, stack: [pbft] }
+    - { group: client, stack: [consensus_client], workload: { requests: 3, every: 1s } }
+"""
+SIZES = SCENARIO + """\
+parameters: [{ grid: { agents.replica.count: [4, 7, 10] } }]
+repetitions: 2
+metrics: { messages: performance.messages_per_unit }
+"""
+REFERENCES = "references: { messages: { theory: 2 * count * count - count + 1, paper: { file: published.csv } } }\n"
+DELAYS = SCENARIO + """\
+designs: { small: {}, large: { agents.replica.count: 7 } }
+parameters: [{ grid: { platform.star.latency: [1ms, 5ms] } }]
+metrics: { delay: performance.latency_ns.p50, rate: performance.completed_per_s, done: performance.completed_share }
+"""
+SIGNS = SIZES + r"""
+title: '50% of $x & \input{y} #1 √n t₁ 10⁻³ ⌈n⌉ ∈ ∝ ✓ «a»'
+designs: { '[a]_b | <i>': {}, '*λ ~^"--': { faults: [{ behaviour: crash, agents: "replica[0..1]", at: 1500ms }] } }
+"""
+
+
+class Paper(Sweeps):
+    def setUp(self):
+        super().setUp()
+        self.write("published.csv", "count,messages\n4,32\n10,400\n")
+
+    def study(self, text, code=OK):
+        self.write("sweep.yaml", text)
+        return self.run_sweep(code=code)
+
+
+class References(Paper):
+    def test_they_get_rows_and_repeat_no_run(self):
+        self.study(SIZES)
+        table = self.study(SIZES + REFERENCES).stdout
+        self.assertIn(" 0 runs done", table)
+        self.assertRegex(table, r"theory +29 \(0.0%\) +92 \(0.0%\) +191 \(0.0%\)\n +paper +32 \(-9.4%\) +– +400 \(-52.3%\)")
+        self.assertIn("32 (-9.4%)", self.export("results/sweep.sqlite", "--format", "markdown"))
+
+        self.write("published.csv", "Replica count;Messages\r\n4;14,5\r\n5;1\r\n")
+        again = self.run_sweep()
+        self.assertRegex(again.stdout, r"(?s) 0 runs done.*paper +14.50 \(\+100.0%\)")
+        self.assertIn("1 row for which the sweep has no point, such as line 3", again.stderr)
+        self.expect(USAGE, self.conclave("sweep", "export", "sweep.yaml", "-o", "published.csv"))
+
+    def test_a_formula_is_a_dashed_line_and_a_table_has_markers(self):
+        self.study(SIZES + REFERENCES)
+        self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "f.svg"))
+        figure = xml.etree.ElementTree.parse(self.folder / "f.svg")
+        theory, paper = figure.findall(".//*[@class='reference']")
+        self.assertIn("stroke-dasharray", theory.attrib)
+        self.assertEqual(figure.find(".//{*}polyline").get("points").split(), re.findall(r"[\d.]+", theory.get("d")))
+        self.assertEqual(2, paper.get("d").count("M"))
+        self.assertLessEqual({"simulated", "theory", "paper", "400"}, {each.text for each in figure.findall(".//{*}text")})
+
+    def test_units_are_converted_and_a_row_can_name_its_design(self):
+        self.write("t.csv", "design,latency (us),delay (s),rate (1/min),done (%)\nlarge,5000,0.1,120,80\n")
+        result = self.study(DELAYS + """\
+set: { platform.star.bandwidth: 8Gbps }
+references:
+  delay: { hops: 10 * latency + 1MB / bandwidth, paper: &table { file: t.csv } }
+  rate: { bound: 1 / (latency - 1ms), paper: *table }
+  done: { paper: *table }
+""")
+        self.assertRegex(result.stdout, r"(?s)hops +11 \S+ +51 .*large.*paper +– +100 .*bound +– +250 .*paper +– +2 .*80 \(\+25.0%")
+        self.assertEqual(3, result.stdout.count("paper"))
+        self.assertRegex(result.stderr, r"^.*undefined at 2 points.*\n$")
+
+    def test_formulas_and_derive_use_the_values_of_a_design(self):
+        for small in ("{} }\nset: { agents.replica.count: 4 }", "{ agents.replica.count: 4 } }"):
+            self.write("sweep.yaml", SCENARIO + "designs: { large: { agents.replica.count: 7 }, small: " + small + """
+derive: { platform.star.latency: count * 1ms }
+metrics: { messages: performance.messages_per_unit }
+references: { messages: { theory: 2 * count * count - count + 1 } }
+""")
+            self.assertRegex(self.run_sweep("--db", f"{len(small)}.sqlite").stdout, r"(?s)92 \(0.0%.*29 \(0.0%")
+            self.assertIn("large platform.star.latency=7ms", self.conclave("sweep", "plan", "sweep.yaml").stdout)
+
+    def test_a_design_does_not_make_the_name_of_a_parameter_ambiguous(self):
+        self.assertIn("92 (0.0%)", self.study(SIZES + REFERENCES + "designs: { one: { agents.client.count: 1 } }").stdout)
+
+    def test_formulas_have_rates_and_round_down_to_nanoseconds(self):
+        table = self.study(DELAYS + """\
+references:
+  delay: { third: latency//3, rest: (latency - latency//3 * 3) * 1e6, queue: 1/(100/s - 3000/min), wire: 3kB / 1MB/s }
+  rate: { function: "8/min(2s, 4s)" }
+""").stdout
+        self.assertRegex(table, r"(?s)third +0.3333 .*rest +1[.0]* \S+ +2[.0]* .*queue +20 .*wire +3 .*function +4 ")
+
+    def test_an_export_of_the_database_does_not_overwrite_a_table(self):
+        self.study(SIZES + REFERENCES)
+        self.expect(USAGE, self.conclave("sweep", "export", "results/sweep.sqlite", "-o", "published.csv"))
+
+    def test_a_table_can_count_in_thousands_or_in_bits(self):
+        sweep = SCENARIO + "metrics: { rate: performance.completed_per_s, flow: metrics.bytes_sent / sim_time_s }\n"
+        for metric, unit, shown in (("rate", "req/s", 2), ("rate", "Msgs/s", 2), ("rate", "kops/s", 2000),
+                                    ("flow", "Mbit/s", 250000), ("flow", "kB/s", 2000)):
+            with self.subTest(unit):
+                self.write("t.csv", f"{metric} ({unit})\n2\n")
+                result = self.study(sweep + f"references: {{ {metric}: {{ paper: {{ file: t.csv }} }} }}")
+                self.assertRegex(result.stdout, rf"paper +{shown} ")
+                self.assertEqual("", result.stderr)
+
+    def test_a_new_sweep_offers_them(self):
+        self.write("own.yaml", SCENARIO.removeprefix("scenario:\n"))
+        for subject, name in (("own.yaml", "own_sweep.yaml"), ("fresh.yaml", "fresh.yaml")):
+            self.expect(OK, self.conclave("new", "sweep", subject))
+            self.write(name, (self.folder / name).read_text().replace("# references:", "references:"))
+            self.assertRegex(self.conclave("sweep", "run", name).stdout, r"paper +32 ")
+
+    def test_mistakes_are_named(self):
+        file = "{ paper: { file: t.csv } }"
+        for reference, table, error in (
+                ("dealy: { a: 1ms }", "", "did you mean `delay`"), ("delay: { a: latenzy }", "", "latency"),
+                ("delay: { a: 5 }", "", "the formula has no unit"), ("delay: { a: latency * latency }", "", "`s^2`"),
+                ("delay: 5ms", "", "needs a name"), ("delay: { a: { file: none.csv } }", "", "none.csv"),
+                (f"delay: {file}", "latency,delay\n1ms,7\n", "`7` lacks its unit"),
+                (f"delay: {file}", "hop,delay\n1ms,7ms\n5ms,9ms\n", "same parameters as line 2"),
+                (f"done: {file}", "latency,done\n1ms,80\n", "at most 1")):
+            with self.subTest(reference):
+                self.write("t.csv", table)
+                refused = self.study(DELAYS + f"references: {{ {reference} }}", USAGE).stderr
+                self.assertRegex(refused, rf"(?s)sweep.yaml:10:\d+: error.*{re.escape(error)}")
+
+
+class Tables(Paper):
+    def test_they_have_the_marks_and_the_caption_and_keep_text_as_text(self):
+        self.study(SIGNS)
+        markdown, latex = (self.export("sweep.yaml", "--format", name) for name in ("markdown", "latex"))
+        self.assertIn(r"| [a]\_b \| \<i\> | 29 ± 0 | 92 ± 0 | 191 ± 0 |", markdown)
+        self.assertIn(r"{}[a]\_b $|$ $<$i$>$ & 29 $\pm$ 0 & ", latex)
+        self.assertIn(r"\caption{50\% of \$x \& $\backslash$input", latex)
+        for table in (markdown, latex):
+            self.assertIn(" F2 ", table)
+            self.assertRegex(table, "confidence intervals; differences to .* F = failed")
+
+    def test_the_settings_leave_out_the_defaults(self):
+        self.study(SIZES + "hold: count = 10")
+        table = self.export("sweep.yaml", "--format", "markdown", "--settings")
+        self.assertIn("| platform.star.latency | 5ms |", table)
+        self.assertIn("| agents.replica.count | 4 | 7 | 10 |", table)
+        self.assertIn("**derived or held**", table)
+        self.assertIn("handling", self.export("sweep.yaml", "--settings"))
+        self.assertNotIn("handling", table)
+
+    def test_held_defaults_are_left_out_too(self):
+        self.study(SIZES + "hold: count = 10")
+        self.assertRegex(self.export("sweep.yaml", "--settings", "--wide"), r"pbft.checkpoint\w*,default or held")
+        for where in ("count > 0", "count = 4"):
+            table = self.export("sweep.yaml", "--format", "markdown", "--settings", "--where", where)
+            self.assertIn("pbft.batch", table)
+            self.assertNotIn("pbft.checkpoint", table)
+
+    def test_characters_that_pdflatex_lacks_get_a_warning(self):
+        self.study(SIZES + "title: Größe √t₁ 10⁻³ 5€ Wałęsa Nguyễn ę")
+        result = self.conclave("sweep", "export", "sweep.yaml", "--format", "latex")
+        self.assertIn(r"$\surd$t$_1$ 10$^-$$^3$", result.stdout)
+        self.assertIn("by default: ę ễ;", result.stderr)
+
+    def test_wide_tables_are_compact(self):
+        designs = "designs: { PBFT with its defaults: {}, Raft with its defaults: { agents.replica.stack: [raft] } }"
+        self.study(SIZES.replace("[4, 7, 10]", "4..8") + REFERENCES + designs)
+        self.assertEqual(1, self.export("sweep.yaml", "--format", "latex").count("toprule"))
+
+        settings = self.export("sweep.yaml", "--format", "latex", "--settings")
+        self.assertLessEqual(settings.count("toprule"), 5)
+        self.assertNotRegex(settings, r"(?m)^\S+( & \{--\})+ \\\\")
+
+    def test_the_caption_names_the_selection(self):
+        self.study(SIZES)
+        self.assertIn("Selection: count = 7.", self.export("sweep.yaml", "--format", "latex", "--where", "count = 7"))
+
+    def compiled(self, sweep):
+        """Follows the manual, and returns the text of the PDF."""
+        self.study(sweep)
+        manual = (PROJECT / "docs/sweeps.md").read_text()
+        self.write("paper.tex", re.search(r"```latex\n(.*?)```", manual, re.DOTALL)[1])
+        self.expect(OK, self.conclave("report", "sweep.yaml", "-o", "cost.svg"))
+        self.export("sweep.yaml", "--format", "latex", "-o", "results.tex")
+        self.export("sweep.yaml", "--format", "latex", "--settings", "-o", "settings.tex")
+
+        commands = re.search(r"```sh\n(rsvg-convert.*?)```", manual, re.DOTALL)[1] + "pdftotext -layout paper.pdf"
+        result = subprocess.run(["sh", "-ec", commands], cwd=self.folder, input="", capture_output=True, errors="replace")
+        self.assertEqual(0, result.returncode, result.stdout + result.stderr)
+        self.assertNotRegex(result.stdout, "Overfull|Float too large")
+        return (self.folder / "paper.txt").read_text()
+
+    @only_in_full
+    def test_latex_compiles_them(self):
+        text = self.compiled(SIGNS + REFERENCES)
+        self.assertIn(r"50% of $x & \input{y} #1", text)
+        self.assertRegex(text, r"(?s)theory.*Figure 1.*29 ± 0.*32 \(−9.4%\).*platform.star.latency +5ms")
+
+    @only_in_full
+    def test_wide_and_long_tables_fit_their_pages(self):
+        self.assertIn("continued", self.compiled(SIGNS.replace("[4, 7, 10]", "4..11") + REFERENCES + "hold: count = 11"))
+
+
+if __name__ == "__main__":
+    unittest.main()
