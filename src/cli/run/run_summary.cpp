@@ -114,10 +114,15 @@ SummaryFigures network_figures(const Report& report, const Placement& placement)
   if (metrics.latency.count() > 0)
     figures.add(fmt::format("latency about {} median, about {} p99, {} worst", rounded(metrics.latency.percentile(50)),
                             rounded(metrics.latency.percentile(99)), rounded(metrics.latency.most())));
+
+  // Flows fill a link without any queueing delay.
+  const NetworkSection& network = report.scenario.network;
+  const bool has_flows = metrics.transfers > 0 || network.model == NetworkModel::flow || network.flow_above;
   const std::string queueing = queueing_text(metrics);
-  if (queueing.empty() || busiest_resource(metrics).utilisation < kBusy) return figures;
+  if ((queueing.empty() && !has_flows) || busiest_resource(metrics).utilisation < kBusy) return figures;
+
   figures.new_line();
-  figures.add(queueing);
+  if (!queueing.empty()) figures.add(queueing);
   if (const ResourceUse use = report.bottleneck(); use.kind != ResourceUse::Kind::disk)
     add_bottleneck(use, report, placement, figures);
   return figures;

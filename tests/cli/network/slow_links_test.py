@@ -215,6 +215,10 @@ class Figures(SlowLinks):
         result = self.simulate(sender(), "{ group: b, count: 4, stack: [traffic] }", platform=SLOW_STAR)
         self.assert_near(6e9, self.host(result, "host-0")["waited_ns"])
 
+    def test_the_summary_names_a_link_that_flows_fill(self):
+        self.simulate(sender(more="count: 3"), RECEIVER, platform=SLOW_STAR, network="{ model: flow }")
+        self.assertIn("bottleneck: b[0] downlink, 100% utilised", self.conclave("run", "s.yaml").stdout)
+
     def test_a_core_that_agents_share_is_the_bottleneck(self):
         result = self.simulate("{ group: a, stack: [traffic], traffic: { to: b }, workload: { rate: 300/s, duration: 5s } }",
                                "{ group: b, count: 4, hosts: [host-1], stack: [traffic], handling: 5ms }", processors="shared")
