@@ -22,19 +22,23 @@ Time start_of_membership(std::span<const ConfigurationPeriod> periods, std::uint
   return since;
 }
 
-Time last_loss_of_state(const FaultTimeline& faults, AgentId replica) {
-  Time last = kStartOfRun;
+/// Returns kNever if the replica has kept its state since then.
+Time first_loss_of_state(const FaultTimeline& faults, AgentId replica, Time after) {
+  Time first = kNever;
   for (const Downtime& downtime : faults.downtimes(replica))
-    if (downtime.state_lost) last = std::max(last, downtime.window.until);
-  return last;
+    if (downtime.state_lost && downtime.window.until > after) first = std::min(first, downtime.window.until);
+  return first;
 }
 
 }  // namespace
 
 LaggingReplicas::Progress LaggingReplicas::remembered(AgentId replica) const {
   const Progress& progress = progress_[replica];
-  const bool is_lost = faults_.lost_state(replica, {progress.at + Duration(1), kNever});
-  return is_lost ? Progress{.executes = progress.executes} : progress;
+  const Time lost_at = first_loss_of_state(faults_, replica, progress.at);
+  if (lost_at == kNever) return progress;
+
+  const Loss loss{reached(replica, progress), lost_at};
+  return {.executes = progress.executes, .loss = loss.slot >= progress.loss.slot ? loss : progress.loss};
 }
 
 void LaggingReplicas::observe(const Event& event) {
@@ -51,6 +55,12 @@ void LaggingReplicas::note_decision(const Event& event, std::uint64_t sequence) 
   progress_[event.agent] = progress;
 }
 
+void LaggingReplicas::on_executed(const Event& event, std::uint64_t sequence) {
+  const Progress before = remembered(event.agent);
+  if (!before.executes) first_executed_.try_emplace(roster_.group_of(event.agent).agents.first, sequence);
+  progress_[event.agent] = {.applied = sequence, .at = event.time, .executes = true, .loss = before.loss};
+}
+
 void LaggingReplicas::on_checkpointed(const Event& event, std::uint64_t sequence) {
   Progress progress = remembered(event.agent);
   progress.applied = std::max(progress.applied, sequence);
@@ -60,12 +70,25 @@ void LaggingReplicas::on_checkpointed(const Event& event, std::uint64_t sequence
 
 /// A protocol need not execute requests at every replica. So decisions count for a replica that has executed nothing,
 /// unless they begin above the slot of the group's first execution.
-std::uint64_t LaggingReplicas::reached(AgentId replica) const {
-  const Progress progress = remembered(replica);
+std::uint64_t LaggingReplicas::reached(AgentId replica, const Progress& progress) const {
   const auto first = first_executed_.find(roster_.group_of(replica).agents.first);
   const bool lacks_start =
       first != first_executed_.end() && progress.applied < first->second && progress.lowest_decided > first->second;
   return lacks_start ? progress.applied : std::max(progress.applied, progress.highest_decided);
+}
+
+std::uint64_t LaggingReplicas::reached(AgentId replica) const {
+  return reached(replica, remembered(replica));
+}
+
+/// A replica lacks a forgotten slot from the loss of its state on, and any other slot from its first execution on.
+Time LaggingReplicas::start_of_lag(AgentId replica, std::span<const ExecutedSlot> missing) const {
+  const Loss loss = remembered(replica).loss;
+  const auto never_reached = std::ranges::upper_bound(missing, loss.slot, {}, &ExecutedSlot::sequence);
+  const Time since = never_reached == missing.end() ? kNever : never_reached->at;
+  if (never_reached == missing.begin()) return since;
+
+  return std::min(since, std::max(loss.at, missing.front().at));
 }
 
 std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group, std::span<const ExecutedSlot> slots,
@@ -77,8 +100,7 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
     const Time joined = start_of_membership(periods, group.agents.rank(id));
     if (joined == kNever || roster_.excuses(id, {last, last}) || faults_.is_down_for_good(id, last)) continue;
     const auto missing = std::ranges::upper_bound(slots, reached(id), {}, &ExecutedSlot::sequence);
-    const Time since =
-        missing == slots.end() ? kNever : std::max({missing->at, joined, last_loss_of_state(faults_, id)});
+    const Time since = std::max(joined, start_of_lag(id, {missing, slots.end()}));
     all.push_back({id, static_cast<std::size_t>(missing - slots.begin()), since});
   }
   return all;

@@ -33,7 +33,7 @@ class LaggingReplicas {
     AgentId id = kNobody;
     /// The position of the first slot that it lacks, or the number of slots if it lacks none.
     std::size_t first_missing = 0;
-    /// Since when it has lacked that slot as a member; kNever if it lacks none.
+    /// Since when it has been behind as a member; kNever if it lacks no slot.
     Time behind_since = kNever;
   };
   /// The replicas of one group that have stayed behind.
@@ -54,11 +54,7 @@ class LaggingReplicas {
   void on_decided(const Event& event, std::uint64_t sequence) {
     if (!progress_[event.agent].executes) note_decision(event, sequence);
   }
-  void on_executed(const Event& event, std::uint64_t sequence) {
-    Progress& progress = progress_[event.agent];
-    if (!progress.executes) first_executed_.try_emplace(roster_.group_of(event.agent).agents.first, sequence);
-    progress = {.applied = sequence, .at = event.time, .executes = true};
-  }
+  void on_executed(const Event& event, std::uint64_t sequence);
   /// A checkpoint is behind the replica's own executions, unless it is a snapshot from another replica.
   void on_checkpointed(const Event& event, std::uint64_t sequence);
 
@@ -77,17 +73,26 @@ class LaggingReplicas {
   Time deadline(const Member& member, Duration within, Time earliest_start, Time now) const;
 
  private:
+  /// The highest slot that a replica has lost with its state, and when. Losing fewer slots later changes neither.
+  struct Loss {
+    std::uint64_t slot = 0;
+    Time at{};
+  };
   struct Progress {
     std::uint64_t applied = 0;  ///< The last slot that it has executed, or restored from a snapshot.
     std::uint64_t lowest_decided = std::numeric_limits<std::uint64_t>::max();
     std::uint64_t highest_decided = 0;
     Time at{};  ///< When this entry last changed.
     bool executes = false;
+    Loss loss{};
   };
 
   void note_decision(const Event& event, std::uint64_t sequence);
   /// The replica's entry, without what a later restart has lost.
   Progress remembered(AgentId replica) const;
+  std::uint64_t reached(AgentId replica, const Progress& progress) const;
+  /// `missing` are the slots that the replica lacks, in ascending order. Returns kNever if there are none.
+  Time start_of_lag(AgentId replica, std::span<const ExecutedSlot> missing) const;
 
   const Roster& roster_;
   const FaultTimeline& faults_;

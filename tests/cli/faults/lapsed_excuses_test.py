@@ -93,6 +93,17 @@ class CatchUp(ExcuseTest):
                 report = self.simulate(self.RAFT, fault, checks=["catch_up"], stop_at="20s", strict=True)
                 self.assertEqual(1, check(report, "catch_up")["cases"]["undecided"])
 
+    def test_a_loss_of_state_resets_no_lag(self):
+        lost = {"agents": "replica[4]", "state": "lost"}
+        restart = {"behaviour": "crash_recover", "at": "19500ms", "lasts": "100ms", **lost}
+        self.assert_violates("catch_up", self.RAFT, cut_off("replica[4]", "2s"), restart, stop_at="20s")
+        self.simulate(self.RAFT, cut_off("replica[4]", "19500ms"), restart, checks=["catch_up"], stop_at="20s")
+
+        churn = {"behaviour": "churn", "up": "2s", "down": "200ms", **lost}
+        self.simulate(self.RAFT, churn, checks=["catch_up"], stop_at="80s")
+        for start in "2s", "25s":
+            self.assert_violates("catch_up", self.RAFT, cut_off("replica[4]", start), churn, stop_at="80s")
+
     def test_followers_that_are_all_a_moment_behind_pass(self):
         report = self.simulate(self.RAFT, checks=["catch_up"], stop_at="10003500us")
         self.assertEqual(4, check(report, "catch_up")["cases"]["undecided"])
