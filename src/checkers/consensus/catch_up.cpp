@@ -71,7 +71,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
       static const auto table = Params<Options>().add(
           "within", &Options::within,
           "time for which a replica may lack a decided slot when the run ends; it restarts at `heal_at` and after the "
-          "replica's downtime, and does not apply if the run has no message or timer left",
+          "replica's downtime or silence, and does not apply if the run has no message or timer left",
           {.least = Duration(1)});
       return table;
     }
@@ -191,10 +191,22 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
     }
   }
 
+  /// A fault that has ended only moves the deadline, as a downtime does.
+  bool is_still_excused(const Member& member, Time due, Time end) const {
+    const auto still_omits = [end](const PlannedFault& fault) {
+      return fault.window.overlaps(instant_before(end)) &&
+             traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits;
+    };
+    if (roster_.excuses(member.id, {end, end})) return true;
+
+    return std::ranges::any_of(roster_.planned_faults(member.id), still_omits) &&
+           excuses_state(roster_, member.id, {member.behind_since, due}, within_, end);
+  }
+
   void judge_lag(const Member& member, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
     CONCLAVE_ASSERT(member.behind_since != kNever);
     const Time due = lagging_.deadline(member, within_, heal_at_, end.at);
-    if (excuses_state(roster_, member.id, {member.behind_since, due}, within_, end.at)) {
+    if (is_still_excused(member, due, end.at)) {
       cases.excused++;
       return;
     }

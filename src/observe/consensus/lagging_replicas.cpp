@@ -4,6 +4,7 @@
 #include <chrono>
 #include <limits>
 
+#include "core/component.hpp"
 #include "observe/deadline_clock.hpp"
 #include "words/consensus/events.hpp"
 
@@ -106,14 +107,28 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
   return all;
 }
 
+std::vector<TimeWindow> LaggingReplicas::ended_excuses(AgentId replica, Time now) const {
+  std::vector<TimeWindow> periods;
+  for (const PlannedFault& fault : roster_.planned_faults(replica)) {
+    if (fault.window.until >= now || fault.window.until <= fault.window.from || !roster_.excuses(replica, fault.window))
+      continue;
+    if (traits_of(BehaviourKind::kName, fault.behaviour).fault.only_omits) periods.push_back(fault.window);
+  }
+  return periods;
+}
+
 Time LaggingReplicas::deadline(const Member& member, Duration within, Time earliest_start, Time now) const {
   if (member.behind_since == kNever) return kNever;
 
-  DeadlineClock clock(std::max(member.behind_since, earliest_start), within);
+  std::vector<TimeWindow> interruptions = ended_excuses(member.id, now);
   for (const Downtime& downtime : faults_.downtimes(member.id)) {
     const auto [from, until] = downtime.window;
-    clock.interrupt({from, until == kNever ? std::max(from, now) : until});
+    interruptions.push_back({from, until == kNever ? std::max(from, now) : until});
   }
+  std::ranges::stable_sort(interruptions, {}, &TimeWindow::from);
+
+  DeadlineClock clock(std::max(member.behind_since, earliest_start), within);
+  for (const TimeWindow& interruption : interruptions) clock.interrupt(interruption);
   return clock.due();
 }
 

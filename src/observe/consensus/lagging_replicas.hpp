@@ -68,8 +68,8 @@ class LaggingReplicas {
   /// lacked them only for a moment, as when a run is stopped under load. That excuse does not hold if the run has
   /// `settled`, which means that it has completed its requests and ended by itself.
   std::optional<Lag> lag(const Group& group, std::span<const ExecutedSlot> slots, Time end, bool settled) const;
-  /// When the member has been behind for `within`, on a DeadlineClock that its downtimes interrupt; kNever if it is
-  /// not. A member that is still down is taken to return at `now`.
+  /// When the member has been behind for `within`, on a DeadlineClock that its downtimes and ended excuses interrupt;
+  /// kNever if it is not. A member that is still down is taken to return at `now`.
   Time deadline(const Member& member, Duration within, Time earliest_start, Time now) const;
 
  private:
@@ -87,6 +87,8 @@ class LaggingReplicas {
     Loss loss{};
   };
 
+  /// The periods of the faults that have excused the replica for its omissions, and have ended before `now`.
+  std::vector<TimeWindow> ended_excuses(AgentId replica, Time now) const;
   void note_decision(const Event& event, std::uint64_t sequence);
   /// The replica's entry, without what a later restart has lost.
   Progress remembered(AgentId replica) const;

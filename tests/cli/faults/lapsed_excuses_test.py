@@ -80,11 +80,16 @@ class CatchUp(ExcuseTest):
     RAFT = replicated("raft", 5, first_leader=0)
     PAUSE = {"behaviour": "pause", "agents": "replica[0]", "from": "4s", "until": "8s"}
 
-    def test_a_long_lag_is_untested_until_the_named_end(self):
-        faults = cut_off("replica[4]", "2s"), self.PAUSE
+    def assert_untested_until_the_named_end(self, *faults):
         untested = check(self.simulate(self.RAFT, *faults, checks=["catch_up"], stop_at="20s", code=CHECK_FAILED), "catch_up")
         self.assertEqual("vacuous", untested["state"])
         self.assert_violates("catch_up", self.RAFT, *faults, stop_at=re.search(r"`stop_at: (\w+)`", untested["detail"])[1])
+
+    def test_a_long_lag_is_untested_until_the_named_end(self):
+        self.assert_untested_until_the_named_end(cut_off("replica[4]", "2s"), self.PAUSE)
+
+    def test_an_ended_excuse_only_moves_the_deadline(self):
+        self.assert_untested_until_the_named_end(cut_off("replica[4]", "2s"), silent("replica[4]", "11s", "12s"))
 
     def test_a_replica_that_has_just_returned_passes_without_having_caught_up(self):
         restart = {"behaviour": "crash_recover", "agents": "replica[4]", "at": "2s", "until": "19999ms"}
