@@ -144,9 +144,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
  private:
   using Member = LaggingReplicas::Member;
 
-  /// A lag is long if it has lasted for this part of the run and this time. The stop rule has the same limits.
-  static constexpr std::int64_t kLongLagsPerRun = 4;
-  static constexpr Duration kLongLagLeast = std::chrono::seconds(1);
+  static constexpr Duration kBriefLagLeast = std::chrono::seconds(1);
 
   /// The replicas that have kept up are no evidence that one which is far behind catches up.
   Verdict untested(CaseCounts cases) const {
@@ -159,11 +157,18 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
             .cases = cases};
   }
 
+  /// The time for which a connected replica may trail the others. A derived bound has ten steps of recovery, each of
+  /// which covers the protocol's timers and a round of messages.
+  Duration brief_lag(Time end) const {
+    constexpr std::int64_t kBriefLagsPerBound = 10, kBriefLagsPerRun = 4;
+    return std::max(kBriefLagLeast, std::min(within_ / kBriefLagsPerBound, (end - kStartOfRun) / kBriefLagsPerRun));
+  }
+
   /// False for a member that has only just fallen behind, restarted, or regained its link to the replica `ahead`.
   bool has_lagged_long(const Member& member, AgentId ahead, Time end) const {
-    const Duration length = std::max(kLongLagLeast, (end - kStartOfRun) / kLongLagsPerRun);
-    const bool has_reconnected = cuts_ && cuts_->separates(member.id, ahead, {end - length, end}) &&
-                                 !cuts_->separates(member.id, ahead, instant_before(end));
+    const bool is_cut_off = cuts_ && cuts_->separates(member.id, ahead, instant_before(end));
+    const Duration length = is_cut_off ? kBriefLagLeast : brief_lag(end);
+    const bool has_reconnected = cuts_ && !is_cut_off && cuts_->separates(member.id, ahead, {end - length, end});
     return !has_reconnected && lagging_.deadline(member, length, heal_at_, end) <= end;
   }
 
@@ -254,7 +259,8 @@ const bool registered = NewCheckerCatalog::add<ReplicaCatchUp>(
               "a request, a replica may lack slots without requests at the end of the log. It is excused if it is down "
               "for good, or is not a member at the end. A replica that has lost its state must reach the slots again. "
               "One that is behind and not yet overdue is undecided, and leaves the check untested if that has lasted "
-              "for a quarter of the run and at least 1 s.",
+              "for 1 s. Unless the replica is cut off, it must also have lasted for a tenth of `within` or a quarter "
+              "of the run.",
      .traits = {.checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true,
                 .instance = {.part = JudgedPart::group}}});

@@ -109,6 +109,11 @@ class CatchUp(ExcuseTest):
         for start in "2s", "25s":
             self.assert_violates("catch_up", self.RAFT, cut_off("replica[4]", start), churn, stop_at="80s")
 
+    def test_a_lag_of_seconds_is_untested_late_in_a_run(self):
+        self.assert_untested_until_the_named_end(cut_off("replica[4]", "17s"))
+        self.assert_untested_until_the_named_end({"link": "loss", "agents": "replica[4]", "from": "17s",
+                                                  "kinds": ["append_entries"]})
+
     def test_followers_that_are_all_a_moment_behind_pass(self):
         report = self.simulate(self.RAFT, checks=["catch_up"], stop_at="10003500us")
         self.assertEqual(4, check(report, "catch_up")["cases"]["undecided"])
