@@ -139,13 +139,22 @@ class DownForGood(ExcuseTest):
 
 
 class OtherChecks(ExcuseTest):
+    HIERARCHY = [{"group": "member", "count": 9, "stack": ["hierarchy_member"]},
+                 {"group": "owner", "stack": ["job_owner"], "workload": {"rate": "0.5/s", "duration": "20s"}}]
+
     def test_a_deposed_root_is_excused_by_a_cut_as_a_worker_is(self):
-        agents = [{"group": "member", "count": 9, "stack": ["hierarchy_member"]},
-                  {"group": "owner", "stack": ["job_owner"], "workload": {"rate": "0.5/s", "duration": "20s"}}]
+        self.simulate(self.HIERARCHY, {"link": "partition", "between": ["member[leader]", "member[rest]"], "from": "3s"})
         for member in "member[0]", "member[1]":
             with self.subTest(member):
-                self.simulate(agents, cut_off(member, "3s"))
-                self.assert_violates("tree", agents, {"link": "loss", "agents": member, "from": "3s"})
+                self.simulate(self.HIERARCHY, cut_off(member, "3s"))
+                self.simulate(self.HIERARCHY, {"behaviour": "isolate", "agents": member, "from": "3s"})
+
+    def test_a_deposed_root_has_the_deadline_of_a_worker_under_loss(self):
+        for member in "member[0]", "member[1]":
+            with self.subTest(member):
+                loss = {"link": "loss", "agents": member, "from": "3s"}
+                self.assertEqual(1, check(self.simulate(self.HIERARCHY, loss, stop_at="30s"), "tree")["cases"]["undecided"])
+                self.assert_violates("tree", self.HIERARCHY, loss)
 
     def test_a_queue_at_the_sender_is_no_loss(self):
         report = self.simulate(stream("at_most_once", 5, {**LOAD, "payload": "500kB"}), checks=["delivery_recovery"],
