@@ -51,7 +51,7 @@ constexpr std::pair<std::string_view, std::string_view> kDerivedOptions[] = {
      "indirect_probes probe_interval probe_timeout profile reconnect_interval suspicion_max_multiplier "
      "suspicion_multiplier suspicion_timeout transmissions"},
     {"vote_requester", "deadline"},
-    {"conservation coverage deadlock failure_detection job_stop membership_accuracy model_progress progress "
+    {"catch_up conservation coverage deadlock failure_detection job_stop membership_accuracy model_progress progress "
      "reliable_broadcast sender_belief tree",
      "orphaned quiet within"},
 };

@@ -35,6 +35,7 @@ class Defaults(CliTest):
                 self.assertRegex(pages.split(f"### {owner}\n")[1].split("### ")[0], rf"\| `{option}` \|.* \| {cell} \|")
         self.assertNotRegex(pages, r"(from|in) edition \d")
         self.assertIn("derived from the scenario; otherwise 5s", self.said("explain", "progress.within"))
+        self.assertIn("derived from the scenario; otherwise 5s", self.said("explain", "catch_up.within"))
 
     @only_in_full
     def test_a_run_changes_only_the_defaults_that_are_called_derived(self):
