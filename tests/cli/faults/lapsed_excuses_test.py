@@ -80,11 +80,16 @@ class CatchUp(ExcuseTest):
     RAFT = replicated("raft", 5, first_leader=0)
     PAUSE = {"behaviour": "pause", "agents": "replica[0]", "from": "4s", "until": "8s"}
 
-    def test_a_long_lag_is_untested_until_the_named_end(self):
-        faults = cut_off("replica[4]", "2s"), self.PAUSE
+    def assert_untested_until_the_named_end(self, *faults):
         untested = check(self.simulate(self.RAFT, *faults, checks=["catch_up"], stop_at="20s", code=CHECK_FAILED), "catch_up")
         self.assertEqual("vacuous", untested["state"])
         self.assert_violates("catch_up", self.RAFT, *faults, stop_at=re.search(r"`stop_at: (\w+)`", untested["detail"])[1])
+
+    def test_a_long_lag_is_untested_until_the_named_end(self):
+        self.assert_untested_until_the_named_end(cut_off("replica[4]", "2s"), self.PAUSE)
+
+    def test_an_ended_excuse_only_moves_the_deadline(self):
+        self.assert_untested_until_the_named_end(cut_off("replica[4]", "2s"), silent("replica[4]", "11s", "12s"))
 
     def test_a_replica_that_has_just_returned_passes_without_having_caught_up(self):
         restart = {"behaviour": "crash_recover", "agents": "replica[4]", "at": "2s", "until": "19999ms"}
@@ -92,6 +97,22 @@ class CatchUp(ExcuseTest):
             with self.subTest(fault):
                 report = self.simulate(self.RAFT, fault, checks=["catch_up"], stop_at="20s", strict=True)
                 self.assertEqual(1, check(report, "catch_up")["cases"]["undecided"])
+
+    def test_a_loss_of_state_resets_no_lag(self):
+        lost = {"agents": "replica[4]", "state": "lost"}
+        restart = {"behaviour": "crash_recover", "at": "19500ms", "lasts": "100ms", **lost}
+        self.assert_violates("catch_up", self.RAFT, cut_off("replica[4]", "2s"), restart, stop_at="20s")
+        self.simulate(self.RAFT, cut_off("replica[4]", "19500ms"), restart, checks=["catch_up"], stop_at="20s")
+
+        churn = {"behaviour": "churn", "up": "2s", "down": "200ms", **lost}
+        self.simulate(self.RAFT, churn, checks=["catch_up"], stop_at="80s")
+        for start in "2s", "25s":
+            self.assert_violates("catch_up", self.RAFT, cut_off("replica[4]", start), churn, stop_at="80s")
+
+    def test_a_lag_of_seconds_is_untested_late_in_a_run(self):
+        self.assert_untested_until_the_named_end(cut_off("replica[4]", "17s"))
+        self.assert_untested_until_the_named_end({"link": "loss", "agents": "replica[4]", "from": "17s",
+                                                  "kinds": ["append_entries"]})
 
     def test_followers_that_are_all_a_moment_behind_pass(self):
         report = self.simulate(self.RAFT, checks=["catch_up"], stop_at="10003500us")
@@ -118,13 +139,22 @@ class DownForGood(ExcuseTest):
 
 
 class OtherChecks(ExcuseTest):
+    HIERARCHY = [{"group": "member", "count": 9, "stack": ["hierarchy_member"]},
+                 {"group": "owner", "stack": ["job_owner"], "workload": {"rate": "0.5/s", "duration": "20s"}}]
+
     def test_a_deposed_root_is_excused_by_a_cut_as_a_worker_is(self):
-        agents = [{"group": "member", "count": 9, "stack": ["hierarchy_member"]},
-                  {"group": "owner", "stack": ["job_owner"], "workload": {"rate": "0.5/s", "duration": "20s"}}]
+        self.simulate(self.HIERARCHY, {"link": "partition", "between": ["member[leader]", "member[rest]"], "from": "3s"})
         for member in "member[0]", "member[1]":
             with self.subTest(member):
-                self.simulate(agents, cut_off(member, "3s"))
-                self.assert_violates("tree", agents, {"link": "loss", "agents": member, "from": "3s"})
+                self.simulate(self.HIERARCHY, cut_off(member, "3s"))
+                self.simulate(self.HIERARCHY, {"behaviour": "isolate", "agents": member, "from": "3s"})
+
+    def test_a_deposed_root_has_the_deadline_of_a_worker_under_loss(self):
+        for member in "member[0]", "member[1]":
+            with self.subTest(member):
+                loss = {"link": "loss", "agents": member, "from": "3s"}
+                self.assertEqual(1, check(self.simulate(self.HIERARCHY, loss, stop_at="30s"), "tree")["cases"]["undecided"])
+                self.assert_violates("tree", self.HIERARCHY, loss)
 
     def test_a_queue_at_the_sender_is_no_loss(self):
         report = self.simulate(stream("at_most_once", 5, {**LOAD, "payload": "500kB"}), checks=["delivery_recovery"],
