@@ -188,8 +188,7 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
       fmt::format("{} were {}{}", replicas_text(group, members, faulty),
                   byzantine == 0 ? "down" : attacking + (most_down == 0 ? "" : " or down"),
                   most_down == 0 && since == kStartOfRun ? "" : " at " + rounded(since - kStartOfRun));
-  const std::string_view sizes = tolerates_only_crashes(group) ? "`count`" : "`count` or `f`";
-  const std::string_view options = group.plan ? "`members` or `changes`" : group.stake ? "`stake`" : sizes;
+  const std::string_view options = group.plan ? "`members` or `changes`" : group.stake ? "`stake`" : "`count`";
 
   std::string cause = untolerated_liars(group, members, "were");
   // Replicas that return with their state can delay decisions, but they do not excuse a violation of safety.
@@ -198,8 +197,10 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
                 ? fmt::format("{}, so {} had no quorum{} until they returned", excess, group.protocol,
                               byzantine == 0 ? "" : " of honest replicas")
                 : fmt::format("{}, and {} tolerates {}; change {}", excess, group.protocol, bound, options);
-  if (!cause.empty()) causes.push_back({cause, RunCause::assumption});
+
+  // A lost state comes first, because it outlasts the downtime that has caused it.
   add_lost_states(group, members, byzantine, causes);
+  if (!cause.empty()) causes.push_back({cause, RunCause::assumption});
 }
 
 void ConsensusDiagnosis::add_lost_states(const Group& group, const ConfigurationPeriod& members,

@@ -55,6 +55,10 @@ class ExplanationTest(CliTest):
 
 
 class Causes(ExplanationTest):
+    def test_a_lost_state_comes_before_the_downtime(self):
+        restart = "{ behaviour: crash_recover, agents: replica, at: 2s, lasts: 200ms, state: lost }"
+        self.assertIn("restarted without state", self.report(CLUSTER % ("raft", restart))["causes"][0])
+
     def test_one_liar_is_too_many_for_raft_and_elections_do_not_explain_it(self):
         faults = ('{ behaviour: equivocate, agents: "replica[leader]", from: 3s },'
                   '{ link: partition, agents: "replica[0..1]", from: 6s, until: 8s }')
