@@ -177,7 +177,7 @@ class Installed(Prefix):
         self.assertEqual(["swarm", "sweep"], sorted(completed("sw")))
         self.assertEqual(["export"], completed("sweep", "ex"))
         self.assertEqual(["--seed", "--seeds"], completed("run", "scenario.yaml", "--see"))
-        self.assertEqual(["csv", "jsonl"], completed("sweep", "export", "--format", ""))
+        self.assertEqual(["csv", "jsonl", "markdown", "latex"], completed("sweep", "export", "--format", ""))
         self.assertIn("pbft", completed("explain", "pb"))
         self.assertEqual([], completed("run", ""))  # a file: the shell's own business
 

@@ -81,11 +81,16 @@ ReferenceValues reference_values(const Value::Entry& entry, const MetricSpec& me
 
   ReferenceValues values;
   FileReport report;
+  const auto warn = [&](const std::string& text) {
+    diagnostics.warn("input_file", fmt::format("the reference `{}` of `{}`: {}", entry.key, metric.name, text),
+                     {{"file", written.is_scalar() ? sweep.file.string() : table.file}});
+  };
+
   try {
     values = written.is_scalar()
                  ? formula_values(written.text, metric, sweep, report.warnings)
                  : read_reference_table(*read_input(sweep.file.parent_path() / table.file).text, metric, plan, report);
-    if (values.empty()) report.warnings.emplace_back("it has a value at no point");
+    if (values.empty()) warn("it has a value at no point");
   } catch (const ExpressionError& error) {
     diagnostics.error(
         written.at, fmt::format("`{}`: {}", written.text, error.what()),
@@ -97,8 +102,7 @@ ReferenceValues reference_values(const Value::Entry& entry, const MetricSpec& me
   }
 
   for (const auto* texts : {&report.warnings, &report.notes})
-    for (const std::string& text : *texts)
-      diagnostics.warn(fmt::format("the reference `{}` of `{}`: {}", entry.key, metric.name, text));
+    for (const std::string& text : *texts) warn(text);
   return values;
 }
 

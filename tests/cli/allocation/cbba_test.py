@@ -207,7 +207,7 @@ class Reallocation(AuctionTest):
         crash = '{ behaviour: crash, agents: "robot[2]", at: 1s }'
         for options, group in ("", ""), ("reallocate: false", "workload: { requests: 1, start: 30s }"):
             report = self.simulate(robots(options=f"tasks: 12, operations: 2Gf, {options}", group=group, faults=crash))
-            self.assert_cause(report, "2 tasks stayed with an agent that is down (`reallocate`")
+            self.assert_cause(report, "2 tasks stayed with an agent that is down; see `reallocate`")
 
     def test_a_holder_can_go_down_before_the_others_know_of_its_claim(self):
         scenario = """\

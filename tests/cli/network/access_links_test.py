@@ -63,13 +63,13 @@ class AccessLinks(CliTest):
                        for fluid in ("CM02", "LV08"))
         self.assertTrue(plain < lv08 < 13 * plain, (plain, lv08))
 
-    def test_a_backlog_of_flows_does_not_rule_out_the_core_link(self):
+    def test_a_backlog_of_flows_names_the_core_link(self):
         platform = "regions: { names: [a, b], round_trips: [[2ms, 20ms], [20ms, 2ms]], sizes: [1, 1], core_bandwidth: 1Mbps }"
         self.write("s.yaml", UPLOADS.format(platform=platform, producers=1))
         load = "agents.producer.workload={requests: 200, every: 50ms, payload: 10kB}"
         result = self.run_json("s.yaml", "--no-trace", "--set", "network.model=flow", "--set", load, "--set", "checks=[]")
         (note,) = [each for each in result["advisories"] if each["kind"] == "saturated"]
-        self.assertIn("a link in the network's core", note["text"])
+        self.assertIn("The bottleneck is the link a~b_UP, busy for 100%", note["text"])
 
     def test_a_fast_download_receives_from_several_slow_uploads_at_once(self):
         self.assert_last_arrival("upload: 8Mbps, download: 32Mbps", 4, 1)

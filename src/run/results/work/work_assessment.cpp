@@ -39,11 +39,6 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
   return warning;
 }
 
-bool has_flows(const Report& report) {
-  const NetworkSection& network = report.scenario.network;
-  return network.model == NetworkModel::flow || network.flow_above || report.result.metrics.transfers > 0;
-}
-
 /// True if that wait is most of a message's latency, and a notable part of the work's, which can take several messages.
 bool waits_for_congestion_window(const Metrics& metrics, Duration work_latency) {
   constexpr std::int64_t kMessagesInRowMost = 10;
@@ -89,8 +84,7 @@ void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& not
   note.values.emplace_back("second_half_per_s", second / seconds(half));
 }
 
-Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busiest, const std::string& limit,
-                         const Report& report) {
+Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busiest, const std::string& limit) {
   Bottleneck found = busiest;
   if (busiest.utilisation < kBottleneckLeast) found = entry.backlog.bottleneck.value_or(found);
   std::string reason =
@@ -99,12 +93,10 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
   if (busiest.utilisation < kBottleneckLeast && !entry.backlog.bottleneck) {
     found.name = limit.empty() ? "unknown" : limit;
     found.host.clear();
-    reason =
-        fmt::format("No link, processor or disk was busy for more than {:.0f}% of the time{}. {}",
-                    std::ceil(found.utilisation * 100),
-                    has_flows(report) ? ", but the load of flows on a link in the network's core is not measured" : "",
-                    limit.empty() ? "`conclave sweep sensitivity SCENARIO` finds the settings that limit the system"
-                                  : "The bottleneck is " + limit);
+    reason = fmt::format(
+        "No link, processor or disk was busy for more than {:.0f}% of the time. {}", std::ceil(found.utilisation * 100),
+        limit.empty() ? "`conclave sweep sensitivity SCENARIO` finds the settings that limit the system"
+                      : "The bottleneck is " + limit);
   }
   const double growth = entry.backlog.growth_per_s;
   Advisory note{
@@ -180,7 +172,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (kind.role == WorkRole::workload) require_done(entry.count, owed, entry.stop);
     if (entry.backlog.saturated != true) continue;
     Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
-                                    measured_limit(*entry.account, outcomes, end, report.result.metrics), report);
+                                    measured_limit(*entry.account, outcomes, end, report.result.metrics));
     add_unsteady_throughput(*entry.account, end.at, note);
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
