@@ -1,3 +1,5 @@
+#include "protocols/hierarchy/timers.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,7 +12,6 @@
 #include "protocols/hierarchy/messages.hpp"
 #include "protocols/hierarchy/structure.hpp"
 #include "protocols/hierarchy/team/workforce.hpp"
-#include "protocols/hierarchy/timers.hpp"
 #include "words/consensus/commit_estimate.hpp"
 
 namespace conclave {

@@ -1,3 +1,5 @@
+#include "run/results/instance_outcomes.hpp"
+
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -8,7 +10,6 @@
 #include "core/results/metric_catalogue.hpp"
 #include "observe/computation_borrower.hpp"
 #include "observe/served_work.hpp"
-#include "run/results/instance_outcomes.hpp"
 #include "run/results/usage/measurement_period.hpp"
 #include "run/results/work/work_ledger.hpp"
 #include "run/results/work/work_summary.hpp"

@@ -35,8 +35,8 @@ struct HostUse {
 /// A link between access links.
 struct TrunkUse {
   std::string link;
-  double mean = 0;  ///< over the period
-  double peak = 0;  ///< over its busiest stretch; above 1 it was asked for more than it can carry
+  double mean = 0;         ///< over the period
+  double peak = 0;         ///< over its busiest stretch; above 1 it was asked for more than it can carry
   bool can_delay = false;  ///< True if messages or flows wait for it in the run's network model.
 
   double most() const { return peak; }
