@@ -202,7 +202,8 @@ class SweepPages {
             fmt::format("{}: {}", each.precision.reached ? "reached" : "not reached", each.text());
       const std::string prefix = sweeps_.size() > 1 ? label_of(sweep) + ": " : "";
       if (!sweep.precision.empty()) notes.push_back(prefix + precision_summary(sweep.plan, sweep.precision));
-      for (const std::string& warning : sweep.plan.warnings) notes.push_back("Warning: " + prefix + warning);
+      for (const std::string& warning : sweep.plan.warnings)
+        notes.push_back(fmt::format("Warning: {}{}", prefix, warning));
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
     for (std::string& missed : table_.missed_expectations()) notes.push_back(std::move(missed));
