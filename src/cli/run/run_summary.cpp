@@ -107,8 +107,11 @@ SummaryFigures network_figures(const Report& report, const Placement& placement)
   if (copies > ended) counts += fmt::format(", {} in flight", copies - ended);
   SummaryFigures figures;
   figures.add_key(counts);
-  // One line has no room for the bytes beside both crashed agents and a bottleneck.
-  const bool is_crowded = metrics.messages_to_crashed > 0 && busiest_resource(metrics).utilisation >= kVeryBusy;
+
+  // The short row omits the bytes if they would need a line of their own.
+  constexpr std::size_t kLabelAndBytesColumns = 28;
+  const bool is_crowded = counts.size() + kLabelAndBytesColumns > kConsoleColumns ||
+                          (metrics.messages_to_crashed > 0 && busiest_resource(metrics).utilisation >= kVeryBusy);
   figures.add(rounded_bytes(metrics.bytes_sent), is_crowded ? "" : rounded_bytes(metrics.bytes_sent));
   figures.new_line();
   if (metrics.latency.count() > 0)
