@@ -21,9 +21,20 @@ TESTS = pathlib.Path(__file__).resolve().parent
 INCLUDE = '#define registered registered_{number}\n#include "{file}"  // NOLINT(bugprone-suspicious-include)\n#undef registered\n'
 # Its flags serve for the files that this build does not compile, such as the fuzzers.
 ANY_TEST = TESTS / "lab/notebook.cpp"
-PLUGIN = TESTS / "tidy_scope.cpp"
+PLUGINS = [TESTS / "tidy_scope.cpp", TESTS / "tidy_statements.cpp"]
 FILES_MAX = 120
-PLANTED = "#include <string>\nnamespace planted { bool is_empty(const std::string& text) { return text.size() == 0; } }\n"
+PLANTED = """#include <string>
+namespace planted {
+bool is_empty(const std::string& text) { return text.size() == 0; }
+void first();
+void second();
+void joined() { first(), second(); }
+void chosen(bool is_first) { is_first ? first() : second(); }
+void counted(int& count) { return void(count++); }
+void assigned(bool is_first, int& one, int& other) { (is_first ? one : other) = 1; }
+}
+"""
+PLANTED_FINDINGS = {"readability-container-size-empty": 1, "conclave-plain-statements": 4}
 INCLUDED = re.compile(r'^#include "(.*)"', re.MULTILINE)
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864"}
 DEFINITION = re.compile(r"^(?:(?:struct|class|enum class|enum|using) |(?!namespace|template)\w[^(={\n]*[ &*])"
@@ -73,6 +84,17 @@ def included_by(sources):
     return found
 
 
+def without_frozen_headers(files):
+    """The code of a frozen header cannot change, because users' copies hold it."""
+    source = TESTS.parent / "src"
+    rows = [line.split() for line in (source / "cmake/copied_headers.txt").read_text().splitlines() if not line.startswith("#")]
+    released = [source / row[0] for row in rows if row[3:] == ["frozen"]]
+
+    # A header that has moved since its release has kept its name.
+    frozen = {now for path in released for now in ([path] if path.exists() else source.rglob(path.name))}
+    return [file for file in files if file not in frozen]
+
+
 class Tidy:
     def __init__(self, build, files):
         self.folder = build / "together"
@@ -81,15 +103,22 @@ class Tidy:
                          for entry in json.loads((build / "compile_commands.json").read_text())}
         self.header_filter = "|".join(["src/.*", *(re.escape(str(file)) for file in files if TESTS in file.parents)])
         self.llvm_headers = "-isystem" + subprocess.check_output(["llvm-config", "--includedir"], text=True).strip()
-        self.plugin = self.folder / "tidy_scope.so"
-        subprocess.run(["clang++", "-std=c++17", "-shared", "-fPIC", self.llvm_headers, PLUGIN, "-o", self.plugin], check=True)
 
-    def finds_planted_fault(self):
-        """Guards against a plugin that hides the project's code too."""
-        file = self.folder / "src/planted.cpp"
-        file.parent.mkdir(exist_ok=True)
-        file.write_text(PLANTED)
-        return "readability-container-size-empty" in self.findings([file])
+        self.plugin = self.folder / "tidy_plugins.so"
+        subprocess.run(["clang++", "-std=c++17", "-shared", "-fPIC", self.llvm_headers, *PLUGINS, "-o", self.plugin], check=True)
+
+        # The rule on plain statements applies to the given files of src/.
+        self.planted = self.folder / "src/planted.cpp"
+        self.checked_files = self.folder / "checked_files.txt"
+        checked = [self.planted, *without_frozen_headers(file for file in files if TESTS not in file.parents)]
+        self.checked_files.write_text("".join(f"{file}\n" for file in checked))
+
+    def finds_planted_faults(self):
+        """Guards against a plugin that hides the project's code too, or whose check finds nothing."""
+        self.planted.parent.mkdir(exist_ok=True)
+        self.planted.write_text(PLANTED)
+        found = self.findings([self.planted])
+        return all(found.count(f"[{check}") == count for check, count in PLANTED_FINDINGS.items())
 
     def flags(self, files):
         """The include folders and definitions of all the files."""
@@ -101,9 +130,10 @@ class Tidy:
         unit = self.folder / str(files[0].relative_to(TESTS.parent)).replace("/", "_").replace(".hpp", "_hpp.cpp")
         unit.write_text("".join(INCLUDE.format(number=number, file=file) for number, file in enumerate(files)))
         config = TESTS / ".clang-tidy" if TESTS in files[0].parents else TESTS.parent / ".clang-tidy"
+        environment = os.environ | HUGE_PAGES | {"CONCLAVE_CHECKED_FILES": str(self.checked_files)}
         return subprocess.run(["clang-tidy", "--quiet", f"--header-filter={self.header_filter}", f"--config-file={config}", unit,
                                f"--load={self.plugin}", "--", *self.flags(files)],
-                              capture_output=True, text=True, env=os.environ | HUGE_PAGES)
+                              capture_output=True, text=True, env=environment)
 
     def findings(self, files):
         """Compiler errors may only mean that two files clash, so the files with errors get units of their own."""
@@ -127,10 +157,10 @@ def main(build, jobs, names):
     included = included_by(sources)
     sources += [file for file in files if file.suffix == ".hpp" and file not in included]
     # LLVM's headers must come before any using-directive.
-    tests = sorted((file for file in sources if TESTS in file.parents), key=lambda file: file != PLUGIN)
+    tests = sorted((file for file in sources if TESTS in file.parents), key=lambda file: file not in PLUGINS)
     units = units_of(file for file in sources if file not in tests) + units_of(tests)
     tidy = Tidy(build, files)
-    if not tidy.finds_planted_fault():
+    if not tidy.finds_planted_faults():
         return "clang-tidy misses a planted fault"
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
         found = "".join(pool.map(tidy.findings, sorted(units, key=len, reverse=True)))
