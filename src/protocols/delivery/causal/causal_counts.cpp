@@ -17,7 +17,7 @@ bool precedes(const CausalCount& count, const CausalStream& stream) {
   return count.stream() < stream;
 }
 
-/// Shapes are sums, so that a stream more takes one step.
+/// A shape is the sum of these parts, so adding a stream takes one step.
 std::uint64_t part_of_shape(const CausalStream& stream) {
   const auto [to, receivers, from] = stream;
   return mix(mix(std::uint64_t{index(to)} << 32 | receivers) + index(from));
@@ -44,24 +44,25 @@ std::uint64_t CausalKnowledge::had(const CausalStream& stream) const {
   return at < sent_.size() ? had_[at] : had_outside(stream);
 }
 
-/// The same for a stream that is not among the counts.
+/// Returns what had() returns, for a stream that is not in `sent_`.
 std::uint64_t CausalKnowledge::had_outside(const CausalStream& stream) const {
   const auto [to, receivers, from] = stream;
   const auto known = receivers == 1 ? uncounted_.find(from) : uncounted_.end();
   return std::max(life(from), known == uncounted_.end() ? 0 : known->second);
 }
 
-/// Its position; their number if it is not known.
+/// Returns the stream's position in `sent_`, or `sent_.size()` if it is unknown.
 std::size_t CausalKnowledge::find(const CausalStream& stream) const {
   const auto at = std::lower_bound(sent_.begin(), sent_.end(), stream, precedes);
   return at != sent_.end() && at->stream() == stream ? static_cast<std::size_t>(at - sent_.begin()) : sent_.size();
 }
 
-/// Its position, made if it is not known.
+/// Returns the stream's position in `sent_`, and inserts it if it is unknown.
 std::size_t CausalKnowledge::place(const CausalStream& stream) {
   const auto at = std::lower_bound(sent_.begin(), sent_.end(), stream, precedes);
   const auto position = at - sent_.begin();
   if (at != sent_.end() && at->stream() == stream) return static_cast<std::size_t>(position);
+
   const CausalCount fresh{std::get<0>(stream), std::get<1>(stream), std::get<2>(stream), 0};
   had_.insert(had_.begin() + position, at_first(fresh));
   sent_.insert(at, fresh);
@@ -69,7 +70,7 @@ std::size_t CausalKnowledge::place(const CausalStream& stream) {
   return static_cast<std::size_t>(position);
 }
 
-/// What is had of a stream of which nothing was known.
+/// Returns the initial value of `had_` for a stream that is new to this agent.
 std::uint64_t CausalKnowledge::at_first(const CausalCount& count) const {
   return count.reaches(self_) ? had_outside(count.stream()) : kEverything;
 }
@@ -80,19 +81,23 @@ void CausalKnowledge::send(const CausalStream& stream, std::uint64_t base) {
 }
 
 CausalPlace CausalKnowledge::judge(const CausalCounts& counts, std::uint64_t shape, const CausalStream& own) const {
-  if (shape == shape_) {  // the same streams at the same positions, as nearly always once all have met
+  // Equal shapes have the same streams at the same positions. This is the usual case once all agents have met.
+  if (shape == shape_) {
     std::size_t exceeding = 0, last = 0;
     for (std::size_t i = 0; i < counts.size(); i++)
       if (counts[i].count > had_[i]) exceeding++, last = i;
     if (exceeding == 1 && counts[last].count == had_[last] + 1 && counts[last].stream() == own)
       return {counts[last].count, counts[last].count};
   }
+
   CausalPlace place{count_of(counts, own), had(own) + 1};
   std::size_t at = 0;
   for (const CausalCount& count : counts) {
     if (!count.reaches(self_)) continue;
+
     while (at < sent_.size() && before(sent_[at], count)) at++;
     const bool known = at < sent_.size() && sent_[at].stream() == count.stream();
+
     const std::uint64_t needed = count.count - (count.stream() == own);
     if (needed <= (known ? had_[at] : at_first(count))) continue;
     place.missing = {count.stream(), needed};
@@ -118,6 +123,7 @@ void CausalKnowledge::learn(const CausalCounts& counts, std::uint64_t shape) {
     for (std::size_t i = 0; i < counts.size(); i++) sent_[i].count = std::max(sent_[i].count, counts[i].count);
     return;
   }
+
   bool news = false;
   std::size_t at = 0;
   for (const CausalCount& count : counts) {
@@ -129,7 +135,7 @@ void CausalKnowledge::learn(const CausalCounts& counts, std::uint64_t shape) {
   if (news) extend(counts);
 }
 
-/// Takes in the streams that are not known yet, all in one walk.
+/// Merges the streams that are not known yet into `sent_`, in one pass.
 void CausalKnowledge::extend(const CausalCounts& counts) {
   CausalCounts sent;
   std::vector<std::uint64_t> had;
@@ -140,11 +146,13 @@ void CausalKnowledge::extend(const CausalCounts& counts) {
       had.push_back(at_first(*other));
       shape_ += part_of_shape(other->stream());
     }
+
     if (i == sent_.size()) break;
     if (other != counts.end() && other->stream() == sent_[i].stream()) ++other;
     sent.push_back(sent_[i]);
     had.push_back(had_[i]);
   }
+
   sent_ = std::move(sent);
   had_ = std::move(had);
 }
@@ -154,6 +162,7 @@ bool CausalKnowledge::meet(AgentId id, std::uint64_t life) {
   std::uint64_t& known = sent_[place(life_of(id))].count;
   if (known >= life) return false;
   known = life;
+
   for (std::size_t i = 0; i < sent_.size(); i++)
     if (sent_[i].from == id && sent_[i].reaches(self_)) had_[i] = std::max(had_[i], life);
   return true;
@@ -161,7 +170,8 @@ bool CausalKnowledge::meet(AgentId id, std::uint64_t life) {
 
 bool CausalKnowledge::meet_all(const CausalCounts& counts) {
   bool news = false;
-  for (auto count = counts.rbegin(); count != counts.rend() && count->to == kNobody; ++count)  // they are the last
+  // The incarnations are counted as streams to nobody, which are sorted last.
+  for (auto count = counts.rbegin(); count != counts.rend() && count->to == kNobody; ++count)
     news = meet(count->from, count->count) || news;
   return news;
 }

@@ -25,11 +25,11 @@ struct CausalEnvelope : RecordOf<CausalEnvelope> {
     field("body", self.body);
   }
   void describe_ordering(OrderingFacts& facts) const { facts.is_ordered = facts.has_causal_counts = true; }
-  /// That of its counts; asked by each receiver, answered once.
+  /// Returns the shape of `sent`. Every receiver needs it, so it is computed once.
   std::uint64_t shape() const {
     return shape_memo.get([this] { return shape_of(sent); });
   }
-  /// The stream in which a receiver counts it.
+  /// Returns the stream in which this receiver counts the message.
   CausalStream stream(AgentId from, AgentId receiver) const {
     return receivers == 0 ? CausalStream{receiver, 1, from} : CausalStream{to, receivers, from};
   }
@@ -75,7 +75,7 @@ class CausalHeader {
 
   /// True if the record is an envelope with a message. All other functions require that.
   explicit operator bool() const { return (plain_ || compact_) && body(); }
-  /// nullptr for a plain envelope.
+  /// Returns nullptr for a plain envelope.
   const CausalCompactEnvelope* compact() const { return compact_; }
   const RecordPtr& body() const { return plain_ ? plain_->body : compact_->body; }
   const CausalCounts& sent() const { return plain_ ? plain_->sent : compact_->sent; }
@@ -148,14 +148,15 @@ struct CausalGone : RecordOf<CausalGone> {
   void describe_ordering(OrderingFacts& facts) const { facts.is_declaration = true; }
 };
 
-/// Others wait for this number of a stream of the receiver of this question: has it lost its memory?
+/// Asks whether the receiver has restarted without state, because the sender waits for its message with this number.
 struct CausalQuestion : RecordOf<CausalQuestion> {
   static constexpr std::string_view kName = "causal_question";
   std::uint64_t number = 0;
   static void fields(auto& self, auto& field) { field("number", self.number); }
 };
 
-/// The answer to a question or an announcement: the sender's life began then, and nothing of a former one will come.
+/// Answers a question or an announcement with the start of the sender's incarnation. No message of an earlier one will
+/// come.
 struct CausalLife : RecordOf<CausalLife> {
   static constexpr std::string_view kName = "causal_life";
   std::uint64_t began = 0;

@@ -38,10 +38,12 @@ LayerHold causal_hold(const CausalOptions& options, const Deployment& deployment
   const Duration repairs = repeated(round_trip, kPatienceRoundTrips);
   const CausalAlgorithm algorithm = options.algorithm.value_or(default_causal_algorithm(deployment));
   if (algorithm == CausalAlgorithm::matrix) return {.stall = repairs, .stall_round_trips = kRepairRoundTrips};
+
   const std::uint64_t needed = kDependenciesPerAgent * causal_agents(deployment);
   const bool plain = options.dependencies == CausalOptions().dependencies;
   const std::uint64_t room = plain ? hybrid_dependencies(deployment) : options.dependencies;
   const std::uint64_t lacking = algorithm == CausalAlgorithm::hybrid ? needed - std::min(needed, room) : needed;
+
   return {.hold = repeated(round_trip, lacking) / static_cast<std::int64_t>(needed),
           .stall = std::max(options.patience, repairs)};
 }
@@ -58,6 +60,7 @@ LayerHold hold_of_conversations(const Deployment& deployment) {
   const auto is_causal = [](const Value& order) { return order.text == "causal"; };
   if (!orders || (!is_causal(*orders) && std::ranges::none_of(orders->items, is_causal)))
     return {.stall_round_trips = kRepairRoundTrips};
+
   CausalOptions options;
   options.algorithm = option_in<CausalAlgorithm>(written, "algorithm");
   options.patience = repeated(option_in<Duration>(written, "again").value_or(options.again), 4);
@@ -69,6 +72,7 @@ const bool registered =
 
 bool uses_acknowledgements(const SettingScope& scope) {
   if (scope.holds("algorithm is given")) return scope.holds("algorithm is acknowledged|hybrid");
+
   std::uint64_t agents = 0;
   for (const Value* group : scope.groups())
     if (SettingScope(*group).holds("stack is causal|conversations")) agents += std::stoull(group->find("count")->text);
@@ -113,8 +117,10 @@ void CausalOptions::derive(const Deployment& deployment, Derivation& derivation)
   derive_again(again, deployment, derivation);
   derive_causal_algorithm(algorithm, deployment, derivation);
   if (algorithm == CausalAlgorithm::matrix) return;
+
   if (algorithm == CausalAlgorithm::hybrid && !derivation.given("dependencies"))
     dependencies = hybrid_dependencies(deployment);
+
   const LayerEstimate estimate(deployment);
   derivation.at_least("patience", patience, repeated(estimate.round_trip_behind(1), kPatienceRoundTrips),
                       estimate.round_trip(),
@@ -144,6 +150,7 @@ void derive_causal_algorithm(std::optional<CausalAlgorithm>& algorithm, const De
   algorithm = default_causal_algorithm(deployment);
   if (algorithm == CausalAlgorithm::matrix || causal_groups(deployment).front().first != deployment.group.agents.first)
     return;
+
   const std::string name = ParamType<CausalAlgorithm>::write(*algorithm).text;
   const std::uint64_t agents = causal_agents(deployment);
   const Duration wait = LayerEstimate(deployment).round_trip_behind(1);
@@ -158,6 +165,7 @@ void derive_causal_algorithm(std::optional<CausalAlgorithm>& algorithm, const De
 std::uint32_t hybrid_dependencies(const Deployment& deployment) {
   const std::uint64_t agents =
       std::clamp<std::uint64_t>(causal_agents(deployment), kMatrixAgentsMax, kAcknowledgedAgentsMin);
+
   const auto further = static_cast<std::uint32_t>(agents - kMatrixAgentsMax);
   const std::uint32_t halved = (kMatrixAgentsMax * kMatrixAgentsMax) >> (further / kAgentsPerHalving);
   return halved - halved / 2 * (further % kAgentsPerHalving) / kAgentsPerHalving;

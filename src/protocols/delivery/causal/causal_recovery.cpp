@@ -33,11 +33,13 @@ void CausalLayer::begin(const View& view, Outbox& out) {
 void CausalLayer::on_gone(const View& view, const CausalStream& stream, const CausalGone& gone, Outbox& out) {
   if (!CausalCount{gone.to, gone.receivers, sender(stream)}.reaches(view.self))
     return out.emit(refusal(sender(stream), gone, "it is about messages to others"));
+
   GoneNumbers& ranges = gone_[stream];
   const std::uint64_t expected = knowledge_.had(stream) + 1;
   // A declaration of the next expected number is accepted even if the buffer is full.
   if (gone.first > expected && gone_.size() + ranges.size() > options_.buffer)
     return out.emit(violation("beyond_window", sender(stream), expected, gone.first));
+
   ranges.add(gone.first, gone.below);
   drain(view, stream, out);
 }
@@ -47,13 +49,16 @@ void CausalLayer::on_gone(const View& view, const CausalStream& stream, const Ca
 void CausalLayer::pass_over(const CausalStream& stream, Outbox& out) {
   const auto gone = gone_.find(stream);
   if (gone == gone_.end()) return;
+
   const std::uint64_t next = knowledge_.had(stream) + 1;
   std::uint64_t below = gone->second.past(next);
   if (const auto queue = waiting_.find(stream); queue != waiting_.end() && !queue->second.messages.empty())
     below = std::min(below, queue->second.messages.begin()->first);
   if (gone->second.empty()) gone_.erase(gone);
+
   if (below <= next) return;
   knowledge_.pass(stream, below - 1, counts_unicasts_ || !is_unicast(stream));
+
   GapSkipped gap;
   gap.from = sender(stream);
   gap.first = next;
@@ -105,15 +110,18 @@ void CausalLayer::on_notice(const View& view, const DeliveryNotice& notice, Outb
     if (!on_control_notice(view, notice, lost, out)) forward(view, Message{view.self, share(notice)}, out);
     return;
   }
+
   const CausalStream stream = header.stream(view.self, notice.to);
   const std::uint64_t number = header.number(stream);
   if (!counts_unicasts_ && is_unicast(stream))
     lost ? unicasts_.expire(notice.to, overdue_) : unicasts_.confirm(notice.to, number, overdue_);
+
   if (lost && notice.attempts > 0) declare_gone(notice.to, stream, number, number + 1, out);
   if (lost && notice.attempts == 0) {
     declare_later(out);
     undeclared_[{notice.to, stream}].add(number, number + 1);
   }
+
   // The reliable layer confirms compact envelopes even if the inner protocol did not ask for it.
   if (lost || turns_.confirmed() || !turns_.carried())
     forward(view, Message{view.self, unwrapped(notice, header.body())}, out);
@@ -125,6 +133,7 @@ bool CausalLayer::on_control_notice(const View& view, const DeliveryNotice& noti
   const auto* gone = body.as<CausalGone>();
   if (!gone && !body.as<CausalRestarted>() && !body.as<CausalPermit>())
     return body.as<CausalQuestion>() || body.as<CausalLife>() || body.as<CausalReceipt>() || body.as<CausalRetired>();
+
   if (!lost) return true;
   declare_later(out);
   if (gone) {
@@ -144,6 +153,7 @@ void CausalLayer::on_forgotten(const View& view, const DeliveryForgotten& forgot
       const CausalStream stream = header.stream(view.self, forgotten.to);
       awaited[stream].push_back(header.number(stream));
     }
+
   const auto continue_stream = [&](const CausalStream& stream, std::uint64_t last) {
     each_gap(awaited[stream], epoch_ + 1, last,
              [&](std::uint64_t first, std::uint64_t below) { declare_gone(forgotten.to, stream, first, below, out); });
@@ -151,11 +161,13 @@ void CausalLayer::on_forgotten(const View& view, const DeliveryForgotten& forgot
   for (const CausalCount& count : knowledge_.sent())
     if (count.from == view.self && count.reaches(forgotten.to) && (counts_unicasts_ || !is_unicast(count.stream())))
       continue_stream(count.stream(), count.count);
+
   if (!counts_unicasts_) {
     continue_stream({forgotten.to, 1, view.self}, unicasts_.last(forgotten.to));
     // A retransmitted message may need a permit that the previous incarnation received.
     out.send(forgotten.to, permit(view));
   }
+
   reminded_.erase(forgotten.to);
   if (const RecordPtr notice = inner_order_.notice(forgotten)) forward(view, Message{view.self, notice}, out);
 }
@@ -181,6 +193,7 @@ void CausalLayer::ask(const View& view, Outbox& out) {
   const auto note = [&](const CausalNeed& need) {
     if (need.number > knowledge_.had(need.stream)) missing.emplace(sender(need.stream), need.number);
   };
+
   for (const auto& [stream, queue] : waiting_) {
     auto next = queue.messages.begin();
     for (std::size_t i = 0; i < kAskedPerQueue && next != queue.messages.end(); i++, ++next) {
@@ -189,8 +202,10 @@ void CausalLayer::ask(const View& view, Outbox& out) {
       CausalHeader(*next->second.envelope).each_dependency(stream, view.self, note);
     }
   }
+
   for (const auto& [from, number] : missing)
     if (index(from) < view.roster.size()) out.send(from, share(CausalQuestion{.number = number}));
+
   asking_ = false;
   ask_later(out);
 }

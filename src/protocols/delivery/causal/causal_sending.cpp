@@ -37,11 +37,13 @@ void CausalLayer::on_effect(const View& view, const Effect& wanted, Outbox& out)
   if (const auto* transfer = std::get_if<Transfer>(&wanted)) return transfer_in_bulk(*transfer, out);
   const auto* send = std::get_if<Send>(&wanted);
   if (!send) return out.put(wanted);
+
   if (to_itself(*send, view.self)) {
     // A query for the token of the last message must follow that message.
     const auto* query = send->body->as<DeliveryQuery>();
     return query && query->token == 0 && !unsent_.empty() ? unsent_.push_back({*send}) : out.put(wanted);
   }
+
   inner_order_.note_sent(*send->body);
   expire_awaited(view);
   Unsent unsent{*send, permits_ended_ + awaited_.size()};
@@ -68,9 +70,11 @@ void CausalLayer::give_up(const View& view, const Send& send, Outbox& out) {
 
 void CausalLayer::transmit(const View& view, const Send& send, Outbox& out) {
   if (to_itself(send, view.self)) return out.put(send);
+
   const bool counts_suffice = overdue_.empty() && unicasts_.open().empty();
   if (counts_suffice && (counts_unicasts_ || addresses_range(send.to))) return transmit_plain(view, send, out);
   if (!addresses_range(send.to)) return transmit_unicasts(view, send, out);
+
   const CausalStream stream{send.to.as_range().first, send.to.as_range().count, view.self};
   knowledge_.send(stream, epoch_);
   transmit_compact(send.to, count_of(knowledge_.sent(), stream), unicasts_.serial(), send.body, out);
@@ -85,6 +89,7 @@ void CausalLayer::transmit_plain(const View& view, const Send& send, Outbox& out
     envelope->receivers = send.to.as_range().count;
     knowledge_.send({envelope->to, envelope->receivers, view.self}, epoch_);
   }
+
   envelope->sent = knowledge_.sent();
   envelope->body = send.body;
   out.put(Send{send.to, std::move(envelope)});
@@ -98,6 +103,7 @@ void CausalLayer::transmit_unicasts(const View& view, const Send& send, Outbox& 
     counts_unicasts_ ? knowledge_.send({to, 1, view.self}, epoch_) : void(unicasts_.add(to, view.now, overdue_));
     if (carries_unicasts_ && overdue_.size() < options_.dependencies) unicasts_.expire(to, overdue_);
   });
+
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     const std::uint64_t number =
         counts_unicasts_ ? count_of(knowledge_.sent(), {to, 1, view.self}) : unicasts_.last(to);
@@ -115,6 +121,7 @@ void CausalLayer::transmit_compact(const Recipients& to, std::uint64_t number, s
   envelope->sent = knowledge_.sent();
   envelope->overdue = overdue_.all();
   envelope->body = body;
+
   const std::map<AgentId, std::uint64_t>& open = unicasts_.open();
   const std::size_t others = open.size() - (to.is_one() && open.contains(to.only()));
   if (others > 0) {
@@ -134,6 +141,7 @@ void CausalLayer::learn_unicasts(const View& view, const CausalStream& stream, c
   if (is_unicast(stream) && !turns_.carried()) out.send(from, share(CausalReceipt{.number = compact.number}));
   if (compact.permit > 0) awaited_.push_back({from, envelope, view.now});
   learn_overdue(view, compact.overdue);
+
   CausalRetired retired;
   for (const CausalCount& count : compact.overdue)
     if (count.stream() != stream && (count.to == view.self || overdue_.retired(count))) retired.counts.push_back(count);
@@ -150,7 +158,8 @@ void CausalLayer::learn_overdue(const View& view, const CausalCounts& counts) {
 }
 
 void CausalLayer::on_permit(const View& view, AgentId from, const CausalPermit& permit, Outbox& out) {
-  // Its serial number also exceeds those of former lives, whose messages headers must then exclude.
+  // The permit's serial number also exceeds those of the sender's earlier incarnations, so this agent must learn of the
+  // new one.
   if (knowledge_.meet(from, permit.life)) drain_all(view, out);
   std::uint64_t& through = permitted_.get(index(from), [] { return std::uint64_t{0}; });
   through = std::max(through, permit.through);
@@ -162,7 +171,8 @@ RecordPtr CausalLayer::permit(const View& view) const {
       CausalPermit{.life = epoch_, .through = unicasts_.closed_through(), .overdue = overdue_.sent_by(view.self)});
 }
 
-/// Stops waiting for the permits that have arrived, are of a former life, or are late and can be done without.
+/// Stops waiting for each permit that has arrived, or belongs to an earlier incarnation. If a permit is late and its
+/// envelope lists the unconfirmed unicasts, these become overdue instead.
 void CausalLayer::expire_awaited(const View& view) {
   for (; !awaited_.empty(); awaited_.pop_front(), permits_ended_++) {
     const AwaitedPermit& awaited = awaited_.front();
@@ -178,17 +188,20 @@ void CausalLayer::expire_awaited(const View& view) {
 void CausalLayer::send_permits(const View& view, Outbox& out) {
   const std::uint64_t through = unicasts_.closed_through();
   if (owed_.empty() || owed_.front().serial > through) return;
+
   std::vector<AgentId> receivers;
   for (; !owed_.empty() && owed_.front().serial <= through; owed_.pop_front())
     owed_.front().to.each(view.self, [&](AgentId to, std::uint32_t) { receivers.push_back(to); });
   std::sort(receivers.begin(), receivers.end());
   receivers.erase(std::unique(receivers.begin(), receivers.end()), receivers.end());
+
   receivers.size() == 1 ? out.send(receivers.front(), permit(view)) : out.multicast(std::move(receivers), permit(view));
 }
 
 /// Ends a step: sends the permits and messages that need not wait any longer, and sets the timer for the others.
 void CausalLayer::release(const View& view, Outbox& out) {
   for (const RecordPtr& notice : std::exchange(notices_, {})) forward(view, Message{view.self, notice}, out);
+
   if (awaited_.empty() && unsent_.empty() && owed_.empty() && unicasts_.open().empty()) return;
   unicasts_.expire_until(view.now - options_.patience, overdue_);
   expire_awaited(view);
@@ -199,6 +212,7 @@ void CausalLayer::release(const View& view, Outbox& out) {
   if (!unsent_.empty() && !awaited_.empty() && awaited_.front().since + options_.patience > view.now)
     since = std::min(since, awaited_.front().since);
   if (!notices_.empty()) since = std::min(since, view.now);
+
   if (since == kNever || since + options_.patience >= patience_armed_) return;
   patience_armed_ = since + options_.patience;
   out.set_timer(timer(kPatience), patience_armed_ - view.now);

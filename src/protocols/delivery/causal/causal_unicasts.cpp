@@ -25,13 +25,14 @@ bool search_stream(const CausalCounts& counts, std::size_t& at, const CausalCoun
     low = high + 1;
     high = std::min(high + step, counts.size());
   }
+
   const auto is_before = [&](const CausalCount& each) { return stream_precedes(each, count); };
   at = static_cast<std::size_t>(std::partition_point(counts.data() + low, counts.data() + high, is_before) -
                                 counts.data());
   return at < counts.size() && !stream_precedes(count, counts[at]);
 }
 
-/// The same, but without a search if the stream is the next one, as it mostly is in a header.
+/// Works like search_stream(), but needs no search if the stream is the next one, as it mostly is in a header.
 [[gnu::always_inline]] inline bool seek_stream(const CausalCounts& counts, std::size_t& at, const CausalCount& count) {
   if (at + 1 >= counts.size()) return search_stream(counts, at, count);
   const CausalCount& next = counts[at + 1];
@@ -39,6 +40,7 @@ bool search_stream(const CausalCounts& counts, std::size_t& at, const CausalCoun
     at++;
     return true;
   }
+
   const bool is_in_same_gap = at > 0 && stream_precedes(count, counts[at]) && stream_precedes(counts[at - 1], count);
   return !is_in_same_gap && search_stream(counts, at, count);
 }
@@ -52,6 +54,7 @@ void raise_counts(CausalCounts& counts, const CausalCounts& others) {
                        [](const CausalCount& one, const CausalCount& other) { return stream_precedes(one, other); });
     absent.clear();
   };
+
   std::size_t at = 0;
   for (const CausalCount& other : others) {
     if (!absent.empty() && !stream_precedes(absent.back(), other)) insert_absent();
@@ -99,11 +102,13 @@ void OverdueUnicasts::retire_all(std::span<const CausalCount> counts) {
   CausalCounts unicasts(counts.size());
   std::ranges::transform(counts, unicasts.begin(), as_unicast);
   raise_counts(retired_, unicasts);
+
   std::vector<std::size_t> ended;
   std::size_t at = 0;
   for (const CausalCount& count : counts)
     if (seek_stream(counts_, at, count) && retired(counts_[at])) ended.push_back(at);
   if (ended.empty()) return;
+
   std::ranges::sort(ended);
   ended.push_back(counts_.size());
   CausalCount* kept_end = counts_.data() + ended.front();
@@ -137,6 +142,7 @@ std::uint64_t UnconfirmedUnicasts::last(AgentId to) const {
 void UnconfirmedUnicasts::confirm(AgentId to, std::uint64_t number, OverdueUnicasts& overdue) {
   const auto known = receivers_.find(to);
   if (known == receivers_.end() || number <= epoch_ || number > known->second.last) return;
+
   Receiver& receiver = known->second;
   receiver.silent = false;
   if (receiver.overdue > 0) overdue.retire({to, 1, self_, number});

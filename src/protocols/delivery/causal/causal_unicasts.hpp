@@ -58,7 +58,7 @@ class UnconfirmedUnicasts {
   void confirm(AgentId to, std::uint64_t number, OverdueUnicasts& overdue);
   /// Makes all open copies to this receiver overdue.
   void expire(AgentId to, OverdueUnicasts& overdue);
-  /// The same for each receiver of an open copy that was sent at this time or earlier.
+  /// Calls expire() for each receiver of an open copy that was sent at this time or earlier.
   void expire_until(Time sent, OverdueUnicasts& overdue);
 
   /// The last open number of each receiver that has one.

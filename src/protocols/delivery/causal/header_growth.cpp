@@ -30,11 +30,14 @@ class HeaderEntryAges {
     if (entries.size() < kExcessHeaderEntriesLeast) return void(samples_.erase(sender));
     Sample& sample = samples_[sender];
     if (now < sample.next_at) return;
+
     Sample later{now + kSamplePeriod, {}};
     std::vector<Time> times;
     later.listed_since.reserve(entries.size());
     for (const CausalCount& entry : entries) later.listed_since.emplace_back(entry.stream(), now);
     if (!std::ranges::is_sorted(later.listed_since)) std::ranges::sort(later.listed_since);
+
+    // A stream that the previous sample listed too keeps its time.
     auto known = sample.listed_since.begin();
     for (auto& [stream, since] : later.listed_since) {
       while (known != sample.listed_since.end() && known->first < stream) ++known;
@@ -42,6 +45,7 @@ class HeaderEntryAges {
       times.push_back(since);
     }
     sample = std::move(later);
+
     const auto youngest = times.begin() + (kExcessHeaderEntriesLeast - 1);
     std::ranges::nth_element(times, youngest);
     longest_stay_ = std::max(longest_stay_, now - *youngest);
@@ -74,6 +78,7 @@ class CausalHeaderGrowth final : public LayerWarningSource {
     for (const Record* part = event.record.get(); part; part = part->enclosed()) {
       const auto* envelope = part->as<CausalCompactEnvelope>();
       if (!envelope) continue;
+
       ages_.note_header(event.agent, event.time, envelope->overdue);
       if (envelope->overdue.size() <= longest_.size()) continue;
       longest_ = envelope->overdue;
@@ -83,13 +88,16 @@ class CausalHeaderGrowth final : public LayerWarningSource {
 
   Advisories advisories(const RunFacts& facts) const override {
     if (longest_.empty() || !facts.roster.truthful(sender_) || !is_excessive(facts)) return {};
+
     std::map<AgentId, std::size_t> entries;
     for (const CausalCount& count : longest_)
       if (index(count.to) < facts.roster.size()) entries[count.to]++;
     if (entries.empty()) return {};
+
     const auto most = std::ranges::max_element(entries, {}, [](const auto& entry) { return entry.second; });
     const std::string receiver = facts.roster.name(most->first);
     const std::uint64_t bytes = longest_.size() * kEntryBytes;
+
     Advisories found;
     found.notes.push_back(
         {"causal_headers",
@@ -115,6 +123,7 @@ class CausalHeaderGrowth final : public LayerWarningSource {
     for (const ComponentInfo* layer : stack_layers(facts.estimate, group)) {
       const Value* options = facts.estimate.options(group.name, layer->name);
       if (option_in<CausalAlgorithm>(options, "algorithm") != CausalAlgorithm::hybrid) continue;
+
       const std::size_t planned =
           option_in<std::uint32_t>(options, "dependencies")
               .value_or(hybrid_dependencies(
@@ -128,7 +137,7 @@ class CausalHeaderGrowth final : public LayerWarningSource {
   bool is_causal_ = false;
   HeaderEntryAges ages_;
   CausalCounts longest_;
-  AgentId sender_ = kNobody;  ///< of `longest_`
+  AgentId sender_ = kNobody;  ///< the sender of the header in `longest_`
 };
 
 const bool registered = add_warning_source<CausalHeaderGrowth>("causal_headers", "delivery");
