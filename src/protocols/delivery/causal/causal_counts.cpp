@@ -84,8 +84,11 @@ CausalPlace CausalKnowledge::judge(const CausalCounts& counts, std::uint64_t sha
   // Equal shapes have the same streams at the same positions. This is the usual case once all agents have met.
   if (shape == shape_) {
     std::size_t exceeding = 0, last = 0;
-    for (std::size_t i = 0; i < counts.size(); i++)
-      if (counts[i].count > had_[i]) exceeding++, last = i;
+    for (std::size_t i = 0; i < counts.size(); i++) {
+      if (counts[i].count <= had_[i]) continue;
+      exceeding++;
+      last = i;
+    }
     if (exceeding == 1 && counts[last].count == had_[last] + 1 && counts[last].stream() == own)
       return {counts[last].count, counts[last].count};
   }

@@ -113,8 +113,13 @@ void CausalLayer::on_notice(const View& view, const DeliveryNotice& notice, Outb
 
   const CausalStream stream = header.stream(view.self, notice.to);
   const std::uint64_t number = header.number(stream);
-  if (!counts_unicasts_ && is_unicast(stream))
-    lost ? unicasts_.expire(notice.to, overdue_) : unicasts_.confirm(notice.to, number, overdue_);
+  if (!counts_unicasts_ && is_unicast(stream)) {
+    if (lost) {
+      unicasts_.expire(notice.to, overdue_);
+    } else {
+      unicasts_.confirm(notice.to, number, overdue_);
+    }
+  }
 
   if (lost && notice.attempts > 0) declare_gone(notice.to, stream, number, number + 1, out);
   if (lost && notice.attempts == 0) {
@@ -138,8 +143,10 @@ bool CausalLayer::on_control_notice(const View& view, const DeliveryNotice& noti
   declare_later(out);
   if (gone) {
     undeclared_[{notice.to, {gone->to, gone->receivers, view.self}}].add(gone->first, gone->below);
+  } else if (body.as<CausalPermit>()) {
+    unpermitted_.insert(notice.to);
   } else {
-    (body.as<CausalPermit>() ? unpermitted_ : unannounced_).insert(notice.to);
+    unannounced_.insert(notice.to);
   }
   return true;
 }

@@ -41,14 +41,20 @@ void CausalLayer::on_effect(const View& view, const Effect& wanted, Outbox& out)
   if (to_itself(*send, view.self)) {
     // A query for the token of the last message must follow that message.
     const auto* query = send->body->as<DeliveryQuery>();
-    return query && query->token == 0 && !unsent_.empty() ? unsent_.push_back({*send}) : out.put(wanted);
+    if (query && query->token == 0 && !unsent_.empty()) return unsent_.push_back({*send});
+    return out.put(wanted);
   }
 
   inner_order_.note_sent(*send->body);
   expire_awaited(view);
   Unsent unsent{*send, permits_ended_ + awaited_.size()};
   if (unsent_.empty() && may_leave(unsent)) return transmit(view, *send, out);
-  unsent_.size() < options_.buffer ? unsent_.push_back(std::move(unsent)) : give_up(view, *send, out);
+
+  if (unsent_.size() < options_.buffer) {
+    unsent_.push_back(std::move(unsent));
+  } else {
+    give_up(view, *send, out);
+  }
 }
 
 bool CausalLayer::may_leave(const Unsent& unsent) const {
@@ -100,7 +106,11 @@ void CausalLayer::transmit_unicasts(const View& view, const Send& send, Outbox& 
   const std::uint64_t serial = unicasts_.serial() + (send.to.count(view.self) > 1);
   unicasts_.next_serial();
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
-    counts_unicasts_ ? knowledge_.send({to, 1, view.self}, epoch_) : void(unicasts_.add(to, view.now, overdue_));
+    if (counts_unicasts_) {
+      knowledge_.send({to, 1, view.self}, epoch_);
+    } else {
+      unicasts_.add(to, view.now, overdue_);
+    }
     if (carries_unicasts_ && overdue_.size() < options_.dependencies) unicasts_.expire(to, overdue_);
   });
 
@@ -195,7 +205,11 @@ void CausalLayer::send_permits(const View& view, Outbox& out) {
   std::sort(receivers.begin(), receivers.end());
   receivers.erase(std::unique(receivers.begin(), receivers.end()), receivers.end());
 
-  receivers.size() == 1 ? out.send(receivers.front(), permit(view)) : out.multicast(std::move(receivers), permit(view));
+  if (receivers.size() == 1) {
+    out.send(receivers.front(), permit(view));
+  } else {
+    out.multicast(std::move(receivers), permit(view));
+  }
 }
 
 /// Ends a step: sends the permits and messages that need not wait any longer, and sets the timer for the others.

@@ -27,7 +27,11 @@ constexpr std::size_t kExcessHeaderEntriesLeast = 100;
 class HeaderEntryAges {
  public:
   void note_header(AgentId sender, Time now, const CausalCounts& entries) {
-    if (entries.size() < kExcessHeaderEntriesLeast) return void(samples_.erase(sender));
+    if (entries.size() < kExcessHeaderEntriesLeast) {
+      samples_.erase(sender);
+      return;
+    }
+
     Sample& sample = samples_[sender];
     if (now < sample.next_at) return;
 
