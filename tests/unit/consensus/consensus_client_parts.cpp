@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <functional>
+#include <memory>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -50,6 +51,10 @@ std::vector<RetryRow> retry_rows() {
   const auto probe = [](RetryPolicy& policy) {
     policy.on_timeout(Time(1100ms), attempt_from(1s, 2), {.has_other_queues = true}, kOpenAtClient);
   };
+  const auto earlier_and_later_results = [=](RetryPolicy& policy) {
+    result(990ms, 1040ms)(policy);
+    result(1010ms, 1050ms)(policy);
+  };
   RetrySettings costly = kProbingClient, backlog = kPlainClient, choosing = kProbingClient;
   costly.usual_round_cost = 1s;
   backlog.usual_open = kOpenAtClient - 1;
@@ -65,6 +70,13 @@ std::vector<RetryRow> retry_rows() {
        RetryAction::wait,
        1150ms,
        {.in_moving_queue = true}},
+      {"2: a large request, while an older one completes",
+       backlog,
+       earlier_and_later_results,
+       RetryAction::wait,
+       1150ms,
+       {},
+       5000},
       {"2: not without extend_retry", kPlainClient, result(990ms, 1050ms), RetryAction::resend},
       {"3: a former leader", kProbingClient, nothing, RetryAction::redirect, {}, {.at_former_leader = true}},
       {"3: not without probing", kPlainClient, nothing, RetryAction::resend, {}, {.at_former_leader = true}},
@@ -88,6 +100,14 @@ RetryStormGuard guard_after_retry() {
   return guard;
 }
 
+/// Ranks 0 to 3 of eight are the members until ranks 4 to 7 replace them at 10 s.
+std::shared_ptr<const MemberPlan> plan_that_replaces_all() {
+  const Stake first(std::vector<std::uint64_t>{1, 1, 1, 1, 0, 0, 0, 0});
+  const Stake second(std::vector<std::uint64_t>{0, 0, 0, 0, 1, 1, 1, 1});
+  return std::make_shared<const MemberPlan>(std::vector<PlannedConfiguration>{{Time(0s), first}, {Time(10s), second}},
+                                            false);
+}
+
 }  // namespace
 
 TEST_CASE("the retry policy applies the first rule that fits") {
@@ -103,7 +123,7 @@ TEST_CASE("the retry policy applies the first rule that fits") {
   }
 }
 
-TEST_CASE("suspended sessions take turns as the probe, until a result or a restart") {
+TEST_CASE("suspended sessions take turns as the probe, until a result, a refusal or a restart") {
   RetryPolicy policy(kProbingClient);
   const auto expire = [&](std::uint32_t session) {
     return policy.on_timeout(Time(1s), attempt_from(0s, session), {}, kOpenAtClient);
@@ -112,12 +132,61 @@ TEST_CASE("suspended sessions take turns as the probe, until a result or a resta
   CHECK(expire(0).session == 1);
   SUBCASE("a result") {
     CHECK(complete_attempt(policy, attempt_from(0s, 1), 1s) == std::vector<std::uint32_t>{2, 0});
+
+    const RetryDecision next = policy.on_timeout(Time(2s), attempt_from(0s, 3), {}, kOpenAtClient);
+    CHECK((next.action == RetryAction::resend));
+    CHECK(next.session == 3);
+  }
+  SUBCASE("a refusal") {
+    CHECK(policy.on_refused(2).empty());
+    CHECK(policy.on_refused(1) == std::vector<std::uint32_t>{0});
+
+    const RetryDecision next = expire(3);
+    CHECK((next.action == RetryAction::resend));
+    CHECK(next.session == 3);
   }
   SUBCASE("a restart") {
     policy.on_restart();
     CHECK((expire(2).action == RetryAction::resend));
     CHECK(complete_attempt(policy, attempt_from(0s, 2), 1s).empty());
   }
+}
+
+TEST_CASE("after a result that needed a retry, older requests are resent until a new one tests the replicas") {
+  RetryPolicy policy(kProbingClient);
+  RequestAttempt retried = attempt_from(0s, 1);
+  retried.note_retry(Time(900ms));
+  complete_attempt(policy, retried, 950ms);
+
+  const auto action = [&](Duration sent, std::uint32_t session) {
+    return policy.on_timeout(Time(1100ms), attempt_from(sent, session), {}, kOpenAtClient).action;
+  };
+  REQUIRE((action(1s, 2) == RetryAction::resend));  // This session becomes the probe.
+  CHECK((action(800ms, 0) == RetryAction::resend));
+
+  policy.on_new_request();
+  CHECK((action(800ms, 0) == RetryAction::suspend));
+}
+
+TEST_CASE("the retry policy waits longer after a long stall before its first result") {
+  RetryPolicy policy(kPlainClient);
+  RequestAttempt attempt = attempt_from(0s);
+  attempt.note_retry(Time(2900ms));
+  CHECK((policy.on_timeout(Time(3s), attempt, {}, kOpenAtClient).until == Time(3100ms)));
+}
+
+TEST_CASE("the retry policy waits longer after a late answer to a retry, until results are fast again") {
+  RetryPolicy policy(kPlainClient);
+  RequestAttempt retried = attempt_from(0s);
+  retried.note_retry(Time(100ms));
+  VoteSet replied;
+  replied.add(0, 4);
+  policy.on_result(Time(150ms), retried, replied, 100, 1);
+  policy.on_stale_reply(Time(350ms), 0, retried.number, 0);
+  CHECK((policy.on_timeout(Time(1100ms), attempt_from(1s), {}, 1).until == Time(1200ms)));
+
+  for (const Duration issued : {2s, 3s, 4s}) complete_attempt(policy, attempt_from(issued), issued + 10ms);
+  CHECK((policy.on_timeout(Time(5100ms), attempt_from(5s), {}, 1).action == RetryAction::resend));
 }
 
 TEST_CASE("retries back off only if they are large or load a link") {
@@ -220,6 +289,23 @@ TEST_CASE("a result needs enough weight of equal replies from different replicas
   CHECK((tally(uneven, false, {"3a"}) == Tally::accepted));
 }
 
+TEST_CASE("with planned members, a result needs its share of one configuration") {
+  const auto is_accepted = [](ReplyQuorum::Rules rules, const std::vector<std::uint32_t>& replicas) {
+    const ReplyQuorum quorum(Stake(8), plan_that_replaces_all(), rules);
+    ReplyVotes votes;
+    ReplyQuorum::Tally last = ReplyQuorum::Tally::pending;
+    for (const std::uint32_t replica : replicas) last = quorum.add(votes, replica, Digest::of(std::string("equal")));
+    return last == ReplyQuorum::Tally::accepted;
+  };
+
+  CHECK(is_accepted({.f = 1}, {4, 5}));
+  CHECK_FALSE(is_accepted({.f = 1}, {0, 4}));
+  CHECK(is_accepted({.f = 1, .trusts_replicas = true}, {0}));
+  CHECK(is_accepted({.f = 1, .needs_quorum = true}, {0, 1, 2}));
+  CHECK(is_accepted({.f = 1, .needs_quorum = true}, {4, 5, 6}));
+  CHECK_FALSE(is_accepted({.f = 1, .needs_quorum = true}, {0, 1, 4, 5}));
+}
+
 TEST_CASE("a client sends to the leader of the latest result, and retries to all") {
   RequestRouting routing({.replicas = {agent(0), 4}, .first_leader = 1});
   RequestAttempt first, second;
@@ -245,4 +331,55 @@ TEST_CASE("a client that chooses its replicas retries to 1, 4 and all, and avoid
     CHECK(receivers == expected);
     attempt.note_retry({});
   }
+}
+
+TEST_CASE("a client that asks all replicas sends each its first copy") {
+  RequestRouting routing({.replicas = {agent(0), 4}, .ask = Asked::all});
+  RequestAttempt attempt;
+  CHECK(routing.first_copy(attempt, {}, false).count(kNobody) == 4);
+}
+
+TEST_CASE("a stalled client leaves a leader that the plan has removed") {
+  RequestRouting routing({.replicas = {agent(0), 8}, .first_leader = 1, .plan = plan_that_replaces_all()});
+  RequestAttempt attempt;
+  CHECK(index(routing.first_copy(attempt, Time(9s), true).only()) == 1);
+  CHECK(index(routing.first_copy(attempt, Time(11s), false).only()) == 1);
+  CHECK(index(routing.first_copy(attempt, Time(11s), true).only()) == 4);
+}
+
+TEST_CASE("a client chooses the nearest of the planned members") {
+  RequestRouting routing({.replicas = {agent(0), 8}, .ask = Asked::nearest, .plan = plan_that_replaces_all()},
+                         ReplicaChoice({1ms, 2ms, 3ms, 4ms, 5ms, 6ms, 7ms, 8ms}, 0, 1s));
+  RequestAttempt before, after;
+  CHECK(index(routing.first_copy(before, Time(9s), false).only()) == 0);
+  CHECK(index(routing.first_copy(after, Time(11s), false).only()) == 4);
+}
+
+TEST_CASE("a client uses an avoided replica again once that has replied") {
+  RequestRouting routing({.replicas = {agent(0), 2}, .ask = Asked::nearest}, ReplicaChoice({1ms, 2ms}, 0, 1s));
+  RequestAttempt lost, avoiding, returning;
+  routing.first_copy(lost, {}, false);
+  routing.leave_replica(lost, Time(1s), true);
+  CHECK(index(routing.first_copy(avoiding, {}, false).only()) == 1);
+
+  routing.on_reply(0, Time(1h));
+  CHECK(index(routing.first_copy(returning, {}, false).only()) == 0);
+}
+
+TEST_CASE("after a timeout, a client sends to the replica with the fewest of its requests") {
+  RequestRouting routing({.replicas = {agent(0), 2}, .ask = Asked::spread}, ReplicaChoice({1ms, 1ms}, 0, 1s),
+                         ReplicaQueues(2, 1s));
+  std::vector<RequestAttempt> attempts(6);
+  for (RequestAttempt& attempt : attempts) routing.first_copy(attempt, {}, false);
+  REQUIRE(attempts[1].chosen == 1);
+
+  // Replica 1 loses two of its three requests, and replica 0 keeps all.
+  routing.leave_replica(attempts[1], Time(1s), false);
+  routing.on_result(attempts[3], 0, Time(1s));
+  CHECK(routing.position(attempts[5], Time(2s)).in_moving_queue);
+  CHECK_FALSE(routing.position(attempts[4], Time(2s)).in_moving_queue);
+
+  RequestAttempt first, second;
+  CHECK(index(routing.first_copy(first, {}, false).only()) == 1);
+  CHECK(index(routing.first_copy(second, {}, false).only()) == 1);
 }

@@ -133,7 +133,10 @@ TEST_CASE("pbft's log executes a slot after its predecessor, once it is decided 
 
 TEST_CASE("pbft's log keeps batches and decisions across views, but no proposals") {
   PbftLog log;
-  log.accept(null_proposal(1), null_batch()).decided = null_batch()->digest();
+  const PbftProposalPtr proposal = null_proposal(1);
+  log.accept(proposal, null_batch()).decided = null_batch()->digest();
+  CHECK(log.find(1)->proposal.get() == proposal.get());
+
   log.leave_view();
   CHECK(log.accepted() == 0);
   CHECK_FALSE(log.find(1)->proposal);

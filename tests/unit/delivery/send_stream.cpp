@@ -59,6 +59,28 @@ TEST_CASE("send stream: the counts follow a message through any stages, and it e
     }
 }
 
+TEST_CASE("send stream: a message keeps the times of its first and its last attempt") {
+  SendStream stream(1);
+  stream.submit(message_of_100_bytes());
+  stream.note_attempt(1, stream_time(10));
+  stream.note_attempt(1, stream_time(30));
+
+  CHECK(stream[1].attempts == 2);
+  CHECK((stream[1].first_sent == stream_time(10)));
+  CHECK((stream[1].last_sent == stream_time(30)));
+}
+
+TEST_CASE("send stream: only a message that was given up can be skipped without an attempt") {
+  SendStream stream = stream_in_flight(1);
+  stream.submit(message_of_100_bytes());
+  stream.submit(message_of_100_bytes());
+  CHECK_THROWS_AS(stream.skip_untried(), std::logic_error);
+
+  stream.give_up(2);
+  stream.skip_untried();
+  CHECK(stream.untried() == 3);
+}
+
 TEST_CASE("send stream: the floor passes a dead letter only after all earlier messages have ended") {
   SendStream stream = stream_in_flight(3);
   stream.give_up(2);
