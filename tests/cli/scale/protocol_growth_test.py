@@ -23,6 +23,12 @@ def robots(agents, **group):
     return {"edition": 4, "agents": [{"group": "robot", "count": agents, "stack": ["cbba"], "cbba": {"tasks": 100}, **group}]}
 
 
+def peers(count, order, crashed="5%"):
+    return {"edition": 4, "faults": [{"behaviour": "crash", "agents": "peer", "count": crashed, "at": "100ms"}], "agents": [
+        {"group": "peer", "count": count, "stack": ["exactly_once", order, "traffic"], "traffic": {"pattern": "random"},
+         "workload": {"requests": 20, "every": "250ms"}}]}
+
+
 class Growth(CliTest):
     def said(self, content, *command):
         return self.expect(OK, self.conclave(*command, self.write("a.yaml", json.dumps(content)))).stderr
@@ -36,6 +42,12 @@ class Growth(CliTest):
                 self.assertIn(remedy, self.said(large, "validate"))
                 self.assertNotIn("very slow", self.said(remedied, "validate"))
         self.assertNotIn("very slow", self.said(consensus("pbft", 1000), "validate"))
+
+    def test_causal_order_among_many_silent_receivers_gets_the_note(self):
+        # Each of 10,000 agents stores 24 bytes for each of the 20 messages to each of 500 crashed ones.
+        self.assertRegex(self.said(peers(10_000, "causal"), "validate"), "2.4 GB of memory .* `fifo`")
+        for cheap in peers(10_000, "fifo"), peers(10_000, "causal", crashed=5), peers(1000, "causal"):
+            self.assertNotIn("very slow", self.said(cheap, "validate"))
 
     def test_any_likely_view_change_gets_the_note(self):
         for fault, is_likely in (({"link": "partition", "between": ["replica[0]", "replica[1..119]"], "from": "2s"}, True),

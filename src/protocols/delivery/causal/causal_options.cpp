@@ -6,10 +6,12 @@
 
 #include "core/component.hpp"
 #include "core/estimates/layer_holds.hpp"
+#include "core/estimates/protocol_growth.hpp"
 #include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/setting_scope.hpp"
 #include "core/variants.hpp"
+#include "protocols/delivery/causal/causal_counts.hpp"
 #include "protocols/delivery/layer_estimate.hpp"
 
 namespace conclave {
@@ -79,6 +81,33 @@ bool uses_acknowledgements(const SettingScope& scope) {
   return agents > kMatrixAgentsMax;
 }
 
+/// A unicast to a silent receiver stays in all later headers, so in the end every agent stores an entry for it. With
+/// a fixed share of faulty agents, that memory grows with the square of their number. Only the note reads the faults.
+void note_header_memory(const Deployment& deployment, Derivation& derivation) {
+  constexpr std::uint64_t kNotedBytes = 1'000'000'000;
+  const std::vector<AgentRange> groups = causal_groups(deployment);
+  if (groups.front().first != deployment.group.agents.first) return;
+
+  std::uint64_t agents = 0, faulty = 0, requests = 0;
+  for (const AgentRange group : groups) {
+    agents += group.count;
+    requests += deployment.estimate.of(group).requests;
+    for (const AgentId id : group) faulty += !deployment.roster.planned_faults(id).empty();
+  }
+
+  // A receiver gets an equal share of the requests, and has at most one entry for each sender.
+  const std::uint64_t entries = faulty * std::min(requests / agents, agents);
+  const std::uint64_t bytes = agents * entries * sizeof(CausalCount);
+  if (bytes < kNotedBytes) return;
+
+  derivation.note(kProtocolGrowth, {},
+                  fmt::format("can need about {} of memory if the {} agents with faults stop answering, because each "
+                              "of {} agents then stores an entry for every unicast to them. So the run can be very "
+                              "slow or exhaust the memory. `fifo` has no such cost",
+                              rounded_bytes(bytes), faulty, agents),
+                  {{"agents", agents}, {"bytes", bytes}});
+}
+
 }  // namespace
 
 const ParamTable& CausalOptions::params() {
@@ -118,6 +147,7 @@ void CausalOptions::derive(const Deployment& deployment, Derivation& derivation)
   derive_causal_algorithm(algorithm, deployment, derivation);
   if (algorithm == CausalAlgorithm::matrix) return;
 
+  note_header_memory(deployment, derivation);
   if (algorithm == CausalAlgorithm::hybrid && !derivation.given("dependencies"))
     dependencies = hybrid_dependencies(deployment);
 
