@@ -21,6 +21,7 @@ bool is_identifier_letter(char letter) {
 /// The comment, literal, word or other character with which the text begins. Requires that it is not empty.
 std::string_view first_source_token(std::string_view text) {
   if (text.starts_with("//")) return text.substr(0, text.find('\n'));
+
   std::size_t end = 1;
   if (text.front() == '"' || text.front() == '\'') {
     while (end < text.size() && text[end] != text.front()) end += text[end] == '\\' ? 2U : 1U;
@@ -31,7 +32,7 @@ std::string_view first_source_token(std::string_view text) {
   return text.substr(0, end);
 }
 
-/// Without comments and white space.
+/// Returns the tokens of the text, without comments and white space.
 std::vector<std::string> source_tokens(std::string_view text) {
   std::vector<std::string> tokens;
   while (!text.empty()) {
@@ -51,6 +52,7 @@ std::vector<std::string> linked_declarations(const std::string& source) {
     if (line == "namespace {" || line == "}  // namespace") is_local = line == "namespace {";
     if (line.starts_with("[[")) line.erase(0, line.find_first_not_of("] ", line.find("]]")));  // an attribute
     if (is_local || line.empty() || !(continues || is_identifier_letter(line.front()))) continue;
+
     std::string& declaration = continues ? declarations.back() : declarations.emplace_back();
     declaration += line + '\n';
     continues = std::ranges::count(declaration, '(') > std::ranges::count(declaration, ')');
@@ -72,13 +74,15 @@ std::vector<std::string> assigned_literals(std::string_view source, std::string_
   return texts;
 }
 
-/// Without forward declarations and specialisations, which name types of other folders.
+/// Returns the types that the source defines at namespace scope. Forward declarations and specialisations are left out,
+/// because they name types of other folders.
 std::vector<std::string> linked_types(const std::string& source) {
   std::vector<std::string> types;
   for (const std::string& declaration : linked_declarations(source)) {
     const std::vector<std::string> words = source_tokens(declaration);
     if (words.size() < 3 || (words[0] != "struct" && words[0] != "class" && words[0] != "enum" && words[0] != "using"))
       continue;
+
     const std::size_t at = words[1] == "class" ? 2 : 1;
     if (at + 1 == words.size() || (at + 2 < words.size() && words[at + 1] + words[at + 2] == "::")) continue;
     if (const std::string& next = words[at + 1]; next == "{" || next == ":" || next == "=" || next == "final")
@@ -123,6 +127,7 @@ bool implements_header(const std::string& source, const std::string& header) {
     if (const std::vector<std::string> words = source_tokens(declaration); words.back() == ";")
       declared.insert(function_or_its_class(words));
   declared.erase("");
+
   return std::ranges::any_of(linked_declarations(source), [&declared](const std::string& definition) {
     return declared.contains(function_or_its_class(source_tokens(definition)));
   });
@@ -146,8 +151,10 @@ VariantNames::VariantNames(const std::vector<std::string>& sources, std::string 
         components_[component] = renamed_word(component, name_, "_");
     for (const std::string& type : linked_types(source)) tokens_[type] = renamed_word(type, as_type_name(name_), "");
   }
+
   if (components_.size() == 1) components_.begin()->second = name_;
   for (const auto& [before, after] : components_) tokens_['"' + before + '"'] = '"' + after + '"';
+
   for (const std::string& source : sources)
     for (const std::string& declaration : linked_declarations(source))
       collect_function_or_constant(source_tokens(declaration));
@@ -158,6 +165,7 @@ void VariantNames::collect_function_or_constant(const std::vector<std::string>& 
   const auto end = std::ranges::find_if(
       words, [](const auto& word) { return word == "(" || word == "=" || word == "{" || word == "["; });
   if (end == words.end() || end - words.begin() < 2 || end[-2] == ":" || end[-2] == "~") return;
+
   const std::string& declared = end[-1];
   const auto is_renamed_type = [this](const std::string& word) {
     return std::isupper(static_cast<unsigned char>(word.front())) != 0 && tokens_.contains(word);
@@ -220,6 +228,7 @@ std::string VariantNames::without_library_members(const std::string& source) con
     const std::string_view head = std::string_view(declaration).substr(0, declaration.find('('));
     const bool is_member = head.find(type + "::") != head.npos || head.find(type + ">::") != head.npos;
     if (type.empty() || !is_member || tokens_.contains(type) || defines_class(source, type)) continue;
+
     const std::size_t at = text.find(declaration);
     if (at == text.npos) continue;
     const std::size_t brace = declaration.ends_with("}\n") ? at + declaration.size() - 3 : text.find("\n}\n", at);

@@ -46,6 +46,7 @@ void FailurePreview::show(const Report& report) {
   if (::isatty(STDERR_FILENO) != 1) return;
   const std::string text = preview_text(report, Style(colour_allowed(stderr)));
   const bool is_erasable = !has_dumb_terminal();
+
   // Without wrapping, each line takes one row. The control sequences bypass `stderr`, which would escape them.
   if (is_erasable) write_all(STDERR_FILENO, "\x1b[?7l");
   static_cast<void>(std::fwrite(text.data(), 1, text.size(), stderr));

@@ -22,7 +22,7 @@ struct InstanceWork {
   std::string instance;
   std::uint64_t offered = 0;
   std::uint64_t completed = 0;
-  std::optional<Duration> median{};  ///< of its latencies
+  std::optional<Duration> median{};  ///< The median of its latencies.
 };
 
 InstanceWork instance_work(const InstanceResult& instance, const std::string& kind) {
@@ -42,6 +42,7 @@ std::string instance_text(const InstanceResult& instance, bool full) {
     figures.add_key(fmt::format("{} of {} {}{}", work.completed, work.offered, kind_in_words(kind),
                                 work.median ? fmt::format(", median {}", rounded(*work.median)) : ""));
   }
+
   for (const OutcomeResult& outcome : instance.outcomes) {
     figures.new_line();
     figures.add(outcome.summary.all(), outcome.summary.key());
@@ -59,6 +60,7 @@ std::string range_text(const std::string& kind, std::vector<InstanceWork> all) {
                          ? fmt::format("all {} completed", kind_in_words(kind))
                          : fmt::format("{} incomplete in {}, least in `{}` with {} of {}", kind_in_words(kind),
                                        incomplete, worst.instance, worst.completed, worst.offered);
+
   std::erase_if(all, [](const InstanceWork& work) { return !work.median; });
   if (all.empty()) return text;
   const auto [fastest, slowest] = std::ranges::minmax(all, {}, [](const InstanceWork& work) { return *work.median; });
@@ -75,6 +77,7 @@ std::vector<InstanceLine> instance_lines(std::span<const InstanceResult> instanc
     if (std::string figures = instance_text(instance, full); !figures.empty())
       lines.push_back({instance.name, std::move(figures)});
   if (lines.size() <= kInstanceLinesMost) return lines;
+
   std::map<std::string, std::vector<InstanceWork>> kinds;
   for (const InstanceResult& instance : instances)
     for (const auto& [kind, counts] : instance.value.at("work").items())

@@ -14,7 +14,8 @@ struct InstanceLine {
   std::string text;
 };
 
-/// One line for each instance. For more than a handful, the range of each figure with the instances at its ends.
+/// Returns one line for each instance. For many instances, it gives the range of each figure and the instances at its
+/// ends.
 std::vector<InstanceLine> instance_lines(std::span<const InstanceResult> instances, bool full);
 
 }  // namespace conclave

@@ -59,6 +59,7 @@ void NodeLogs::observe(const Event& event) {
   const std::string* written = program_log_line(*event.record);
   const auto found = written ? logs_.find(event.agent) : logs_.end();
   if (found == logs_.end()) return;
+
   Log& log = found->second;
   if (echo_) fmt::print(stderr, "{:.6f} s {}: {}\n", seconds(event.time), log.node, *written);
   log.buffered.append(*written) += '\n';
@@ -77,8 +78,10 @@ void NodeLogs::spill(Log& log) {
 void NodeLogs::remove_previous_logs() const {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(folder_ / kLogIndexFile, ignored)) return;
+
   std::set<std::string> rewritten;
   for (const auto& [agent, log] : logs_) rewritten.insert(log.node + ".log");
+
   std::ifstream listed(folder_ / kLogIndexFile);
   for (std::string line; std::getline(listed, line);) {
     const std::filesystem::path file = folder_ / std::filesystem::path(line.substr(line.find(' ') + 1)).filename();
@@ -94,9 +97,11 @@ void NodeLogs::publish(const std::filesystem::path& run_folder) {
   folder_ = run_folder / folder_.filename();
   remove_previous_logs();
   if (empty()) return;
+
   std::error_code failed;
   std::filesystem::create_directories(folder_, failed);
   if (failed) throw OutputError(folder_, "cannot create the folder", failed.value());
+
   Output listed(folder_ / kLogIndexFile);
   for (const auto& [agent, log] : logs_) {
     const std::filesystem::path path = folder_ / (log.node + ".log");

@@ -40,7 +40,7 @@ class NodeLogs final : public Observer {
   const InputPaths inputs_;
   const bool echo_;
   std::map<AgentId, Log> logs_;
-  std::optional<Scratch> scratch_;  ///< holds the start of long logs
+  std::optional<Scratch> scratch_;  ///< It holds the start of long logs.
 };
 
 }  // namespace conclave

@@ -33,9 +33,11 @@ RunProgressLine::RunProgressLine(const Scenario& scenario, const Run& run, RunOp
   // SimGrid has installed its own handlers by now.
   hear_interrupts();
   report_out_of_memory_on_terminate();
+
   PollPace::entries = 1;
   PollPace::interrupt = &interrupt_asked;
   PollPace::is_overdue = is_interrupt_overdue;
+
   options.observers.push_back(this);
   options.poll = [this](Time now) {
     poll(now);
@@ -55,6 +57,7 @@ void RunProgressLine::poll(Time now) {
   const double elapsed_s = line_.seconds();
   PollPace::entries = elapsed_s - polled_s_ > kSlowPollSeconds ? 1 : std::min(2 * PollPace::entries, kEntriesMost);
   polled_s_ = elapsed_s;
+
   if (line_.has_terminal()) return line_.show([&] { return status(now); });
   if (elapsed_s < logged_s_ + kLogSeconds) return;
   logged_s_ = elapsed_s;

@@ -25,10 +25,10 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr double kConfidence = 0.95;
-/// Seeds that failed and are named in text: after that many, they are counted.
+/// The text names at most this many failed seeds.
 constexpr std::size_t kFailedSeedsShown = 10;
 
-/// Times with the unit that suits them.
+/// Formats a value. A time gets the unit that suits it.
 std::string number_text(const std::string& path, double value) {
   return unit_of_path(path) == "ns" ? rounded(Duration(std::llround(value))) : rounded_number(value, 5);
 }
@@ -68,6 +68,7 @@ class SeedsPrinter {
                             {"status", name_of(run.verdict.status)},
                             {"checks", checks_json(listed_failures(run.verdict))},
                             {"repeat", command_.scenario.command(seed)}});
+
     for (const auto& [path, values] : numbers_) {
       if (values.size() < 2) continue;
       const MeanEstimate estimate = estimate_mean(values, kConfidence);
@@ -81,6 +82,7 @@ class SeedsPrinter {
                        {"most", *most},
                        {"runs", values.size()}};
     }
+
     Json all{{"scenario", command_.scenario.file},
              {"first_seed", command_.first},
              {"runs", tally_.runs},
@@ -100,10 +102,12 @@ class SeedsPrinter {
                                   command_.first + command_.count - 1);
     out += failure_lines();
     out += command_.verbose ? full_table() : point_table(short_rows(), caveats_, !is_interrupted());
+
     if (const std::string counts = counts_text(tally_, "  "); !counts.empty()) out += "\n" + counts;
     if (results_.all_equal())
       out +=
           fmt::format("\n  {} every seed gave the same numbers: nothing in this scenario is random\n", style_.red("!"));
+
     out += fmt::format("\n{}   {} of {} runs passed",
                        all_passed() ? style_.green("PASS") : style_.red(is_interrupted() ? "INTERRUPTED" : "FAIL"),
                        tally_.statuses.of(RunStatus::passed), command_.count);
@@ -133,7 +137,7 @@ class SeedsPrinter {
     return lines.empty() ? lines : lines + '\n';
   }
 
-  /// The main figures, without counts that are always 0.
+  /// Returns the main figures, without counts that are always 0.
   std::vector<MetricSamples> short_rows() const {
     std::vector<MetricSamples> rows;
     for (const FigureValue& figure : results_.figures) {
@@ -146,7 +150,7 @@ class SeedsPrinter {
     return rows;
   }
 
-  /// The numbers that differ between seeds.
+  /// Returns a table of the numbers that differ between seeds.
   std::string full_table() const {
     std::string rows;
     for (const auto& [path, values] : numbers_) {
@@ -160,6 +164,7 @@ class SeedsPrinter {
       rows += fmt::format("  {:<52} {:>12} {:<12} {:>12} {:>12} {:>6}\n", path, shown(estimate.mean), interval,
                           shown(*least), shown(*most), values.size());
     }
+
     if (rows.empty()) return rows;
     return fmt::format("  {:<52} {:>12}   {:<10} {:>12} {:>12} {:>6}\n", "", "mean", "95 %", "minimum", "maximum",
                        "runs") +
@@ -185,6 +190,7 @@ int run_seeds(const SeedsCommand& command, const GivenScenario& given) {
         progress.show([&] { return fmt::format("{} of {} seeds done", done, command.count); });
       });
   progress.clear();
+
   const SeedsPrinter printer(command, results);
   fmt::print("{}", command.json ? json_line(printer.value()) + "\n" : printer.text());
   if (interrupt_asked) return kExitInterrupted;

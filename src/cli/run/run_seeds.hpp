@@ -16,7 +16,7 @@ struct SeedsCommand {
   std::uint64_t first = 0;
   std::uint64_t count = 0;
   unsigned jobs = 1;
-  Duration time_limit{};  ///< of each run
+  Duration time_limit{};  ///< The limit applies to each run.
 };
 
 /// Requires a scenario that loads without error. Returns the exit code.

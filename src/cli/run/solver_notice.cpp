@@ -38,6 +38,8 @@ void SolverNotice::end_round() {
   const std::clock_t now = std::clock();
   solver_time_ += now - *round_began_;
   round_began_.reset();
+
+  // The notice appears if the solver has used at least half of the CPU time of a sample.
   if (solver_time_ < kSolverSampleTime || 2 * std::exchange(solver_time_, 0) < now - sample_began_) return;
   print();
   stop();

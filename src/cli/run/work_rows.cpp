@@ -17,7 +17,7 @@ namespace {
 
 struct WorkRow {
   std::string name;
-  std::vector<std::string> cells;  ///< those at the end can be missing
+  std::vector<std::string> cells;  ///< The last cells can be missing.
   std::vector<std::string> remarks{};
 };
 
@@ -44,12 +44,14 @@ void add_gap_cell(const Report& report, const WorkCount& work, const nlohmann::o
   const auto gap_text = [](Duration gap, Duration from) {
     return fmt::format("{} (at {})", rounded(gap), from == Duration::zero() ? "0 s" : rounded(from));
   };
+
   const Duration gap = duration_at(timing, "longest_gap_ns"), from = duration_at(timing, "longest_gap_from_ns");
   if (!is_shown(gap)) return;
   row.cells.push_back(gap_text(gap, from));
   // The length of such a gap depends on the end of the run, which can be long after its last event.
   if (work.open() > work.excused && from + gap >= duration_at(report.work_timing.at(work.kind), "active_until_ns"))
     row.remarks.emplace_back("service never resumed");
+
   const Duration later = duration_at(timing, "later_gap_ns");
   const bool is_measured = report.performance.is_null() || report.performance.value("kind", "") == work.kind;
   if (!report.injected_faults.empty() && (full || is_measured) && is_shown(later) && rounded(later) != rounded(gap))
@@ -78,11 +80,14 @@ WorkRow work_row(const Report& report, const WorkCount& work, bool full) {
                                    {work.open(), "open"},
                                    {work.excused, "excused, because their agents withheld messages"}})
     if (count > 0) row.remarks.push_back(fmt::format("{} {}", count, how));
+
   if (const auto left = report.never_offered.find(work.kind); left != report.never_offered.end())
     row.remarks.push_back(counted(left->second, "request") + " never offered");
+
   if (!report.work_timing.contains(work.kind)) return row;
   if (const auto& whole_run = report.work_timing.at(work.kind); whole_run.contains("left_out"))
     add_left_out_remarks(whole_run.at("left_out"), work, full, row);
+
   const auto& steps = report.scenario.over_time;
   const bool is_steady = !full && steps && steps->after > Duration::zero() && report.over_time.contains(work.kind);
   const auto& timing = (is_steady ? report.over_time : report.work_timing).at(work.kind);
@@ -115,9 +120,11 @@ std::vector<InstanceLine> work_rows(const Report& report, bool full) {
   for (const WorkCount& work : report.work)
     columns = std::max(columns, rows.emplace_back(work_row(report, work, full)).cells.size());
   rows.front().cells.resize(columns);
+
   std::vector<std::size_t> widths(columns);
   for (const WorkRow& row : rows)
     for (std::size_t i = 0; i < row.cells.size(); i++) widths[i] = std::max(widths[i], row.cells[i].size());
+
   std::vector<InstanceLine> lines;
   for (WorkRow& row : rows) {
     for (std::size_t i = 0; i + 1 < row.cells.size(); i++) row.cells[i].resize(widths[i], ' ');

@@ -68,9 +68,11 @@ bool is_suppression_total(const Scenario& scenario, Time at) {
 Standing standing_in_group(const BehaviourFault& fault, const Group& group, const Scenario& scenario) {
   const BehaviourCatalog::Chosen& behaviour = fault.behaviour;
   if (suppresses_messages(behaviour, scenario)) return Standing::withholding;
+
   const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
   const Standing standing = standing_under(behaviour.name);
   if (standing != Standing::cooperative || !traits.only_omits || !traits.loses_messages) return standing;
+
   const auto has_behaviour = [&](AgentId id) {
     return std::ranges::count(scenario.roster.planned_faults(id), behaviour.name, &PlannedFault::behaviour) > 0;
   };
@@ -172,6 +174,7 @@ void AgentScope::observe(const Event& event) {
     with_suspects_->mark(event.agent, fault_class_of(report->behaviour));
     if (observed_) observed_->mark(event.agent, FaultClass::benign);
   }
+
   if (!observed_) return;
   if (report && observed_->truthful(event.agent) && !planned_roster().truthful(event.agent))
     note_report(event.agent, report->behaviour, event.time);
@@ -184,6 +187,7 @@ void AgentScope::finish(Time end) {
 
 std::optional<Advisory> AgentScope::narrower_scope_note(const ComponentInfo& component) const {
   if (!observed_ || component.built_in || component.traits.covers != CoveredAgents::undeclared) return std::nullopt;
+
   std::uint64_t unseen = 0;
   for (const AgentId id : AgentRange{agent(0), scenario_.roster.size()})
     unseen += !scenario_.roster.truthful(id) && observed_->truthful_at(id, kStartOfRun);

@@ -23,7 +23,7 @@ const Content& value_of_note(const Advisory& note, std::string_view name) {
   return std::get<Content>(found->content);
 }
 
-/// The checks that it leaves out also hold for programs that do nothing.
+/// True for a check with evidence, except for the checks that also hold for programs that do nothing.
 bool shows_application_work(const CheckResult& check) {
   return check.name != kExceptionCheck && check.name != kPythonWarningCheck && check.name != kApplicationStateCheck &&
          check.vacuity == Vacuity::none &&
@@ -36,6 +36,7 @@ bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, con
   const Scenario& scenario = report.scenario;
   if (scenario.network.range) return true;
   if (report.injected_faults.empty()) return false;
+
   const auto acts = [&](Time from, Time until) {
     return from <= Time(Duration(value_of_note<std::int64_t>(note, "time_ns"))) &&
            until >= Time(Duration(value_of_note<std::int64_t>(note, "since_ns")));
@@ -44,6 +45,7 @@ bool fault_explains_error(const Advisory& note, const FaultTimeline& faults, con
     if (acts(fault.from, fault.until)) return true;
   for (const OutageSection& outage : scenario.outages)
     if (acts(Time(outage.at), Time(outage.until.value_or(scenario.stop_at)))) return true;
+
   const auto& names = value_of_note<std::vector<std::string>>(note, "agents");
   for (const BehaviourFault& fault : scenario.faults) {
     if (benign_fault(fault.behaviour.name) == BenignFault::segments) continue;
@@ -92,6 +94,7 @@ void promote_application_notes(const FaultTimeline& faults, Report& report) {
            value_of_note<std::int64_t>(note, "exited") == 0 &&
            std::ranges::none_of(report.checks, shows_application_work);
   };
+
   for (const Advisory& note : report.notes)
     if (is_warning(note))
       report.warnings.push_back(note.kind == kLoggedConnectionError ? Advisory("logged_exception", note.text) : note);

@@ -21,6 +21,7 @@ std::unique_ptr<Checker> make_checker(const CheckerCatalog::Chosen& check, RunIn
   const ComponentInfo* info = find_component(CheckerKind::kName, check.name);
   const Value* selected = check.options.is_map() ? check.options.find("group") : nullptr;
   if (!info || (selected && selected->is_scalar())) return check.make(facts);
+
   const std::vector<RunPart*> parts = instances.parts(info->family, judged_part(*info));
   if (parts.empty()) return check.make(facts);
   return std::make_unique<SplitChecker>(check, instances.of(info->family), parts);
@@ -46,6 +47,7 @@ void require_some_evidence(std::span<CheckResult> checks) {
   if (std::ranges::any_of(checks,
                           [](const CheckResult& check) { return !check.verdict.holds || has_any_evidence(check); }))
     return;
+
   for (CheckResult& check : checks) {
     if (check.vacuity != Vacuity::no_case) continue;
     check.vacuity = Vacuity::failed;
@@ -53,7 +55,7 @@ void require_some_evidence(std::span<CheckResult> checks) {
   }
 }
 
-/// Some checkers write the label themselves.
+/// Adds the prefix of a vacuous verdict, unless the checker has written it itself.
 void label_as_vacuous(Verdict& verdict) {
   for (std::string* words : {&verdict.detail, &verdict.reworded})
     if (!words->empty() && !words->starts_with(kVacuousPrefix)) words->insert(0, kVacuousPrefix);
@@ -82,6 +84,7 @@ std::optional<Advisory> vacuity_warning(const CheckResult& check) {
     return Advisory("untested_check", fmt::format("`{}` is untested, because {}", check.name, reason),
                     {{"check", check.name}});
   }
+
   if (check.vacuity != Vacuity::family_absent) return std::nullopt;
   const std::string_view family = find_component(CheckerKind::kName, check.name)->family;
   return Advisory("family_absent",
@@ -149,6 +152,7 @@ std::vector<CheckResult> CheckerSet::conclude(const RunEnd& end, const InstanceS
     if (split) result.instances = split->verdicts();
     apply_evidence(result, scenario_ && is_promised_check(*scenario_, i), end);
   }
+
   if (scenario_ && !has_only_default_promises(*scenario_))
     require_some_evidence(std::span(results).first(std::min(results.size(), written_check_count(*scenario_))));
   return results;
@@ -162,6 +166,7 @@ void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const Run
   }
   verdict.cases = cases_of(verdict);
   if (verdict.cases && end.interrupted) verdict.cases->unserved_since = kNever;
+
   const Evidence evidence = evidence_of(verdict);
   if (evidence == Evidence::sufficient || evidence == Evidence::counterexample) return;
   if (!scenario_) {
@@ -181,6 +186,7 @@ void CheckerSet::apply_evidence(CheckResult& result, bool is_promised, const Run
   } else if (!is_expected) {
     result.vacuity = fails_inconclusive_checks(*scenario_) ? Vacuity::failed : Vacuity::tolerated;
   }
+
   if (evidence == Evidence::service_stopped) describe_service_stop(verdict, Time(scenario_->stop_at));
   verdict.judged = 0;
   verdict.holds = result.vacuity != Vacuity::failed;

@@ -24,12 +24,12 @@ enum class Vacuity {
   none,
   failed,         ///< the verdict does not hold
   expected,       ///< the scenario's `expect` names it as passing
-  family_absent,  ///< no agent runs a protocol of the checker's family; worth a warning
+  family_absent,  ///< No agent runs a protocol of the checker's family, which gives a warning.
   tolerated,      ///< a warning replaces the failure, as with `inconclusive_checks: warn`
   no_case,        ///< the check is only promised, so it needs no case
 };
 
-/// What a check says of one instance of its family.
+/// The verdict of a check for one instance of its family.
 struct InstanceVerdict {
   std::string instance;
   CheckState state = CheckState::holds;
@@ -41,7 +41,8 @@ struct CheckResult {
   std::string name;
   Verdict verdict;
   Vacuity vacuity = Vacuity::none;
-  std::vector<InstanceVerdict> instances{};  ///< those to which it applies; empty unless the family has several
+  /// The instances to which it applies. It is empty unless the family has several.
+  std::vector<InstanceVerdict> instances{};
 
   CheckState state() const {
     if (verdict.holds) return CheckState::holds;
@@ -58,9 +59,9 @@ bool has_family(const Scenario& scenario, std::string_view family);
 
 class CheckerSet {
  public:
-  /// The scenario's checks. Borrows the scenario, and what `facts` refers to.
+  /// Creates the scenario's checkers. Borrows the scenario, and what `facts` refers to.
   CheckerSet(const Scenario& scenario, const RunFacts& facts) : CheckerSet(scenario, facts, facts.roster) {}
-  /// The same for a driver with an AgentScope, whose two rosters are `facts.roster` and `planned`.
+  /// Creates them for a driver with an AgentScope, whose two rosters are `facts.roster` and `planned`.
   CheckerSet(const Scenario& scenario, const RunFacts& facts, const Roster& planned);
   /// Checks without a scenario, for drivers that test single steps or the checkers themselves. A vacuous check counts
   /// as expected.
@@ -70,11 +71,11 @@ class CheckerSet {
   void subscribe(std::vector<Observer*>& observers) const;
   /// Shows recorded events to the checkers that are interested in them.
   void replay(std::span<const Event> events);
-  /// In the order of the checks. Call it once.
+  /// Returns the results in the order of the checks. Call it once.
   std::vector<CheckResult> conclude(const RunEnd& end);
-  /// The same for a driver that has the accounts of the run's work. `service` may be null.
+  /// This overload is for a driver that has the accounts of the run's work. `service` may be null.
   std::vector<CheckResult> conclude(const RunEnd& end, const InstanceService* service);
-  /// In the order of the checks.
+  /// Returns the checker at this position among the checks.
   const Checker& operator[](std::size_t check) const { return *checkers_[check]; }
   /// The instances of the run's families, to which outcomes can be added before subscribe().
   RunInstances& instances() const { return *instances_; }

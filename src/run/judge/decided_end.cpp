@@ -16,11 +16,12 @@ namespace conclave {
 
 namespace {
 
-/// Scheduled surveys are this part of the wait so far apart, so their number grows with its logarithm.
+/// Scheduled surveys are the wait so far divided by this number apart, so their count grows with its logarithm.
 constexpr std::int64_t kLooksPerWait = 8;
-/// The same for the reviews of a stalled run, in which the checkers compute all their deadlines.
+/// The corresponding divisor for the reviews of a stalled run, in which the checkers compute all their deadlines.
 constexpr std::int64_t kReviewsPerWait = 32;
-/// Each extension for a computation adds that part too, so one task can take about 12,000 bounds.
+/// Each extension for a computation adds the wait so far divided by kLooksPerWait, so one task can take about 12,000
+/// bounds.
 constexpr unsigned kWaitExtensionsMost = 80;
 
 /// True if the plan has a restart after the start of each present downtime. No restart undoes a crash for good, but the
@@ -48,6 +49,7 @@ DecidedEnd::DecidedEnd(const Scenario& scenario, const RunFacts& facts, Accounts
   planned_until_ = std::max(planned_until_, faults_end_ + bounds.lasting_fault_watch());
   catch_up_ = scenario.stop_after_work.value_or(bounds.catch_up());
   bound_ = std::max(bounds.longest(), catch_up_);
+
   for (const Group& group : scenario.roster.groups()) {
     // Without the trait `finite_work`, a protocol could make units of one request for ever.
     const ComponentInfo& protocol = *find_component(ProtocolKind::kName, group.protocol);
@@ -85,6 +87,7 @@ std::optional<Time> DecidedEnd::look(Time now, const PendingInputs& pending) {
     if (account->kind().role != WorkRole::auxiliary) add_to_survey(account->owed(), now, survey);
   const Time end = end_after(survey, now, pending);
   if (end <= now) return std::nullopt;
+
   if (forecast_reader_) forecast_reader_->note_forecast({planned_until_, end});
   // Each open unit needs an event to end.
   next_survey_ = {std::min(end, now + std::max(catch_up_, (now - planned_until_) / kLooksPerWait)),
@@ -105,6 +108,7 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
   // Copies of finished work, such as retransmissions, can still wait for a slow receiver.
   if (end <= now && pending.waiting_since <= now - catch_up_) last_backlog_ = now;
   if (last_backlog_ >= end) end = std::min(last_backlog_ + catch_up_, survey.last_end + bound_);
+
   Time awaited = survey.due ? kNever : kStartOfRun;
   for (const TimeDemand* demand : demands_)
     if (end <= now && awaited != kNever)
@@ -113,6 +117,7 @@ Time DecidedEnd::end_after(const WorkSurvey& survey, Time now, const PendingInpu
     end = std::min(end_of_wait(survey, now), awaited);
   else if (end <= now && pending.activities)
     end = survey.last_end + bound_ + Duration(1);
+
   if (end > now || !awaits_effects_) return end;
   for (const DelayedEffects* effects : effects_)
     end = std::max(end, effects->effects_due(faults_end_, now) + Duration(1));
@@ -126,10 +131,12 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
                                (planned->second == UINT64_MAX || account.count(now).offered <= planned->second);
   // The peer of other work is a worker, which another can replace.
   const bool needs_peer = is_exact_ && account.kind().name == kMessagesWork;
+
   account.each_with_in_flight(now, [&](const WorkUnit& unit) {
     if (needs_peer && unit.state != WorkState::completed && faults_.is_down_for_good(unit.peer, now) &&
         !has_later_restart(faults_, unit.peer, now))
       return;
+
     const bool is_planned = are_all_planned || unit.offered <= planned_until_;
     if (unit.state != WorkState::open) {
       if (!is_planned || unit.ended >= now) return;
@@ -137,6 +144,7 @@ void DecidedEnd::add_to_survey(const WorkAccount& account, Time now, WorkSurvey&
       if (unit.served()) survey.last_completion = std::max(survey.last_completion, unit.ended);
       return;
     }
+
     if (!is_planned && (unit.in_flight || unit.offered > planned_until_ + bound_)) return;
     Time due = deadline_after_downtimes(unit, bound_, heal_at_, faults_, unit.peer);
     if (due == kNever) due = kStartOfRun;  // another agent may still complete it
@@ -165,6 +173,7 @@ bool DecidedEnd::is_lost(const WorkSurvey& survey, Time now) const {
   if (!has_failed(now))  // only work could still move a deadline that has passed
     return is_idle && std::max(survey.due.value_or(now), survey.last_end + bound_) < now &&
            has_passed(latest_deadline(now));
+
   if (latest_deadline(now) < now) return true;
   // The checks of dependent work get one more bound, so that the result can show what the failure has caused.
   const auto is_due = [&](const OwnDeadlines* checker) { return has_passed(checker->latest_deadline(now)); };
@@ -176,10 +185,12 @@ Time DecidedEnd::end_of_wait(const WorkSurvey& survey, Time now) {
     if (is_lost(survey, now)) return now;
     next_review_ = now + (now - planned_until_) / kReviewsPerWait;
   }
+
   if (survey.last_end > extended_at_) extensions_ = 0;
   const Time end =
       std::max({survey.due.value_or(kStartOfRun), survey.last_end + bound_, extended_until_}) + Duration(1);
   if (now < end || extensions_ == kWaitExtensionsMost) return end;
+
   extensions_++;
   extended_at_ = now;
   if (survey.due && !has_failed(now)) extended_until_ = busy_until(survey);

@@ -52,7 +52,7 @@ class DecidedEnd final : public EndRule {
 
   /// Lets an observer keep the run going if it is a TimeDemand, or has OwnDeadlines or DelayedEffects. Borrows it.
   void consult(const Observer& observer);
-  /// Keeps the EndForecastReader among these informed, if there is one. Borrows it.
+  /// Keeps the EndForecastReader among these observers informed, if there is one. Borrows it.
   void report_to(std::span<Observer* const> observers);
 
   Time first_look() const override { return planned_until_ + catch_up_; }
@@ -61,8 +61,8 @@ class DecidedEnd final : public EndRule {
 
  private:
   struct WorkSurvey {
-    Time last_end{};            ///< of the plan, or of a planned unit
-    Time last_completion{};     ///< the same without the units that ended in another way
+    Time last_end{};            ///< The end of the plan or of the last planned unit, whichever is later.
+    Time last_completion{};     ///< As `last_end`, but only served units count.
     std::optional<Time> due{};  ///< the latest deadline of the open units; nothing if none is open
     std::uint64_t open = 0;     ///< the number of these units
   };
@@ -72,30 +72,30 @@ class DecidedEnd final : public EndRule {
     std::uint64_t events = 0;
   };
 
-  /// When the run ends, unless further events change that.
+  /// Returns when the run ends, unless further events change that.
   Time end_after(const WorkSurvey& survey, Time now, const PendingInputs& pending);
   /// Surveys list all units, so looks between them only count events.
   Time next_look(Time now) const;
   void add_to_survey(const WorkAccount& account, Time now, WorkSurvey& survey) const;
   bool has_failed(Time now) const;
   Time latest_deadline(Time now) const;
-  /// Until when the computations, transfers and movements so far prolong the wait.
+  /// Returns until when the computations, transfers and movements so far prolong the wait.
   Time busy_until(const WorkSurvey& survey) const;
   /// True if a missed deadline has decided the run, and no work is under way whose results are worth the wait.
   bool is_lost(const WorkSurvey& survey, Time now) const;
-  /// Until when the run waits for open work or an undecided check.
+  /// Returns until when the run waits for open work or an undecided check.
   Time end_of_wait(const WorkSurvey& survey, Time now);
 
   const FaultTimeline& faults_;
   const Accounts accounts_;
   const Time heal_at_;
-  const bool is_exact_;  ///< `derived_waits: actual`
+  const bool is_exact_;  ///< It is true with `derived_waits: actual`.
   bool awaits_effects_ = is_exact_;
   Duration bound_{};
   Duration catch_up_{};
   Time faults_end_;
   Time planned_until_;
-  /// By the kind that a protocol serves: how many of its units are planned, even if they are offered later.
+  /// For each kind that a protocol serves, the number of its planned units, even if they are offered later.
   std::map<std::string_view, std::uint64_t> planned_units_;
   std::vector<const TimeDemand*> demands_;
   std::vector<const OwnDeadlines*> deadlines_;
@@ -106,10 +106,10 @@ class DecidedEnd final : public EndRule {
   EventCount last_activity_;  ///< the last look that found new events
   Time last_busy_{};          ///< the last look that found a computation, a transfer or a movement
   Time last_backlog_{};       ///< The last look at which a message had waited in an inbox for the catch-up time.
-  Time next_review_{};        ///< when is_lost() is next asked
+  Time next_review_{};        ///< The time after which is_lost() is asked again.
   Time extended_at_{};
   Time extended_until_{};
-  unsigned extensions_ = 0;  ///< since a planned unit last ended
+  unsigned extensions_ = 0;  ///< The number of extensions since a planned unit last ended.
 };
 
 }  // namespace conclave

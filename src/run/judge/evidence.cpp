@@ -31,8 +31,9 @@ std::optional<CaseCounts> cases_of(const Verdict& verdict) {
   if (!verdict.cases && !verdict.judged) return std::nullopt;
   const std::uint64_t judged = verdict.judged.value_or(0);
   if (verdict.kind == "undecided") return verdict.cases.value_or(CaseCounts{.undecided = judged});
+
   CaseCounts cases = verdict.cases.value_or(CaseCounts{.held = judged});
-  if (cases.violated == 0 && has_counterexample(verdict)) {  // most checkers keep only the first
+  if (cases.violated == 0 && has_counterexample(verdict)) {  // Most checkers keep only the first violation.
     cases.violated = 1;
     if (cases.held > 0) cases.held--;
   }

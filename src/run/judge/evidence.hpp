@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// From best to worst.
+/// The values are ordered from best to worst.
 enum class Evidence : std::uint8_t {
   sufficient,
   inconclusive,     ///< the checker examined something, but nothing that could have failed
@@ -20,15 +20,15 @@ enum class Evidence : std::uint8_t {
 
 Evidence evidence_of(const Verdict& verdict);
 
-/// The checker's own counts, or else those that follow from `judged`. Nothing if it does not count.
+/// Returns the checker's own counts, or else those that follow from `judged`. Returns nothing if it does not count.
 std::optional<CaseCounts> cases_of(const Verdict& verdict);
 void add_cases(CaseCounts& total, const CaseCounts& part);
 
-/// Such as "12 cases checked, 2 undecided at the end". Empty if none is excused or undecided.
+/// Returns a text such as "12 cases checked, 2 undecided at the end". It is empty if no case is excused or undecided.
 std::string unjudged_cases_text(const Verdict& verdict);
 /// True if more cases are excused or undecided than have held.
 bool is_mostly_unjudged(const Verdict& verdict);
-/// Since when the system has not served, and what would decide the check. Requires `cases.unserved_since`.
+/// Says since when the system has not served, and what would decide the check. Requires `cases.unserved_since`.
 std::string service_stop_text(const CaseCounts& cases, Time stop_at);
 
 }  // namespace conclave

@@ -1,4 +1,4 @@
-// Whether a run is what its scenario's section `expect` says.
+// Compares a run with its scenario's section `expect`.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -31,7 +31,7 @@ MessageRole role_of(std::string_view kind) {
   return type ? type->make(nullptr)->meaning().role : MessageRole::none;
 }
 
-/// What was sent that does the same as messages of this kind, or else is called almost so; empty if nothing is.
+/// Returns the sent kind that has the role of this kind, or else a similar name. It is empty if there is none.
 std::string counterpart(const std::string& kind, const SentKinds& sent) {
   std::vector<std::string> names, alike;
   const MessageRole role = role_of(kind);
@@ -42,11 +42,12 @@ std::string counterpart(const std::string& kind, const SentKinds& sent) {
   return alike.size() == 1 ? alike.front() : nearest(kind, alike.empty() ? names : alike);
 }
 
-/// Why a fault about these kinds of messages, or about all if there are none, never triggered.
+/// Says why a fault about these kinds of messages, or about all if there are none, never triggered.
 std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent, std::string_view no_such_message) {
   // The kinds inside envelopes are not counted, so any of them may have been sent.
   if (std::any_of(sent.begin(), sent.end(), [](const auto& kind) { return find_record_type(kind.first)->enclosed; }))
     return std::string(no_such_message);
+
   std::string why;
   bool suggested = false;
   for (const std::string& kind : kinds) {
@@ -56,8 +57,10 @@ std::string reason(const std::vector<std::string>& kinds, const SentKinds& sent,
     why += fmt::format("{}no agent sent `{}`{}", why.empty() ? "" : ", ", kind,
                        other.empty() ? "" : fmt::format(" (here that is `{}`)", other));
   }
+
   if (why.empty()) return std::string(no_such_message);
   if (suggested) return why;
+
   std::string spoken;
   for (const auto& [name, count] : sent) spoken += fmt::format("{}`{}`", spoken.empty() ? "" : ", ", name);
   return why + "; kinds sent: " + spoken;
@@ -84,7 +87,7 @@ bool slows_beyond(const BehaviourCatalog::Chosen& behaviour, Time end) {
   return behaviour.window.from <= end && behaviour.window.from + report_delay(behaviour) > end;
 }
 
-/// Why a fault that recurs at intervals has never acted; `otherwise` for any other fault.
+/// Says why a fault that recurs at intervals has never acted. Returns `otherwise` for any other fault.
 std::string no_failure_text(std::string_view kind, const std::string& fault, std::string_view otherwise) {
   const std::vector<std::string> intervals = fault_options_of(kind, fault).interval_names();
   if (intervals.empty()) return std::string(otherwise);
@@ -132,6 +135,7 @@ Advisories FaultCoverage::unknown_phases() const {
     if (sent.empty() ||
         std::ranges::any_of(sent, [&](const std::string& one) { return moment.covers({.phase = one}); }))
       continue;
+
     const std::string near = nearest(phase, sent);
     const std::string problem =
         fmt::format("a fault names the phase `{}`, which no message had: {}", phase, suggestion(phase, sent));
@@ -174,6 +178,7 @@ std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
   const auto add = [&](Time time, AgentId agent, Time until) {
     if (time <= result.end.at) all.push_back({time, agent, until > Time(scenario_.stop_at), until});
   };
+
   for (const BehaviourFault& fault : scenario_.faults) {
     const TimeWindow window = fault.behaviour.window;
     const Duration delay = report_delay(fault.behaviour);
@@ -182,10 +187,12 @@ std::vector<FaultOnset> FaultCoverage::onsets(const RunResult& result) const {
     if (slows_beyond(fault.behaviour, result.end.at))
       for (const AgentId agent : fault.agents) add(window.from, agent, window.until);
   }
+
   for (std::size_t i = 0; i < scenario_.link_faults.size(); i++)
     for (const Time time : result.first_link_effects.at(i)) add(time, kNobody, scenario_.link_faults[i].until);
   for (const OutageSection& outage : scenario_.outages)
     add(Time(outage.at), kNobody, outage.until ? Time(*outage.until) : kNever);
+
   std::ranges::stable_sort(all, {}, &FaultOnset::time);
   return all;
 }
@@ -198,6 +205,7 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     return !first_reports_.at(scenario_.faults[i].entry).empty() &&
            result.last_event >= scenario_.faults[i].behaviour.window.from;
   };
+
   std::vector<WholeFault> wholes;
   std::map<ListedFault::Type, std::size_t> counts;
   std::size_t entry = 0;  // Outages follow the entries of `faults`.
@@ -213,6 +221,7 @@ std::vector<FaultCoverage::WholeFault> FaultCoverage::whole_faults(const RunResu
     whole->counts.messages += own.messages;
     whole->counts.crashes += own.crashes;
   }
+
   std::size_t samples = scenario_.drawn.size();  // they are the last entries of `faults`
   for (auto whole = wholes.rbegin(); whole != wholes.rend() && samples > 0; ++whole) {
     whole->sampled = whole->first.type != ListedFault::Type::outage;
@@ -225,6 +234,7 @@ Time FaultCoverage::first_effect(const WholeFault& whole, const RunResult& resul
   if (whole.first.type == ListedFault::Type::outage) return whole.first.window.from;
   if (whole.first.type == ListedFault::Type::link)
     return std::ranges::min(result.first_link_effects.at(whole.position));
+
   const BehaviourFault& fault = scenario_.faults[whole.position];
   Time reported = kNever;
   for (const auto& [agent, time] : first_reports_.at(fault.entry)) reported = std::min(reported, time);
@@ -246,6 +256,7 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
     for (const Value& kind : named->items) kinds.push_back(kind.text);
   const std::string_view unmet = kinds.empty() ? "nothing that it applies to happened while it was active"
                                                : "no such message was sent by these agents while it was active";
+
   std::string why = reason(kinds, result.metrics.sent_by_kind.by_name(),
                            no_failure_text(BehaviourKind::kName, fault.behaviour.name, unmet));
   const auto earlier = std::span(scenario_.faults).first(whole.position);
@@ -254,6 +265,7 @@ Advisory FaultCoverage::idle_behaviour(const WholeFault& whole, const RunResult&
   if (!fault.has_suspects && standing_under(fault.behaviour.name) == Standing::byzantine)
     why += "; its agents still count as Byzantine";
   if (const Time due = whole.first.window.from; due > result.end.at) why = due_after_end(due, result.end.at);
+
   const std::string& selection = whole.name.empty() ? fault.written : whole.name;
   const std::string finding = slows_beyond(fault.behaviour, result.end.at)
                                   ? "outlasts the run: an agent that it slows is stalled until the end; lower `by`"
@@ -315,6 +327,7 @@ std::vector<std::string> FaultCoverage::injected(const RunResult& result) const 
     std::string what = name.empty() ? first.what : fmt::format("{}: {}", first.name, name);
     if (what.starts_with(first.name + " of ")) what.replace(first.name.size(), 3, ":");
     what += first.when;
+
     if (counts.crashes > 1) what += fmt::format(", {} crashes", counts.crashes);
     if (counts.messages > 0) what += ", " + counted(counts.messages, "message");
     if (triggered) all.push_back(what);

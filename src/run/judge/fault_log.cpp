@@ -57,6 +57,7 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
     for (const AgentId id : slowed_by(fault))
       if (id == kNobody || roster_->truthful(id)) periods[{window.from, window.until, "slow"}].insert(id);
   }
+
   for (const AgentId id : AgentRange{agent(0), roster_->size()}) {
     if (!roster_->truthful(id)) continue;
     for (const Downtime& down : timeline_->downtimes(id))
@@ -66,6 +67,7 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
       if (kind == BenignFault::isolation) periods[{window.from, window.until, "cut off"}].insert(id);
     }
   }
+
   const auto name = [&](AgentId id) { return id == kNobody ? std::string("the leader") : roster_->name(id); };
   std::vector<std::string> causes;
   for (const auto& [period, agents] : periods) {
@@ -73,6 +75,7 @@ std::vector<std::string> FaultLog::causes(Time end, std::span<const BehaviourFau
       causes.back() += fmt::format("; {} periods of downtime or slowness in all", periods.size());
       break;
     }
+
     const auto& [from, until, what] = period;
     const std::string others = agents.size() == 1   ? "was"
                                : agents.size() == 2 ? fmt::format("and {} were", name(*agents.rbegin()))

@@ -13,11 +13,11 @@ struct BehaviourFault;
 
 class FaultLog {
  public:
-  /// Borrows both.
+  /// Borrows the roster and the timeline.
   FaultLog(const Roster& roster, const FaultTimeline& timeline) : roster_(&roster), timeline_(&timeline) {}
 
   bool any_slow() const;
-  /// One clause for each period, for the earliest few. `leaders_found` is that of the RunResult for these `faults`.
+  /// Returns one clause for each of the earliest periods. `leaders_found` comes from the RunResult for these `faults`.
   std::vector<std::string> causes(Time end, std::span<const BehaviourFault> faults,
                                   const std::vector<bool>& leaders_found) const;
 

@@ -29,6 +29,7 @@ std::optional<Advisory> IdleDeclarations::note(const RunResult& result, Time las
   if (undeclared_.empty() || result.settled.at == kNever || last_emitted >= result.settled.at) return std::nullopt;
   const std::uint64_t idle = result.events - result.settled.events;
   if (idle < kIdleEventsNoted || idle < result.settled.events) return std::nullopt;
+
   const std::vector<std::string> names(undeclared_.begin(), undeclared_.end());
   return Advisory("idle_run",
                   fmt::format("{}% of the events were timers and messages after the run fell silent at {}; it can end "

@@ -1,5 +1,5 @@
-// What the components of a run declare by the trait `idle_when_silent`. Their state is not visible from outside, so
-// only these declarations allow a run to end early.
+// Collects the trait `idle_when_silent` of a run's components. Their state is not visible from outside, so only these
+// declarations allow a run to end early.
 #pragma once
 
 #include <optional>
@@ -15,12 +15,12 @@ namespace conclave {
 
 class IdleDeclarations {
  public:
-  /// Of the scenario's protocols, layers, behaviours and checkers.
+  /// Adds the scenario's protocols, layers, behaviours and checkers.
   explicit IdleDeclarations(const Scenario& scenario);
   void add(std::string_view kind, std::string_view name);
 
   bool all_idle() const { return !refused_ && undeclared_.empty(); }
-  /// A component has declared that it is not idle.
+  /// True if a component has declared that it is not idle.
   bool refused() const { return refused_; }
   /// Names the undeclared components, if most of a long run came after its settled point and after `last_emitted`.
   std::optional<Advisory> note(const RunResult& result, Time last_emitted) const;

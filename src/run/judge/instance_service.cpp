@@ -30,7 +30,7 @@ std::size_t position_of_agents_group(const Roster& roster, AgentId id) {
   return static_cast<std::size_t>(&roster.group_of(id) - roster.groups().data());
 }
 
-/// Without a promise of liveness, work may be lost during a fault, so only those count that last.
+/// Without a promise of liveness, work may be lost during a fault, so only lasting faults count.
 std::vector<TimeWindow> fault_periods_of_service(const OwedService& owed, std::span<const FaultOnset> onsets,
                                                  const Roster& roster) {
   std::vector<TimeWindow> periods;
@@ -52,6 +52,7 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
   });
   const WorkCount count = account.count(end);
   CaseCounts cases = cases_of(verdict).value_or(CaseCounts());
+
   ServiceFacts facts{.servers_down_since = all_down_since(owed.servers, faults, end),
                      .fault_periods = fault_periods_of_service(owed, onsets, roster)};
   facts.is_excused = [&](const WorkUnit& unit) {
@@ -62,6 +63,7 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
            !traits_of(ProtocolKind::kName, roster.group_of(unit.owner).protocol).instance.leads;
   };
   if (owed.has_liveness && cases.held > count.completed) facts.partly_served = cases.held - count.completed;
+
   if (count.offered == 0 && all.kind().declared && all.count(end).offered == 0) {
     verdict.detail =
         fmt::format("no {} were counted, and those of Byzantine agents never are", kind_in_words(all.kind().name));
@@ -77,6 +79,7 @@ void count_service_stop(const OwedService& owed, std::span<const FaultOnset> ons
 /// True if a protocol without the trait `serves` has marked the requests of its workload as this kind.
 bool is_undeclared_service(const WorkAccount& account, const Roster& roster, Time end) {
   if (!account.kind().declared || !is_marked_by_work_events(account.kind().name)) return false;
+
   bool found = false;
   account.each_listed(end, [&](const WorkUnit& unit) {
     if (found || unit.owner == kNobody) return;
@@ -92,12 +95,14 @@ Verdict InstanceService::with_stop(Verdict verdict, std::size_t check, const Ros
   for (const OwedService& owed : owed_) {
     if (owed.check != check || evidence_of(verdict) >= Evidence::service_stopped) continue;
     if (std::ranges::count(part.groups(), part.whole().groups()[owed.owner].name, &Group::name) == 0) continue;
+
     if (owed.kind.empty()) {
       for (const WorkAccount* account : totals_)
         if (is_undeclared_service(*account, part.whole(), end))
           count_service_stop(owed, onsets_, *account, part.whole(), end, verdict);
       continue;
     }
+
     std::vector<const WorkAccount*> accounts = instances_.accounts(owed.family, owed.groups.front());
     accounts.insert(accounts.end(), totals_.begin(), totals_.end());
     const auto own = std::ranges::find_if(accounts, [&](const auto* each) { return each->kind().name == owed.kind; });

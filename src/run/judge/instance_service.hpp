@@ -23,7 +23,8 @@ class InstanceService {
                   std::vector<FaultOnset> onsets)
       : owed_(owed_services(scenario)), instances_(instances), totals_(std::move(totals)), onsets_(std::move(onsets)) {}
 
-  /// Takes what the check at this position has counted in a part of the run, before its state is derived from that.
+  /// Adds a stop of service to the verdict of the check at this position, for one part of the run. Call it before the
+  /// check's state is derived from the verdict.
   Verdict with_stop(Verdict verdict, std::size_t check, const Roster& part, Time end) const;
 
  private:

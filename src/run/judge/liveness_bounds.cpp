@@ -40,7 +40,7 @@ constexpr std::uint64_t kWaitsPerFault = 3;
 /// The option of a checker that bounds the time without any activity.
 constexpr const char* kSilenceOption = "quiet";
 
-/// Zero unless the option at this path is a duration.
+/// Returns the longest duration at this path of the options, or zero if there is none.
 Duration timer_option(const Value* options, std::string_view path) {
   Duration longest{};
   if (!options || path.empty()) return longest;
@@ -64,7 +64,7 @@ Duration longest_fault_delay(const Value& options, const std::vector<std::string
 /// A fault with `intervals` is intermittent: it delays nothing between its failures.
 enum class IntermittentFaults : std::uint8_t { included, excluded };
 
-/// Of the faults without an end; the others count with their periods.
+/// The longest delay of the faults without an end. The other faults count with their periods.
 Duration lasting_fault_delay(const Scenario& scenario, IntermittentFaults intermittent) {
   Duration longest{};
   const auto add = [&](std::string_view kind, const auto& fault) {
@@ -87,7 +87,7 @@ std::uint32_t faulty_members(const Scenario& scenario, const GroupSection& group
 }
 
 struct TemporaryFaults {
-  Duration length{};  ///< in which at least one is active
+  Duration length{};  ///< The total time in which at least one is active.
   Time end = kStartOfRun;
   std::vector<TimeWindow> periods{};  ///< They ascend, and do not overlap.
 };
@@ -133,6 +133,7 @@ std::string_view family_of_timers(const CheckerCatalog::Chosen& check, const Ros
 Duration wait_behind_requests(const Group& replicas, const Roster& roster, const NetworkEstimate& estimate) {
   const ReplicaTraits& traits = traits_of(ProtocolKind::kName, replicas.protocol).replica;
   if (traits.leader_timeout.empty() || replicas.agents.count < 2) return {};
+
   const AgentsEstimate replica = estimate.of(replicas.agents);
   Duration receiving{};
   TimeWindow offers{kNever, kStartOfRun};
@@ -145,6 +146,7 @@ Duration wait_behind_requests(const Group& replicas, const Roster& roster, const
               std::max(offers.until, load->last_offer())};
   }
   if (offers.until < offers.from) return {};
+
   const Duration proposing = repeated(receiving, traits.every_replica_proposes ? 1 : replicas.agents.count - 1);
   return std::clamp(proposing - (offers.until - offers.from), Duration::zero(), receiving);
 }
@@ -160,6 +162,7 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
       reader->set_temporary_faults(faults.periods);
     return checker;
   };
+
   if (!has_derived_rules(scenario_, position)) return chosen;
   if (computes_own_bound(chosen) && chosen.options.find(kRecoveryOption)) return chosen;  // it counts from `heal_at`
   if (computes_own_bound(chosen)) {
@@ -174,6 +177,7 @@ CheckerCatalog::Chosen LivenessBounds::check(std::size_t position) const {
     };
     return chosen;
   }
+
   const Value options = with_queue_rule(position);
   if (!chosen.written || options.entries.size() == chosen.written->entries.size()) return chosen;
   Diagnostics reported_when_loaded;
@@ -186,6 +190,7 @@ Value LivenessBounds::recorded_in(Value resolved) const {
     if (!has_derived_rules(scenario_, i)) continue;
     Value options = position ? bounded_options(scenario_.checks[i]) : with_queue_rule(i);
     if (options.entries.empty()) continue;
+
     Value& entry = resolved.find(position ? kPromisedChecksKey : "checks")->items.at(position.value_or(i));
     entry = Value::map();
     entry.set(scenario_.checks[i].name, std::move(options));
@@ -197,10 +202,12 @@ Value LivenessBounds::bounded_options(const CheckerCatalog::Chosen& promised) co
   Value options = promised.written && promised.written->is_map() ? *promised.written : Value::map();
   const ComponentInfo& checker = *find_component(CheckerKind::kName, promised.name);
   if (!checker.built_in) return options;  // its options can mean anything
+
   // A derived bound covers the cuts that end. It cannot cover the others, so the checker must excuse their cases.
   if (!options.find(kBoundOptions.front()) && !options.find(kCutExcuseOption) && has_lasting_disturbance(scenario_) &&
       option_applies_to(promised, kCutExcuseOption))
     options.set(std::string(kCutExcuseOption), ParamType<bool>::write(true));
+
   for (const std::string_view bound : kBoundOptions)
     if (const auto usual = option_in<Duration>(&promised.options, bound);
         usual && !options.find(bound) && option_applies_to(promised, bound))
@@ -218,6 +225,7 @@ Value LivenessBounds::with_queue_rule(std::size_t position) const {
   if (!options.find("within") || options.find(kAfterOlderWorkOption) ||
       !option_applies_to(chosen, kAfterOlderWorkOption))
     return options;
+
   const auto stated = option_in<Duration>(chosen.written.get(), "within");
   if (!stated ||
       (promised_position(scenario_, position) && *stated >= of_family(family_of_timers(chosen, scenario_.roster))))
@@ -246,12 +254,13 @@ Duration LivenessBounds::declared_bound(std::string_view family) const {
   return bound;
 }
 
-/// Such a bound knows the size of the work, but not the timers. A workload counts with its start unless the run
-/// lasts much longer, because stuck work might never be due otherwise.
+/// A checker's own bound allows for the size of the work, but not for the timers. A workload counts with its start
+/// unless the run lasts much longer, because stuck work might never be due otherwise.
 Time LivenessBounds::start_of_own_bound(std::string_view family) const {
   constexpr Duration kUsualOwnBound = std::chrono::minutes(1);
   Time start = kStartOfRun;
   if (declared_bound(family) > Duration::zero()) return start;
+
   const Duration bound = of_family(family);
   for (const Group& group : scenario_.roster.groups())
     if (const OfferedLoad* load = offered_load(estimate_, group.agents)) {
@@ -278,6 +287,7 @@ std::optional<Advisory> LivenessBounds::limit_note(std::size_t position) const {
   const bool is_derived = has_derived_rules(scenario_, position) && bounded_options(check).find("within") &&
                           !option_in<Duration>(check.written.get(), "within");
   if (!is_derived) return std::nullopt;
+
   const Duration allowed = leader_changes(), needed = leader_changes(kLongestDuration);
   if (allowed == needed) return std::nullopt;
   return Advisory("bound_limited_by_end",
@@ -301,12 +311,13 @@ Duration LivenessBounds::recovery_step(std::string_view family) const {
          lasting_fault_delay(scenario_, IntermittentFaults::included);
 }
 
-/// It is shorter than the bound of the work, so that a run lasts long enough to show it. A silence counts from
-/// `heal_at`.
+/// The result is shorter than the bound of the work, so that a run lasts long enough to show such a silence. A silence
+/// counts from `heal_at`.
 Duration LivenessBounds::longest_silence(std::string_view family) const {
   const TemporaryFaults faults = temporary_faults(scenario_);
   const Duration outages = faults.end > Time(scenario_.heal_at) ? repeated(faults.length, kWaitsPerFault) : Duration();
   const Duration waits = outages + slow_leader_changes();
+
   const Duration recovery =
       std::max(repeated(kRecoveryStepLeast, kRecoveryStepsPerBound), repeated(recovery_step(family), 2));
   return rounded_up(std::max(recovery + waits, with_tcp_backoff(waits)));
@@ -318,12 +329,14 @@ Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
   constexpr double kNegligibleProbability = 1e-6;
   constexpr int kLossesInRowMost = 10;
   if (!scenario_.network.tcp()) return waits;
+
   const AgentRange all{AgentId{0}, scenario_.roster.size()};
   const PathEstimate path = estimate_.between(all, all);
   double loss = path.segment_loss.lasting;
   for (const LinkFault& fault : scenario_.link_faults)
     if (fault.until >= Time(scenario_.stop_at)) loss = std::max(loss, random_loss_rate(fault, scenario_.roster));
   const double failure = loss * (2 - loss);  // of the segment or of its acknowledgement
+
   Duration timeout = std::max(path.repair(), temporary_faults(scenario_).length), total = waits;
   double probability = failure;
   for (int losses = 0; losses < kLossesInRowMost && probability > kNegligibleProbability; losses++) {
@@ -342,6 +355,7 @@ Duration LivenessBounds::with_tcp_backoff(Duration waits) const {
 
 Duration LivenessBounds::of_family(std::string_view family) const {
   const Duration recovery = std::max(repeated(recovery_step(family), kRecoveryStepsPerBound), declared_bound(family));
+
   Duration overload{};
   if (waits_for_actual_faults(scenario_))
     for (const Group& group : scenario_.roster.groups())
@@ -358,6 +372,7 @@ Duration LivenessBounds::longest_timer(std::string_view family) const {
       const ComponentInfo& info = *component.info;
       const bool serves_all = info.kind == LayerKind::kName || info.family == kEveryFamily;
       if (!serves_all && family != kEveryFamily && family != info.family) continue;
+
       const Traits& traits = info.traits;
       std::vector<std::string_view> paths = promised_timers(promises_of(info.name));
       paths.insert(paths.end(), {traits.replica.leader_timeout, traits.retry_timer.option, traits.stack.holds_for,
@@ -387,6 +402,7 @@ Duration LivenessBounds::leader_changes(Duration declared_most) const {
     const Group& group = scenario_.roster.groups()[i];
     const std::string_view option = traits_of(ProtocolKind::kName, group.protocol).replica.leader_timeout;
     if (option.empty()) continue;
+
     const Value* options = estimate_.options(group.name, group.protocol);
     const FailedViews views = views_of_faulty_leaders(scenario_, i);
     worst = std::max(worst, repeated(timer_option(options, option), views.timeouts));
@@ -404,6 +420,7 @@ Duration LivenessBounds::slow_leader_changes() const {
     const Group& group = *scenario_.roster.find(section.name);
     const auto leader_change = promises_of(group.protocol).leader_change;
     if (!leader_change) continue;
+
     const Value* options = estimate_.options(group.name, group.protocol);
     if (!options) continue;
     const Duration each = leader_change(

@@ -14,11 +14,11 @@ namespace conclave {
 
 class LivenessBounds {
  public:
-  /// Borrows both. The estimate has the derived options.
+  /// Borrows both arguments. The estimate has the derived options.
   LivenessBounds(const Scenario& scenario, const NetworkEstimate& estimate)
       : scenario_(scenario), estimate_(estimate) {}
 
-  /// The check at this position. With has_derived_rules(), the bounds that the scenario leaves out are derived.
+  /// Returns the check at this position. With has_derived_rules(), the bounds that the scenario leaves out are derived.
   CheckerCatalog::Chosen check(std::size_t position) const;
   /// Writes these bounds into the scenario's resolved form.
   Value recorded_in(Value resolved) const;
@@ -29,15 +29,16 @@ class LivenessBounds {
   Duration catch_up() const;
   /// The time in which a fault without an end shows its effect on a component that has no workload to show it.
   Duration lasting_fault_watch() const;
-  /// For a violated check: a note if `stop_at` has limited the time that its derived bound gives to faulty leaders.
+  /// Returns a note if `stop_at` has limited the time that a violated check's derived bound gives to faulty leaders.
   std::optional<Advisory> limit_note(std::size_t position) const;
 
  private:
   /// The longest Promises::longest_bound of the family.
   Duration declared_bound(std::string_view family) const;
-  /// From when a promised checker that computes its own bound counts it, unless a temporary fault ends later.
+  /// The time from which a promised checker counts a bound that it computes itself, unless a temporary fault ends
+  /// later.
   Time start_of_own_bound(std::string_view family) const;
-  /// The family `any` stands for all.
+  /// The bound for the work of a family. The family `any` stands for all.
   Duration of_family(std::string_view family) const;
   /// The time for which all agents of a sound system can be inactive while work is open.
   Duration longest_silence(std::string_view family) const;
@@ -45,17 +46,18 @@ class LivenessBounds {
   /// Adds the time for which lasting loss can stall a TCP connection.
   Duration with_tcp_backoff(Duration waits) const;
   Duration longest_timer(std::string_view family) const;
-  /// A broadcast of the largest payload and its replies.
+  /// The time for a broadcast of the largest payload and its replies.
   Duration network_round() const;
   /// The timeouts that faulty replicas cost if they lead in a row.
   Duration leader_changes() const;
-  /// The same, where the time that a protocol declares counts up to `declared_most`.
+  /// In this overload, the time that a protocol declares counts only up to `declared_most`.
   Duration leader_changes(Duration declared_most) const;
   /// The time for the messages of those changes, if one takes longer than a timeout.
   Duration slow_leader_changes() const;
   /// The options of a promised check as written, and its derived bounds.
   Value bounded_options(const CheckerCatalog::Chosen& promised) const;
-  /// Those of the check at this position. A derived bound does not run while older work is being completed.
+  /// The bounded options of the check at this position. A derived bound does not run while older work is being
+  /// completed.
   Value with_queue_rule(std::size_t position) const;
 
   const Scenario& scenario_;

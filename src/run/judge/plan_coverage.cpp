@@ -22,13 +22,13 @@ namespace conclave {
 
 namespace {
 
-/// A group's requests, divided by the end of the run.
+/// A group's requests before and after the end of the run.
 struct WorkloadReach {
   std::uint64_t offered = 0;
   std::uint64_t left = 0;
-  Time next = kNever;  ///< of the first that is left
+  Time next = kNever;  ///< The time of the first request that is left.
   bool is_estimate = false;
-  std::uint64_t at_end = 0;  ///< of the offered ones, at the last instant
+  std::uint64_t at_end = 0;  ///< The number of requests that were offered at the last instant.
   bool is_closed_loop = false;
 };
 
@@ -44,12 +44,14 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
     reach.left += schedule.requests - offered;
     reach.next = std::min(reach.next, schedule.at(offered + 1));
   }
+
   // Generated times are listed only until `stop_at`.
   if (workload.replay || !has_listed_times(workload) || reach.offered + reach.left == 0) return reach;
   const std::uint64_t by_count =
       workload.requests_max ? *workload.requests_max * agents.count - reach.offered : UINT64_MAX;
   if (!workload.duration) reach.left = by_count;
   if (!workload.duration || reach.left + reach.at_end == 0) return reach;
+
   const RateProfile profile(workload.profile);
   const auto mean_within = [&](Duration time) {
     return profile.nominal_at(static_cast<double>(std::max(time, Duration::zero()).count())) * agents.count /
@@ -63,10 +65,11 @@ WorkloadReach workload_reach(const WorkloadSection& workload, AgentRange agents,
   return reach;
 }
 
-/// By agent, the consensus requests in the ledger; empty if it has none.
+/// Counts each agent's consensus requests in the ledger. The result is empty if the ledger has no such account.
 std::vector<std::uint64_t> requests_by_owner(const WorkLedger& ledger, const Roster& roster) {
   const auto entry = std::ranges::find(ledger.entries(), kRequestsWork, &WorkLedger::Entry::name);
   if (entry == ledger.entries().end()) return {};
+
   std::vector<std::uint64_t> counts(roster.size());
   entry->account->each_listed(ledger.end(), [&](const WorkUnit& unit) {
     if (unit.owner != kNobody) counts[index(unit.owner)] += unit.count;
@@ -79,11 +82,13 @@ void apply_closed_loop(const Group& group, const Roster& roster, std::span<const
                        WorkloadReach& reach) {
   if (requests.empty() || served_by(group) != kRequestsWork) return;
   if (!find_component(ProtocolKind::kName, group.protocol)->built_in) return;  // it may bundle or skip requests
+
   std::uint64_t listed = 0;
   for (const AgentId id : group.agents) {
     if (!roster.truthful(id)) return;
     listed += requests[index(id)];
   }
+
   reach.is_closed_loop = listed + reach.at_end < reach.offered;
   if (reach.is_closed_loop) reach.left += std::exchange(reach.offered, listed) - listed;
 }
@@ -109,6 +114,7 @@ void compare_workload(const Group& group, const WorkloadReach& reach, Report& re
   if (reach.offered == 0 && !reach.is_closed_loop)
     return warn_never_began(fmt::format("agents.{}.workload", group.name),
                             fmt::format("the workload of `{}`", group.name), reach.next, report);
+
   const Duration end = report.result.end.at - kStartOfRun;
   const std::string which = reach.is_closed_loop            ? "that its closed loop did not reach"
                             : end < report.scenario.stop_at ? "after the end at " + rounded(end)
@@ -138,6 +144,7 @@ void compare_tracks(const Group& group, const GroupPlaces& places, Report& repor
     late++;
     first = std::min(first, points[1].time);
   }
+
   if (late > 0)
     warn_never_began(fmt::format("agents.{}.places", group.name),
                      fmt::format("the movement on {} of {} tracks of `{}`", late, places.given.size(), group.name),
@@ -148,6 +155,7 @@ void compare_tracks(const Group& group, const GroupPlaces& places, Report& repor
 
 void compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& estimate, Report& report) {
   if (report.result.end.interrupted) return;
+
   const Roster& roster = report.scenario.roster;
   const std::vector<std::uint64_t> requests = requests_by_owner(ledger, roster);
   for (std::size_t i = 0; i < roster.groups().size(); i++) {
@@ -159,6 +167,7 @@ void compare_plan_with_run(const WorkLedger& ledger, const NetworkEstimate& esti
       apply_unpaced_duration(*workload, group.agents, report.result.end.at, reach);
       compare_workload(group, reach, report);
     }
+
     if (group.plan) compare_changes(group, *group.plan, report);
     if (const GroupPlaces* places = places_of(roster, group.agents.first)) compare_tracks(group, *places, report);
   }

@@ -13,8 +13,8 @@ namespace {
 
 constexpr Duration kQuietAfterFaultsLeast = std::chrono::seconds(10);
 constexpr unsigned kTimerRoundsLeast = 2;
-/// Looks are at least this part of the quiet period apart, and this part of the time since the first. So their number
-/// grows with the logarithm of the run's length.
+/// Looks are at least the quiet period divided by the first number apart, and the time since the first look divided by
+/// the second. So their count grows with the logarithm of the run's length.
 constexpr std::int64_t kLooksPerQuietPeriod = 4, kLooksPerLength = 64;
 
 bool is_final_crash(const BehaviourFault& fault) {
@@ -74,6 +74,7 @@ void SettledEnd::observe(const Event& event) {
 std::optional<Time> SettledEnd::look(Time now, const PendingInputs& pending) {
   const Time changes_end = pending.platform_changes.value_or(kStartOfRun);
   if (changes_end >= now) return changes_end;
+
   const Time soon = now + std::max(quiet_.without_faults / kLooksPerQuietPeriod, (now - first_look_) / kLooksPerLength);
   const Time active_until = std::max({last_event_, first_look_, changes_end});
   if (std::exchange(last_look_, now) <= active_until || pending.activities) {
@@ -81,8 +82,10 @@ std::optional<Time> SettledEnd::look(Time now, const PendingInputs& pending) {
     return soon;
   }
   if (!pending.until && pending.busy.empty()) return kNever;  // the run is over by itself
+
   if (!silence_) silence_.emplace(pending);
   if (!has_drained(now, pending)) return std::max(soon, silence_->round_ends);
+
   const bool faults = faults_end_ || pending.platform_changes;
   const Time quiet_until = active_until + (faults ? quiet_after_faults() : quiet_.without_faults);
   if (now < quiet_until) return quiet_until;
@@ -96,9 +99,11 @@ bool SettledEnd::has_drained(Time now, const PendingInputs& pending) {
   std::erase_if(silence.busy, [&](AgentId id) { return !std::ranges::binary_search(pending.busy, id); });
   silence.drained = silence.drained || !pending.messages;
   if (!silence.busy.empty() || (unbounded_delays_ && !silence.drained) || now <= silence.round_ends) return false;
+
   // Rounds that grow belong to a backoff, which may end with an event.
   const Duration round = pending.until.value_or(now) - now;
   if (silence.rounds >= kTimerRoundsLeast && round <= silence.longest_round + silence.longest_round / 4) return true;
+
   silence.rounds++;
   silence.round_ends = now + round;
   silence.longest_round = std::max(silence.longest_round, round);
@@ -112,12 +117,14 @@ bool SettledEnd::is_settled(Time now) const {
     return is_final_crash(fault) && fault.behaviour.window.from == kStartOfRun && std::ranges::any_of(fault.agents, up);
   };
   if (!quiet_.faults_end && std::ranges::any_of(scenario_.faults, awaits_trigger)) return false;
+
   const auto needs_time = [&](const TimeDemand* demand) { return demand->needs_time(Time(scenario_.stop_at)); };
   return std::ranges::none_of(demands_, needs_time) && work_settled_();
 }
 
 Duration SettledEnd::quiet_after_faults() const {
   if (quiet_.after_faults) return *quiet_.after_faults;
+
   Duration longest{};
   for (const GroupSection& group : scenario_.groups)
     for (const std::string& component : group.stack)

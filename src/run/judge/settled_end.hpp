@@ -8,7 +8,7 @@
 //   - No checker or outcome needs more time.
 //
 // Checkers and outcomes then conclude at `stop_at`, as if the rest of the run had no events. So no case becomes too
-// late to judge, and no rate gets another period. docs/decisions/0110-early-end.md gives the reasons.
+// late to judge, and no rate gets another period.
 #pragma once
 
 #include <functional>
@@ -24,7 +24,7 @@
 
 namespace conclave {
 
-/// For a driver whose executions have another time scale than whole runs.
+/// The quiet periods, which a driver can replace if its executions have another time scale than whole runs.
 struct SettlingTimes {
   Duration without_faults = std::chrono::seconds(1);
   /// By default 10 s plus the longest duration among the options of the stacks and checks, because a protocol can count
@@ -57,7 +57,7 @@ class SettledEnd final : public Observer, public EndRule {
   struct Silence {
     explicit Silence(const PendingInputs& pending) : busy(pending.busy) {}
 
-    std::vector<AgentId> busy;  ///< at every look
+    std::vector<AgentId> busy;  ///< The agents that were busy at every look.
     bool drained = false;       ///< no message was in flight at some look
     unsigned rounds = 0;        ///< a round lasts until all that was pending at its start has happened
     Time round_ends{};
@@ -75,7 +75,7 @@ class SettledEnd final : public Observer, public EndRule {
   FaultTimeline timeline_;
   const std::function<bool()> work_settled_;
   const SettlingTimes quiet_;
-  const std::optional<Time> faults_end_;  ///< nothing without faults
+  const std::optional<Time> faults_end_;  ///< It is empty if the scenario has no faults.
   const bool unbounded_delays_;           ///< a message can take longer than the network's estimate
   Time first_look_;
   std::vector<const TimeDemand*> demands_;

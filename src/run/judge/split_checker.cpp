@@ -19,7 +19,7 @@ constexpr std::size_t kPartsNamed = 4;
 struct PartVerdict {
   std::string name;
   Verdict verdict;
-  bool required = false;  ///< the check is vacuous if it is so for this part
+  bool required = false;  ///< If it is set and this part's verdict is vacuous, the whole check is vacuous.
 
   Evidence evidence() const {
     const Evidence own = evidence_of(verdict);
@@ -51,6 +51,7 @@ Verdict verdict_of_first(const PartVerdicts& parts) {
   std::vector<std::string> names;
   for (const PartVerdict* part : parts) names.push_back(part->name);
   const std::string others = names.size() > 1 ? "; likewise " + listed_parts(std::span(names).subspan(1)) : "";
+
   Verdict verdict = parts.front()->verdict;
   verdict.detail = labelled_text(*parts.front(), false) + others;
   if (!verdict.reworded.empty()) verdict.reworded = labelled_text(*parts.front(), true) + others;
@@ -69,6 +70,7 @@ Verdict verdict_of_all(PartVerdicts parts) {
     if (parts.size() > kPartsNamed) texts.push_back(fmt::format("holds in {} more", parts.size() - kPartsNamed));
     return join_text(texts, " · ");
   };
+
   Verdict verdict = parts.front()->verdict;
   verdict.detail = text(false);
   verdict.reworded = text(true) == verdict.detail ? "" : text(true);
@@ -86,10 +88,12 @@ Verdict combined_verdict(const std::vector<PartVerdict>& parts, bool named) {
     if (part.verdict.judged) judged = judged.value_or(0) + *part.verdict.judged;
     add_cases(cases, cases_of(part.verdict).value_or(CaseCounts()));
   }
+
   PartVerdicts deciding;
   for (const PartVerdict& part : parts)
     if (part.matters() && part.evidence() == worst) deciding.push_back(&part);
   if (deciding.empty()) return std::ranges::min_element(parts, {}, &PartVerdict::evidence)->verdict;
+
   Verdict verdict = !named && deciding.size() == 1  ? deciding.front()->verdict
                     : worst == Evidence::sufficient ? verdict_of_all(deciding)
                                                     : verdict_of_first(deciding);
@@ -121,6 +125,7 @@ bool SplitChecker::applies_to(const FamilyInstance* instance) const {
 Verdict SplitChecker::combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part) {
   const bool several = instances_.has_several();
   const bool needs_faults = traits_of(CheckerKind::kName, name_).instance.examines_faults;
+
   std::vector<PartVerdict> instances;
   for (auto piece = pieces_.begin(); piece != pieces_.end();) {
     const FamilyInstance* instance = piece->part->instance();
@@ -129,6 +134,7 @@ Verdict SplitChecker::combine(const std::function<Verdict(Checker&, const Roster
       groups.push_back({piece->part->facts().roster.groups().front().name,
                         conclude_part(*piece->checker, piece->part->facts().roster)});
     if (!several) return combined_verdict(groups, false);
+
     PartVerdict own{instance ? instance->name : "other groups", combined_verdict(groups, false), applies_to(instance)};
     if (!own.required && own.state() == CheckState::holds && !own.verdict.judged) continue;
     if (instance && own.matters()) verdicts_.push_back({own.name, own.state(), own.verdict.judged, own.verdict.detail});
@@ -151,6 +157,7 @@ Advisories SplitChecker::advisories() const {
         if (instances_.has_several() && part->instance()) same->second.push_back(part->instance()->name);
       }
   }
+
   const auto labelled = [](Sources& sources) {
     std::vector<Advisory> all;
     for (auto& [advisory, names] : sources) {

@@ -23,16 +23,16 @@ namespace conclave {
 
 class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadlines, public EffectsDemand {
  public:
-  /// Adds a checker to each part. Borrows the instances and the parts, those of one instance being adjacent.
+  /// Adds a checker to each part. Borrows the instances and the parts. The parts of one instance must be adjacent.
   SplitChecker(const CheckerCatalog::Chosen& check, const FamilyInstances& instances, std::span<RunPart* const> parts);
 
-  /// The parts' router has the events.
+  /// The checkers of the parts get their events from the router.
   EventKinds interests() const override { return {}; }
   void observe(const Event&) override {}
   Verdict conclude(const RunEnd& end) override {
     return combine([&end](Checker& checker, const Roster&) { return checker.conclude(end); });
   }
-  /// The same, with a function that concludes the checker of each part.
+  /// Combines the verdicts that this function gives for the checkers of the parts.
   Verdict combine(const std::function<Verdict(Checker&, const Roster& part)>& conclude_part);
   Advisories advisories() const override;
   bool needs_time(Time stop_at) const override;
@@ -40,7 +40,7 @@ class SplitChecker final : public Checker, public LimitedDemand, public OwnDeadl
   Time latest_deadline(Time now) const override;
   bool has_failed(Time now) const override;
   bool needs_delayed_effects() const override;
-  /// Valid after conclude(). Empty if the family has one instance.
+  /// The verdict of each instance, which is valid after conclude(). It is empty if the family has one instance.
   const std::vector<InstanceVerdict>& verdicts() const { return verdicts_; }
 
  private:

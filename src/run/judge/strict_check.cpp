@@ -18,6 +18,7 @@ Advisory unstated_warnings_note(const Report& report) {
     runs.push_back(report.expect.warnings.value_or(std::vector<std::string>()));
     std::erase_if(runs.back(), [](const std::string& entry) { return entry.starts_with(kOptionalWarning); });
   }
+
   const std::vector<std::string> entries = warnings_to_state(report.expect, runs);
   ExpectAdvice advice(report.scenario.resolved);
   advice.set_warnings(entries);
@@ -36,6 +37,7 @@ void add_strict_check(Report& report) {
     report.checks.push_back({std::string(kStrictCheck), {.detail = detail, .judged = 1}});
     return;
   }
+
   if (report.passed()) report.notes.push_back(unstated_warnings_note(report));
   const std::string count = unstated.size() == 1 ? "1 warning" : fmt::format("{} warnings, the first", unstated.size());
   report.checks.push_back({std::string(kStrictCheck),

@@ -12,7 +12,7 @@ inline constexpr std::string_view kStrictCheck = "strict";
 /// The kind of the note that says how to accept the warnings.
 inline constexpr std::string_view kUnstatedWarnings = "unstated_warnings";
 
-/// Its one case is the run. Requires the report's warnings and `expect`.
+/// Adds the check, whose only case is the run. Requires the report's warnings and `expect`.
 void add_strict_check(Report& report);
 
 }  // namespace conclave

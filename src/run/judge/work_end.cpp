@@ -21,7 +21,8 @@ namespace conclave {
 
 namespace {
 
-/// Samples are this part of the time so far apart, and at least this part of `stop_at`. So there are at most 35.
+/// Samples are the elapsed time divided by the first number apart, and at least `stop_at` divided by the second. So
+/// there are at most 35.
 constexpr std::int64_t kSamplesPerElapsed = 4, kSamplesPerRun = 4096;
 /// Fewer events take less than about half a second.
 constexpr std::uint64_t kWorklessEventsNoted = 500'000;
@@ -75,11 +76,13 @@ Time WorkEnd::first_look() const {
 std::optional<Time> WorkEnd::look(Time now, const PendingInputs& pending) {
   samples_.push_back({now, pending.events});
   if (moves_end()) return look_for_stated_end(now);
+
   if (now >= early_look_) {
     const std::optional<Time> next = early_->look(now, pending);
     if (!next) return std::nullopt;
     early_look_ = *next;
   }
+
   if (!pending.until && pending.busy.empty() && !pending.activities) return early_look_;  // no event is to come
   return std::min(early_look_,
                   now + std::max((now - kStartOfRun) / kSamplesPerElapsed, scenario_.stop_at / kSamplesPerRun));
@@ -89,6 +92,7 @@ std::optional<Time> WorkEnd::look(Time now, const PendingInputs& pending) {
 std::optional<Time> WorkEnd::look_for_stated_end(Time now) {
   const Duration linger = *scenario_.stop_after_work;
   if (const Time restart = after_restarts(now); restart > now) return restart + linger;
+
   if (!asked_at_ || last_event_ >= *asked_at_) {  // the answer lists all units, and only an event can change it
     asked_at_ = now;
     answer_ = last_work_();
@@ -118,6 +122,7 @@ std::uint64_t WorkEnd::events_in(TimeWindow window, const RunResult& result) con
 
 std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult& result) const {
   if (result.end.interrupted) return std::nullopt;
+
   const auto is_work = [](const WorkLedger::Entry& entry) {
     return entry.account->kind().role != WorkRole::auxiliary && entry.count.offered > 0 &&
            entry.scope != WorkLedger::Scope::undeclared;
@@ -125,6 +130,7 @@ std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult&
   if (moves_end() && !result.end_moved && std::ranges::none_of(ledger.entries(), is_work))
     return Advisory(kNoEffect, "`stop_after_work` has no effect, because the run has no work whose end is marked",
                     {{"option", "stop_after_work"}});
+
   const auto is_open = [&](const WorkLedger::Entry& entry) { return is_work(entry) && entry.count.open() > 0; };
   if (const Group* unmarked = group_without_declared_work(scenario_);
       unmarked && moves_end() && !result.end_moved && std::ranges::none_of(ledger.entries(), is_open) && !last_work_())
@@ -133,6 +139,7 @@ std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult&
                                 "requests of its workload end",
                                 unmarked->name),
                     {{"option", "stop_after_work"}});
+
   // Both notes need passes over all work, and can count only the events after the first sample.
   if (!are_most_events(events_in({kStartOfRun, kNever}, result), result)) return std::nullopt;
   if (std::optional<Advisory> waiting = idle_wait_note(longest_stall(ledger), result)) return waiting;
@@ -144,6 +151,7 @@ std::optional<Advisory> WorkEnd::note(const WorkLedger& ledger, const RunResult&
 std::optional<Advisory> WorkEnd::idle_tail_note(Time last_work, const RunResult& result) const {
   const std::uint64_t idle = events_in({last_work, kNever}, result);
   if (!are_most_events(idle, result)) return std::nullopt;
+
   const std::optional<ListedFault> lasting = scenario_.stop_early ? lasting_fault(scenario_) : std::nullopt;
   const std::string cause =
       lasting ? fmt::format(", because a run cannot end early while {} ({}) lasts", lasting->what, lasting->entry) : "";
@@ -157,12 +165,14 @@ std::optional<Advisory> WorkEnd::idle_tail_note(Time last_work, const RunResult&
 std::optional<Advisory> WorkEnd::idle_wait_note(TimeWindow stall, const RunResult& result) const {
   const std::uint64_t idle = events_in(stall, result);
   if (!are_most_events(idle, result)) return std::nullopt;
+
   std::vector<std::string> paths;
   for (const GroupSection& group : scenario_.groups)
     for (const std::string& component : group.stack)
       if (const Value* options = estimate_.options(group.name, component); options && options->find(kHeartbeatOption))
         paths.push_back(fmt::format("agents.{}.{}.{}", group.name, component, kHeartbeatOption));
   if (paths.empty()) return std::nullopt;
+
   return Advisory(
       "events_while_waiting",
       fmt::format("at least {}% of the events came while no work ended, for {} from {} on; if they are "

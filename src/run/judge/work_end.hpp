@@ -34,19 +34,19 @@ class WorkEnd final : public Observer, public EndRule {
   std::optional<Time> look(Time now, const PendingInputs& pending) override;
   bool moves_end() const override { return scenario_.stop_after_work.has_value(); }
 
-  /// To be called after the run.
+  /// Returns a note on events that served no work, or on a `stop_after_work` without effect. Call it after the run.
   std::optional<Advisory> note(const WorkLedger& ledger, const RunResult& result) const;
 
  private:
   struct Sample {
     Time at;
-    std::uint64_t events = 0;  ///< until then
+    std::uint64_t events = 0;  ///< The number of events until then.
   };
 
   std::optional<Time> look_for_stated_end(Time now);
   /// The latest planned restart of an agent that is down at this time, or the time itself.
   Time after_restarts(Time now) const;
-  /// A lower bound, because only the samples within the window count.
+  /// Returns a lower bound, because only the samples within the window count.
   std::uint64_t events_in(TimeWindow window, const RunResult& result) const;
   std::optional<Advisory> idle_tail_note(Time last_work, const RunResult& result) const;
   std::optional<Advisory> idle_wait_note(TimeWindow stall, const RunResult& result) const;
@@ -55,11 +55,11 @@ class WorkEnd final : public Observer, public EndRule {
   const NetworkEstimate& estimate_;
   const LastWork last_work_;
   EndRule* const early_;
-  Time early_look_;    ///< the next that `early_` has asked for
-  Time last_offer_{};  ///< of all workloads
+  Time early_look_;    ///< The time of the next look that `early_` has asked for.
+  Time last_offer_{};  ///< The last offer of any workload.
   Time last_event_{};
-  std::optional<Time> asked_at_;  ///< when `last_work_` was last called
-  std::optional<Time> answer_;    ///< of that call
+  std::optional<Time> asked_at_;  ///< The time of the last call of `last_work_`.
+  std::optional<Time> answer_;    ///< The result of that call.
   std::vector<Sample> samples_;   ///< in the order of time
 };
 

@@ -32,6 +32,7 @@ std::vector<FigureValue> main_figure_values(const nlohmann::json& results, Shown
       std::ranges::move(figures_of_work(kind), std::back_inserter(figures));
   for (MainFigure& figure : known_main_figures(results))
     if (!by_kind || !figure.path.starts_with("performance.")) figures.push_back(std::move(figure));
+
   std::vector<FigureValue> values;
   for (MainFigure& figure : figures)
     if (const std::optional<double> value = find_number(results, figure.path))
@@ -58,6 +59,7 @@ void summarise_declared_figures(const Outcome& outcome, Report& report) {
   if (figures.empty()) return;
   nlohmann::json results;
   if ((results["outcome"][result.family] = outcome.value(report.result.end)).is_null()) return;
+
   SummaryFigures summary;
   for (const MainFigure& figure : figures) {
     if (const std::optional<double> value = find_number(results, figure.path)) {
@@ -70,6 +72,7 @@ void summarise_declared_figures(const Outcome& outcome, Report& report) {
                                  {{"name", figure.path}}});
     }
   }
+
   summary.add(result.summary.all(), result.summary.key());
   result.summary = std::move(summary);
 }

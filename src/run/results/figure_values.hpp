@@ -32,7 +32,7 @@ enum class ShownWork : std::uint8_t {
 /// which nothing has completed.
 std::vector<FigureValue> main_figure_values(const nlohmann::json& results, ShownWork work = ShownWork::measured);
 
-/// Those of all_main_figures(), and those that the object lists in kDeclaredFigures.
+/// Returns the figures of all_main_figures(), and those that the object lists in kDeclaredFigures.
 std::vector<MainFigure> known_main_figures(const nlohmann::json& object);
 /// The main figures of an outcome that is not built in; empty for a built-in one.
 std::vector<MainFigure> figures_of_users_outcome(std::string_view outcome);

@@ -24,7 +24,7 @@ std::span<const std::string> summed_paths(std::string_view outcome) {
   return {};
 }
 
-/// Null if the object does not have the path, whose keys are separated by dots.
+/// Returns null if the object does not have the path, whose keys are separated by dots.
 template <class Object>
 Object* member_at(Object& object, std::string_view path) {
   const std::size_t dot = path.find('.');
@@ -64,13 +64,14 @@ class InstanceResults {
   std::map<std::string, std::size_t> positions_;
 };
 
-/// Of a checker that the scenario lists several times, the worst verdict stays.
+/// If the scenario lists a checker several times, its worst verdict stays.
 void add_instance_checks(const CheckResult& check, InstanceResults& results,
                          std::map<std::pair<std::string, std::string>, CheckState>& worst) {
   for (const InstanceVerdict& verdict : check.instances) {
     const auto [known, fresh] = worst.try_emplace({verdict.instance, check.name}, verdict.state);
     if (!fresh && verdict.state <= known->second) continue;
     known->second = verdict.state;
+
     nlohmann::ordered_json value{{"state", name_of(verdict.state)}, {"detail", verdict.detail}};
     if (verdict.judged) value["judged"] = *verdict.judged;
     results[verdict.instance].value["checks"][check.name] = std::move(value);
@@ -82,6 +83,7 @@ void add_instance_checks(const CheckResult& check, InstanceResults& results,
 InstanceOutcomes::Entry& InstanceOutcomes::entry_of(std::string_view family, const RunPart& part) {
   const auto known = std::ranges::find(entries_, &part, &Entry::part);
   if (known != entries_.end()) return *known;
+
   const RunFacts& facts = part.facts();
   Entry& entry = entries_.emplace_back(Entry{family, &part});
   if (std::ranges::any_of(facts.roster.groups(), bundles_its_work))
@@ -94,9 +96,11 @@ void InstanceOutcomes::add(const std::string& name, const Outcome& totals) {
   if (judged_part(info) == JudgedPart::run) return;
   const std::vector<RunPart*> parts = instances_.parts(info.family, JudgedPart::instance);
   if (parts.empty()) return;
+
   ResultDetail& detail = details_.try_emplace(info.name, detail_).first->second;
   detail.auxiliary_work = false;
   if (summed_paths(name).empty()) detail.limit(std::max<std::size_t>(kShortListEntries / parts.size(), 1));
+
   Diagnostics none;
   const OutcomeCatalog::Chosen chosen = OutcomeCatalog::configure(name, Value(), none);
   for (RunPart* part : parts) {
@@ -113,15 +117,18 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
                                              InstanceResult& result) {
   nlohmann::ordered_json& groups = result.value["groups"][std::string(entry.family)];
   for (const Group& group : entry.part->facts().roster.groups()) groups.push_back(group.name);
+
   std::vector<const WorkAccount*> accounts;
   for (const auto& [name, outcome] : entry.outcomes)
     std::ranges::copy(outcome->work_accounts(), std::back_inserter(accounts));
   if (entry.own_work) std::ranges::copy(entry.own_work->accounts(), std::back_inserter(accounts));
+
   RunEnd end = report.result.end;
   end.measured = period_of_work(accounts, end.at, end.measured);
   WorkLedger ledger(report, {resources, entry.part->facts()});
   for (const WorkAccount* account : accounts)
     if (account->kind().role != WorkRole::auxiliary) ledger.add(*account);
+
   std::vector<const Outcome*> outcomes;
   for (const auto& [name, outcome] : entry.outcomes) {
     outcomes.push_back(outcome.get());
@@ -129,6 +136,7 @@ WorkAssessment InstanceOutcomes::add_figures(const Entry& entry, const PartResou
       result.value["outcome"][name] = std::move(value);
     result.outcomes.push_back({name, {}, outcome->summary_figures(end)});
   }
+
   WorkAssessment work = assess_work(ledger, outcomes, end, report,
                                     [&] { return resources.busiest(entry.part->facts().roster, end.measured); });
   work.instance = result.name;
@@ -152,6 +160,7 @@ std::vector<WorkAssessment> InstanceOutcomes::conclude(const PartResources& reso
   assessments.reserve(entries_.size());
   for (const Entry& entry : entries_)
     assessments.push_back(add_figures(entry, resources, report, results[entry.part->instance()->name]));
+
   std::map<std::pair<std::string, std::string>, CheckState> worst;
   for (const CheckResult& check : report.checks) add_instance_checks(check, results, worst);
   for (Advisory& note : instances_.notes()) report.notes.push_back(std::move(note));
@@ -189,6 +198,7 @@ void InstanceOutcomes::add_up(std::string_view name, const Report& report, nlohm
     for (const InstanceResult& instance : report.instances)
       if (const auto* value = member_at(instance.value.at("outcome"), std::string(name) + "." + path))
         add_value(sum, *value);
+
     if (!total || sum.is_null()) continue;
     if (member_at(totals, std::string(kShortenedKey) + "." + path) && sum.size() > total->size())
       sum.erase(sum.begin() + static_cast<std::ptrdiff_t>(total->size()), sum.end());

@@ -20,16 +20,17 @@ namespace conclave {
 
 class InstanceOutcomes {
  public:
-  /// Borrows both.
+  /// Borrows both arguments.
   InstanceOutcomes(RunInstances& instances, const ResultDetail& detail) : instances_(instances), detail_(detail) {}
   InstanceOutcomes(const InstanceOutcomes&) = delete;
   InstanceOutcomes& operator=(const InstanceOutcomes&) = delete;
 
-  /// Makes this outcome for each instance of its family, if there are several. Borrows the one of the whole run.
+  /// Makes this outcome for each instance of its family, if there are several. Borrows `totals`, the whole run's
+  /// outcome.
   void add(const std::string& name, const Outcome& totals);
-  /// Those of the family's instance with this first group; none if the family has one instance.
+  /// Returns the accounts of the family's instance with this first group; none if the family has one instance.
   std::vector<const WorkAccount*> accounts(std::string_view family, std::size_t first_group) const;
-  /// Requires the report's checks, and the run's measurement period.
+  /// Adds the results of each instance to the report. Requires the report's checks, and the run's measurement period.
   std::vector<WorkAssessment> conclude(const PartResources& resources, Report& report) const;
   /// The outcomes of the instances that have failed a check or left work undone, or else those of the sound ones.
   /// `assessed` is the result of conclude().
@@ -49,18 +50,19 @@ class InstanceOutcomes {
     std::string_view family;
     const RunPart* part;
     std::vector<Named> outcomes{};
-    /// Of the work that replicas serve themselves; null if they serve none.
+    /// The source of the work that replicas serve themselves; null if they serve none.
     const UserWork* own_work = nullptr;
   };
 
   Entry& entry_of(std::string_view family, const RunPart& part);
-  /// Its shares refer to the period of its own work.
+  /// Adds the figures of one instance, whose shares refer to the period of its own work.
   static WorkAssessment add_figures(const Entry& entry, const PartResources& resources, const Report& report,
                                     InstanceResult& result);
 
   RunInstances& instances_;
   const ResultDetail& detail_;
-  /// With shorter lists, so that all instances together list about as many entries as one run with short lists.
+  /// Each outcome's detail, with shorter lists: all instances together list about as many entries as a run with short
+  /// lists.
   std::map<std::string_view, ResultDetail> details_;
   std::vector<Entry> entries_;
 };
