@@ -77,9 +77,8 @@ void collect_phases(const Value& value, std::set<std::string>& phases) {
 
 /// A slowed step is reported when it ends. Other behaviours report an effect at once.
 Duration report_delay(const BehaviourCatalog::Chosen& behaviour) {
-  const Value* by = benign_fault(behaviour.name) == BenignFault::slowness ? behaviour.options.find("by") : nullptr;
-  Diagnostics none;
-  return by ? ParamType<Duration>::read(*by, none).value_or(Duration()) : Duration();
+  if (benign_fault(behaviour.name) != BenignFault::slowness) return {};
+  return option_in<Duration>(&behaviour.options, "by").value_or(Duration());
 }
 
 /// Nothing shows a slowed step that is longer than the rest of the run.
@@ -140,7 +139,11 @@ Advisories FaultCoverage::unknown_phases() const {
     const std::string problem =
         fmt::format("a fault names the phase `{}`, which no message had: {}", phase, suggestion(phase, sent));
     const NamedValues values{{"option", "faults.when.phase"}, {"name", phase}, {"nearest", near}};
-    near.empty() ? found.note("unknown_name", problem, values) : found.warn("unknown_name", problem, values);
+    if (near.empty()) {
+      found.note("unknown_name", problem, values);
+    } else {
+      found.warn("unknown_name", problem, values);
+    }
   }
   return found;
 }

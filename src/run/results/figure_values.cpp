@@ -58,7 +58,8 @@ void summarise_declared_figures(const Outcome& outcome, Report& report) {
   const std::vector<MainFigure> figures = figures_of_users_outcome(result.family);
   if (figures.empty()) return;
   nlohmann::json results;
-  if ((results["outcome"][result.family] = outcome.value(report.result.end)).is_null()) return;
+  results["outcome"][result.family] = outcome.value(report.result.end);
+  if (results["outcome"][result.family].is_null()) return;
 
   SummaryFigures summary;
   for (const MainFigure& figure : figures) {
