@@ -1,0 +1,102 @@
+// Owns the observers of one run: its checkers and outcomes, and the recorders, advisers and end rules beside them.
+//
+// An observer can also derive from the optional interfaces below, which the run finds by `dynamic_cast`.
+//
+//   interface              the observer ...                                        found in
+//   TimeDemand             keeps the run going while it is undecided               DecidedEnd, SettledEnd
+//   LimitedDemand          does so only until a time that it names                 demanded_until()
+//   OwnDeadlines           has deadlines that depend on the work                   DecidedEnd
+//   DelayedEffects         knows when the effects of an ended fault are due        DecidedEnd
+//   EffectsDemand          asks the run to wait for those effects                  DecidedEnd
+//   EndForecastReader      learns how long a run without `stop_at` will last       DecidedEnd
+//   TemporaryFaultsReader  gets the periods of the temporary faults                LivenessBounds
+//   StagedHealingReader    gets the stages of its `heal_at`                        LivenessBounds
+//   WarmUpReader           gets the end of the warm-up                             make_outcomes()
+//   StreamedOutcome        writes its value without holding it in memory           add_outcomes()
+//   ComputationBorrower    looks computations up in the outcome of the whole run   InstanceOutcomes
+//   CauseSource            gives the kind of evidence for each of its causes       run/causes/run_causes.cpp
+//   LayerWarningSource     is told about the layers of the groups                  WarningSources
+//   ComputationReader      learns how long computations have used a core           engine/run.cpp
+//   MovementReader         gets the log of the agents' movement                    engine/run.cpp
+//   LinkContentionReader   learns about contention on links                        engine/run.cpp
+//   LinkCutsReader         gets the scheduled cuts of links                        engine/network/scheduled_cuts.cpp
+//   IdleRunReader          learns that a longer run would have had no more events  engine/ending/idle_run.cpp
+//   SendSampler            needs only a sample of the sent messages                trace/event_stream.cpp
+//
+// If a family has several instances, their observers are hidden behind an EventRouter and a SplitChecker. The router
+// forwards ComputationReader, LinkCutsReader and IdleRunReader by hand, and the checker forwards TimeDemand,
+// LimitedDemand, OwnDeadlines and EffectsDemand. A new interface may have to be added there too.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "engine/run.hpp"
+#include "observe/fault_recorder.hpp"
+#include "observe/work_recorder.hpp"
+#include "run/advice/run_advice.hpp"
+#include "run/judge/advisers.hpp"
+#include "run/judge/agent_scope.hpp"
+#include "run/judge/checker_set.hpp"
+#include "run/judge/early_ends.hpp"
+#include "run/judge/fault_coverage.hpp"
+#include "run/judge/run_outcomes.hpp"
+#include "run/judge/run_work.hpp"
+#include "run/results/instance_outcomes.hpp"
+#include "run/results/usage/bottleneck.hpp"
+#include "run/results/usage/disk_use.hpp"
+#include "run/results/work/performance.hpp"
+
+namespace conclave {
+
+/// Files that are written while the outcomes still exist. Either may be null.
+struct OutcomeFiles {
+  Output* work_table;
+  Output* outcome;
+};
+
+/// After the run, call each method once, in the order of their declarations. That order, and the order of the steps
+/// within each method, is also the order of the report's warnings and notes.
+class RunObservers {
+ public:
+  /// Adds the observers and the end rule to the options. Borrows the scenario, the run and `detail`.
+  RunObservers(const Scenario& scenario, Run& run, ResultDetail& detail, bool finds_settled_point, RunOptions& options);
+  RunObservers(const RunObservers&) = delete;
+  RunObservers& operator=(const RunObservers&) = delete;
+
+  /// Closes the accounts of work, and reports on the scenario's setup and its faults. Requires the report's result.
+  void close(Report& report);
+  /// Adds the verdicts, with the warnings and notes about them.
+  void conclude_checks(Report& report);
+  /// Adds the outcomes, and writes the files. The returned ledger borrows from this object.
+  WorkLedger conclude_work(const OutcomeFiles& files, Report& report);
+  /// Adds the summary of the work, the causes of failures, the performance and the advice.
+  void explain(const WorkLedger& ledger, Report& report);
+
+ private:
+  const Scenario& scenario_;
+  Run& run_;
+  AgentScope scope_;
+  FaultCoverage coverage_;
+  FaultRecorder faults_;
+  WorkRecorder work_;
+  const RunFacts facts_;
+  CheckerSet checkers_;
+  const NamedOutcomes outcomes_;
+  InstanceOutcomes instances_;
+
+  // The constructor's body creates these members, because most of them subscribe as they are created.
+  std::unique_ptr<const WarningSources> warning_sources_;
+  const UserWork* user_work_ = nullptr;
+  std::vector<const EventWork*> event_work_;
+  std::unique_ptr<RunAdvice> advice_;
+  std::unique_ptr<DiskObserver> disks_;  ///< It is null unless a group stores on a disk.
+  std::unique_ptr<PerformanceMeter> performance_;
+  std::unique_ptr<EarlyEnds> early_ends_;
+
+  // conclude_work() sets these members.
+  std::unique_ptr<const PartResources> resources_;
+  std::vector<WorkAssessment> instance_work_;
+};
+
+}  // namespace conclave

@@ -1,0 +1,78 @@
+#include "run/judge/run_outcomes.hpp"
+
+#include <string_view>
+
+#include "core/component.hpp"
+#include "core/results/streamed_outcome.hpp"
+#include "core/text/json_sink.hpp"
+#include "observe/warm_up_reader.hpp"
+#include "run/judge/checker_set.hpp"
+#include "run/results/figure_values.hpp"
+#include "run/results/instance_outcomes.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// Requires the report's instances.
+nlohmann::ordered_json totals_of(const std::string& name, const Outcome& outcome, const Report& report) {
+  nlohmann::ordered_json totals = outcome.value(report.result.end);
+  InstanceOutcomes::add_up(name, report, totals);
+  return totals;
+}
+
+/// Gives the sink the object of outcome.json.
+void write_outcomes(const NamedOutcomes& outcomes, const Report& report, JsonSink& sink) {
+  sink.begin_object();
+  for (const auto& [name, outcome] : outcomes) {
+    if (const auto* streamed = dynamic_cast<const StreamedOutcome*>(outcome.get())) {
+      if (streamed->empty()) continue;
+      sink.key(name);
+      streamed->write(report.result.end, sink);
+    } else if (nlohmann::ordered_json value = totals_of(name, *outcome, report); !value.is_null()) {
+      sink.member(name, std::move(value));
+    }
+  }
+  sink.end();
+}
+
+}  // namespace
+
+NamedOutcomes make_outcomes(const Scenario& scenario, const ObserverFacts& facts, const ResultDetail& detail) {
+  NamedOutcomes outcomes;
+  for (const std::string& name : OutcomeCatalog::names()) {
+    if (!has_family(scenario, find_component(OutcomeKind::kName, name)->family)) continue;
+
+    Diagnostics none;
+    outcomes.emplace_back(name,
+                          OutcomeCatalog::configure(name, Value(), none).make(facts.of(OutcomeKind::kName, name)));
+    outcomes.back().second->set_result_detail(detail);
+    if (auto* reader = dynamic_cast<WarmUpReader*>(outcomes.back().second.get()); reader && scenario.over_time)
+      reader->set_warm_up_end(Time(scenario.over_time->after));
+  }
+  return outcomes;
+}
+
+std::vector<const Outcome*> without_names(const NamedOutcomes& outcomes) {
+  std::vector<const Outcome*> observed;
+  for (const auto& [name, outcome] : outcomes) observed.push_back(outcome.get());
+  return observed;
+}
+
+void add_outcomes(const NamedOutcomes& outcomes, Output* file, Report& report) {
+  const RunEnd& end = report.result.end;
+  if (file) {
+    stream_json([&](JsonSink& sink) { write_outcomes(outcomes, report, sink); },
+                [&](std::string_view piece) { file->write(piece); });
+    file->write("\n");
+  }
+
+  for (const auto& [name, outcome] : outcomes) {
+    report.outcomes.push_back(
+        {name, file ? nlohmann::ordered_json() : totals_of(name, *outcome, report),
+         InstanceOutcomes::is_summed(name, report) ? SummaryFigures() : outcome->summary_figures(end)});
+    summarise_declared_figures(*outcome, report);
+  }
+}
+
+}  // namespace conclave
