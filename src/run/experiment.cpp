@@ -19,6 +19,7 @@ ExperimentResult result_of(nlohmann::json all) {
   for (const nlohmann::json& check : all.at("checks"))
     result.checks.push_back(
         {check.at("name"), check.at("verdict") == "pass", check.at("detail"), check.at("kind"), check.at("values")});
+
   all.at("warnings").get_to(result.warnings);
   all.at("notes").get_to(result.notes);
   result.advisories = all.at("advisories");
@@ -111,12 +112,14 @@ ExperimentResult Experiment::run() const {
     if (!loaded.scenario) throw ExperimentError(loaded.errors);
     const Scenario& scenario = *loaded.scenario;
     if (!folder_.empty()) check_run_folder(folder_, scenario, scenario_inputs(scenario, inputs));
+
     Recording recording{folder_, trace_ ? Recording::Trace::plain : Recording::Trace::none};
     if (tables_) recording.keep_tables();
     nlohmann::json results;
     RunVerdict verdict = run_trial(scenario, {.recording = recording, .results = &results});
     return trial_output(std::move(verdict), json_line(results));
   };
+
   const JobResult ended = *run_job(job, {1, time_limit_.value_or(kNoTimeLimit), OnInterrupt::ignore});
   const auto [verdict, results] = read_trial<std::string>(ended);
   if (verdict.status == RunStatus::timed_out)
@@ -124,6 +127,7 @@ ExperimentResult Experiment::run() const {
   if (verdict.status == RunStatus::crashed && ended.crash.empty())
     throw ExperimentError(fmt::format("the run of {} exited without a result", file_.string()));
   if (!verdict.has_result()) throw ExperimentError((ended.signalled ? "the run crashed: " : "") + verdict.reason);
+
   auto all = parse_json<nlohmann::json>(results);
   all["wall_time_s"] = ended.wall_time_s;
   return result_of(std::move(all));

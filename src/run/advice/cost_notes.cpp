@@ -15,7 +15,7 @@ namespace conclave {
 
 namespace {
 
-/// About a second of CPU time.
+/// This many signatures take about a second of CPU time.
 constexpr std::uint64_t kSignaturesNoted = 100'000;
 /// A signature takes about as long as this many messages of an ordinary run.
 constexpr std::uint64_t kMessagesPerSignature = 10;
@@ -45,11 +45,13 @@ std::optional<Advisory> edition_note(const Report& report, std::uint64_t signatu
   const Scenario& scenario = report.scenario;
   const RunResult& result = report.result;
   if (scenario.resolved.find("edition") || result.end.interrupted) return std::nullopt;
+
   const auto events = static_cast<double>(result.events);
   const double signing = kSignatureCost * static_cast<double>(signatures);
   const double tracing = drops_trace && result.events > kSmallTraceEventsMax ? kTracedEventCost * events : 0;
   const double idle = result.settled.at == kNever ? 0 : events - static_cast<double>(result.settled.events);
   const double cost = kStartUpCost + events + signing + tracing;
+
   double remaining = cost;
   std::vector<std::string_view> savings;
   const auto save = [&](double part, std::string_view how) {
@@ -60,6 +62,7 @@ std::optional<Advisory> edition_note(const Report& report, std::uint64_t signatu
   save(tracing, "omits large traces");
   save(idle, "ends when all work has settled");
   if (cost < kLongRunCost || cost < kGainNoted * remaining) return std::nullopt;
+
   const double gain = cost / remaining, step = gain < 3 ? 0.5 : std::pow(10, std::floor(std::log10(gain)));
   const double rounded_gain = std::round(gain / step) * step;
   return Advisory("faster_edition",

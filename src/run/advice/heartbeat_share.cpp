@@ -19,12 +19,14 @@ HeartbeatShare::HeartbeatShare(const Scenario& scenario, std::vector<Observer*>&
     add(*find_component(ProtocolKind::kName, group.protocol.name));
     for (const auto& layer : group.layers) add(*find_component(LayerKind::kName, layer.name));
   }
+
   if (!sources_.empty()) observers.push_back(this);
 }
 
 void HeartbeatShare::observe(const Event& event) {
   const std::uint64_t weight = send_weight(event.agent, event.message, 0, small_bytes());
   if (weight == 0 || !event.record) return;
+
   const Record& message = event.record->innermost();
   const auto precedes = [&](const Source& each) {
     return index(each.agents.first) + each.agents.count <= index(event.agent);
@@ -41,6 +43,7 @@ void HeartbeatShare::observe(const Event& event) {
 std::optional<Advisory> HeartbeatShare::note(std::uint64_t messages_sent) const {
   constexpr std::uint64_t kHeartbeatsNoted = 500'000;  // about half a second of CPU time
   constexpr std::uint64_t kPercentNoted = 80;
+
   std::uint64_t heartbeats = 0;
   std::vector<std::string> options;
   for (const Source& source : sources_) {
@@ -48,6 +51,7 @@ std::optional<Advisory> HeartbeatShare::note(std::uint64_t messages_sent) const 
     if (source.messages > 0) options.push_back(source.option);
   }
   if (heartbeats < kHeartbeatsNoted || 100 * heartbeats < kPercentNoted * messages_sent) return std::nullopt;
+
   const Source& busiest = *std::ranges::max_element(sources_, {}, &Source::messages);
   return Advisory("mostly_heartbeats",
                   fmt::format("about {}% of the messages are heartbeats{}; a longer `{}`{} makes the run faster, but "

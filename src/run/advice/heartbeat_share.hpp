@@ -21,15 +21,15 @@ class HeartbeatShare final : public SendSampler {
   EventKinds interests() const override { return {EventKind::sent}; }
   std::uint64_t small_bytes() const override { return UINT64_MAX; }
   void observe(const Event& event) override;
-  /// It depends only on counts, so equal runs get equal notes.
+  /// The note depends only on counts, so equal runs get equal notes.
   std::optional<Advisory> note(std::uint64_t messages_sent) const;
 
  private:
   struct Source {
     AgentRange agents;
     HeartbeatKind kind;
-    std::string option;          ///< its path
-    std::uint64_t messages = 0;  ///< estimated from the sample, with the replies
+    std::string option;          ///< The path of the option.
+    std::uint64_t messages = 0;  ///< An estimate from the sample, which includes the replies.
   };
 
   std::vector<Source> sources_;  ///< in the order of the groups

@@ -40,6 +40,7 @@ class EstimateWithoutPeak final : public TransparentEstimate {
     for (GroupSection& group : groups_) {
       const AgentRange agents = scenario.roster.find(group.name)->agents;
       if (!offered_load(estimate, agents) || !(group.workload->profile || group.workload->replay)) continue;
+
       WorkloadSection& workload = *group.workload;
       const Duration elapsed = until - Time(workload.start);
       if (workload.profile) flatten_after(elapsed, *workload.profile);
@@ -88,15 +89,18 @@ void explain_timers_by_later_peak(const Scenario& scenario, const NetworkEstimat
     if (note.kind != "costly_timer" && note.kind != "long_timer") continue;
     const EstimateWithoutPeak calm(scenario, estimate, first_fault);
     if (!calm.differs()) return;
+
     const std::string path(text_named(note.values, "option"));
     for (const GroupSection& group : scenario.groups) {
       const std::string prefix = fmt::format("agents.{}.{}.", group.name, group.protocol.name);
       // A user's hook is called only once.
       if (!path.starts_with(prefix) || !find_component(ProtocolKind::kName, group.protocol.name)->built_in) continue;
+
       const std::string option = path.substr(prefix.size());
       const Duration shorter = timer_derived_from(calm, scenario.roster, group, option);
       if (shorter == Duration::zero() || shorter > timer_derived_from(estimate, scenario.roster, group, option) / 2)
         continue;
+
       note.text += fmt::format(". A later peak of the workload has raised `{}`, which would otherwise be about {}",
                                option, rounded(shorter));
       note.values.emplace_back("without_peak_ns", shorter);

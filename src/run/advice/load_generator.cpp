@@ -36,13 +36,16 @@ bool is_limited_by(const ResourceUse& use, const OfferedLoad& load, const Report
 std::optional<Advisory> load_generator_note(const Run& run, const Report& report) {
   const ResourceUse use = report.bottleneck();
   if (use.utilisation < kBottleneckLeast) return {};
+
   const Roster& roster = report.scenario.roster;
   const std::vector<AgentId> agents = agents_using(use, run.placement());
   if (agents.empty()) return {};
+
   const Group& group = roster.group_of(agents.front());
   const OfferedLoad* load = offered_load(run.estimate(), group.agents);
   if (!group.agents.contains(agents.back()) || !only_offers_work(group) || !load || !is_limited_by(use, *load, report))
     return {};
+
   const std::string resource = resource_name(use, run.placement(), roster);
   return Advisory("load_generator",
                   fmt::format("the load generator is the limit: {} was busy for {:.0f}% of the time; raise "

@@ -17,7 +17,7 @@ namespace conclave {
 namespace {
 
 struct DerivedTimer {
-  std::string path;  ///< `agents.replica.raft.election_timeout`
+  std::string path;  ///< An example is `agents.replica.raft.election_timeout`.
   Duration value{};
   Duration plain{};  ///< its default before derivation; zero if it has none
 
@@ -32,9 +32,11 @@ void add_derived_timers(const Value* loaded, const Value& derived, const std::st
     Diagnostics not_a_duration;
     return value && value->is_scalar() ? ParamType<Duration>::read(*value, not_a_duration) : std::nullopt;
   };
+
   for (const Value::Entry& option : derived.entries) {
     const Value* before = loaded && loaded->is_map() ? loaded->find(option.key) : nullptr;
     if (before && same_value(*before, option.value)) continue;
+
     const std::string name = fmt::format("{}.{}", path, option.key);
     add_derived_timers(before, option.value, name, found);
     const bool is_limit =
@@ -52,6 +54,7 @@ std::optional<Advisory> outlasting_timers_warning(const std::vector<DerivedTimer
     paths.push_back(timer.path);
   }
   if (found.empty()) return std::nullopt;
+
   return Advisory("timers_outlast_run",
                   fmt::format("derived timers cannot expire before `stop_at` ({}): {}; raise `stop_at`, or set them",
                               text(stop_at), join_text(found, ", ")),
@@ -79,6 +82,7 @@ std::optional<Advisory> stalling_timer_note(std::vector<DerivedTimer> timers, co
   constexpr Duration kNotedWaitMin = std::chrono::seconds(3);
   std::erase_if(timers, [&](const DerivedTimer& timer) { return !timer.is_long() || timer.value < kNotedWaitMin; });
   if (timers.empty() || faults.empty()) return std::nullopt;
+
   const TimeWindow stall = longest_stall(ledger);
   const Duration length = stall.until - stall.from;
   std::erase_if(timers, [&](const DerivedTimer& timer) {
@@ -90,6 +94,7 @@ std::optional<Advisory> stalling_timer_note(std::vector<DerivedTimer> timers, co
   });
   if (timers.empty() || length < kNotedWaitMin || stall.until >= ledger.end()) return std::nullopt;
   if (is_one_ordinary_latency(stall, ledger)) return std::nullopt;
+
   std::vector<std::string> named;
   named.reserve(timers.size());
   for (const DerivedTimer& timer : timers) named.push_back(fmt::format("`{}` ({})", timer.path, rounded(timer.value)));
@@ -107,6 +112,7 @@ void advise_on_long_timers(const Value& derived, const WorkLedger& ledger, const
   const Scenario& scenario = report.scenario;
   const Value *before = scenario.resolved.find("agents"), *after = derived.find("agents");
   if (!before || !after || report.result.end.interrupted) return;
+
   std::vector<DerivedTimer> timers;
   for (std::size_t i = 0; i < scenario.groups.size(); i++)
     add_derived_timers(&before->items.at(i), after->items.at(i), "agents." + scenario.groups[i].name, timers);

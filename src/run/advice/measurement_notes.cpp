@@ -31,12 +31,14 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
   constexpr std::uint64_t kUnitsLeast = 20;
   constexpr double kMeanFactorLeast = 1.25, kRateShareMost = 0.9;
   if (entry.count.completed < std::max(entry.count.offered, kUnitsLeast) || entry.backlog.saturated == true) return {};
+
   Time first_end = kNever, last_offer = kStartOfRun;
   entry.account->each(end, [&](const WorkUnit& unit) {
     first_end = std::min(first_end, unit.ended);
     last_offer = std::max(last_offer, unit.offered);
   });
   if (has_fault_before(scenario, first_end)) return {};  // the delay can be its effect
+
   double total_ns = 0, later_ns = 0, later = 0;
   Duration later_worst{};
   entry.account->each(end, [&](const WorkUnit& unit) {
@@ -47,10 +49,12 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
     later++;
     later_worst = std::max(later_worst, unit.ended - unit.offered);
   });
+
   const auto units = static_cast<double>(entry.count.completed);
   const TimeWindow period = entry.account->offer_period(end);
   if (2 * later < units || period.until <= period.from) return {};  // a burst has no steady state
   const double offered_per_s = units / std::chrono::duration<double>(period.until - period.from).count();
+
   std::string effect;
   // If a later unit takes as long as the start-up, the first ones were only unlucky.
   if (first_end - period.from > later_worst && total_ns / units > kMeanFactorLeast * later_ns / later)
@@ -61,6 +65,7 @@ std::optional<Advisory> warm_up_note(const Scenario& scenario, const WorkLedger:
     effect = "lowers the throughput";
   else
     return {};
+
   const Duration step =
       last_offer - first_end > std::chrono::seconds(1) ? std::chrono::milliseconds(100) : std::chrono::milliseconds(1);
   const Duration after = ((first_end - kStartOfRun) / step + 1) * step;
@@ -77,10 +82,12 @@ std::optional<Advisory> fault_after_work_note(const WorkLedger& ledger, const st
     return entry.left_out.byzantine + entry.count.excused > 0;
   };
   if (faults.empty() || std::ranges::any_of(ledger.entries(), has_other_work)) return {};
+
   Time last = kStartOfRun;
   for (const WorkLedger::Entry& entry : ledger.entries())
     if (entry.account->kind().role != WorkRole::auxiliary)
       last = std::max(last, entry.account->active_until(ledger.end()));
+
   for (const auto& [fault, first_effect] : faults) {
     if (last == kStartOfRun || first_effect <= last) continue;
     const std::string start =
@@ -109,9 +116,11 @@ std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& 
                                         const std::vector<TriggeredFault>& triggered) {
   std::vector<Advisory> notes;
   if (report.result.end.interrupted) return notes;
+
   if (auto note = fault_after_work_note(ledger, triggered)) notes.push_back(std::move(*note));
   for (const WorkCount& work : report.work)
     if (auto note = dropped_work_note(work)) notes.push_back(std::move(*note));
+
   const auto rate = report.performance.find("completed_per_s");
   if (report.scenario.over_time || rate == report.performance.end() || !rate->is_number()) return notes;
   for (const WorkLedger::Entry& entry : ledger.entries())

@@ -9,8 +9,8 @@
 
 namespace conclave {
 
-/// `warm_up` if the start of the run distorts `performance`, and `fault_after_work` for faults that met no work.
-/// Requires the report's `performance`.
+/// Returns a note `warm_up` if the start of the run distorts `performance`, `fault_after_work` for faults that met no
+/// work, and `dropped_work` for work that expired or was refused. Requires the report's `performance`.
 std::vector<Advisory> measurement_notes(const WorkLedger& ledger, const Report& report,
                                         const std::vector<TriggeredFault>& triggered);
 

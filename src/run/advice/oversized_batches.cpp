@@ -19,10 +19,12 @@ void add_oversized_batch_causes(const NetworkEstimate& estimate, const Report& r
            (scenario.network.tcp() && random_loss_rate(fault, scenario.roster) > 0);
   };
   if (std::ranges::none_of(scenario.link_faults, slows_links)) return;
+
   // Batches that fit into TCP's initial window gain little by shrinking.
   const std::uint64_t small_bytes = scenario.network.initial_window * kSegmentBytes;
   const AgentsEstimate load = estimate.of({AgentId{0}, scenario.roster.size()});
   if (load.payload_bytes == 0 || load.requests <= small_bytes / load.payload_bytes) return;
+
   for (const Group& group : scenario.roster.groups()) {
     const auto size = option_in<ByteCount>(estimate.options(group.name, group.protocol), "batch_bytes");
     const std::string path = fmt::format("agents.{}.{}.batch_bytes", group.name, group.protocol);

@@ -7,8 +7,8 @@
 
 namespace conclave {
 
-/// For a run with overdue work. Adds a possible cause for each group whose `batch_bytes` does not allow for a permanent
-/// limit or for permanent loss under TCP, unless a note is about that option already.
+/// Adds a possible cause of overdue work for each group whose `batch_bytes` does not allow for a permanent limit or for
+/// permanent loss under TCP, unless a note is about that option already.
 void add_oversized_batch_causes(const NetworkEstimate& estimate, const Report& report, RunCauses& causes);
 
 }  // namespace conclave

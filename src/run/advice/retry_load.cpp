@@ -37,6 +37,7 @@ RetryingClients retrying_clients(const Roster& roster, const NetworkEstimate& es
     const auto name = option_in<std::string>(estimate.options(group.name, group.protocol), "replicas");
     const Group* replicas = name ? roster.find(*name) : nullptr;
     if (!replicas) continue;
+
     clients.options.push_back(fmt::format("agents.{}.{}.{}", group.name, group.protocol, traits.retry_timer.option));
     clients.replicas = std::max<std::uint64_t>(clients.replicas, replicas->agents.count);
     clients.payload_bytes = std::min<std::uint64_t>(clients.payload_bytes, estimate.of(group.agents).payload_bytes);
@@ -52,15 +53,18 @@ std::optional<Advisory> retry_load_note(const Metrics& metrics, const Roster& ro
   const RetryingClients clients = retrying_clients(roster, estimate);
   if (clients.options.empty() || copies <= metrics.requests * clients.replicas) return std::nullopt;
   const std::uint64_t retries = copies - metrics.requests * clients.replicas;
+
   using Kind = ResourceUse::Kind;
   const ResourceUse busiest = busiest_resource(metrics, {}, [&](const ResourceUse& use) {
     return (use.kind == Kind::downlink || use.kind == Kind::handling) && use.is_saturated_at_times(metrics.period);
   });
   const bool fills_link = busiest.kind == Kind::downlink;
   const double utilisation = busiest.utilisation;
+
   const auto amount = static_cast<double>(retries * (fills_link ? clients.payload_bytes + kRetryOverheadBytes : 1));
   const double share = amount / static_cast<double>(fills_link ? metrics.bytes_sent : metrics.messages_sent);
   if (utilisation == 0 || share < kStormTrafficShareLeast || share > 1) return std::nullopt;
+
   return Advisory(
       "retry_storm",
       fmt::format("at least {} messages were retries of requests, which is about {:.0f}% of all {}, while "

@@ -25,13 +25,16 @@ void RunAdvice::conclude(const Run& run, const WorkLedger& ledger, const std::ve
   if (auto note = signing_note(report, ed25519_signatures_made() - signed_before_)) notes.push_back(*note);
   for (Advisory& note : measurement_notes(ledger, report, faults)) notes.push_back(std::move(note));
   if (auto note = load_generator_note(run, report)) notes.push_back(*note);
+
   std::vector<ListedFault> listed;
   listed.reserve(faults.size());
   for (const TriggeredFault& fault : faults) listed.push_back(fault.listed);
   advise_on_long_timers(run.resolved(), ledger, listed, report);
+
   Time first_fault = kNever;
   for (const ListedFault& fault : listed) first_fault = std::min(first_fault, fault.window.from);
   if (first_fault != kNever) explain_timers_by_later_peak(report.scenario, run.estimate(), first_fault, notes);
+
   for (Advisory& note : session_limit_notes(ledger, report.scenario, run.estimate())) notes.push_back(std::move(note));
   if (auto note = retry_load_note(report.result.metrics, report.scenario.roster, run.estimate()))
     notes.push_back(*note);

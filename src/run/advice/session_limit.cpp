@@ -37,6 +37,7 @@ class SessionWaits {
   /// up, so only the wait counts that would remain if each request took the median service time. Call it once.
   double take_share(Time end) {
     if (wait_ <= 0) return 0;
+
     const Duration service = percentile(services_, 50);
     double usual_wait = 0;
     for (auto& [client, starts] : offers_) {
@@ -56,13 +57,14 @@ class SessionWaits {
   double latency_ = 0, wait_ = 0;
 };
 
-/// By the position of a group that has the limit, and then by entry of the ledger.
+/// Returns the waits for the position of each group that has the limit, and within it for each entry of the ledger.
 std::map<std::size_t, std::vector<SessionWaits>> session_waits(const WorkLedger& ledger, const Scenario& scenario,
                                                                const NetworkEstimate& estimate) {
   std::map<std::size_t, std::vector<SessionWaits>> waits;
   for (std::size_t i = 0; i < scenario.groups.size(); i++)
     if (scenario.groups[i].workload && has_one_session_by_default(scenario.groups[i], estimate))
       waits[i].resize(ledger.entries().size());
+
   const Roster& roster = scenario.roster;
   for (std::size_t i = 0; i < ledger.entries().size() && !waits.empty(); i++) {
     const WorkAccount& account = *ledger.entries()[i].account;

@@ -29,6 +29,7 @@ TimeWindow longest_stall(const WorkLedger& ledger) {
       entry.account->each(ledger.end(),
                           [&](const WorkUnit& unit) { ends.push_back(std::min(unit.ended, ledger.end())); });
   std::ranges::sort(ends);
+
   TimeWindow longest{kStartOfRun, kStartOfRun};
   auto end = ends.begin();
   for (const TimeWindow& open : ledger.open_periods())
@@ -54,11 +55,13 @@ void StallTraffic::observe(const Event& event) {
   const std::uint64_t receivers = std::uint64_t{1} + event.copy;
   const std::uint64_t weight = send_weight(event.agent, event.message, receivers * event.amount, small_bytes_);
   if (weight == 0 || event.peer == event.agent) return;
+
   const RecordType* kind = event.record->innermost().type;
   const auto share_of = [&](std::size_t link, std::uint64_t copies) {
     return Share{kind, event.agent,
                  AgentsEstimate{.bandwidth = links_[link].bandwidth}.transmission(copies * event.amount)};
   };
+
   const std::size_t uplink = std::size_t{2} * index(event.agent), downlink = std::size_t{2} * index(event.peer) + 1;
   const Time leaves = transmit(uplink, event.time, share_of(uplink, weight * receivers));
   if (downlink < links_.size()) transmit(downlink, leaves, share_of(downlink, weight));
@@ -71,6 +74,7 @@ Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {
     close(link);
     span.window.from = begin;
   }
+
   span.window.until = std::min(begin + sent.busy, Time(kLongestDuration));
   span.busy += sent.busy;
   const auto share = std::ranges::find(span.shares, sent.kind, &Share::kind);
@@ -91,6 +95,7 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
   if (filled_.empty()) return std::nullopt;
   const TimeWindow stall = longest_stall(ledger);
   if (stall.until - stall.from < kNotedStallMin) return std::nullopt;
+
   std::map<std::pair<std::size_t, std::string_view>, Share> totals;
   std::map<std::pair<std::size_t, std::string_view>, Duration> at_other_times;
   for (const auto& [link, window, share] : filled_) {
@@ -98,6 +103,7 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
     const Time until = std::min(window.until, ledger.end());
     const Duration busy = share.busy - (window.until - std::max(until, window.from));
     if (busy <= Duration::zero()) continue;
+
     const Duration outside =
         std::max(stall.from - window.from, Duration::zero()) + std::max(until - stall.until, Duration::zero());
     at_other_times[{link, share.kind->name}] += std::min(outside, busy);
@@ -105,6 +111,7 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
     Share& total = totals.try_emplace({link, share.kind->name}, Share{share.kind, share.sender, {}}).first->second;
     total.busy += busy - outside;
   }
+
   // Traffic that takes half as much of the link at other times is the ordinary load.
   Duration other_time = stall.from - stall.until;
   for (const TimeWindow& open : ledger.open_periods()) other_time += std::min(open.until, ledger.end()) - open.from;
@@ -113,6 +120,7 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
     return 2 * seconds(at_other_times[total.first]) / std::max(seconds(other_time), length) >
            seconds(total.second.busy) / length;
   });
+
   // The estimate takes each group's slowest link, so the measured use of some link must confirm it.
   const Duration half = (stall.until - stall.from) / 2;
   std::erase_if(totals, [&](const auto& total) {
@@ -123,6 +131,7 @@ std::optional<Advisory> StallTraffic::note(const WorkLedger& ledger, const RunRe
            });
   });
   if (totals.empty()) return std::nullopt;
+
   const auto most = std::ranges::max_element(totals, {}, [](const auto& total) { return total.second.busy; });
   return describe(stall, most->first.first, most->second);
 }
@@ -136,6 +145,7 @@ Advisory StallTraffic::describe(TimeWindow stall, std::size_t link, const Share&
     paths.push_back(fmt::format("agents.{}.{}.{}", group.name, group.protocol, option));
     settings.push_back(value.empty() ? fmt::format("a lower `{}`", option) : fmt::format("`{}: {}`", option, value));
   }
+
   const std::string owner = roster_.name(agent(static_cast<std::uint32_t>(link / 2)));
   const std::string_view direction = link % 2 == 0 ? "uplink" : "downlink";
   const Duration length = stall.until - stall.from;

@@ -28,14 +28,14 @@ class StallTraffic final : public SendSampler {
   EventKinds interests() const override { return links_.empty() ? EventKinds{} : EventKinds{EventKind::sent}; }
   std::uint64_t small_bytes() const override { return small_bytes_; }
   void observe(const Event& event) override;
-  /// To be called once, after the run.
+  /// Call it once, after the run.
   std::optional<Advisory> note(const WorkLedger& ledger, const RunResult& result);
 
  private:
   /// The messages of one kind, as the time for which they occupy a link.
   struct Share {
     const RecordType* kind;
-    AgentId sender;  ///< of the first
+    AgentId sender;  ///< The sender of the first message.
     Duration busy;
   };
   /// A short period of one link.

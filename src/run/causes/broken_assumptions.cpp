@@ -51,18 +51,21 @@ class StackAssumptions {
       std::vector<Assumption> all(traits.assumptions.begin(), traits.assumptions.end());
       if (traits.links != LinkAssumption::lossy)
         all.push_back({.condition = Assumed::reliable_links, .applies_if = traits.links_if});
+
       for (const Assumption& assumption : all) {
         if (!SettingScope(*component.options, nullptr, &settings_).holds(assumption.applies_if)) continue;
         const std::string fact = breach(assumption, component, is_retransmitted);
         if (fact.empty()) continue;
+
         std::string cause =
             fmt::format("`{}` assumes {}, but {}", component.info->name, assumed_text(assumption.condition), fact);
         for (const std::string_view clause : {assumption.reason, assumption.remedy})
           if (!clause.empty()) cause.append("; ").append(clause);
         // Another group with this component can have given the same cause.
         if (std::ranges::find(causes, cause) == causes.end()) causes.push_back(std::move(cause));
-        break;  // the first explains the most
+        break;  // The first broken assumption explains the most.
       }
+
       // A user's layer without a role may retransmit too.
       is_retransmitted = is_retransmitted || traits.stack.role == StackRole::reliability ||
                          (traits.stack.role == StackRole::undeclared && !component.info->built_in);
@@ -79,6 +82,7 @@ class StackAssumptions {
       };
       const auto first = std::find_if(group_.agents.begin(), group_.agents.end(), is_cut_off);
       if (first == group_.agents.end()) continue;
+
       const auto others = static_cast<std::uint64_t>(std::count_if(first, group_.agents.end(), is_cut_off)) - 1;
       causes.push_back(fmt::format("{} {} still cut off from every agent of `{}` at the end", roster_.name(*first),
                                    others == 0 ? "was" : fmt::format("and {} were", counted(others, "other")),
@@ -117,6 +121,7 @@ class StackAssumptions {
       case Assumed::temporary_cuts: return lasting_cut();
       case Assumed::connected_majority: break;
     }
+
     const std::uint64_t most = connectivity_.most_reachable(group_.agents, Stake(group_.agents.count), result_.end.at);
     if (2 * most > group_.agents.count) return {};
     return fmt::format("at most {} of {} `{}` were up and could reach each other at the end", most, group_.agents.count,
@@ -164,7 +169,7 @@ class StackAssumptions {
   const SettingScope settings_;
 };
 
-/// Nothing unless all agents of the group are attackers.
+/// Returns a note only if all agents of the group are attackers.
 std::optional<Advisory> byzantine_group_note(const Roster& roster, const Group& group) {
   const AgentRange agents = group.agents;
   if (!std::all_of(agents.begin(), agents.end(), [&](AgentId id) { return roster.is_attacker(id); })) return {};
@@ -202,6 +207,7 @@ class SuspectGroups {
       if (has_failed)
         for (const std::size_t group : instance.groups) add(group);
     }
+
     // A user's component can take part in any instance.
     const auto may_take_part = [&](const StackComponent& component) {
       return instances.all.empty() || component.info->family == family || !component.info->traits.known_peers;
@@ -238,16 +244,19 @@ std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& 
   const bool lacks_progress = std::ranges::any_of(report.checks, [&](const CheckResult& check) {
     return fails(check) && traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness;
   });
+
   std::vector<std::string> causes;
   for (std::size_t i = 0; i < report.scenario.groups.size(); i++) {
     const Group& group = facts.roster.groups()[i];
     if (group.agents.count == 0) continue;
+
     const bool may_lack_cases = is_untested && suspects.contains(i);
     // Attackers often have a group of their own, so such a group is mentioned only if it was honest at first.
     const bool was_honest = !facts.roster.is_attacker_at(group.agents.first, kStartOfRun);
     const std::optional<Advisory> note =
         may_lack_cases || (was_honest && report.passed()) ? byzantine_group_note(facts.roster, group) : std::nullopt;
     if (note) may_lack_cases ? causes.push_back(note->text) : report.notes.push_back(*note);
+
     if (!suspects.contains(i) || note) continue;
     const StackAssumptions assumptions(facts, report, i);
     assumptions.add_broken(causes);

@@ -31,19 +31,23 @@ std::uint64_t CauseRuns::expected_runs_left() const {
 
 const RunVerdict* CauseRuns::with(const FaultSet& faults) {
   if (const auto known = runs_.find(faults); known != runs_.end()) return known->second ? &*known->second : nullptr;
+
   if (runs_.size() >= budget_.runs) return give_up("the budget of runs is spent");
   const std::string too_large = fmt::format("the budget of {} is spent", counted(budget_.events.value_or(0), "event"));
   if (events_left() == 0) return give_up(too_large);
   const std::string too_slow = fmt::format("the repeated runs took longer than {}", rounded(budget_.time));
   if (spent_ >= budget_.time) return give_up(too_slow);
+
   std::optional<RunVerdict>& run = runs_[faults];
   const std::optional<JobResult> ended =
       run_job([&] { return to_transferred(perform(faults)); }, {.time_limit = budget_.time - spent_});
   if (!ended) return give_up("the test was interrupted");
+
   spent_ += std::chrono::duration_cast<Duration>(std::chrono::duration<double>(ended->wall_time_s));
   auto [verdict, events] = read_trial<std::uint64_t>(*ended);
   const bool fits = events <= events_left();
   events_ += std::min(events, events_left());
+
   if (!fits) return give_up(too_large);
   if (verdict.status == RunStatus::timed_out) return give_up(too_slow);
   if (!verdict.has_result())
@@ -60,6 +64,7 @@ TrialResult<std::uint64_t> CauseRuns::perform(const FaultSet& faults) const {
   const std::vector<ListedFault> listed = list_faults(resolved_);
   const auto is_link = [&](std::size_t fault) { return listed[fault].type == ListedFault::Type::link; };
   Value document = resolved_;
+
   // A link rule's random numbers depend on its position. So one that precedes a kept rule stays, with an empty period.
   std::vector<bool> idle_links;
   std::size_t position = 0;
@@ -73,6 +78,7 @@ TrialResult<std::uint64_t> CauseRuns::perform(const FaultSet& faults) const {
       if (std::optional<Value> left = kept || link ? entry : neutral_fault(entry)) entries.push_back(std::move(*left));
     }
   }
+
   Loaded loaded = load_scenario_text(write_yaml(document), file_);
   // A scenario without work derives its end from its faults. Without them, it lasts as long as the failed run.
   if (!loaded.scenario && !document.find("stop_at")) {
@@ -81,6 +87,7 @@ TrialResult<std::uint64_t> CauseRuns::perform(const FaultSet& faults) const {
   }
   if (!loaded.scenario)
     return {{RunStatus::invalid, loaded.found.empty() ? loaded.errors : loaded.found.front().message}};
+
   Scenario& scenario = *loaded.scenario;
   for (std::size_t i = 0; i < idle_links.size(); i++)
     if (idle_links[i]) scenario.link_faults.at(i).from = scenario.link_faults.at(i).until = kStartOfRun;

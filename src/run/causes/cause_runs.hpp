@@ -22,7 +22,7 @@ class CauseRuns {
   /// `resolved` is the failed run's scenario, as if it stood in `file`, and `length` is its simulated time.
   CauseRuns(Value resolved, std::filesystem::path file, Duration length, const CauseBudget& budget);
 
-  /// The run with only these faults; null if it gave no result or the budget is spent. No set is run twice.
+  /// Returns the run with only these faults; null if it gave no result or the budget is spent. No set is run twice.
   const RunVerdict* with(const FaultSet& faults);
   std::uint64_t count() const { return runs_.size(); }
   /// How many further runs the budget allows, if they are as large as the earlier ones on average.
@@ -31,7 +31,7 @@ class CauseRuns {
   const std::string& problem() const { return problem_; }
 
  private:
-  /// In the child process.
+  /// This method runs in the child process.
   TrialResult<std::uint64_t> perform(const FaultSet& faults) const;
   std::uint64_t events_left() const;
   std::nullptr_t give_up(std::string problem);

@@ -15,7 +15,7 @@ FaultSet faults_without(const FaultSet& faults, const FaultSet& removed) {
   return rest;
 }
 
-/// Never removes one of `kept`. The first faults are removed first.
+/// Returns a minimal failing set that contains `kept`. The first faults are removed first.
 FaultSet minimal_faults(const FaultSet& faults, const FaultSet& kept, const FailsWith& fails_with) {
   const auto with_kept = [&](const Positions& descending) {
     FaultSet all;
@@ -32,6 +32,7 @@ FaultSet minimal_faults(const FaultSet& faults, const FaultSet& kept, const Fail
 FaultRoles find_fault_roles(std::size_t faults, std::size_t runs, const FailsWith& fails_with) {
   FaultRoles roles{.fails_without_faults = fails_with({})};
   if (roles.fails_without_faults != false) return roles;
+
   const FaultSet all = all_positions(faults);
   std::vector<std::optional<bool>> fails_without(faults);
   const auto leave_out_each = [&](const FaultSet& candidates) {
@@ -41,10 +42,12 @@ FaultRoles find_fault_roles(std::size_t faults, std::size_t runs, const FailsWit
       if (fails_without[fault] == false) roles.necessary.push_back(fault);
     }
   };
+
   // With more faults than runs, halving finds the few that matter, and only those are left out one by one.
   if (faults < runs) leave_out_each(all);
   roles.sufficient = minimal_faults(all, roles.necessary, fails_with);
   leave_out_each(roles.sufficient);
+
   for (const std::size_t fault : faults_without(all, roles.necessary)) {
     const bool redundant = fails_without[fault] || !std::ranges::binary_search(roles.sufficient, fault);
     (redundant ? roles.redundant : roles.untested).push_back(fault);

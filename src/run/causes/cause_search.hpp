@@ -15,9 +15,9 @@ using FaultSet = std::vector<std::size_t>;
 using FailsWith = std::function<std::optional<bool>(const FaultSet&)>;
 
 struct FaultRoles {
-  std::optional<bool> fails_without_faults;  ///< the lists are empty unless it is false
-  FaultSet necessary;                        ///< the check did not fail with all other faults
-  FaultSet redundant;                        ///< not necessary, and the check failed in a run without it
+  std::optional<bool> fails_without_faults;  ///< The lists are empty unless it is false.
+  FaultSet necessary;                        ///< The check did not fail with all faults but such a one.
+  FaultSet redundant;                        ///< The check also failed in a run without such a fault.
   FaultSet untested;
   FaultSet sufficient;  ///< the smallest set that was found with which the check fails
 };

@@ -27,7 +27,7 @@ std::string faults_in_words(const SummaryJson& positions, const SummaryJson& fau
   return join_text(named, "; ");
 }
 
-/// Checks with the same conclusion, which is that of the first.
+/// Checks that have the same conclusion as the first of them.
 struct AlikeChecks {
   const SummaryJson* first;
   std::vector<std::string> names;
@@ -40,6 +40,7 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
       for (const char* text : {"detail", "reworded"}) check.at("without_faults").erase(text);
     return check;
   };
+
   std::vector<AlikeChecks> groups;
   const auto is_vacuous = [](const SummaryJson& check) { return check.contains("vacuous"); };
   const bool any_violated = !std::all_of(checks.begin(), checks.end(), is_vacuous);
@@ -55,11 +56,13 @@ std::vector<AlikeChecks> alike_checks(const SummaryJson& checks) {
 void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vector<std::string>& lines) {
   const SummaryJson &check = *group.first, &faults = test.at("faults");
   if (check.at("result") == "undecided" || (faults.empty() && check.contains("vacuous"))) return;
+
   const bool several = group.names.size() > 1;
   const std::string fail = join_text(group.names, ", ") + (!check.contains("vacuous") ? (several ? " fail" : " fails")
                                                            : several                  ? " are untested"
                                                                                       : " is untested");
   if (faults.empty()) return lines.push_back(fmt::format("tested: {} without any fault; the scenario has none", fail));
+
   const SummaryJson& fault_free = check.at("without_faults");
   if (check.at("result") == "fails_without_faults" && check.contains("vacuous"))
     return lines.push_back(fmt::format("tested: the faults are not the reason why {}", fail));
@@ -69,10 +72,12 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
                     test.contains("kept_options") ? ", but with settings that were derived for the faults" : "",
                     shown_verdict(check.at("name").get<std::string>(),
                                   fault_free.value("reworded", fault_free.at("detail").get<std::string>()))));
+
   lines.push_back(
       fault_free.at("verdict") == "pass"
           ? fmt::format("tested: {} {} without the faults", join_text(group.names, ", "), several ? "pass" : "passes")
           : fmt::format("tested: {} only with faults; without them nothing is checked", fail));
+
   const auto add = [&](const char* role) {
     if (!check.at(role).empty()) lines.push_back(fmt::format("{}: {}", role, faults_in_words(check.at(role), faults)));
   };
@@ -88,6 +93,7 @@ void add_conclusion(const AlikeChecks& group, const SummaryJson& test, std::vect
 std::vector<std::string> cause_summary(const nlohmann::ordered_json& test) {
   const std::string reason = test.value("reason", "");
   if (!test.contains("checks")) return {"not tested: which faults the failure needs, because " + reason};
+
   std::vector<std::string> lines;
   for (const AlikeChecks& group : alike_checks(test.at("checks"))) add_conclusion(group, test, lines);
   if (!lines.empty() && test.contains("kept_options"))

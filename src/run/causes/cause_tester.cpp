@@ -20,7 +20,7 @@ namespace {
 
 using CauseJson = nlohmann::ordered_json;
 
-/// The control run, and the run without faults.
+/// A test needs the control run, and the run without faults.
 constexpr std::uint64_t kCauseRunsLeast = 2;
 
 /// Unlike JSON text, CBOR carries any bytes that users have written.
@@ -42,15 +42,18 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, CauseRu
     const RunVerdict* run = runs.with(kept);
     return run ? std::optional(run->checks.at(position).state >= state) : std::nullopt;
   });
+
   CauseJson check{{"name", failed.at("name")}, {"result", "undecided"}};
   if (state == CheckState::vacuous) check["vacuous"] = true;
   if (!roles.fails_without_faults) return check;
+
   const CheckVerdict& fault_free = runs.with({})->checks.at(position);
   check["result"] = *roles.fails_without_faults ? "fails_without_faults" : "needs_faults";
   check["without_faults"] = {{"verdict", fault_free.state == CheckState::holds ? "pass" : "fail"},
                              {"detail", fault_free.detail}};
   if (!fault_free.reworded.empty()) check["without_faults"]["reworded"] = fault_free.reworded;
   if (*roles.fails_without_faults) return check;
+
   check["necessary"] = roles.necessary;
   check["redundant"] = roles.redundant;
   check["untested"] = roles.untested;
@@ -58,19 +61,22 @@ CauseJson test_failed_check(const CauseJson& failed, std::size_t faults, CauseRu
   return check;
 }
 
-/// In the standby process.
+/// This function runs in the standby process.
 CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::path& file, const CauseBudget& budget) {
   Diagnostics none;
   const std::optional<Value> resolved = parse_yaml(request.at("scenario").get_ref<const std::string&>(), none);
   if (!resolved) return untested_value("the resolved scenario is too large to load again");
+
   const FaultSet all = all_positions(list_faults(*resolved).size());
   CauseRuns runs(*resolved, file, Duration(request.at("length_ns").get<std::int64_t>()), budget);
   const RunVerdict* control = runs.with(all);
   if (!control) return untested_value(runs.problem());
   if (request.at("fingerprint") != control->fingerprint)
     return untested_value("a repeated run with all faults had another fingerprint, so the run is not reproducible");
+
   CauseJson checks = CauseJson::array();
   for (const CauseJson& failed : request.at("checks")) checks.push_back(test_failed_check(failed, all.size(), runs));
+
   CauseJson result{{"status", runs.problem().empty() ? "tested" : "incomplete"}};
   if (!runs.problem().empty()) result["reason"] = runs.problem();
   result["runs"] = runs.count();
@@ -79,7 +85,7 @@ CauseJson answer_cause_request(const CauseJson& request, const std::filesystem::
   return result;
 }
 
-/// Those of the scenario. `strict` and `deterministic` are about the run as a whole.
+/// Lists the scenario's failed checks. `strict` and `deterministic` are left out, because they are about the whole run.
 CauseJson failed_checks_of(const Report& report) {
   CauseJson failed = CauseJson::array();
   for (std::size_t i = 0; i < report.scenario.checks.size(); i++)
@@ -97,13 +103,14 @@ CauseJson fault_free_result(const CauseJson& failed) {
   return result;
 }
 
-/// A behaviour has its agents as ranges: the first number and the count.
+/// Lists the faults. A behaviour has its agents as ranges: the first number and the count.
 CauseJson tested_faults_value(const Scenario& scenario, const Value& resolved) {
   CauseJson faults = CauseJson::array();
   auto behaviour = scenario.faults.begin();
   for (const ListedFault& fault : list_faults(resolved)) {
     faults.push_back({{"entry", fault.entry}, {"text", fault.what + fault.when}});
     if (fault.type != ListedFault::Type::behaviour || behaviour == scenario.faults.end()) continue;
+
     std::vector<std::pair<std::uint32_t, std::uint32_t>> ranges;
     for (const AgentId id : (behaviour++)->agents) {
       if (ranges.empty() || ranges.back().first + ranges.back().second != index(id)) ranges.emplace_back(index(id), 0);
@@ -162,6 +169,7 @@ void CauseTester::test(Report& report, const Value& resolved) {
   if (report.verdict() != "fail") return;
   const CauseJson failed = failed_checks_of(report);
   if (failed.empty()) return leave_causes_untested(report, "none of the scenario's checks failed");
+
   CauseJson result = fault_free_result(failed);
   if (has_faults(report.scenario)) {
     if (!standby_)
@@ -171,6 +179,7 @@ void CauseTester::test(Report& report, const Value& resolved) {
       return leave_causes_untested(report, fmt::format("the run is too large to repeat by default; `--cause-runs {}` "
                                                        "repeats it without each fault",
                                                        budget_.runs));
+
     const JobResult answer = standby_->ask(as_cbor({{"scenario", write_yaml(resolved)},
                                                     {"fingerprint", report.result.fingerprint.text()},
                                                     {"length_ns", nanoseconds(report.result.end.at)},
@@ -179,6 +188,7 @@ void CauseTester::test(Report& report, const Value& resolved) {
     if (!answer.crash.empty()) return leave_causes_untested(report, "the test ended early: " + answer.crash);
     result = CauseJson::from_cbor(answer.output);
   }
+
   if (result.contains("checks")) {
     result["faults"] = tested_faults_value(report.scenario, resolved);
     if (const auto kept = options_chosen_by_faults(report); !kept.empty()) result["kept_options"] = kept;

@@ -13,7 +13,7 @@ namespace conclave {
 struct CauseBudget {
   std::uint64_t runs = 20;
   std::optional<std::uint64_t> events = 5'000'000;  ///< The budget of all runs. A run beyond it gives no result.
-  Duration time = std::chrono::seconds(30);         ///< wall time of all runs
+  Duration time = std::chrono::seconds(30);         ///< The wall time of all runs.
 
   /// The budget of `--cause-runs`.
   static CauseBudget of_runs(std::uint64_t count) { return {count, std::nullopt, std::chrono::minutes(10)}; }
@@ -33,7 +33,7 @@ class CauseTester {
 
  private:
   const CauseBudget budget_;
-  std::optional<Standby> standby_;  ///< if there are faults to test
+  std::optional<Standby> standby_;  ///< It exists only if there are faults to test.
   double wall_time_s_ = 0;
 };
 

@@ -29,7 +29,7 @@ std::string plain_text(const Value& value, std::string_view separator) {
   return join_text(items, separator);
 }
 
-/// Empty if the key is missing or has an empty value.
+/// Returns an empty text if the key is missing or has an empty value.
 std::string entry_text(const Value& entry, std::string_view key, std::string_view separator = ", ") {
   const Value* value = entry.is_map() ? entry.find(key) : nullptr;
   return !value || value->kind == Value::Kind::null ? std::string() : plain_text(*value, separator);
@@ -48,6 +48,7 @@ void end_at_healing(ListedFault& fault, const Value& resolved) {
   if (fault.type != ListedFault::Type::link || fault.window.until != kNever || healed <= fault.window.from) return;
   const ComponentInfo* rule = find_component(LinkKind::kName, fault.name);
   if (!rule || !rule->built_in || !rule->traits.fault.loses_messages) return;
+
   fault.window.until = healed;
   fault.when += " until " + rounded(healed - kStartOfRun);
 }
@@ -60,6 +61,7 @@ ListedFault listed_fault(const Value& entry, bool outage) {
     if (const std::string value = entry_text(entry, key, separator); !value.empty())
       fault.what += fmt::format(" {} {}", words, value);
   };
+
   if (outage) {
     fault.type = ListedFault::Type::outage;
     fault.what = "outage";
@@ -81,6 +83,7 @@ ListedFault listed_fault(const Value& entry, bool outage) {
     const bool is_noun = kind == BenignFault::stop || kind == BenignFault::pause;
     fault.what += (is_noun ? " of " : ": ") + entry_text(entry, "agents");
   }
+
   const std::optional<Time> at = entry_time(entry, "at"), until = entry_time(entry, "until");
   fault.window = {at.value_or(entry_time(entry, "from").value_or(kStartOfRun)), until.value_or(kNever)};
   if (fault.window.from > kStartOfRun)

@@ -13,15 +13,15 @@ namespace conclave {
 struct ListedFault {
   enum class Type { behaviour, link, outage };
   Type type = Type::behaviour;
-  std::string entry;  ///< `faults[2]`
-  std::string name;   ///< of the behaviour or link rule; empty for an outage
-  std::string what;   ///< `partition between seller and bidder`
-  std::string when;   ///< ` from 800ms`; empty for the whole run
+  std::string entry;  ///< An example is `faults[2]`.
+  std::string name;   ///< The name of the behaviour or link rule; empty for an outage.
+  std::string what;   ///< An example is `partition between seller and bidder`.
+  std::string when;   ///< An example is ` from 800ms`. It is empty for the whole run.
   TimeWindow window;
   bool selective = false;  ///< it selects messages or steps by `when`, so its window says little
 };
 
-/// Sets all but `entry`.
+/// Describes one entry. It sets all members but `entry`.
 ListedFault listed_fault(const Value& entry, bool outage);
 /// The faults in their order, then the outages. Entries that are no maps have no name.
 std::vector<ListedFault> list_faults(const Value& resolved);

@@ -28,10 +28,12 @@ Positions minimise(Positions failing, std::size_t width,
         Positions& rest = batch.emplace_back(failing);
         rest.erase(rest.begin() + (next - std::min(length, next)), rest.begin() + next);
       }
+
       const std::optional<std::size_t> first = first_failing(batch);
       end -= length * static_cast<std::ptrdiff_t>(first ? *first + 1 : batch.size());
       if (first) failing = std::move(batch[*first]);
     }
+
     if (length == 1 && failing.size() == before) break;
     length = std::min((length + 1) / 2, std::ssize(failing));
   }

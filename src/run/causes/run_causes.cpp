@@ -56,7 +56,7 @@ void add_saturation(const Report& report, const WorkResources& resources, const 
                     RunCause::resource});
 }
 
-/// For the kinds of work that no family's outcome explains.
+/// Returns the losses of the kinds of work that no family's outcome explains.
 std::vector<std::string> losses_in_downtime(const WorkLedger& ledger) {
   std::vector<std::string> causes;
   for (const WorkLedger::Entry& entry : ledger.entries()) {
@@ -81,6 +81,7 @@ void add_drops(const Metrics& metrics, RunCauses& causes) {
     if (const std::uint64_t count = metrics.messages_dropped[reason]; count > 0)
       parts.push_back(count == metrics.dropped() ? std::string(kReasons[reason])
                                                  : fmt::format("{} {}", count, kReasons[reason]));
+
   if (!parts.empty())
     causes.push_back({fmt::format("{} of {} messages were dropped{} {}", metrics.dropped(),
                                   metrics.messages_sent + metrics.messages_duplicated, parts.size() > 1 ? ":" : "",
@@ -100,6 +101,7 @@ std::string dissemination_settings(const Scenario& scenario) {
       else
         for (const Value::Entry& option : layer.written->entries) names.insert(option.key);
     }
+
   if (names.empty()) names.emplace("stack");
   if (scenario.roster.overlays()) names.emplace("overlay");
   return fmt::format("`{}`", join_text(names, "`, `"));
@@ -184,6 +186,7 @@ void explain_run(const RunFacts& facts, const WorkLedger& ledger, UndoneWork und
       causes.push_back({disk->loss_cause(), has_lost_decisions ? RunCause::assumption : RunCause::circumstance});
     add_causes(disk->causes(is_late), disk->dominates_latency() ? RunCause::resource : RunCause::circumstance, causes);
   }
+
   const FaultLog faults(facts.roster, facts.faults->timeline());
   add_saturation(report, ledger.resources(), faults, may_be_late, causes);
   if (undone.is_overdue) add_oversized_batch_causes(facts.estimate, report, causes);

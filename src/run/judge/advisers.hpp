@@ -14,18 +14,19 @@ namespace conclave {
 /// The warning sources of the scenario's families.
 class WarningSources {
  public:
-  /// Adds them to the observers.
+  /// Creates the sources, and adds them to the observers.
   WarningSources(const Scenario& scenario, std::vector<Observer*>& observers);
   /// Requires that the checkers have concluded, because users' checkers can cause warnings.
   void advise(const RunFacts& facts, std::vector<Advisory>& warnings, std::vector<Advisory>& notes) const;
-  /// Requires the same.
+  /// Requires that the checkers have concluded.
   std::vector<ReachedCode> reached() const;
 
  private:
   std::vector<std::unique_ptr<WarningSource>> sources_;
 };
 
-/// Also those that the checker gives as bare texts. Requires that it has concluded.
+/// Returns the checker's warnings and notes, including those that it gives as bare texts. Requires that it has
+/// concluded.
 Advisories advisories_of(const Checker& checker);
 
 /// Appends the notes of all checkers, and the warnings of those whose verdict holds. `results` are their verdicts.

@@ -24,13 +24,14 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-/// Agents by name; events as the trace calls them.
+/// Agents are given by name, and events as the trace identifies them.
 Json value_of(const Subject& subject, const Roster& roster) {
   Json agents = Json::array(), events = Json::array();
   for (const AgentId id : subject.agents)
     if (id != kNobody) agents.push_back(roster.name(id));
   for (const EventPlace& event : subject.events)
     events.push_back({{"t", nanoseconds(event.time)}, {"agent", index(event.agent)}, {"n", event.number}});
+
   Json out{{"agents", std::move(agents)}};
   for (const auto& [kind, number] : subject.things) out[std::string(kind)] = number;
   out["events"] = std::move(events);
@@ -53,6 +54,7 @@ Json value_of(const CheckResult& check, const Roster& roster) {
                     {"excused", cases->excused},
                     {"undecided", cases->undecided}};
   if (!verdict.holds) out["subject"] = value_of(verdict.subject, roster);
+
   const bool passes_untested = check.vacuity == Vacuity::tolerated || check.vacuity == Vacuity::no_case;
   out["state"] = name_of(passes_untested ? CheckState::vacuous : check.state());
   out["kind"] = verdict_kind(check);
@@ -69,6 +71,7 @@ Json metrics_value(const Report& report) {
     all.erase(all.begin() + static_cast<std::ptrdiff_t>(listed), all.end());
     put_list(metrics, key, std::move(all), total);
   }
+
   if (report.disk) metrics["disk"] = report.disk->value();
   if (!report.fault_counts.is_null()) metrics["faults"] = report.fault_counts;
   return metrics;
@@ -105,6 +108,7 @@ Json verdict_value(const Report& report) {
            {"causes", report.causes},
            {"scenario_hash", report.scenario_hash},
            {"sim_time_s", seconds(report.result.last_event)}};
+
   if (!report.performance.is_null()) out["performance"] = report.performance;
   for (const OutcomeResult& outcome : report.outcomes)
     for (const MainFigure& figure : figures_of_users_outcome(outcome.family))
@@ -115,6 +119,7 @@ Json verdict_value(const Report& report) {
     instances.reserve(report.instances.size());
     for (const InstanceResult& instance : report.instances) instances.emplace_back(instance.name, instance.value);
   }
+
   for (const ColumnReading& read : report.scenario.columns_read)
     out["columns_read"].push_back(
         {{"file", read.file}, {"column", read.column}, {"as", read.read_as}, {"unit", read.unit}});
@@ -167,6 +172,7 @@ RunVerdict verdict_of(const Report& report) {
                      .advisories = listed_advisories(report.all_warnings(), report.notes),
                      .expectations = report.expectations,
                      .drawn = report.scenario.drawn};
+
   // It describes the file and gives no advice, so commands with many runs do not count it.
   std::erase_if(verdict.advisories, [](const RunAdvisory& advisory) { return advisory.kind == kAssumedValues; });
   for (const CheckResult& check : report.checks) verdict.checks.push_back(verdict_of(check));
@@ -221,11 +227,13 @@ void print_streamed_report(const Report& report, std::istream& outcome, Output& 
   std::string text = json_line(before);
   text.back() = ',';
   out.write(text + "\"outcome\":");
+
   text.resize(Output::kReserveMax);
   while (outcome.read(text.data(), static_cast<std::streamsize>(text.size())).gcount() > 0) {
     const std::string_view piece(text.data(), static_cast<std::size_t>(outcome.gcount()));
     out.write(piece.substr(0, piece.find('\n')));
   }
+
   if (!outcome.eof()) throw OutputError(std::filesystem::path(report.folder) / kOutcomeFile, "cannot read the file");
   if (!report.over_time.is_null()) out.write(",\"over_time\":" + json_line(report.over_time));
   out.write("}\n");
@@ -241,13 +249,16 @@ void write_results_but_outcome(Report& report, const Value& resolved, const RunF
   stored.write_copies(folder.path());
   report.input_copies = stored.copies();
   report.notes.insert(report.notes.end(), stored.notes().begin(), stored.notes().end());
+
   const std::string& scenario = stored.text();
   write_file(folder.path() / "scenario.yaml", scenario);
   report.scenario_hash = scenario_hash(scenario + "\n");
+
   write_file(folder.path() / "metrics.json", json_line(metrics_value(report)));
   if (!report.over_time.is_null()) write_file(folder.path() / "over_time.json", json_line(report.over_time));
   if (const auto& log = report.result.movement)
     write_movement_file(*log, report.scenario.roster, report.result.end.at, folder.path() / kMovementFile);
+
   const nlohmann::ordered_json outputs = write_kept_outputs(folder.path(), report.notes);
   nlohmann::ordered_json verdict = verdict_value(report);
   if (!outputs.is_null()) verdict[kOutputCopies] = outputs;

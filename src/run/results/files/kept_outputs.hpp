@@ -18,6 +18,7 @@ inline nlohmann::ordered_json write_kept_outputs(const std::filesystem::path& fo
   nlohmann::ordered_json list;
   const ApplicationOutputs* outputs = ApplicationOutputs::current();
   if (!outputs) return list;
+
   for (const auto& [name, content] : outputs->kept()) {
     const InputCopy kept{std::filesystem::path(kOutputCopies) / name, {}, scenario_hash(content)};
     Output file(prepare_input_copy(folder, kept));
@@ -25,6 +26,7 @@ inline nlohmann::ordered_json write_kept_outputs(const std::filesystem::path& fo
     file.close();
     list.push_back({{"copy", kept.copy.string()}, {"hash", kept.hash}});
   }
+
   if (const auto note = outputs->note(kOutputCopies)) notes.push_back(*note);
   return list;
 }

@@ -14,6 +14,7 @@ void write_movement_file(const MovementLog& log, const Roster& roster, Time end,
   const auto content = [&](JsonSink& sink) {
     sink.begin_object();
     sink.member("end_ns", nanoseconds(end));
+
     sink.key("agents");
     sink.begin_array();
     for (const AgentId id : AgentRange{agent(0), roster.size()}) {
@@ -28,6 +29,7 @@ void write_movement_file(const MovementLog& log, const Roster& roster, Time end,
           {{"agent", roster.name(id)}, {"range", places->range > 0 ? Tree(places->range) : Tree()}, {"track", points}});
     }
     sink.end();
+
     sink.key("tasks");
     sink.begin_array();
     for (const auto& [task, open] : log.tasks)
@@ -39,6 +41,7 @@ void write_movement_file(const MovementLog& log, const Roster& roster, Time end,
     sink.end();
     sink.end();
   };
+
   Output out(file);
   stream_json(content, [&](std::string_view piece) { out.write(piece); });
   out.write("\n");

@@ -41,6 +41,7 @@ bool holds_scenario(const fs::path& file) {
   if (text.empty() || text.starts_with('<')) return false;
   if (file.extension() == ".yaml" || file.extension() == ".yml") return true;
   if (text.find("agents") == std::string::npos && text.find("include") == std::string::npos) return false;
+
   Diagnostics ignored;
   const std::optional<Value> document = parse_yaml(text, ignored);
   return document && document->is_map() && (document->find("agents") || document->find("include"));
@@ -50,12 +51,14 @@ std::optional<ProtectedContent> protected_content(const fs::path& file) {
   if (std::find(kRunFiles.begin(), kRunFiles.end(), file.filename().native()) != kRunFiles.end() &&
       is_run_folder(file.parent_path()))
     return ProtectedContent{"a result of a run", std::nullopt};
+
   switch (file_kind(file)) {
     case FileKind::sweep: return ProtectedContent{"a sweep file", std::nullopt};
     case FileKind::database: return ProtectedContent{"a database", OutputKind::database};
     case FileKind::journal: return ProtectedContent{"a journal of a sweep", OutputKind::journal};
     case FileKind::other: break;
   }
+
   if (first_bytes(file, 64).find(R"("conclave_search":)") != std::string::npos)
     return ProtectedContent{"the saved state of a search", OutputKind::search_state};
   if (holds_scenario(file)) return ProtectedContent{"a scenario", OutputKind::scenario};
@@ -73,6 +76,7 @@ bool is_among(const fs::path& file, const InputPaths& inputs) {
 void check_output(const fs::path& target, OutputKind kind, const InputPaths& inputs, std::string_view option) {
   std::error_code ignored;
   if (!fs::is_regular_file(target, ignored)) return;
+
   const auto refuse = [&](std::string_view what) {
     throw OutputError(target,
                       fmt::format("is {} and would be overwritten\n      = name another file with {}", what, option));
@@ -87,6 +91,7 @@ void prepare_output(const fs::path& target) {
   const fs::path folder = target.has_parent_path() ? target.parent_path() : fs::path(".");
   fs::create_directories(folder, failed);
   if (failed) throw OutputError(target, "cannot create its folder", failed.value());
+
   if (fs::is_directory(target, failed)) throw OutputError(target, "cannot write the file", EISDIR);
   if (::access((fs::exists(target, failed) ? target : folder).c_str(), W_OK) != 0)
     throw OutputError(target, "cannot write the file", errno);
@@ -114,6 +119,7 @@ InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record) 
     record_platform_files(scenario.platform);
   } catch (const InputError&) {  // the run reports it, with the position
   }
+
   InputPaths paths = paths_of(record);
   for (const GroupSection& group : scenario.groups)
     if (const Value* program = group.protocol.options.find("program"))
@@ -124,10 +130,12 @@ InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record) 
 void check_output_of(const Scenario& scenario, const InputRecord& record, const fs::path& target, OutputKind kind,
                      std::string_view option) {
   check_output(target, kind, scenario_inputs(scenario, record), option);
+
   const auto is_program = [](const GroupSection& group) { return group.protocol.options.find("program") != nullptr; };
   std::error_code ignored;
   if (std::none_of(scenario.groups.begin(), scenario.groups.end(), is_program) || !fs::is_regular_file(target, ignored))
     return;
+
   const std::string start = first_bytes(target, 1);
   if (start.empty() ||
       (kind == OutputKind::other ? start == "<" : protected_content(fs::canonical(target)).has_value()))
@@ -141,6 +149,7 @@ void check_output_of(const std::vector<fs::path>& scenarios, const Overrides& ov
                      std::string_view option) {
   if (std::error_code ignored; !fs::is_regular_file(target, ignored)) return;
   check_output(target, OutputKind::other, scenarios, option);
+
   for (const fs::path& file : scenarios) {
     const InputRecord record;
     const Loaded loaded = load_scenario(file, overrides);

@@ -36,7 +36,7 @@ InputPaths scenario_inputs(const Scenario& scenario, const InputRecord& record);
 /// to replace a file that is not an earlier output: markup for `other`, or a file of the same kind.
 void check_output_of(const Scenario& scenario, const InputRecord& record, const std::filesystem::path& target,
                      OutputKind kind, std::string_view option);
-/// The same for a target of kind `other` and scenario files, which are loaded only if `target` exists.
+/// This overload is for a target of kind `other` and scenario files, which are loaded only if `target` exists.
 void check_output_of(const std::vector<std::filesystem::path>& scenarios, const Overrides& overrides,
                      const std::filesystem::path& target, std::string_view option);
 

@@ -24,10 +24,10 @@ class StoredScenario {
   /// Reads the inputs with read_input(), so inside an InputRecord the copies have the content that the run used.
   StoredScenario(const Scenario& scenario, Value resolved);
 
-  /// Of scenario.yaml, without the last line end.
+  /// The text of scenario.yaml, without the last line end.
   const std::string& text() const { return text_; }
   const std::vector<InputCopy>& copies() const { return copies_; }
-  /// About inputs that the folder lacks.
+  /// The notes about inputs that the folder lacks.
   const std::vector<Advisory>& notes() const { return notes_; }
   /// Throws OutputError.
   void write_copies(const std::filesystem::path& folder) const;
@@ -41,7 +41,7 @@ class StoredScenario {
 
   std::string text_;
   std::vector<InputCopy> copies_;
-  std::map<std::filesystem::path, std::shared_ptr<const std::string>> contents_;  ///< by InputCopy::copy
+  std::map<std::filesystem::path, std::shared_ptr<const std::string>> contents_;  ///< The key is InputCopy::copy.
   std::vector<Advisory> notes_;
 };
 
