@@ -78,7 +78,11 @@ Time StallTraffic::transmit(std::size_t link, Time ready, const Share& sent) {
   span.window.until = std::min(begin + sent.busy, Time(kLongestDuration));
   span.busy += sent.busy;
   const auto share = std::ranges::find(span.shares, sent.kind, &Share::kind);
-  share == span.shares.end() ? span.shares.push_back(sent) : void(share->busy += sent.busy);
+  if (share == span.shares.end()) {
+    span.shares.push_back(sent);
+  } else {
+    share->busy += sent.busy;
+  }
   return begin;
 }
 

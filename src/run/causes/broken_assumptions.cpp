@@ -255,7 +255,11 @@ std::vector<std::string> name_broken_assumptions(const RunFacts& facts, Report& 
     const bool was_honest = !facts.roster.is_attacker_at(group.agents.first, kStartOfRun);
     const std::optional<Advisory> note =
         may_lack_cases || (was_honest && report.passed()) ? byzantine_group_note(facts.roster, group) : std::nullopt;
-    if (note) may_lack_cases ? causes.push_back(note->text) : report.notes.push_back(*note);
+    if (note && may_lack_cases) {
+      causes.push_back(note->text);
+    } else if (note) {
+      report.notes.push_back(*note);
+    }
 
     if (!suspects.contains(i) || note) continue;
     const StackAssumptions assumptions(facts, report, i);

@@ -50,7 +50,8 @@ FaultRoles find_fault_roles(std::size_t faults, std::size_t runs, const FailsWit
 
   for (const std::size_t fault : faults_without(all, roles.necessary)) {
     const bool redundant = fails_without[fault] || !std::ranges::binary_search(roles.sufficient, fault);
-    (redundant ? roles.redundant : roles.untested).push_back(fault);
+    FaultSet& role = redundant ? roles.redundant : roles.untested;
+    role.push_back(fault);
   }
   return roles;
 }

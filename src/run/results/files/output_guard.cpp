@@ -153,8 +153,11 @@ void check_output_of(const std::vector<fs::path>& scenarios, const Overrides& ov
   for (const fs::path& file : scenarios) {
     const InputRecord record;
     const Loaded loaded = load_scenario(file, overrides);
-    loaded.scenario ? check_output_of(*loaded.scenario, record, target, OutputKind::other, option)
-                    : check_output(target, OutputKind::other, paths_of(record), option);
+    if (loaded.scenario) {
+      check_output_of(*loaded.scenario, record, target, OutputKind::other, option);
+    } else {
+      check_output(target, OutputKind::other, paths_of(record), option);
+    }
   }
 }
 
