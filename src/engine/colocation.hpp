@@ -1,4 +1,5 @@
-// Who shares a host with whom. Copies of a broadcast for them go over the loopback, and take no turn on the link.
+// Lists the agents of each host. Copies of a broadcast for agents of the sender's host go over the loopback, and take
+// no turn on the link.
 #pragma once
 
 #include <algorithm>

@@ -41,7 +41,7 @@ struct CodeFound : std::runtime_error {
   std::vector<fs::path> files;
 };
 
-/// In sorted order, without folders.
+/// Returns the files among the folder's copies of inputs, in sorted order.
 std::set<fs::path> copied_inputs(const fs::path& folder) {
   std::set<fs::path> files;
   std::error_code failed, ignored;
@@ -59,6 +59,7 @@ std::string folder_identity(const fs::path& folder) {
   std::string stamps;
   for (const fs::path& file : files)
     stamps += fmt::format("{} {}\n", file.lexically_relative(folder).string(), join_text(file_stamp(file), " "));
+
   const Digest digest = Digest::of(stamps);
   std::string hex;
   append_hex(hex, digest.bytes.data(), digest.bytes.size());
@@ -68,6 +69,7 @@ std::string folder_identity(const fs::path& folder) {
 bool is_own_folder(const fs::path& folder) {
   const fs::path state = state_folder();
   if (state.empty()) return false;
+
   const std::string identity = folder_identity(folder);
   for (const char* name : {kOwnFolders, kOlderOwnFolders}) {
     std::ifstream list(state / name);
@@ -91,6 +93,7 @@ std::vector<std::string> code_files(const fs::path& folder, Duration time_limit,
   };
   const std::optional<JobResult> result = run_job(probe, {1, time_limit, OnInterrupt::ignore});
   if (!result || result->timed_out || !result->crash.empty() || result->output.empty()) return {};
+
   std::error_code ignored;
   const fs::path whole = fs::weakly_canonical(folder, ignored);
   std::vector<std::string> files;
@@ -99,6 +102,7 @@ std::vector<std::string> code_files(const fs::path& folder, Duration time_limit,
     const std::string shown = (inside.empty() || *inside.begin() == ".." ? file : folder / inside).string();
     if (std::ranges::find(files, shown) == files.end()) files.push_back(shown);
   };
+
   std::istringstream names(result->output);
   for (std::string name; std::getline(names, name, '\0');) add(name);
   for (const fs::path& file : copied_inputs(whole))
@@ -125,10 +129,12 @@ bool user_agrees() {
 void remember_own_folder(const fs::path& folder) {
   const fs::path state = state_folder();
   if (state.empty()) return;
+
   std::error_code failed;
   fs::create_directories(state, failed);
   if (const std::uintmax_t size = fs::file_size(state / kOwnFolders, failed); !failed && size >= kOwnFoldersBytesMax)
     fs::rename(state / kOwnFolders, state / kOlderOwnFolders, failed);
+
   const std::string line = folder_identity(folder) + "\n";
   const int list = ::open((state / kOwnFolders).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (list < 0) return;
@@ -146,6 +152,7 @@ Loaded load_without_code(const std::function<Loaded()>& load) {
     if (!files.empty()) throw CodeFound({files.begin(), files.end()});
     return {};
   });
+
   Loaded loaded = load();
   if (loaded.scenario && has_compiled_platform(*loaded.scenario))
     throw CodeFound({std::get<PlatformFile>(loaded.scenario->platform).path});
@@ -157,12 +164,14 @@ CodeAdmission admit_code(const fs::path& folder, FolderCode policy, Duration tim
   if (policy != FolderCode::forbid && is_own_folder(folder)) return {.admitted = true};
   const std::vector<std::string> files = code_files(folder, time_limit, load);
   if (files.empty()) return {};
+
   const auto refused = [&](std::string_view reason) {
     return CodeAdmission{.refusal = fmt::format("it would execute {}, which {}\n      = if you trust this code, add "
                                                 "`--folder-code allow`",
                                                 listed_code(files), reason)};
   };
   if (policy == FolderCode::forbid) return refused("`--folder-code` or CONCLAVE_FOLDER_CODE forbids");
+
   fmt::print(stderr,
              "conclave: {} is not known as a folder of your own run, and repeating it executes code: {}\n"
              "      = `--folder-code forbid` prevents this\n",

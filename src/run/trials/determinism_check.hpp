@@ -21,7 +21,7 @@ std::optional<std::string> second_fingerprint(std::uint64_t seed, std::string_vi
 /// The task of the process that second_fingerprint() has started.
 class SecondRun {
  public:
-  /// Empty in any other process.
+  /// Returns nothing in any other process.
   static std::optional<SecondRun> requested();
   std::uint64_t seed() const { return std::stoull(process_.request); }
   /// Runs the scenario without writing results, and reports its fingerprint.

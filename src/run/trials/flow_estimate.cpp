@@ -84,6 +84,7 @@ std::optional<std::string> flow_warning(const GivenScenario& given, Overrides ov
   if (scenario.network.model != NetworkModel::flow || scenario.roster.size() < kFlowTrialAgentsLeast ||
       has_external_programs(scenario))
     return std::nullopt;
+
   // Without processing costs no message waits for its receiver, where it would no longer be a flow.
   overrides.set.insert(overrides.set.end(), {"network.model=message", "executor=automatic",
                                              "crypto.signatures=modelled", "crypto.sign=0s", "crypto.verify=0s"});
@@ -91,10 +92,12 @@ std::optional<std::string> flow_warning(const GivenScenario& given, Overrides ov
     overrides.set.push_back(fmt::format("agents.{}.handling=0s", group.name));
   const Loaded loaded = given.load(overrides);
   if (!loaded.scenario) return std::nullopt;
+
   FlowLoad load;
   if (const auto trial = run_job([&] { return try_without_flows(*loaded.scenario); }, {.time_limit = kFlowTrialMax}))
     std::istringstream(trial->output) >> load.overlaps >> load.peak;
   if (load.overlaps * kOverlapSecondsMost < kFlowSecondsWarned) return std::nullopt;
+
   return fmt::format(
       "this run may not finish in the flow model: about {} messages are in flight at once, and its beginning alone "
       "takes "

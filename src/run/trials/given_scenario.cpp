@@ -15,6 +15,7 @@ void require_scenario(const std::filesystem::path& file) {
         fmt::format("{:?}: the name of a scenario's file must not contain a line break\n      = rename it, "
                     "because records and counterexamples hold the name in one line",
                     file.string()));
+
   const auto refuse = [&](std::string_view found, std::string_view command) {
     throw UserError(fmt::format("{} is {}, not a scenario\n      = use `{} {} {}`", file.string(), found,
                                 program_name(), command, shell_word(file.string())));

@@ -20,7 +20,7 @@ class GivenScenario {
   /// Reads the standard input if that is meant.
   explicit GivenScenario(std::string file) : file_(std::move(file)) {
     if (file_ != "-") return;
-    text_.resize(kScenarioBytesMax + 1);  // more than may be there is refused like a file of that size
+    text_.resize(kScenarioBytesMax + 1);  // A longer input is refused like a file of that size.
     text_.resize(std::fread(text_.data(), 1, text_.size(), stdin));
     if (text_.starts_with("\xef\xbb\xbf")) text_.erase(0, 3);
   }
@@ -28,9 +28,9 @@ class GivenScenario {
   Loaded load(const Overrides& overrides = {}) const {
     return file_ == "-" ? load_scenario_text(text_, "stdin", overrides) : load_scenario(file_, overrides);
   }
-  /// For loading it many times. Throws InputError.
+  /// Parses the scenario once, so that it can be loaded many times. Throws InputError.
   ScenarioText parsed() const;
-  /// What was read from the standard input; empty for a file.
+  /// The text that was read from the standard input; empty for a file.
   const std::string& input() const { return text_; }
 
  private:

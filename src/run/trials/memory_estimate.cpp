@@ -43,6 +43,7 @@ std::uint64_t free_memory() {
     if (name == "MemAvailable:" && memory >> kibibytes) free = kibibytes << 10;
     std::getline(memory, unit);
   }
+
   if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) == 0) free = std::min<std::uint64_t>(free, limit.rlim_cur);
   const std::uint64_t most = number_in("/sys/fs/cgroup/memory.max"), used = number_in("/sys/fs/cgroup/memory.current");
   return most > used ? std::min(free, most - used) : free;

@@ -8,10 +8,10 @@
 
 namespace conclave {
 
-/// One bit for each pair of replicas in each phase of a decision. Protocols can need many times as much.
+/// Counts one bit for each pair of replicas in each phase of a decision. Protocols can need many times as much.
 std::uint64_t least_voting_bytes(const Roster& roster);
 
-/// In bytes, within the limits of a container and of `ulimit -v`.
+/// Returns the free memory in bytes, within the limits of a container and of `ulimit -v`.
 std::uint64_t free_memory();
 
 }  // namespace conclave

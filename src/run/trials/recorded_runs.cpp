@@ -24,7 +24,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// An empty object if the folder is not that of a run.
+/// Returns an empty object if the folder is not that of a run.
 nlohmann::json stored_verdict(const fs::path& folder) {
   if (!is_run_folder(folder)) return nlohmann::json::object();
   std::ifstream stream(folder / kVerdictFile);
@@ -56,6 +56,7 @@ std::string record_events(const Scenario& scenario, const fs::path& folder, Caus
                               .trace = events ? Recording::Trace::none : Recording::Trace::compressed,
                               .work_table = true,
                               .causes = causes};
+
     std::ifstream outcome;
     const Report report = record_streamed_run(scenario, run, recording, std::move(options), outcome);
     if (events) events->write(folder);
@@ -96,10 +97,12 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
   const nlohmann::json stored = stored_verdict(original);
   if (stored.value("verdict", "") == "interrupted")
     throw std::runtime_error("it was interrupted\n      = run its scenario again with `--trace`");
+
   const auto load = [&] { return load_stored(original, inputs); };
   Scenario scenario = for_report(with_code ? load() : load_without_code(load));
   if (has_external_programs(scenario))
     throw std::runtime_error("it has external programs\n      = run its scenario again with `--trace`");
+
   scenario.name = fs::path(stored.value("scenario", scenario.name)).stem().string();
   const std::string fingerprint = record_events(scenario, folder, nullptr, substitute),
                     expected = stored.at("fingerprint");
@@ -109,6 +112,7 @@ void repeat_run(const fs::path& original, const fs::path& folder, RepeatedWith i
                     "      = its scenario.yaml, a file that this names, or the version of Conclave ({} then) has "
                     "changed; run its scenario again with `--trace`",
                     fingerprint, expected, stored.value("version", "unknown")));
+
   fs::copy_file(original / kVerdictFile, folder / kVerdictFile, fs::copy_options::overwrite_existing);
 }
 
@@ -152,6 +156,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
     if (runs) to_run.push_back(folders.size());
     folders.push_back(runs ? scratch / fmt::format("{}", folders.size()) : source.path);
   }
+
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = folders[to_run[number]];
@@ -159,6 +164,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
                        : record_source(source, folder, causes, substitute);
     return std::string();
   };
+
   const bool tests_causes = causes && !std::ranges::all_of(sources, &RunSource::is_folder);
   const JobOptions options{static_cast<unsigned>(sources.size()),
                            time_limit + (tests_causes ? causes->time : Duration()), OnInterrupt::ignore};
@@ -166,6 +172,7 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
   run_jobs(to_run.size(), options, job, [&](JobResult&& run) {
     if (run.timed_out || !run.crash.empty()) failed.push_back(std::move(run));
   });
+
   for (const JobResult& run : failed) {
     const RunSource& source = sources[to_run[run.tag]];
     const auto problem = [&](std::string_view what) {

@@ -37,7 +37,7 @@ class TraceSubstitute : public Observer {
  public:
   /// `header` and `roster` are as for a TraceWriter. The roster outlives the substitute.
   using Make = std::unique_ptr<TraceSubstitute> (*)(std::string header, const Roster& roster);
-  /// After the run.
+  /// It is called after the run.
   virtual void write(const std::filesystem::path& folder) = 0;
 };
 

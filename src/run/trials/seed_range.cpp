@@ -36,6 +36,7 @@ std::map<std::string, std::vector<double>> SeedResults::numbers() const {
     finished += run.verdict.has_result();
     for (const auto& [path, number] : run.numbers) all[path].push_back(number);
   }
+
   for (auto& [path, values] : all)
     if (path.starts_with("metrics.")) values.resize(finished);
   return all;
@@ -62,11 +63,13 @@ SeedResults run_seed_range(const GivenScenario& given, const Overrides& first, s
     SeedNumbers numbers = verdict.has_result() ? numbers_in(results) : SeedNumbers();
     return trial_output(std::move(verdict), std::move(numbers));
   };
+
   SeedResults all;
   std::uint64_t figures_offset = 0;
   run_in_pool(count, jobs, pooled_runs(job, time_limit), [&](JobResult&& ended) {
     TrialResult<SeedNumbers> trial = read_trial<SeedNumbers>(ended);
     all.runs[first_seed + ended.tag] = {std::move(trial.verdict), std::move(trial.figures.all)};
+
     const std::size_t found = trial.figures.main.size();
     if (found > all.figures.size() || (found == all.figures.size() && ended.tag < figures_offset)) {
       all.figures = std::move(trial.figures.main);

@@ -17,11 +17,11 @@ namespace conclave {
 
 struct SeedRun {
   RunVerdict verdict;
-  std::vector<std::pair<std::string, double>> numbers;  ///< by their paths in the results
+  std::vector<std::pair<std::string, double>> numbers;  ///< Each number has its path in the results.
 };
 
 struct SeedResults {
-  std::map<std::uint64_t, SeedRun> runs;  ///< by seed; without those that an interrupt has prevented or killed
+  std::map<std::uint64_t, SeedRun> runs;  ///< The run of each seed, unless an interrupt has prevented or killed it.
   std::vector<FigureValue> figures;       ///< the main figures of the first run that has the most
 
   /// The values of each result path, in the order of the seeds. A missing metric counts as zero.

@@ -17,6 +17,7 @@ RunVerdict judge_trial_run(const Scenario& scenario, Run& run, TrialOptions opti
   if (recording.folder.empty() && !options.results) recording.detail.omit_unread();
   Report report = recording.folder.empty() ? judge_run(scenario, run, std::move(options.run), recording.detail)
                                            : record_run(scenario, run, recording, std::move(options.run));
+
   nlohmann::json own_results;
   nlohmann::json& results = options.results ? *options.results : own_results;
   if (options.results || !report.expect.values.empty()) results = report_value(report);

@@ -27,7 +27,7 @@ struct TrialOptions {
 
 /// Runs the scenario, and judges its checks and its expectations. Creates the process's SimGrid engine.
 RunVerdict run_trial(const Scenario& scenario, TrialOptions options = {});
-/// The same, but a scenario that could not be loaded is `invalid`.
+/// In this overload, a scenario that could not be loaded is `invalid`.
 RunVerdict run_trial(const Loaded& loaded, TrialOptions options = {});
 
 /// `Figures` is what a command needs beside the verdict; see process/transfer.hpp.
@@ -41,7 +41,7 @@ struct TrialResult {
 /// A trial whose figure is its number of events. It is interrupted soon after that number exceeds `events_most`.
 TrialResult<std::uint64_t> run_limited_trial(const Scenario& scenario, std::uint64_t events_most);
 
-/// What the child's job returns.
+/// Returns the output of the child's job.
 template <class Figures = char>
 std::string trial_output(RunVerdict verdict, Figures figures = {}) {
   return to_transferred(TrialResult<Figures>{std::move(verdict), std::move(figures)});

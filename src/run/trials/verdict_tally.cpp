@@ -37,16 +37,19 @@ void VerdictTally::add(const RunVerdict& verdict, Place place) {
     count.texts_differ = count.texts_differ || (!is_new && count.text != text);
     if (is_new || place < count.first) count = {count.runs, place, name, text, count.texts_differ};
   };
+
   runs++;
   statuses.add(verdict.status);
   for (const CheckVerdict& check : verdict.failures())
     count_once((check.state == CheckState::violated ? violated : vacuous)[check.name], check.name, check.text());
+
   bool warned = false, noted = false;
   for (const RunAdvisory& advisory : verdict.advisories) {
     const bool is_warning = advisory.level == AdvisoryLevel::warning;
     (is_warning ? warned : noted) = true;
     count_once((is_warning ? warnings : notes)[advisory.topic], advisory.kind, advisory.text);
   }
+
   const std::vector<ExpectationResult> missed = verdict.missed_expectations();
   for (const ExpectationResult& each : missed) count_once(missed_expectations[each.name], each.name, each.detail());
   with_warnings += warned;

@@ -36,11 +36,11 @@ struct VerdictTally {
   struct Count {
     std::uint64_t runs = 0;
     Place first{};
-    std::string name{};  ///< of the check or the expectation, or the kind of the advisory
-    std::string text{};  ///< in the first run
+    std::string name{};  ///< The name of the check or the expectation, or the kind of the advisory.
+    std::string text{};  ///< The text in the first run.
     bool texts_differ = false;
   };
-  using Counts = std::map<std::string, Count>;  ///< by name, or by the topic of the advisory
+  using Counts = std::map<std::string, Count>;  ///< The key is the name, or the topic of the advisory.
 
   std::uint64_t runs = 0;
   std::uint64_t with_warnings = 0;

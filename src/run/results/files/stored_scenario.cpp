@@ -65,9 +65,12 @@ StoredScenario::StoredScenario(const Scenario& scenario, Value resolved) {
     for (const InputCopy& each : copies_)
       if (move_folder(folder, each.original, each.copy)) return;
   });
+
   const Bundle platform = platform_bundle(scenario.platform);
   add(platform);
   seen.insert(platform.begin(), platform.end());
+
+  // Each other input is a bundle of its own. Every path of a copied file then refers to the copy.
   each_text_in(resolved, [&](std::string& text) {
     if (!text.starts_with('/') || !scenario.files_read.contains(text)) return;
     const fs::path file(text);
@@ -75,6 +78,7 @@ StoredScenario::StoredScenario(const Scenario& scenario, Value resolved) {
     const auto copied = std::ranges::find(copies_, file, &InputCopy::original);
     if (copied != copies_.end()) text = copied->copy.string();
   });
+
   for (std::size_t i = 0; i < scenario.fault_wholes.size(); i++)
     if (const std::string& whole = scenario.fault_wholes[i]; !whole.empty())
       resolved.find("faults")->items.at(i).set(std::string(kPartOfKey), Value::scalar(whole, true));
@@ -88,8 +92,10 @@ StoredScenario::Bundle StoredScenario::python_bundle(const Scenario& scenario) {
   Bundle files, data, folders;
   for (const fs::path& file : scenario.python_inputs())
     (scenario.files_read.contains(fs::weakly_canonical(file, ignored)) ? files : data).insert(file);
+
   std::set<fs::path> project{fs::current_path(ignored), fs::weakly_canonical(scenario.file, ignored).parent_path()};
   for (const fs::path& file : files) project.insert(file.parent_path());
+
   for (const fs::path& file : data) {
     const auto holds = [&](const fs::path& folder) { return folder.has_relative_path() && lies_below(file, folder); };
     const auto folder = std::find_if(project.rbegin(), project.rend(), holds);
@@ -101,6 +107,7 @@ StoredScenario::Bundle StoredScenario::python_bundle(const Scenario& scenario) {
     else
       note_missing(file, "hidden files can hold credentials");
   }
+
   for (const fs::path& folder : folders)
     if (const auto next = files.lower_bound(folder); next == files.end() || !lies_below(*next, folder))
       note_missing(folder, "Python code uses this folder, but has read no file in it");
@@ -109,6 +116,7 @@ StoredScenario::Bundle StoredScenario::python_bundle(const Scenario& scenario) {
 
 void StoredScenario::add(const Bundle& bundle) {
   if (bundle.empty()) return;
+
   const std::string_view others = bundle.size() > 1 ? "; the files that belong with it are left out too" : "";
   std::map<fs::path, std::shared_ptr<const std::string>> read;
   std::uint64_t bytes = 0;
@@ -124,6 +132,8 @@ void StoredScenario::add(const Bundle& bundle) {
       return note_missing(file, fmt::format("{}{}", error.problem(), others));
     }
   }
+
+  // A bundle whose names are taken goes into a numbered subfolder.
   const fs::path from = common_folder(bundle);
   fs::path into = kInputCopies;
   const auto is_taken = [&](const fs::path& file) {
@@ -133,6 +143,7 @@ void StoredScenario::add(const Bundle& bundle) {
   };
   for (int number = 2; std::ranges::any_of(bundle, is_taken); number++)
     into = fs::path(kInputCopies) / std::to_string(number);
+
   for (const auto& [file, content] : read) {
     copies_.push_back({into / file.lexically_relative(from), file, scenario_hash(*content)});
     contents_[copies_.back().copy] = content;
@@ -157,6 +168,7 @@ std::string with_original_inputs(const std::string& text, const std::vector<Inpu
   Diagnostics reported_later;
   std::optional<Value> document = parse_yaml(text, reported_later);
   if (!document) return text;
+
   each_text_in(*document, [&](std::string& path) {
     for (const InputCopy& each : copies)
       if (path == each.copy.native()) path = each.original.string();

@@ -32,6 +32,7 @@ void TraceRecorder::observe(const Event& event) {
     open_.reset();
     return on_omitted_();
   }
+
   room_--;
   open_->writer.observe(event);
   open_->ladder.observe(event);

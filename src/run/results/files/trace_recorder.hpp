@@ -40,7 +40,7 @@ class TraceRecorder final : public Observer {
 
   const std::filesystem::path folder_;
   std::optional<OpenTrace> open_;
-  std::uint64_t room_ = ~std::uint64_t{0};  ///< in events
+  std::uint64_t room_ = ~std::uint64_t{0};  ///< The number of events that the trace can still take.
   std::uint64_t messages_ = 0;
   std::uint64_t messages_max_ = ~std::uint64_t{0};
   std::function<void()> on_omitted_;

@@ -39,6 +39,7 @@ ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
     ResourceUse use{kind, owner, utilisation, waited};
     if (!is_eligible || is_eligible(use)) most = std::move(use);
   };
+
   for (const HostUse& host : metrics.hosts) {
     consider(Kind::uplink, host.host, host.sending / host.uplinks, host.backlogged / host.uplinks);
     consider(Kind::downlink, host.host, host.receiving / host.downlinks, host.backlogged / host.downlinks);
@@ -47,6 +48,7 @@ ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk,
   }
   for (const TrunkUse& link : metrics.links)
     if (link.can_delay) consider(Kind::core_link, link.link, link.mean, {});
+
   most.utilisation = std::min(most.utilisation, 1.0);
   return most;
 }
@@ -61,6 +63,7 @@ ResourceUse PartResources::busiest(const Roster& roster, TimeWindow period) cons
       zones.insert(placement_.zones.of_host[host]);
     }
   const bool may_cross_core = zones.size() > 1 || placement_.zones.names.size() == 1;
+
   Metrics metrics;
   if (usage_) usage_->measure(period, metrics);
   return busiest_resource(
@@ -74,6 +77,7 @@ std::vector<HostUse> PartResources::hosts(std::span<const Group* const> groups, 
   std::set<std::string_view> names;
   for (const Group* group : groups)
     for (const AgentId id : group->agents) names.insert(placement_.hosts[placement_.host_of_agent[index(id)]]);
+
   Metrics metrics;
   usage_->measure({period.from, std::min(period.until, usage_->end())}, metrics);
   std::erase_if(metrics.hosts, [&](const HostUse& use) { return !names.contains(use.host); });

@@ -33,20 +33,21 @@ struct ResourceUse {
   bool is_saturated_at_times(TimeWindow period) const;
 };
 
-/// Of the metrics' eligible resources and this disk, which wins a tie. Its utilisation is 0 if none was used.
+/// Returns the busiest of the metrics' eligible resources and this disk, which wins a tie. Its utilisation is 0 if none
+/// was used.
 ResourceUse busiest_resource(const Metrics& metrics, ResourceUse disk = {},
                              const std::function<bool(const ResourceUse&)>& is_eligible = {});
 
-/// The same ranking for a part of a run.
+/// Ranks the resources of a part of a run, as busiest_resource() does for a whole run.
 class PartResources {
  public:
-  /// Requires metrics that still have their usage history. Borrows the others; `disks` may be null.
+  /// Requires metrics that still have their usage history. Borrows the other arguments; `disks` may be null.
   PartResources(const Metrics& metrics, const Placement& placement, const DiskObserver* disks)
       : usage_(metrics.usage), placement_(placement), disks_(disks) {}
 
-  /// Of the resources that the roster's groups use, in a period within the run.
+  /// Returns the busiest of the resources that the roster's groups use, in a period within the run.
   ResourceUse busiest(const Roster& roster, TimeWindow period) const;
-  /// The hosts of these groups. The period is cut at the run's last event.
+  /// Returns the use of these groups' hosts. The period is cut at the run's last event.
   std::vector<HostUse> hosts(std::span<const Group* const> groups, TimeWindow period) const;
   const Placement& placement() const { return placement_; }
 

@@ -89,6 +89,7 @@ std::vector<std::string> DiskUse::causes(bool late) const {
   if (!stalled.empty())
     found.push_back(fmt::format("{} blocked {} {} (`disk_stall`)", disks_of(stalled),
                                 stalled.size() == 1 ? "its syncs for" : "their syncs for up to", rounded(blocked)));
+
   const auto unstalled = [&](const std::string& name) { return std::ranges::find(stalled, name) == stalled.end(); };
   if (utilisation >= kDiskSaturated && unstalled(busiest)) {
     found.push_back(
@@ -112,6 +113,7 @@ void DiskObserver::OneDisk::end_sync(Time at) {
     busy.back().until = at;
   else if (syncing_since)
     busy.push_back({*syncing_since, at});
+
   blocked_since.reset();
   syncing_since.reset();
 }
@@ -162,6 +164,7 @@ ResourceUse DiskObserver::busiest(const Roster& roster, TimeWindow period) const
       const OneDisk& disk = known->second;
       const Time unfinished = std::clamp(disk.syncing_since.value_or(kNever), period.from, period.until);
       const Duration busy = time_within(disk.busy, period) + (period.until - unfinished);
+
       if (busy <= longest) continue;
       longest = busy;
       most = {ResourceUse::Kind::disk, roster.name(id), seconds(busy) / seconds(period.until - period.from)};
@@ -177,10 +180,12 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, const Run
   const ResourceUse most = busiest(facts.roster, end.measured);
   use.busiest = most.owner;
   use.utilisation = most.utilisation;
+
   Duration longest_under_load{};
   for (auto [id, disk] : disks_) {
     disk.end_sync(last);
     const std::string name = facts.roster.name(id);
+
     Duration busy_under_load{};
     for (const TimeWindow& sync : disk.busy) busy_under_load += time_within(loaded, sync);
     if (busy_under_load > longest_under_load) {
@@ -188,8 +193,10 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, const Run
       use.busiest_under_load = name;
       use.utilisation_under_load = seconds(longest_under_load) / seconds(under_load);
     }
+
     if (disk.blocked > Duration::zero()) use.stalled.push_back(name);
     use.blocked = std::max(use.blocked, disk.blocked);
+
     if (!disk.lost_writes) continue;
     use.lost_writes.push_back(name);
     const Group& group = facts.roster.group_of(id);
@@ -198,6 +205,7 @@ DiskUse DiskObserver::conclude(const RunFacts& facts, Time last_event, const Run
     const Value* fsync = options ? options->find(sync_option) : nullptr;
     if (fsync && (fsync->text == "periodic" || fsync->text == "never")) use.unsafe_fsync = fsync->text;
   }
+
   use.bottleneck = use.utilisation >= kDiskBusy && busiest_resource(metrics, most).kind == ResourceUse::Kind::disk;
   return use;
 }

@@ -22,18 +22,18 @@ struct DiskUse {
   std::uint64_t bytes_written = 0;
   std::uint64_t writes_synced = 0;
   std::uint64_t writes_lost = 0;
-  std::uint64_t messages_held = 0;  ///< by a barrier; a broadcast counts once
+  std::uint64_t messages_held = 0;  ///< The messages that a barrier held; a broadcast counts once.
   std::uint64_t recoveries = 0;
   DurationHistogram syncs;           ///< the time that the disk took
   DurationHistogram waits;           ///< from the first request of a sync to its end
   std::string busiest;               ///< the agent whose disk was busy longest
-  double utilisation = 0;            ///< of that disk
+  double utilisation = 0;            ///< The utilisation of the busiest disk.
   bool bottleneck = false;           ///< no link or processor was used more
   std::vector<std::string> stalled;  ///< the agents whose syncs were blocked by stalls
-  Duration blocked{};                ///< the longest total of one of them
+  Duration blocked{};                ///< The longest total time for which one of them was blocked.
   std::string busiest_under_load;    ///< as `busiest`, but only while work was open
   double utilisation_under_load = 0;
-  std::vector<std::string> lost_writes;  ///< the agents that lost some
+  std::vector<std::string> lost_writes;  ///< The agents that lost writes.
   std::string unsafe_fsync;              ///< the `fsync` of one of them, if it is unsafe
 
   ResourceUse resource() const { return {ResourceUse::Kind::disk, busiest, utilisation}; }
@@ -57,7 +57,7 @@ class DiskObserver final : public Observer {
   /// the periods in which work was open, in order and apart. The utilisation refers to the measurement period.
   DiskUse conclude(const RunFacts& facts, Time last_event, const RunEnd& end, const std::vector<TimeWindow>& loaded,
                    const Metrics& metrics) const;
-  /// Among the disks of the roster's groups.
+  /// Returns the busiest disk of the roster's groups.
   ResourceUse busiest(const Roster& roster, TimeWindow period) const;
 
  private:

@@ -24,6 +24,7 @@ void note_empty_zones(const std::vector<std::string>& zones, const std::set<std:
   for (std::uint32_t zone = 0; zone < zones.size(); zone++)
     if (!used.contains(zone)) empty.push_back(zones[zone]);
   if (empty.empty()) return;
+
   const bool has_regions = std::holds_alternative<RegionsPlatform>(report.scenario.platform);
   report.notes.push_back({"empty_zones",
                           fmt::format("no agent is in {}; `placement: spread` takes the {} in turn",
@@ -42,6 +43,7 @@ void count_hosts_in_use(const Placement& placement, Report& report) {
 
 void add_group_zones(const Placement& placement, Report& report) {
   count_hosts_in_use(placement, report);
+
   const Scenario& scenario = report.scenario;
   const std::vector<std::string>& zones = placement.zones.names;
   std::set<std::uint32_t> used, used_by_default;
@@ -51,6 +53,7 @@ void add_group_zones(const Placement& placement, Report& report) {
     if (group.agents.count == 0) continue;
     std::map<std::uint32_t, std::uint32_t> counts;
     for (const AgentId id : group.agents) counts[placement.zones.of_host[placement.host_of_agent[index(id)]]]++;
+
     GroupZones& listed = report.group_zones.emplace_back(GroupZones{group.name});
     for (const auto& [zone, count] : counts) {
       listed.agents.emplace_back(zones[zone], count);
@@ -60,6 +63,7 @@ void add_group_zones(const Placement& placement, Report& report) {
       placed_by_default += count;
     }
   }
+
   const std::optional<PlacementOrder> order = stated_placement(scenario);
   if (!order && placed_by_default > used_by_default.size()) note_empty_zones(zones, used, report);
   if (order == PlacementOrder::spread && order != edition_defaults(scenario).placement && placed_by_default == 0)

@@ -8,9 +8,9 @@
 
 namespace conclave {
 
-/// From the first offer to the end of the last unit of a workload, or to the end of `whole` if one is still open. It is
-/// `whole` if there is no such work, or if the work takes no time. A unit whose receiver stays down counts until
-/// that went down.
+/// Returns the period from the first offer to the end of the last unit of a workload, or to the end of `whole` if one
+/// is still open. It is `whole` if there is no such work, or if the work takes no time. A unit whose receiver stays
+/// down counts until the receiver went down.
 TimeWindow period_of_work(std::span<const WorkAccount* const> accounts, Time end, TimeWindow whole);
 
 /// Sets the period of the work in the result's end, and makes the usage in its metrics refer to it.

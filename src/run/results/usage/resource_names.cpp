@@ -20,6 +20,7 @@ std::string named_by_agents(const ResourceUse& use, const Placement& placement, 
   const std::vector<AgentId> agents = agents_using(use, placement);
   if (agents.size() <= 1)
     return fmt::format("{}{}{}", agents.empty() ? use.owner : roster.name(agents.front()), joint, use.kind_text());
+
   std::vector<std::string> groups;
   for (const AgentId id : agents)
     if (const std::string& group = roster.group_of(id).name; groups.empty() || groups.back() != group)

@@ -12,9 +12,9 @@ namespace conclave {
 /// The agents on the resource's host, in ascending order. Empty for a core link or a disk.
 std::vector<AgentId> agents_using(const ResourceUse& use, const Placement& placement);
 
-/// Such as "client[0]'s uplink", or "the CPU of `member` on host-2" if agents share the host.
+/// Returns a name such as "client[0]'s uplink", or "the CPU of `member` on host-2" if agents share the host.
 std::string resource_name(const ResourceUse& use, const Placement& placement, const Roster& roster);
-/// The same for a summary, which has "client[0] uplink".
+/// Returns the shorter name for a summary, such as "client[0] uplink".
 std::string resource_label(const ResourceUse& use, const Placement& placement, const Roster& roster);
 
 }  // namespace conclave

@@ -20,6 +20,7 @@ SendLog::Totals SendLog::within(TimeWindow period) const {
       if (*next++ < 0x80) return number;
     }
   };
+
   Totals totals;
   for (Time time{}; next != varints_.end();) {
     time += Duration(static_cast<std::int64_t>(take()));

@@ -1,4 +1,4 @@
-// When messages were sent. The period of the work, in which they count, is known only after the run.
+// Records when messages were sent. The period of the work, in which they count, is known only after the run.
 #pragma once
 
 #include <cstdint>

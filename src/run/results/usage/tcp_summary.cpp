@@ -42,9 +42,10 @@ std::string tcp_text(const Metrics& metrics) {
 }
 
 void add_tcp_causes(const Metrics& metrics, RunCauses& causes) {
-  constexpr std::int64_t kNotablePart = 4;  // of the mean latency
+  constexpr std::int64_t kNotablePart = 4;  // A wait is notable from the mean latency divided by this number.
   if (!metrics.tcp) return;
   const TcpMetrics& tcp = *metrics.tcp;
+
   if (tcp.queued > 0) {
     std::string cause = fmt::format("{} still in the send buffer of a TCP connection at the end",
                                     tcp_count(tcp.queued, "message") + (tcp.queued == 1 ? " was" : " were"));
@@ -56,6 +57,7 @@ void add_tcp_causes(const Metrics& metrics, RunCauses& causes) {
     causes.push_back(
         {fmt::format("{} broke after `network.user_timeout` without progress", tcp_count(tcp.broken, "TCP connection")),
          RunCause::circumstance});
+
   for (const TcpWait& wait : waits_of(tcp)) {
     if (wait.mean == Duration::zero() || wait.mean < metrics.latency.mean() / kNotablePart) continue;
     causes.push_back({fmt::format("messages waited {} on average {}", rounded(wait.mean), wait.what), wait.kind});

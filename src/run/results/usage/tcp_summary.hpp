@@ -9,9 +9,9 @@
 
 namespace conclave {
 
-/// One line. Requires `metrics.tcp`.
+/// Returns the line of the summary. Requires `metrics.tcp`.
 std::string tcp_text(const Metrics& metrics);
-/// Why TCP can have made work late or incomplete. Adds nothing without TCP.
+/// Adds the reasons why TCP can have made work late or incomplete. Adds nothing without TCP.
 void add_tcp_causes(const Metrics& metrics, RunCauses& causes);
 
 }  // namespace conclave

@@ -32,6 +32,7 @@ std::vector<RunAdvisory> stored_advisories(const std::vector<std::string>& warni
                                            const std::vector<std::string>& notes, std::string_view list) {
   std::vector<RunAdvisory> advisories;
   if (warnings.empty() && notes.empty()) return advisories;
+
   const auto stored = parse_json<nlohmann::ordered_json>(list.empty() ? std::string_view("[]") : list);
   const auto add = [&](AdvisoryLevel level, const std::string& text) {
     Advisory advisory(text);
@@ -44,6 +45,7 @@ std::vector<RunAdvisory> stored_advisories(const std::vector<std::string>& warni
     }
     add_advisory(advisories, level, advisory);
   };
+
   for (const std::string& text : warnings) add(AdvisoryLevel::warning, text);
   for (const std::string& text : notes) add(AdvisoryLevel::note, text);
   return advisories;

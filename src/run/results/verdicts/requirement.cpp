@@ -36,10 +36,12 @@ std::string requirement_text(const Value& resolved, std::size_t position) {
     checks = resolved.find(kPromisedChecksKey);
   }
   if (!checks || position >= checks->items.size()) return {};
+
   const Value& check = checks->items[position];
   const bool has_options = check.is_map() && !check.entries.empty();
   const ComponentInfo* checker = find_component(CheckerKind::kName, has_options ? check.entries[0].key : check.text);
   if (!checker || checker->summary.empty()) return {};
+
   std::vector<std::string> options;
   if (has_options)
     for (const Value::Entry& option : check.entries[0].value.entries) {

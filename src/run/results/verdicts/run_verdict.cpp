@@ -48,6 +48,7 @@ void add_advisory(std::vector<RunAdvisory>& list, AdvisoryLevel level, const Adv
     if (const auto* word = std::get_if<std::string>(&value.content); word && !value.name.starts_with("bottleneck"))
       subject += " " + *word;
   if (advisory.kind == kOtherAdvisory) subject = advisory.text;
+
   std::string topic = subject;
   const auto is_taken = [&](const RunAdvisory& other) {
     return other.level == level && other.topic == topic && other.text != advisory.text;

@@ -14,9 +14,9 @@
 
 namespace conclave {
 
-/// From best to worst. A check is `vacuous` if it fails only because it had no case to examine.
+/// The states are ordered from best to worst. A check is `vacuous` if it fails only because it had no case to examine.
 enum class CheckState : std::uint8_t { holds, vacuous, violated };
-/// As the results write it.
+/// Returns the name that the results use.
 std::string_view name_of(CheckState state);
 /// Takes an entry of `checks` in stored results. Earlier releases wrote no `state`, so it is derived there.
 CheckState stored_check_state(const nlohmann::ordered_json& check);
@@ -36,7 +36,7 @@ struct CheckVerdict {
 
   /// The verdict's text for people.
   std::string text() const;
-  /// The same, after "untested: " if the check is vacuous.
+  /// Returns text(), after "untested: " if the check is vacuous.
   std::string shown() const;
 
   bool operator==(const CheckVerdict&) const = default;
@@ -51,8 +51,8 @@ struct RunAdvisory {
   AdvisoryLevel level = AdvisoryLevel::warning;
   std::string kind;
   std::string text;
-  /// What it is counted under over many runs: its kind and the values that are texts, as in `incomplete_work requests`.
-  /// Different texts of one level have different topics within a run.
+  /// The key under which it is counted over many runs: its kind and the values that are texts, as in `incomplete_work
+  /// requests`. Different texts of one level have different topics within a run.
   std::string topic;
 
   auto members() { return std::tie(level, kind, text, topic); }
@@ -77,7 +77,7 @@ inline constexpr std::string_view kValueExpectation = "values.";
 
 /// A run passes, fails, or has no result for one of the other reasons.
 enum class RunStatus : std::uint8_t { passed, failed, invalid, crashed, timed_out, out_of_memory, interrupted };
-/// Such as "timed out".
+/// Returns a name such as "timed out".
 std::string_view name_of(RunStatus status);
 
 struct RunVerdict {

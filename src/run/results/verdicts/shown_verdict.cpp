@@ -15,7 +15,7 @@ namespace conclave {
 
 namespace {
 
-/// Such as `7.000000 s`.
+/// The place of a time such as `7.000000 s` in a text.
 struct SixDecimalTime {
   std::size_t begin, end;
   double time_s;
@@ -37,6 +37,7 @@ std::vector<SixDecimalTime> six_decimal_times(std::string_view text) {
 std::string time_with_decimals(double time_s, int decimals) {
   if (time_s > 0 && time_s < 1) return fmt::format("{:.{}g} ms", time_s * 1e3, decimals + 1);
   if (time_s >= 1e4 && time_s < 1e9 && decimals == 3) return rounded(Duration(static_cast<std::int64_t>(time_s * 1e9)));
+
   std::string number = fmt::format("{:.{}f}", time_s, decimals);
   number.erase(number.find_last_not_of('0') + 1);
   if (number.ends_with('.')) number.pop_back();
@@ -50,8 +51,11 @@ std::string with_short_times(std::string text) {
     for (const SixDecimalTime& time : times) texts.insert(time_with_decimals(time.time_s, decimals));
     return texts.size();
   };
+
+  // The times get three decimals, or as many more as keep different times apart.
   int decimals = 3;
   while (distinct(decimals) < distinct(6)) decimals++;
+
   for (std::size_t i = times.size(); i-- > 0;)
     text.replace(times[i].begin, times[i].end - times[i].begin, time_with_decimals(times[i].time_s, decimals));
   return text;

@@ -18,7 +18,7 @@ constexpr std::size_t kBacklogSteps = 4096;
 /// Work must be offered in at least this many steps.
 constexpr std::ptrdiff_t kOfferingStepsLeast = 20;
 
-/// Latencies in seconds.
+/// Sums of latencies in seconds.
 struct LatencySample {
   double count = 0, sum = 0, squares = 0;
 
@@ -34,8 +34,8 @@ struct LatencySample {
 struct BacklogStep {
   double offered = 0;
   double ended = 0;
-  double backlog = 0;     ///< at its end
-  LatencySample latency;  ///< of the completed units that were offered in it
+  double backlog = 0;     ///< The backlog at the end of the step.
+  LatencySample latency;  ///< The latencies of the completed units that were offered in the step.
 };
 
 bool has_enough_offers(std::span<const BacklogStep> steps) {
@@ -46,6 +46,7 @@ bool has_enough_offers(std::span<const BacklogStep> steps) {
 /// deviation of the number of arrivals, and each quarter adds a twelfth of it, which a single jump does not.
 double steady_rise(std::span<const BacklogStep> steps) {
   if (!has_enough_offers(steps)) return 0;
+
   const std::size_t quarter = steps.size() / 4;
   std::array<double, 4> means{};
   double variance = 0;  // units that arrive together count as one large arrival
@@ -53,6 +54,7 @@ double steady_rise(std::span<const BacklogStep> steps) {
     means.at(i / quarter) += steps[i].backlog / static_cast<double>(quarter);
     variance += steps[i].offered * steps[i].offered;
   }
+
   const double rise = means[3] - means[0];
   const double least = std::min({means[1] - means[0], means[2] - means[1], means[3] - means[2]});
   return rise > std::sqrt(variance) && 12 * least >= rise ? rise : 0;
@@ -69,6 +71,7 @@ bool later_units_took_longer(std::span<const BacklogStep> steps) {
   LatencySample all, earlier, later;
   for (const BacklogStep& step : steps) all.add(step.latency);
   for (const BacklogStep& step : steps) (2 * earlier.count < all.count ? earlier : later).add(step.latency);
+
   if (earlier.count < 2 || later.count < 2) return false;
   const double standard_error = std::sqrt(earlier.variance_of_mean() + later.variance_of_mean());
   return later.mean() - earlier.mean() > std::max(0.1 * earlier.mean(), 2 * standard_error);
@@ -99,10 +102,12 @@ bool ended_at_capacity(const WorkAccount& account, Time end, std::span<const Bac
   double ended = 0;
   for (const BacklogStep& step : steps) ended += step.ended;
   if (ended < kEndedLeast || rise_of_endings(steps) > ended) return false;
+
   // At its pace since the first ending, the rate must not reach the offered one within as long again.
   const std::span flowing(std::ranges::find_if(steps, [](const BacklogStep& step) { return step.ended > 0; }),
                           steps.end());
   if (rise_of_endings(flowing) >= 2 * backlog_gain(flowing.last(flowing.size() / 2))) return false;
+
   const double wanted = std::min(steps.back().backlog, ended) / 2;
   const double drain_s = std::min(wanted / ended * seconds(length), seconds(end - until));
   const double expected = ended * drain_s / seconds(length);
@@ -120,6 +125,7 @@ double overload_per_s(const WorkAccount& account, Time end, std::span<const Back
   const std::span<const BacklogStep> first = steps.first(kBacklogSteps / 2), second = steps.last(kBacklogSteps / 2);
   const double whole = steady_rise(steps), second_half = steady_rise(second);
   if (whole == 0 && second_half == 0) return 0;
+
   // The second half alone shows an overload only if that began late. A pipeline fills fastest at the start.
   const bool began_late = second_half > 0 && backlog_gain(second) > 2 * backlog_gain(first);
   const bool overloaded = later_units_took_longer(steps) ||
@@ -137,6 +143,7 @@ Time start_of_longest_gap(std::span<const BacklogStep> steps, TimeWindow offers)
     longest = length;
     start = i + 1 - length;
   }
+
   const double share = static_cast<double>(start) / static_cast<double>(steps.size());
   return offers.from + std::chrono::duration_cast<Duration>((offers.until - offers.from) * share);
 }
@@ -155,6 +162,7 @@ std::optional<TimeWindow> cleared_stall(const WorkAccount& account, Time end, Ti
       worst_before = std::max(worst_before.value_or(Duration()), unit.ended - unit.offered);
   });
   if (!worst_before || stall.until == kNever || stall.until - from < kLatenciesLeast * *worst_before) return {};
+
   Time last_offer = from, cleared = stall.until;
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.deferred || !stall.contains(unit.offered)) return;
@@ -172,8 +180,9 @@ bool awaits_dead_receiver(const WorkUnit& unit, const FaultTimeline& faults, Tim
          faults.down(unit.peer, std::min(unit.ended, end));
 }
 
-/// Leaves out the units that were offered in `stall`. So it does with the open units that were offered before
-/// `lost_before`, unless they wait unstarted while their owner starts later ones.
+/// Divides the period of the offers into steps. It leaves out the units that were offered in `stall`. It also leaves
+/// out the open units that were offered before `lost_before`, unless they wait unstarted while their owner starts later
+/// ones.
 std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, TimeWindow offers, Time lost_before,
                                        Time oldest_open, std::optional<TimeWindow> stall) {
   std::set<AgentId> active;  // the owners that have started a recent unit
@@ -181,17 +190,20 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
     account.each(end, [&](const WorkUnit& unit) {
       if (unit.started != kNever && unit.offered >= lost_before) active.insert(unit.owner);
     });
+
   std::vector<BacklogStep> steps(kBacklogSteps);
   const double per_step = seconds(offers.until - offers.from) / static_cast<double>(kBacklogSteps);
   const auto step_at = [&](Time at) -> BacklogStep& {
     const double position = std::max(0.0, seconds(at - offers.from) / per_step);
     return steps[std::min(static_cast<std::size_t>(position), kBacklogSteps - 1)];
   };
+
   account.each(end, [&](const WorkUnit& unit) {
     if (unit.deferred || !offers.contains(unit.offered) || awaits_dead_receiver(unit, account.faults(), end)) return;
     if (stall && stall->contains(unit.offered)) return;
     const bool is_old = unit.state == WorkState::open && unit.offered < lost_before;
     if (is_old && (unit.started != kNever || !unit.taken_up || !active.contains(unit.owner))) return;
+
     const auto count = static_cast<double>(unit.count);
     BacklogStep& first = step_at(unit.offered);
     first.offered += count;
@@ -200,6 +212,7 @@ std::vector<BacklogStep> backlog_steps(const WorkAccount& account, Time end, Tim
     const double latency = seconds(unit.ended - unit.offered);
     first.latency.add({1, latency, latency * latency});
   });
+
   double backlog = 0;
   for (BacklogStep& step : steps) {
     backlog += step.offered - step.ended;
@@ -215,6 +228,7 @@ void add_congestion(BacklogTrend& trend, const WorkAccount& account, Time end, c
   if (offers.until <= offers.from) return;
   const double rise = steady_rise(backlog_steps(account, end, offers, kStartOfRun, kNever, std::nullopt));
   if (rise > 0) trend.bottleneck = resources.congested(account, end);
+
   if (!trend.bottleneck || trend.saturated == true) return;
   trend.saturated = true;
   trend.growth_per_s = rise_per_s(rise, offers.until - offers.from);
@@ -234,10 +248,12 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
     worst = std::max(worst, unit.ended - unit.offered);
     last = std::max(last, unit.ended);
   });
+
   // After the last completion the system has stalled, which says nothing about its capacity.
   offers.until = std::min(offers.until, last);
   // An open unit that is much older than any latency is lost or stuck, and waits in no queue.
   const Duration usual = 2 * worst;
+
   BacklogTrend trend{.loaded = last - offers.from};
   const bool has_period = offers.until > offers.from && units >= kOfferingStepsLeast;
   const auto judge_without = [&](std::optional<TimeWindow> stall) {
@@ -250,13 +266,16 @@ BacklogTrend backlog_trend(const WorkAccount& account, Time end, const WorkResou
   if (has_period)
     if (const auto steps = judge_without(std::nullopt); trend.saturated == true)
       if (const auto stall = cleared_stall(account, end, start_of_longest_gap(steps, offers))) judge_without(stall);
+
   // This saves the sound runs a further pass over their units.
   const bool all_were_quick = oldest_open == kNever && 16 * worst < offers.until - offers.from;
   if (units >= kOfferingStepsLeast && !all_were_quick) add_congestion(trend, account, end, resources);
+
   // Uplinks that stay busy until the backlog is cleared outrank a resource that is full only while work is offered.
   if (const auto uplinks = trend.saturated == true ? resources.rotating_uplinks(account, end) : std::nullopt)
     if (!trend.bottleneck || uplinks->utilisation > std::min(trend.bottleneck->utilisation, kBottleneckLeast))
       trend.bottleneck = uplinks;
+
   if (oldest_open == kNever) return trend;
   // A few events without a workload, such as failures to detect, have no usual number in flight.
   const bool is_flow = trend.saturated ? !*trend.saturated : account.kind().declared.has_value();

@@ -1,4 +1,4 @@
-// What a kind of work's backlog did: whether it kept growing while work was offered, and what is left of it at the end.
+// Finds whether the backlog of a kind of work kept growing while work was offered, and what is left of it at the end.
 // docs/reference/results.md states the rules.
 #pragma once
 
@@ -11,14 +11,14 @@
 namespace conclave {
 
 struct BacklogTrend {
-  /// Nothing if work was offered at too few instants to tell.
+  /// It is empty if work was offered at too few instants to tell.
   std::optional<bool> saturated{};
   double growth_per_s = 0;  ///< in units, over the part of the period in which it grew; 0 unless saturated
-  /// From the start of the offers until the last completion.
+  /// The time from the start of the offers until the last completion.
   Duration loaded{};
   /// The open units are those that a sound run has in flight at any time.
   bool only_in_flight = true;
-  /// Of saturated work, in case no resource was busy for the whole period of the work.
+  /// The bottleneck of saturated work, in case no resource was busy for the whole period of the work.
   std::optional<Bottleneck> bottleneck{};
 };
 

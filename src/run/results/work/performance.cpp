@@ -16,7 +16,7 @@ namespace conclave {
 
 namespace {
 
-/// Null if there is none, or several.
+/// Returns the entry of the work to measure; null if there is none, or several.
 const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, Report& report) {
   std::vector<std::string> present, kinds = measured_kinds(report.scenario);
   for (const WorkLedger::Entry& entry : ledger.entries())
@@ -27,6 +27,7 @@ const WorkLedger::Entry* measured_entry(const WorkLedger& ledger, Report& report
       if (entry.scope == WorkLedger::Scope::undeclared && kinds.size() > 1) std::erase(kinds, entry.name);
   }
   if (kinds.size() != 1) return nullptr;
+
   const std::string& kind = kinds.front();
   if (std::ranges::count(present, kind) > 0)
     return &*std::ranges::find(ledger.entries(), kind, &WorkLedger::Entry::name);
@@ -54,6 +55,7 @@ nlohmann::ordered_json latency_histogram(const WorkAccount& account, Time end, T
     const int dropped = std::max(static_cast<int>(std::bit_width(latency_ns)) - kSignificantBits, 0);
     counts[latency_ns | ((std::uint64_t{1} << dropped) - 1)] += unit.count;
   });
+
   auto buckets = nlohmann::ordered_json::array();
   for (const auto& [up_to_ns, count] : counts) buckets.push_back({{"up_to_ns", up_to_ns}, {"count", count}});
   return buckets;
@@ -80,6 +82,7 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
   using Figure = nlohmann::ordered_json;
   const WorkLedger::Entry* entry = measured_entry(ledger, report);
   if (!entry) return;
+
   const WorkAccount& account = *entry->account;
   const Time end = ledger.end(),
              after = report.scenario.over_time ? Time(report.scenario.over_time->after) : kStartOfRun;
@@ -92,9 +95,11 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
       if (unit.state == WorkState::completed) completed -= unit.count;
       if (unit.state == WorkState::failed) failed -= unit.count;
     });
+
   std::uint64_t owed = entry->count.excused > 0 ? 0 : offered;
   if (entry->count.excused > 0)
     account.owed().each(end, [&](const WorkUnit& unit) { owed += unit.offered >= after ? unit.count : 0; });
+
   const Figure& timing = (warm_up ? report.over_time : report.work_timing).at(entry->name);
   report.performance = {{"kind", entry->name},
                         {"offered", offered},
@@ -111,6 +116,7 @@ void PerformanceMeter::conclude(const WorkLedger& ledger, Report& report) const 
     report.performance["latency_histogram"] = latency_histogram(account, end, after);
   if (const auto& energy = report.result.metrics.energy; !energy.empty())
     report.performance["joules_per_unit"] = per_unit(total_joules(energy), entry->count.completed);
+
   if (!sends_) return;
   TimeWindow active = account.period(end, after);  // a unit that never completes must not extend it to `stop_at`
   account.each(end, [&](const WorkUnit& unit) {

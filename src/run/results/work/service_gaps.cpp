@@ -76,6 +76,7 @@ class LostUnitWaits {
       worst = std::max(worst, unit.ended - unit.offered);
     });
     if (!is_any_undone) return;
+
     std::uint64_t left = 0, lost = 0;
     account.each(end, [&](const WorkUnit& unit) {
       if (unit.ended <= last_completion_) return;
@@ -83,13 +84,14 @@ class LostUnitWaits {
       if (last_served_offer - unit.offered > worst) lost += unit.count;
       waits_.push_back({unit.offered, std::max(last_offer, last_completion_)});
     });
+
     if (2 * lost > left)
       end_at_next_completions(account);
     else
       waits_.clear();
   }
 
-  /// Until when any unit of the account counts as waiting.
+  /// Returns until when a unit of the account counts as waiting.
   Time until(const WorkUnit& unit) const {
     const Time ended = std::min(unit.ended, end_);
     if (waits_.empty() || unit.ended <= last_completion_) return ended;
@@ -126,8 +128,10 @@ nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, 
     if (++units % kSampledEvery == 0) samples.push_back(std::min(unit.ended, end));
     if (unit.state == WorkState::completed) first_completion = std::min(first_completion, unit.ended);
   });
+
   std::ranges::sort(samples);
   const std::size_t slices = std::clamp<std::size_t>(samples.size() / kSamplesPerSlice, 1, kSlicesMax);
+
   const LostUnitWaits waits(account, end);
   ServiceGapFinder finder(after, first_completion);
   std::vector<OpenUnitSpan> spans;
@@ -143,6 +147,7 @@ nlohmann::ordered_json service_gaps_value(const WorkAccount& account, Time end, 
       if (spans.empty() || spans.back().key != key) spans.push_back({unit.offered, key});
       spans.back().offered = std::min(spans.back().offered, unit.offered);
     });
+
     std::ranges::sort(spans, {}, &OpenUnitSpan::key);
     for (; !spans.empty(); spans.pop_back()) finder.add(spans.back());
     until = from;

@@ -41,10 +41,12 @@ class WorkSeries {
   void add(const WorkUnit& unit) {
     add_open(std::max(unit.offered, after_), std::min(unit.ended, until_), unit.count);
     if (unit.offered >= after_) step_at(unit.offered).begun += unit.count;
+
     if (unit.state == WorkState::open || unit.ended < after_) return;
-    Step& step = step_at(std::max(after_, unit.ended - Duration(1)));  // an end on a border is of the step before
+    Step& step = step_at(std::max(after_, unit.ended - Duration(1)));  // An end on a border belongs to the step before.
     if (unit.state == WorkState::completed) step.done += unit.count;
     if (unit.state == WorkState::failed) step.failed += unit.count;
+
     if (unit.state != WorkState::completed || unit.offered < after_) return;
     step.timed++;
     step.took += (unit.ended - unit.offered).count();
@@ -67,10 +69,10 @@ class WorkSeries {
  private:
   struct Step {
     std::uint64_t begun = 0, done = 0, failed = 0;
-    std::uint64_t timed = 0;       ///< of those that are done: offered after the warm-up
-    Duration longest{};            ///< of the timed ones
-    NanosecondSum took = 0;        ///< likewise
-    NanosecondSum open = 0;        ///< of units that were open for a part of the step
+    std::uint64_t timed = 0;       ///< The number of done units that were offered after the warm-up.
+    Duration longest{};            ///< The longest latency of the timed units.
+    NanosecondSum took = 0;        ///< The sum of the latencies of the timed units.
+    NanosecondSum open = 0;        ///< The open time of the units that were open for a part of the step.
     NanosecondSum throughout = 0;  ///< units that are open for the whole step, less those of the step before
   };
 
@@ -86,6 +88,7 @@ class WorkSeries {
       steps_[first].open += units * (until - from).count();
       return;
     }
+
     steps_[first].open += units * (start_of(first + 1) - from).count();
     steps_[first + 1].throughout += units;
     steps_[last].throughout -= units;
@@ -144,10 +147,12 @@ nlohmann::ordered_json time_series(const WorkAccount& account, Time after, Durat
   const std::vector<Time> borders =
       regular_borders(after, every, std::max(period.until, account.active_until(end)), is_finished);
   WorkSeries series(borders);
+
   account.each(end, [&](const WorkUnit& unit) {
     totals.add(unit);
     series.add(unit);
   });
+
   nlohmann::ordered_json rate;
   if (length > Duration::zero()) rate = rate_per_second(totals.done, length);
   return {{"definition", account.kind().definition},

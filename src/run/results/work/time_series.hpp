@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// Zero for a period without length.
+/// Returns zero for a period without length.
 inline double rate_per_second(std::uint64_t count, Duration period) {
   return period > Duration::zero() ? static_cast<double>(count) * 1e9 / static_cast<double>(period.count()) : 0;
 }

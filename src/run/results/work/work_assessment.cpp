@@ -26,6 +26,7 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
   if (stop && stop->shed > 0)
     parts.push_back(fmt::format("{} expired or were refused while none completed, from {} on", stop->shed,
                                 rounded(stop->since - kStartOfRun)));
+
   Advisory warning(
       "incomplete_work",
       fmt::format("{} of {} {} completed: {}", work.completed == 0 ? "none" : fmt::format("only {}", work.completed),
@@ -39,7 +40,8 @@ Advisory incomplete_warning(const WorkCount& work, const std::optional<ServiceSt
   return warning;
 }
 
-/// True if that wait is most of a message's latency, and a notable part of the work's, which can take several messages.
+/// True if the wait for the window is most of a message's latency, and a notable part of the work's, which can take
+/// several messages.
 bool waits_for_congestion_window(const Metrics& metrics, Duration work_latency) {
   constexpr std::int64_t kMessagesInRowMost = 10;
   if (!metrics.tcp) return false;
@@ -56,6 +58,7 @@ std::string measured_limit(const WorkAccount& account, std::span<const Outcome* 
   if (account.kind().name == kRequestsWork &&
       account.summary(WorkSpan::wait, end.at).mean > account.latency(end.at).mean / 2)
     limit = "the wait for a free session of the client (`outstanding`)";
+
   for (const Outcome* outcome : outcomes)
     for (const Advisory& note : outcome->notes(end))
       if (const std::string_view seen = text_named(note.values, "bottleneck"); !seen.empty()) limit = seen;
@@ -76,6 +79,7 @@ void add_unsteady_throughput(const WorkAccount& account, Time end, Advisory& not
   if (std::max(first, second) < kFactorLeast * std::min(first, second) ||
       std::abs(second - first) <= kDeviationsLeast * std::sqrt(first + second))
     return;
+
   note.text += fmt::format(
       ". The throughput depends on the end of the run too: it was {} per second until {}, and then {}",
       rate_in_note(first / seconds(half)), rounded(from + half - kStartOfRun), rate_in_note(second / seconds(half)));
@@ -90,6 +94,7 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
   std::string reason =
       fmt::format("The bottleneck is {}, busy for {:.0f}% of the time{}", found.name, found.utilisation * 100,
                   busiest.utilisation < kBottleneckLeast ? " during the overload" : "");
+
   if (busiest.utilisation < kBottleneckLeast && !entry.backlog.bottleneck) {
     found.name = limit.empty() ? "unknown" : limit;
     found.host.clear();
@@ -98,6 +103,7 @@ Advisory saturation_note(const WorkLedger::Entry& entry, const Bottleneck& busie
         limit.empty() ? "`conclave sweep sensitivity SCENARIO` finds the settings that limit the system"
                       : "The bottleneck is " + limit);
   }
+
   const double growth = entry.backlog.growth_per_s;
   Advisory note{
       "saturated",
@@ -164,12 +170,14 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     if (owed.failed > 0 || is_overdue) found.incomplete.push_back(incomplete_warning(work, stop));
     found.has_overdue = found.has_overdue || is_overdue;
   };
+
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     const WorkKind& kind = entry.account->kind();
     if (kind.role != WorkRole::auxiliary) found.counts.push_back(entry.count);
     WorkCount owed = entry.count.excused == 0 ? entry.count : entry.account->owed().count(ledger.end());
     owed.kind = entry.name;
     if (kind.role == WorkRole::workload) require_done(entry.count, owed, entry.stop);
+
     if (entry.backlog.saturated != true) continue;
     Advisory note = saturation_note(entry, ledger.resources().named(find_busiest()),
                                     measured_limit(*entry.account, outcomes, end, report.result.metrics));
@@ -177,6 +185,7 @@ WorkAssessment assess_work(const WorkLedger& ledger, std::span<const Outcome* co
     copy_bottleneck(note, found.timing[entry.name]);
     found.saturated.push_back(std::move(note));
   }
+
   for (const Outcome* outcome : outcomes)
     for (const WorkCount& work : outcome->work(end)) {
       if (work.offered == 0) continue;
@@ -200,15 +209,18 @@ void add_instance_findings(std::span<const WorkAssessment> instances, WorkAssess
       total->text += fmt::format(" (in {})", listed_names(finding.instances, SharedFinding::kNamedMost));
     total->values.emplace_back("instances", finding.instances);
   }
+
   for (const SharedFinding& finding : shared_findings(instances, &WorkAssessment::saturated)) {
     // The busiest resource of the run can belong to an instance that keeps up.
     const auto total = advisory_about(finding.kind, totals.saturated);
     totals.saturated.insert(total == totals.saturated.end() ? total : totals.saturated.erase(total),
                             finding.labelled());
+
     if (!totals.timing.contains(finding.kind)) continue;
     nlohmann::ordered_json& timing = totals.timing[finding.kind];
     copy_bottleneck(finding.first, timing);
     if (timing["saturated"] == true) continue;
+
     double growth_per_s = 0;
     for (const WorkAssessment& assessment : instances)
       if (assessment.timing.contains(finding.kind))

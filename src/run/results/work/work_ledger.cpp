@@ -25,11 +25,13 @@ void WorkLedger::add(const WorkAccount& account, Scope scope) {
   count.not_counted = left_out.not_counted();
   if (!auxiliary && &owed != &account) count.excused = count.offered - owed.count(end_).offered;
   if (count.offered + count.not_counted == 0 && (auxiliary || !kind.declared || kind.declared->from >= end_)) return;
+
   const auto taken = [&](const Entry& entry) {
     return entry.name == count.kind || (!count.kind.empty() && entry.account->kind().alias == count.kind);
   };
   if (scope == Scope::undeclared && std::ranges::any_of(entries_, taken)) return;  // a protocol counts it already
   while (std::ranges::any_of(entries_, taken)) count.kind.insert(0, "user_");
+
   const bool may_stop =
       kind.role == WorkRole::workload && scope != Scope::divided && count.completed + count.excused < count.offered;
   entries_.push_back({count.kind, &account, count, auxiliary ? BacklogTrend() : backlog_trend(owed, end_, resources_),
@@ -51,6 +53,7 @@ nlohmann::ordered_json WorkLedger::timing_value() const {
     const std::uint64_t completed = account->completed_in(period, end_);
     const DurationSummary latency = account->latency(end_), wait = account->summary(WorkSpan::wait, end_);
     const bool waited = wait.min != Duration::zero() || wait.max != Duration::zero();
+
     out[name] = {{"definition", account->kind().definition},
                  {"from_ns", nanoseconds(period.from)},
                  {"until_ns", nanoseconds(period.until)},
@@ -82,6 +85,7 @@ nlohmann::ordered_json WorkLedger::series_value(const OverTimeSection& steps) co
     nlohmann::ordered_json series = time_series(*account, Time(steps.after), steps.every, until, is_finished);
     if (account->kind().role != WorkRole::auxiliary)
       series.update(service_gaps_value(account->owed(), end_, Time(steps.after)));
+
     out[name] = series;
     if (account->kind().alias.empty()) continue;
     series["same_as"] = name;
@@ -95,6 +99,7 @@ std::vector<TimeWindow> WorkLedger::open_periods() const {
   for (const Entry& entry : entries_)
     if (entry.account->kind().role != WorkRole::auxiliary)
       entry.account->owed().each(end_, [&](const WorkUnit& unit) { units.push_back({unit.offered, unit.ended}); });
+
   std::ranges::sort(units, {}, &TimeWindow::from);
   for (const TimeWindow& open : units) {
     if (!merged.empty() && open.from <= merged.back().until)

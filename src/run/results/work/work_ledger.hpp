@@ -26,7 +26,7 @@ class WorkLedger {
     undeclared,
   };
   struct Entry {
-    std::string name;  ///< the kind's, with `user_` in front for as long as an earlier entry has that name
+    std::string name;  ///< The name of the kind, with `user_` in front for as long as an earlier entry has that name.
     const WorkAccount* account;
     WorkCount count;
     BacklogTrend backlog;  ///< not examined for auxiliary kinds

@@ -21,9 +21,11 @@ std::vector<const Group*> WorkResources::family_groups(const WorkAccount& accoun
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     return protocol ? std::string_view(protocol->family) : std::string_view();
   };
+
   std::set<AgentId> owners;
   account.each(end, [&](const WorkUnit& unit) { owners.insert(unit.owner); });
   owners.erase(kNobody);
+
   std::set<std::string_view> families;
   for (const AgentId owner : owners) families.insert(family_of(facts_.roster.whole().group_of(owner)));
   std::vector<const Group*> groups;
@@ -46,6 +48,7 @@ std::optional<Bottleneck> WorkResources::congested(const WorkAccount& account, T
   const TimeWindow offers = account.offer_period(end);
   const double queue_least = std::sqrt(static_cast<double>(account.count(end).offered));
   const std::vector<const Group*> groups = family_groups(account, end);
+
   // The resource can be idle at first, for example until a leader is elected.
   for (const Time from : {offers.from, offers.from + (offers.until - offers.from) / 2}) {
     Metrics metrics;
@@ -63,19 +66,23 @@ std::optional<Bottleneck> WorkResources::rotating_uplinks(const WorkAccount& acc
   // The next leader can begin once two thirds have a proposal. More overlap means that replicas relay the proposals.
   constexpr double kOverlapMost = 1.5;
   constexpr std::uint64_t kSignatureBytes = 64;
+
   const TimeWindow period{account.offer_period(end).from, account.active_until(end)};
   if (account.kind().name != kRequestsWork || period.until <= period.from) return std::nullopt;
+
   std::map<AgentId, std::uint64_t> completed;
   account.each(end, [&](const WorkUnit& unit) { completed[unit.owner] += unit.state == WorkState::completed; });
   std::uint64_t payload_bytes = 0;
   for (const auto& [owner, count] : completed)
     if (const OfferedLoad* load = owner == kNobody ? nullptr : facts_.estimate.load(owner))
       payload_bytes += count * (load->mean_payload_bytes() + kSignatureBytes);
+
   for (const Group& group : facts_.roster.groups()) {
     const ReplicaTraits& traits = traits_of(ProtocolKind::kName, group.protocol).replica;
     if (!traits.rotates_leader || traits.every_replica_proposes || group.agents.count < 2) continue;
     double sending = 0;
     for (const HostUse& host : resources_.hosts(std::vector{&group}, period)) sending += host.sending;
+
     // Replicas send votes and replies at the same time, so only the signed payloads count.
     const Duration proposing = facts_.estimate.of(group.agents).transmission(payload_bytes * (group.agents.count - 1));
     const double utilisation = std::min(sending, seconds(proposing) / seconds(period.until - period.from));

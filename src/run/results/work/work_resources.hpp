@@ -22,7 +22,7 @@ struct Bottleneck {
 
 class WorkResources {
  public:
-  /// Borrows both. The facts are those of the run or of one instance.
+  /// Borrows both arguments. The facts are those of the run or of one instance.
   WorkResources(const PartResources& resources, const RunFacts& facts) : resources_(resources), facts_(facts) {}
 
   /// A link or message handler of the work's family that was busy throughout the offers, with a long queue.

@@ -32,6 +32,7 @@ void warn_of_empty_period(Report& report) {
 /// An outcome does not know the checks. Its finding of a violation is a warning unless one of them has examined it.
 void add_outcome_note(Advisory note, Report& report) {
   if (note.kind != "unchecked_violation") return report.notes.push_back(std::move(note));
+
   const auto named = std::ranges::find(note.values, "checks", &NamedValue::name);
   const auto* names = named == note.values.end() ? nullptr : std::get_if<std::vector<std::string>>(&named->content);
   const auto examines = [names](const CheckResult& check) {
@@ -51,11 +52,13 @@ UndoneWork summarise_work(const WorkLedger& ledger, std::span<const Outcome* con
   add_instance_findings(instances, work);
   report.work = std::move(work.counts);
   report.work_timing = std::move(work.timing);
-  std::set<std::string_view> bottlenecks;  // kinds with the same one share the note of the first
+
+  std::set<std::string_view> bottlenecks;  // Kinds with the same bottleneck share the note of the first.
   for (const Advisory& note : work.saturated)
     if (bottlenecks.insert(text_named(note.values, "bottleneck")).second) report.notes.push_back(note);
   for (const Outcome* outcome : outcomes)
     for (Advisory& note : outcome->notes(end)) add_outcome_note(std::move(note), report);
+
   if (end.interrupted) return {};
   warn_of_empty_period(report);
 

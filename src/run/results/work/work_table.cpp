@@ -49,6 +49,7 @@ std::optional<WorkUnit> parse_work_row(std::string_view line) {
   const auto offered = whole_number(pop_cell(line), std::nullopt);
   const auto count = whole_number(pop_cell(line), std::nullopt);
   const auto state = std::ranges::find(kWorkStates, pop_cell(line));
+
   if (!ended || !started || !offered || !count || *count < 1 || state == kWorkStates.end()) return std::nullopt;
   if ((state == kWorkStates.begin()) != (*ended == nanoseconds(kNever))) return std::nullopt;
   return WorkUnit{.offered = Time(Duration(*offered)),
@@ -63,17 +64,20 @@ std::optional<WorkUnit> parse_work_row(std::string_view line) {
 void write_work_table(const WorkLedger& ledger, const Roster& roster, Output& out) {
   out.write(kWorkTableHeader);
   out.write("\n");
+
   std::vector<std::string> names(roster.size());
   const auto name = [&](AgentId id) -> std::string_view {
     if (index(id) >= names.size()) return {};
     if (names[index(id)].empty()) names[index(id)] = csv_cell(roster.name(id));
     return names[index(id)];
   };
+
   fmt::memory_buffer row;
   const auto add_time = [&](bool known, std::int64_t time_ns) {
     row.push_back(',');
     if (known) fmt::format_to(std::back_inserter(row), "{}", time_ns);
   };
+
   for (const WorkLedger::Entry& entry : ledger.entries()) {
     const std::string kind = csv_cell(entry.name);
     entry.account->each(ledger.end(), [&](const WorkUnit& unit) {
@@ -102,9 +106,11 @@ std::map<std::string, std::vector<WorkUnit>> read_work_table(const std::filesyst
   std::string line;
   if (!next_line(line) || !line.ends_with(kWorkTableHeader))
     throw UserError(fmt::format("{}:1: damaged: expected the header `{}`", file.native(), kWorkTableHeader));
+
   std::vector<std::string> beginnings;
   beginnings.reserve(kinds.size());
   for (const std::string& kind : kinds) beginnings.push_back(csv_cell(kind) + ',');
+
   std::map<std::string, std::vector<WorkUnit>> units;
   for (std::uint64_t number = 2; next_line(line); number++)
     for (std::size_t kind = 0; kind < kinds.size(); kind++) {
