@@ -21,7 +21,9 @@ void require_scenario(const std::filesystem::path& file) {
                                 program_name(), command, shell_word(file.string())));
   };
   switch (file_kind(file)) {
-    case FileKind::sweep: return holds_its_scenario(file) ? void() : refuse("a sweep", "sweep run");
+    case FileKind::sweep:
+      if (!holds_its_scenario(file)) refuse("a sweep", "sweep run");
+      return;
     case FileKind::database: return refuse("a database", "sweep status");
     case FileKind::journal: return refuse("a journal of a sweep", "sweep merge");
     case FileKind::other: return;

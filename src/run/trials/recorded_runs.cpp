@@ -160,8 +160,11 @@ std::vector<fs::path> recorded_runs(const std::vector<RunSource>& sources, const
   const auto job = [&](std::size_t number) {
     const RunSource& source = sources[to_run[number]];
     const fs::path& folder = folders[to_run[number]];
-    source.is_folder() ? repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute)
-                       : record_source(source, folder, causes, substitute);
+    if (source.is_folder()) {
+      repeat_run(source.path, folder, RepeatedWith::copies, with_code[to_run[number]], substitute);
+    } else {
+      record_source(source, folder, causes, substitute);
+    }
     return std::string();
   };
 

@@ -46,7 +46,8 @@ void VerdictTally::add(const RunVerdict& verdict, Place place) {
   bool warned = false, noted = false;
   for (const RunAdvisory& advisory : verdict.advisories) {
     const bool is_warning = advisory.level == AdvisoryLevel::warning;
-    (is_warning ? warned : noted) = true;
+    warned = warned || is_warning;
+    noted = noted || !is_warning;
     count_once((is_warning ? warnings : notes)[advisory.topic], advisory.kind, advisory.text);
   }
 

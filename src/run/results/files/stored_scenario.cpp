@@ -90,8 +90,10 @@ StoredScenario::Bundle StoredScenario::python_bundle(const Scenario& scenario) {
   if (!scenario.python_inputs) return {};
   std::error_code ignored;
   Bundle files, data, folders;
-  for (const fs::path& file : scenario.python_inputs())
-    (scenario.files_read.contains(fs::weakly_canonical(file, ignored)) ? files : data).insert(file);
+  for (const fs::path& file : scenario.python_inputs()) {
+    Bundle& bundle = scenario.files_read.contains(fs::weakly_canonical(file, ignored)) ? files : data;
+    bundle.insert(file);
+  }
 
   std::set<fs::path> project{fs::current_path(ignored), fs::weakly_canonical(scenario.file, ignored).parent_path()};
   for (const fs::path& file : files) project.insert(file.parent_path());

@@ -131,27 +131,28 @@ void DiskObserver::observe(const Event& event) {
 }
 
 void DiskObserver::observe_disk(AgentId id, const Record& record) {
-  dispatch<DiskWritten, DiskSyncStarted, DiskSynced, DiskBlocked, DiskInterrupted, DiskRecovered>(
-      record, Overload{[&](const DiskWritten& written) {
-                         use_.writes++;
-                         use_.bytes_written += written.bytes;
-                       },
-                       [&](const DiskSyncStarted&) { disks_[id].syncing_since = now_; },
-                       [&](const DiskSynced& synced) {
-                         use_.writes_synced += synced.writes;
-                         use_.messages_held += synced.released;
-                         use_.syncs.add(synced.took);
-                         use_.waits.add(synced.waited);
-                         disks_[id].end_sync(now_);
-                       },
-                       [&](const DiskBlocked&) { disks_[id].blocked_since = now_; },
-                       [&](const DiskInterrupted& interrupted) {
-                         use_.writes_lost += interrupted.lost;
-                         use_.messages_held += interrupted.held;
-                         if (interrupted.lost > 0) disks_[id].lost_writes = true;
-                         abandon_sync(id);
-                       },
-                       [&](const DiskRecovered&) { use_.recoveries++; }});
+  dispatch_to(
+      record,
+      [&](const DiskWritten& written) {
+        use_.writes++;
+        use_.bytes_written += written.bytes;
+      },
+      [&](const DiskSyncStarted&) { disks_[id].syncing_since = now_; },
+      [&](const DiskSynced& synced) {
+        use_.writes_synced += synced.writes;
+        use_.messages_held += synced.released;
+        use_.syncs.add(synced.took);
+        use_.waits.add(synced.waited);
+        disks_[id].end_sync(now_);
+      },
+      [&](const DiskBlocked&) { disks_[id].blocked_since = now_; },
+      [&](const DiskInterrupted& interrupted) {
+        use_.writes_lost += interrupted.lost;
+        use_.messages_held += interrupted.held;
+        if (interrupted.lost > 0) disks_[id].lost_writes = true;
+        abandon_sync(id);
+      },
+      [&](const DiskRecovered&) { use_.recoveries++; });
 }
 
 ResourceUse DiskObserver::busiest(const Roster& roster, TimeWindow period) const {

@@ -70,7 +70,10 @@ double rise_per_s(double rise, Duration length) {
 bool later_units_took_longer(std::span<const BacklogStep> steps) {
   LatencySample all, earlier, later;
   for (const BacklogStep& step : steps) all.add(step.latency);
-  for (const BacklogStep& step : steps) (2 * earlier.count < all.count ? earlier : later).add(step.latency);
+  for (const BacklogStep& step : steps) {
+    LatencySample& half = 2 * earlier.count < all.count ? earlier : later;
+    half.add(step.latency);
+  }
 
   if (earlier.count < 2 || later.count < 2) return false;
   const double standard_error = std::sqrt(earlier.variance_of_mean() + later.variance_of_mean());
