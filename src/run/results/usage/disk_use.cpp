@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <span>
 
+#include "core/dispatch_to.hpp"
 #include "core/estimate.hpp"
 #include "core/faults/fault_events.hpp"
 #include "core/groups/group_stack.hpp"
