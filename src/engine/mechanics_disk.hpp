@@ -59,16 +59,19 @@ bool Mechanics<Derived>::is_void(Agent& agent, const WaitingInput& input) {
 template <class Derived>
 bool Mechanics<Derived>::handle_ahead(Agent& agent, Time sync_end) {
   if (agent.process && agent.process->state() != Process::State::up) return false;
+
   const Duration left = agent.handling - agent.handled_ahead, part = sync_end - now_;
   const Duration takes = simulation_.processors.scaled(agent.host, left);
   const Time limit = next_stop(agent);
   if (part >= takes || sync_end >= limit) return false;
+
   Processors::Turn turn{now_, sync_end};
   if (!simulation_.processors.own()) turn = simulation_.processors.take_until(agent.host, now_, part, limit);
   agent.busy_until = std::min(turn.done, limit);
   const Duration spent = agent.busy_until - std::min(turn.begins, limit);
   agent.stepping.busy += spent;
   simulation_.last_turns[index(agent.id)] = {agent.busy_until - spent, agent.busy_until};
+
   __extension__ using Wide = __int128;
   agent.handled_ahead += Duration(static_cast<std::int64_t>(Wide{spent.count()} * left.count() / takes.count()));
   return true;

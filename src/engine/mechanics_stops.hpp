@@ -40,6 +40,7 @@ template <class Derived>
     if (!message || !process.has_sockets()) return;
     return act_as_host(agent, [&](const View& view, Outbox& out) { process.answer(view, *message, out); });
   }
+
   CONCLAVE_ASSERT(process.state() == Process::State::up && !process.step);
   const Duration work = run_protocol(agent, input);
   process.note_step();
@@ -52,6 +53,7 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   AgentProcess& process = *agent.process;
   const Time limit = next_stop(agent);
   CONCLAVE_ASSERT(limit > now_);
+
   Processors::Turn turn{now_, now_ + left};
   if (!simulation_.processors.own() && left > Duration::zero())
     turn = simulation_.processors.take_until(agent.host, now_, left, limit);
@@ -59,10 +61,12 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   agent.stepping.waited += begins - now_;
   agent.stepping.busy += done - begins;
   simulation_.last_turns[index(agent.id)] = {begins, done};
+
   if (done == limit) {
     process.step = AgentProcess::Step{std::exchange(out_, {}), begun, left - (done - begins)};
     return;
   }
+
   const bool has_effects = !out_.empty();
   process.finish_step(begun, done, out_);
   if (has_effects) execute(agent, done);
@@ -99,9 +103,11 @@ void Mechanics<Derived>::ring_alarms(Agent& agent) {
     if (!was_down && process.state() == Process::State::down) {
       abandon_step(agent);
       agent.incarnation++;
-      // After a permanent crash no process can get them, and their expiries are part of the fingerprint.
+      // The timers stay after a permanent crash: no process can get them, and their expiries are part of the
+      // fingerprint.
       if (!process.has_ended_for_good()) agent.timers.clear();
     }
+
     if (alarm.timer) {
       last_event_ = std::max(last_event_, now_);
       metrics_.timers_fired++;
@@ -111,16 +117,19 @@ void Mechanics<Derived>::ring_alarms(Agent& agent) {
   }
 }
 
-/// Requires that no alarm is due. No step lasts beyond an alarm, so the agent is free unless this function says no.
+/// Requires that no alarm is due. No step lasts beyond an alarm, so the agent is free unless this function makes it
+/// busy.
 template <class Derived>
 void Mechanics<Derived>::apply_state(Agent& agent) {
   using Action = WorkControl::Action;
   AgentProcess& process = *agent.process;
   const Process::State state = process.state(), before = std::exchange(process.applied, state);
+
   if (std::exchange(process.suspended, process.has_pause()) != process.has_pause())
     derived().control_work(agent, now_,
                            share(WorkControl{.action = process.has_pause() ? Action::suspend : Action::resume,
                                              .key = {.layer = kWholeProcess}}));
+
   agent.busy_until = state == Process::State::paused ? process.paused_until() : now_;
   if (state == Process::State::down) {
     act_as_host(agent, [&](const View& view, Outbox& out) { process.close_streams(view, out); });
@@ -134,6 +143,7 @@ void Mechanics<Derived>::apply_state(Agent& agent) {
   } else if (process.must_boot()) {
     step(agent, process.boot_input());
   }
+
   if (!agent.inbox.empty()) derived().schedule({.time = agent.busy_until, .agent = agent.id, .what = Occurrence::wake});
   schedule_alarm(agent);
 }
@@ -145,7 +155,7 @@ void Mechanics<Derived>::schedule_alarm(Agent& agent) {
     derived().schedule({.time = at, .agent = agent.id, .what = Occurrence::alarm});
 }
 
-/// Something waits for the agent: this input, or anything else if it is null.
+/// Reports that something waits for a paused agent: this input, or anything else if it is null.
 template <class Derived>
 [[gnu::noinline]] void Mechanics<Derived>::hold(Agent& agent, const WaitingInput* input) {
   AgentProcess& process = *agent.process;

@@ -1,9 +1,9 @@
 // Keeps the agents' tracks, and decides who hears a transmission.
 //
 // A track changes only from the current instant on, so a copy is judged when it arrives, for the time in which it left.
-// Broadcasts find their receivers in a grid, at the beginning of their step.
-// An agent's entry there is renewed only when the agent begins another leg,
-// or may have moved further than a margin, so an agent out of range costs a broadcast nothing.
+// Broadcasts find their receivers in a grid, at the beginning of their step. An agent's entry there is renewed only
+// when the agent begins another leg, or may have moved further than a margin, so an agent out of range costs a
+// broadcast nothing.
 
 #include "engine/mobility.hpp"
 
@@ -79,11 +79,13 @@ class PlaneMobility final : public Mobility {
     const std::uint32_t addressed = to.count(from);
     sent_.range = 0;
     if (!sender.places || addressed == 0 || (to.is_one() && to.only() == from)) return to;
+
     log_->transmissions++;
     log_->addressed += addressed;
     sent_ = {from, now, sender.places->range, fading_draws_.child(sender.random_key).child(sender.transmissions++)};
     origin_ = position(from, now);
     if (sent_.range == 0 || to.is_one() || to.as_list()) return to;
+
     find_hearers(from, to.as_range());
     log_->out_of_range += addressed - hearers_.size();
     if (hearers_.size() == addressed) return to;
@@ -96,10 +98,12 @@ class PlaneMobility final : public Mobility {
   Fate fate(AgentId to) override {
     slack_ = std::numeric_limits<float>::infinity();
     if (sent_.range == 0 || !bodies_[index(to)].places) return {};
+
     const Point2 place = position(to, sent_.queued);
     const double squared = origin_.squared_distance(place);
     constexpr double kRounding = 0.999;
     slack_ = world_.fading == 0 ? static_cast<float>(kRounding * std::abs(sent_.range - std::sqrt(squared))) : 0;
+
     Fate fate{.lost = loss_at(sent_, to, squared)};
     if (fate.lost == DropReason::range) {
       log_->out_of_range++;
@@ -114,6 +118,7 @@ class PlaneMobility final : public Mobility {
     std::optional<DropReason> lost = expected;
     if (leaving.from > sent.queued) lost = loss_at(sent, to, squared_distance(sent.from, to, leaving.from));
     if (strays(sent, to, leaving)) lost = DropReason::range;
+
     if (expected == DropReason::range) log_->out_of_range--;
     if (lost == DropReason::range) log_->out_of_range++;
     return lost;
@@ -132,10 +137,10 @@ class PlaneMobility final : public Mobility {
     const GroupPlaces* places = nullptr;
     std::uint64_t random_key = 0;
     std::uint64_t transmissions = 0;
-    Time expires = kNever;  ///< its entry in the grid
+    Time expires = kNever;  ///< The time at which its entry in the grid expires.
     bool host_on = true;
     Time down_since = kNever;
-    std::vector<Waypoint> postponed{};  ///< while it is down
+    std::vector<Waypoint> postponed{};  ///< The rest of its track, while it is down.
   };
 
   /// A jump counts as a move within 1 ns.
@@ -153,7 +158,8 @@ class PlaneMobility final : public Mobility {
     };
     return place(from).squared_distance(place(to));
   }
-  /// Does not look at the beginning of the time. Between two waypoints the distance is greatest at one of the ends.
+  /// True if the agents go out of reach after the beginning of `during`. Between two waypoints the distance is greatest
+  /// at one of the ends.
   bool strays(const Signal& sent, AgentId to, TimeWindow during) const {
     const double reach = sent.range * reach_factor_;
     if (is_on_known_leg(sent.from, during) && is_on_known_leg(to, during))
@@ -169,6 +175,7 @@ class PlaneMobility final : public Mobility {
   void renew(AgentId id, Time now) {
     const TrackLeg& leg = legs_[index(id)] = log_->tracks[index(id)].leg(now);
     if (world_.range == 0) return;
+
     const Point2 here = leg.at(now);
     grid_.put(index(id), here);
     Time& expires = bodies_[index(id)].expires;
@@ -186,6 +193,7 @@ class PlaneMobility final : public Mobility {
     Body& body = bodies_[index(id)];
     const bool down = !body.host_on || ended_.is_down(id);
     if (!body.places || down == (body.down_since != kNever)) return;
+
     AgentTrack& track = log_->tracks[index(id)];
     std::vector<Waypoint> ahead = track.stop(now);
     for (const Waypoint& point : body.postponed)
@@ -198,6 +206,7 @@ class PlaneMobility final : public Mobility {
   void find_hearers(AgentId from, AgentRange addressed) {
     while (!expiries_.empty() && expiries_.begin()->first <= sent_.queued)
       renew(expiries_.begin()->second, sent_.queued);
+
     hearers_.clear();
     grid_.each_near(origin_, sent_.range * reach_factor_ + margin_, [&](std::uint32_t number) {
       const AgentId id = agent(number);
@@ -205,6 +214,7 @@ class PlaneMobility final : public Mobility {
       if (loss_at(sent_, id, origin_.squared_distance(legs_[number].at(sent_.queued))) != DropReason::range)
         hearers_.push_back(id);
     });
+
     for (std::size_t i = 0; i < world_.groups.size(); i++) {  // no range applies to an agent without a position
       if (world_.groups[i]) continue;
       const AgentRange group = roster_.groups()[i].agents;
@@ -219,6 +229,7 @@ class PlaneMobility final : public Mobility {
     const double reach = sent.range * reach_factor_;
     if (squared > reach * reach) return DropReason::range;
     if (world_.fading == 0 || squared == 0) return std::nullopt;
+
     // An exponential variable exceeds (d / R) ^ fading with probability exp(-(d / R) ^ fading).
     const double ratio = std::sqrt(squared) / sent.range;
     if (natural_log(draw_exponential(sent.draws.at(bodies_[index(to)].random_key))) >
@@ -234,13 +245,13 @@ class PlaneMobility final : public Mobility {
   PlaneGrid grid_;
   const Stream fading_draws_;
   const std::shared_ptr<MovementLog> log_ = std::make_shared<MovementLog>();
-  std::vector<TrackLeg> legs_;  ///< by agent, as of its last renewal
+  std::vector<TrackLeg> legs_;  ///< The leg of each agent, as of its last renewal.
   std::vector<Body> bodies_;
   std::set<std::pair<Time, AgentId>> expiries_;
   EndedProcesses ended_;
   BodyView view_;
   Signal sent_{};
-  Point2 origin_{};  ///< of that transmission
+  Point2 origin_{};  ///< The sender's position at the latest transmission.
   std::vector<AgentId> hearers_;
   Recipients narrowed_ = Recipients::range({});
 };

@@ -27,6 +27,7 @@ AgentBehaviours::AgentBehaviours(Simulation& simulation)
     };
     for (const AgentId id : fault.agents) by_agent_[index(id)].push_back(&faults_.back());
   }
+
   rebooted_ = [&simulation](AgentId id, Time since, Time now) {
     return ends_during(simulation.outages.of_host(simulation.agents[index(id)].host), since, now);
   };
@@ -37,14 +38,18 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
                                                const std::shared_ptr<const StackPlan>& honest) const {
   const std::vector<const Fault*>& faults = by_agent_[index(deployment.self)];
   if (faults.empty() && !group.disk && !resets_streams_) return {honest, nullptr};
+
   auto process = std::make_shared<AgentProcess>(group.disk != nullptr);
   std::vector<const BehaviourCatalog::Chosen*> layers;
   for (const Fault* fault : faults) {
     std::optional<StopPlan> stop = stop_plan_of(fault->behaviour, deployment);
     stop ? process->add_stop(std::move(*stop), fault->entry, fault->gate) : layers.push_back(&fault->behaviour);
   }
-  const bool can_lose_writes = group.disk && has_host_outages_;  // those of a step that an outage interrupts
+
+  // An outage loses the writes of the step that it interrupts.
+  const bool can_lose_writes = group.disk && has_host_outages_;
   if (layers.size() == faults.size() && !resets_streams_ && !can_lose_writes) process = nullptr;
+
   MakeLayer disk;
   if (group.disk) disk = disk_layer(group.disk, rebooted_, process);
   if (process && process->needs_restart_layer()) disk = restart_layer(process);
@@ -56,6 +61,7 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
 StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, const GroupSection& group,
                                  const std::vector<const BehaviourCatalog::Chosen*>& own, const MakeLayer& disk) const {
   if (choices_[position].empty()) return with_behaviours(honest, group.stack, own, disk);
+
   // Any element of the stack may be the one with a leader, and layers further out hide its messages.
   StackPlan observed{.protocol = honest.protocol, .layers = {}};
   for (std::size_t inside = 0; inside <= honest.layers.size(); inside++) {
@@ -63,7 +69,8 @@ StackPlan AgentBehaviours::stack(const StackPlan& honest, std::size_t position, 
       observed.layers.emplace_back([choice](const Deployment&) { return choice->make_observer(); });
     if (inside < honest.layers.size()) observed.layers.push_back(honest.layers[inside]);
   }
-  std::vector<std::string> names;  // an observer goes by the name of the element that it observes
+
+  std::vector<std::string> names;  // An observer has the name of the element that it observes.
   for (const std::string& name : group.stack) names.insert(names.end(), choices_[position].size() + 1, name);
   if (observed.layers.size() + own.size() + (disk ? 1 : 0) > kLayersMax)
     throw PlatformError("faults: too many faults are about the leader of `" + group.name + "` at a given time");
@@ -76,6 +83,7 @@ const LeaderChoice& AgentBehaviours::choose_leader(const BehaviourFault& fault, 
   const Group& group = roster.group_of(fault.agents.front());
   const auto position = static_cast<std::size_t>(&group - roster.groups().data());
   const ProtocolCatalog::Chosen& protocol = simulation.options->stack(position).protocol;
+
   LeaderChoice& choice = *simulation.leader_choices.emplace_back(std::make_unique<LeaderChoice>(
       group, leader_order(protocol.name, protocol.options, group), fault.behaviour.window.from,
       std::min(simulation.routes.smallest_latency, kLookaheadMax)));

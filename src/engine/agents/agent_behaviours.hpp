@@ -22,7 +22,7 @@ class AgentBehaviours {
     std::shared_ptr<const StackPlan> stack;  ///< agents without a disk or faults share the honest plan
     std::shared_ptr<AgentProcess> process;   ///< the process is null if the agent needs none
   };
-  /// For an agent of the group at this position.
+  /// Plans the stack and the process of an agent of the group at this position.
   Planned plan(const Deployment& deployment, std::size_t position, const GroupSection& group,
                const std::shared_ptr<const StackPlan>& honest) const;
 

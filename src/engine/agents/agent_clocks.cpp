@@ -31,10 +31,12 @@ std::shared_ptr<const StackPlan> AgentClocks::plan(AgentId id, const GroupSectio
                                                    const std::shared_ptr<const StackPlan>& stack) const {
   const auto own = faults_.find(id);
   if (!group.clock && own == faults_.end()) return stack;
+
   ClockPlan clock;
   if (group.clock) clock.error = group.clock->sample(seed_, roster_.random_key(id));
   if (const auto fixed = fixed_errors_.find(id); fixed != fixed_errors_.end()) clock.error = fixed->second;
   if (own != faults_.end()) clock.faults = own->second;
+
   auto clocked = std::make_shared<const StackPlan>(with_clock(*stack, std::move(clock)));
   if (clocked->layers.size() > kLayersMax)
     throw PlatformError("faults: the agents of `" + group.name + "` have too many behaviours to have clocks as well");

@@ -1,4 +1,4 @@
-// Which agents have no process that could receive a transfer. Several faults can hold one agent down at a time.
+// Records which agents have no process that could receive a transfer. Several faults can hold one agent down at a time.
 #pragma once
 
 #include <cstdint>

@@ -19,12 +19,14 @@ class LateStarts {
     if (simulation.outages.any())
       for (const Agent& agent : simulation.agents)
         if (off_during(simulation.outages.of_host(agent.host), kStartOfRun, kStartOfRun)) late.push_back(agent.id);
+
     for (Observer* observer : observers) {
       const EventKinds interests = observer->interests();
       const bool adapt =
           !late.empty() && interests.contains(EventKind::stopped) && !interests.contains(EventKind::started);
       simulation.stream.subscribe(adapt ? adapters_.emplace_back(*observer, late) : *observer);
     }
+
     // TCP keeps the delay of each message until its event is built.
     if (!simulation.tcp) simulation.stream.route_steps(simulation.agents.size());
   }

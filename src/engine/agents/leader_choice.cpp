@@ -42,6 +42,7 @@ void LeaderChoice::note_sent(const View& sender, const Meaning& meaning) {
   const bool leads =
       meaning.role == MessageRole::proposal || meaning.role == MessageRole::new_view || meaning.phase == "heartbeat";
   if (sender.now >= observed_until_ || !leads || !meaning.view) return;
+
   const std::uint64_t slot = meaning.slot.value_or(0);
   const std::optional<Progress> progress = by_slot_ ? Progress{slot, *meaning.view} : Progress{*meaning.view, slot};
   std::optional<Progress>& latest = latest_[group_.rank(sender.self)];

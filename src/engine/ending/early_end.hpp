@@ -10,7 +10,8 @@
 namespace conclave {
 
 /// The run ends one lookahead after the request, because the windowed executor may have run other agents that far
-/// already. So both executors handle the same inputs.
+/// already. So both executors handle the same inputs, and steps can follow the request. An immediate end would need the
+/// exact executor for every scenario with Python.
 struct EarlyEnd {
   /// The limit of that delay, and therefore of the lookahead in a run that can end early.
   static constexpr Duration kDelayMax = std::chrono::milliseconds(10);

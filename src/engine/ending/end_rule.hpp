@@ -1,6 +1,7 @@
 // A rule that can end a run before `stop_at`. The run pauses at the times that the rule chooses, and passes it a
 // summary of the pending inputs. A pause changes no event, and the summary does not depend on the executor or on
-// threads.
+// threads. Pauses lie at multiples of the lookahead, where both executors are in the same state, so they end at the
+// same event.
 #pragma once
 
 #include <cstdint>

@@ -78,10 +78,12 @@ void PausingExecutor::look() {
   const Time now = simulation_.next_pause;
   simulation_.stream.settle(now);
   if (aside_) aside_->finish();
+
   const PendingInputs pending = pending_inputs(now);
   const std::optional<Time> next = rule_->look(now, pending);
   look_at(next ? std::max(*next, now + Duration(1)) : kNever);
   if (next) return;
+
   simulation_.settled = {.at = now, .events = pending.events};
   if (ends_) simulation_.early_end = {.at = now - Duration(1)};
 }
@@ -100,6 +102,7 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
   pending.messages = has_messages_in_flight(simulation_.metrics);
   pending.activities = inner_->has_activities() || has_open_legs(simulation_, now);
   pending.platform_changes = platform_changes_;
+
   Time until = kStartOfRun;
   for (const Agent& agent : simulation_.agents) {
     pending.events += agent.log.events;
@@ -107,11 +110,13 @@ PendingInputs PausingExecutor::pending_inputs(Time now) const {
       until = std::max({until, now, *due});
     if (const auto due = agent.process ? agent.process->last_timer(simulation_.stop_at) : std::nullopt)
       until = std::max({until, now, *due});
+
     const Time link_free = std::max({agent.sent_until(), agent.downlink.free_at(), agent.postponed_until});
     if (agent.running && (is_busy(agent, now) || link_free >= now)) pending.busy.push_back(agent.id);
     if (!agent.inbox.empty() && (!agent.process || agent.process->state() == Process::State::up))
       pending.waiting_since = std::min(pending.waiting_since, agent.inbox.front().since);
   }
+
   if (pending.messages) {
     const AgentRange all{AgentId{0}, static_cast<std::uint32_t>(simulation_.agents.size())};
     const PathEstimate path = simulation_.estimate->unheld().between(all, all);

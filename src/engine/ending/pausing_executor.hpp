@@ -13,7 +13,8 @@ class UsageSampler;
 
 class PausingExecutor final : public Executor {
  public:
-  /// Borrows all but `inner`. Each pointer may be null. Unless `ends`, the run continues when the rule would end it.
+  /// Borrows all arguments but `inner`. Each pointer may be null. Unless `ends`, the run continues when the rule would
+  /// end it.
   PausingExecutor(std::unique_ptr<Executor> inner, Simulation& simulation, EndRule* rule, UsageSampler* sampler,
                   TellerThread* aside, bool ends);
 
@@ -29,7 +30,7 @@ class PausingExecutor final : public Executor {
   const TrunkLoads& trunk_loads() override { return inner_->trunk_loads(); }
 
  private:
-  /// False if the inner executor has stopped before the horizon.
+  /// Returns false if the inner executor has stopped before the horizon.
   bool advance(Time horizon);
   void pause();
   void look();

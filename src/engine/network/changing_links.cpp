@@ -14,6 +14,7 @@ ChangingLinks::ChangingLinks(const Profiles& profiles) {
     return fresh ? links_.emplace_back() : links_[known->second];
   };
   const auto less = [](const Profiles::Change& a, const Profiles::Change& b) { return a.value < b.value; };
+
   for (const auto& [name, changes] : profiles.latencies) {
     Link& link = called(name);
     link.least_latency = std::min_element(changes.begin(), changes.end(), less)->value;
@@ -23,6 +24,7 @@ ChangingLinks::ChangingLinks(const Profiles& profiles) {
       link.longer.emplace_back(change.from, bearable ? Duration(std::llround(longer_ns)) : kLongestDuration);
     }
   }
+
   for (const auto& [name, changes] : profiles.rates) {
     Link& link = called(name);
     link.most_bandwidth = std::max_element(changes.begin(), changes.end(), less)->value;
@@ -88,6 +90,7 @@ ChangingLinks::Way ChangingLinks::way(const Ends& hosts, Time at) const {
     const auto found = all.find(key);
     return found == all.end() ? kNone : found->second;
   };
+
   Way way;
   for (const std::uint32_t place : places(between_, RouteTable::pair(hosts.from_zone, hosts.to_zone))) {
     way.longer += value_at(links_[place].longer, at);

@@ -14,17 +14,19 @@ void Downlink::make_room(Time before, std::size_t least) {
   const std::size_t size = earlier_.size();
   const auto over = [before](const Stretch& stretch) { return stretch.until < before; };
   earlier_.erase(earlier_.begin(), std::find_if(earlier_.rbegin(), earlier_.rend(), over).base());
-  // Unless half of them go, more room costs less than moving the others again and again.
+
+  // Unless half of the intervals were removed, growing costs less than moving the others again and again.
   if (2 * earlier_.size() > size) earlier_.reserve(2 * size);
   earlier_.reserve(least);
 }
 
-/// Fills free time backwards from the last bit, and joins the stretches between which none is left.
+/// Fills idle time backwards from the last bit, and joins the busy intervals between which none is left.
 Time Downlink::fit_in(Duration takes, const Presence& message, Duration reach) {
   if (latest_.until < message.last_bit) {
     keep(latest_, message.last_bit - reach);
     latest_ = {message.last_bit, message.last_bit};
   }
+
   for (;;) {
     const Time free_since = earlier_.empty() ? message.first_bit : std::max(message.first_bit, earlier_.back().until);
     if (latest_.from > free_since) {

@@ -4,6 +4,11 @@
 // A message first uses the idle time between the arrival of its first and its last bit, latest first. The remainder
 // queues behind all messages that the link has accepted. So a large message is delayed by exactly the time that small
 // ones take while it arrives. For messages of one size, the link behaves as a FIFO queue.
+//
+// Messages are accepted in the order in which their last bits would arrive on an idle link. So a receiver is simulated
+// in one pass, and an uncontended message takes latency + size / bandwidth although it crosses two access links. The
+// price is that a message delays no other while it is still arriving. One that arrives more slowly than the link's
+// capacity counts as a burst at its end, and can delay a message that arrives just then by up to that burst.
 #pragma once
 
 #include <algorithm>

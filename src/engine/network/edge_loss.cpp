@@ -20,7 +20,7 @@ double loss_on_route(const PlatformGraph& graph, GraphRoutes& routes, std::uint3
   return 1 - arrives;
 }
 
-/// Null unless the platform has an edge with loss.
+/// Returns null unless the platform has an edge with loss.
 std::shared_ptr<const PlatformGraph> graph_with_loss(const Platform& platform) {
   const auto* file = std::get_if<PlatformFile>(&platform);
   const auto loses = [](const GraphLink& link) {
@@ -69,6 +69,7 @@ std::unique_ptr<const LinkRule> edge_loss_rule(const Scenario& scenario, const s
 double mean_edge_loss(const Platform& platform, std::uint32_t from, std::span<const std::uint32_t> hosts) {
   const auto graph = graph_with_loss(platform);
   if (!graph) return 0;
+
   GraphRoutes routes(*graph);
   double total = 0, count = 0;
   for (const std::uint32_t to : hosts) {

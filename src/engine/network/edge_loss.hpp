@@ -11,10 +11,10 @@
 
 namespace conclave {
 
-/// Null unless the platform has an edge with loss. `placed` has the host of each agent.
+/// Returns null unless the platform has an edge with loss. `placed` has the host of each agent.
 std::unique_ptr<const LinkRule> edge_loss_rule(const Scenario& scenario, const std::vector<std::uint32_t>& placed);
 
-/// The mean loss rate of the routes from one host to the others of these.
+/// The mean loss rate of the routes from one host to the other `hosts`.
 double mean_edge_loss(const Platform& platform, std::uint32_t from, std::span<const std::uint32_t> hosts);
 
 }  // namespace conclave

@@ -32,7 +32,7 @@ class LinkRate {
   explicit LinkRate(SerialisationRate nominal, std::span<const BandwidthCut> cuts = {})
       : nominal_(nominal), cuts_(cuts) {}
 
-  /// The rate at this time. All other members follow from this one.
+  /// The rate at this time. All other methods follow from this one.
   Period at(Time time) const { return cuts_.empty() ? Period{nominal_, kNever} : limited_at(time); }
 
   /// True if the rate does not change between two times.

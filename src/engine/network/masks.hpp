@@ -1,5 +1,5 @@
-// A mask for each of many numbers, of which consecutive ones mostly have the same: it takes memory by the ranges that
-// were named, not by the numbers.
+// A bit mask for each of many numbers, where consecutive numbers mostly have the same mask. Its memory grows with the
+// ranges that were added, not with the numbers.
 #pragma once
 
 #include <algorithm>
@@ -30,7 +30,7 @@ class Masks {
     std::uint32_t mask;  ///< the mask of all numbers from `first` to the next step
   };
 
-  /// The step that begins at this number, made if there is none.
+  /// Returns the position of the step that begins at this number, and inserts that step if there is none.
   std::size_t split(std::uint32_t at) {
     const auto step = std::lower_bound(steps_.begin(), steps_.end(), at,
                                        [](const Step& each, std::uint32_t wanted) { return each.first < wanted; });

@@ -20,7 +20,7 @@ class PeerQueues {
   /// `unrecorded` bytes of earlier messages leave by `until`.
   PeerQueues(std::uint64_t unrecorded, Time until) : unrecorded_(unrecorded), unrecorded_until_(until) {}
 
-  /// A copy whose last bit leaves at `left`. Requires that these times ascend for each peer.
+  /// Adds a copy whose last bit leaves at `left`. Requires that these times ascend for each peer.
   void add(Time now, AgentId peer, std::uint64_t bytes, Time left) {
     std::vector<Copy>& copies = copies_[peer];
     const std::uint64_t begin = copies.empty() ? 0 : copies.back().end;
@@ -38,7 +38,7 @@ class PeerQueues {
     return unrecorded + (waiting == copies.end() ? 0 : copies.back().end - waiting->begin);
   }
 
-  /// The agent's host has gone down.
+  /// Call it when the agent's host goes down.
   void clear() { *this = PeerQueues(0, {}); }
 
  private:

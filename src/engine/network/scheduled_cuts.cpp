@@ -19,8 +19,11 @@ class ScheduledCuts final : public CutSchedule {
   ScheduledCuts(const Simulation& simulation, std::vector<LinkScope> partitions)
       : partitions_(std::move(partitions)), outages_(simulation.outages), loopback_(simulation.routes.loopback) {
     if (has_radio_range(simulation.scenario.roster)) movement_ = simulation.mobility->log();
+
     std::map<std::uint32_t, std::uint32_t> residents;
     for (const Agent& placed : simulation.agents) residents[placed.host]++;
+
+    // Agents with the same key are cut off in the same way, and form one side.
     std::map<std::vector<std::uint32_t>, std::uint32_t> sides;
     for (const Agent& placed : simulation.agents) {
       const std::uint32_t host = placed.host, zone = simulation.routes.zone[host];
@@ -30,6 +33,7 @@ class ScheduledCuts final : public CutSchedule {
         key.insert(key.end(), {partition.directions_from(placed.id), partition.directions_to(placed.id)});
       const GroupPlaces* located = movement_ ? places_of(simulation.scenario.roster, placed.id) : nullptr;
       if (located) key.push_back(index(placed.id));
+
       const auto next = static_cast<std::uint32_t>(sides.size());
       const auto& access = simulation.routes.access[host];
       // A profile may lower any latency.
@@ -65,6 +69,7 @@ class ScheduledCuts final : public CutSchedule {
       const TimeWindow window{partitions_[i].from(), partitions_[i].until()};
       if (during.overlaps(window) && partitions_[i].covers_link(from, to)) found.push_back({i + 1, window});
     }
+
     const Place &sender = places_[index(from)], &receiver = places_[index(to)];
     if (sender.host == receiver.host) return found;
     const auto add = [&](const auto& lists, const auto& key) {
@@ -101,7 +106,7 @@ class ScheduledCuts final : public CutSchedule {
     bool shares_host;
     Duration up;  ///< the latency of its access link
     Duration down;
-    double range;  ///< 0 if none applies
+    double range;  ///< The agent's radio range, or 0 if none applies.
   };
 
   const std::vector<LinkScope> partitions_;
@@ -109,7 +114,7 @@ class ScheduledCuts final : public CutSchedule {
   const Duration loopback_;
   std::shared_ptr<const MovementLog> movement_;  ///< null without `network.range`
   Duration least_up_ = kLongestDuration;
-  std::vector<Place> places_;  ///< by agent
+  std::vector<Place> places_;  ///< The place of each agent.
 };
 
 /// True for a fault that is no partition, but loses every message on its links.
@@ -143,6 +148,7 @@ void share_link_cuts(const Simulation& simulation, const std::vector<std::string
     if (!cuts) cuts = std::make_shared<const ScheduledCuts>(simulation, simulation.link_faults.complete_partitions());
     return cuts;
   };
+
   for (Observer* observer : observers) {
     if (auto* recorder = dynamic_cast<FaultRecorder*>(observer)) {
       if (recorder->records_cuts()) recorder->cuts().set_schedule(schedule());

@@ -12,6 +12,7 @@ void SlowStartNote::offer(SerialisationRate rate, Duration latency, std::uint64_
   const Duration plain = latency + rate.of(bytes);
   const Duration delay = slow_start_delay(bytes, kInitialWindow, 2 * latency, rate.of(kSegmentBytes));
   if (delay < std::max(plain, delay_.load(std::memory_order_relaxed))) return;
+
   const std::scoped_lock lock(mutex_);
   worst_ = std::max(worst_, std::optional(std::tuple(delay, bytes, 2 * latency, plain)));
   delay_.store(std::get<0>(*worst_), std::memory_order_relaxed);

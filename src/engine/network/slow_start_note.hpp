@@ -1,4 +1,4 @@
-// For a run without TCP: the message that slow start would have delayed most.
+// Finds the message of a run without TCP that slow start would have delayed most.
 #pragma once
 
 #include <atomic>
@@ -19,11 +19,11 @@ class SlowStartNote {
  public:
   static constexpr std::uint64_t kInitialWindow = 10;
 
-  /// Messages that are not larger need not be offered.
+  /// Messages of at most this size need not be offered.
   static constexpr std::uint64_t kBytesMin = kInitialWindow * kSegmentBytes;
   /// Considers a message on a path with this rate and one-way latency.
   void offer(SerialisationRate rate, Duration latency, std::uint64_t bytes);
-  /// Nothing unless a message would take twice as long, and at least 100 ms longer.
+  /// Returns nothing unless a message would take twice as long, and at least 100 ms longer.
   std::optional<Advisory> text() const;
 
  private:

@@ -28,10 +28,12 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
     close_slice();
     slice_begins_ = departure.id.departed - departure.id.departed.time_since_epoch() % kLoadSlice;
   }
+
   const auto add_copies = [&](std::uint32_t to, std::uint32_t copies) {
     const std::vector<std::uint32_t>& trunks = routes.trunks_on_the_way(zone, to);
     if (!trunks.empty()) add_to_zone(simulation, from, {to, trunks, copies, departure.bytes, {begins, ends}});
   };
+
   if (departure.to.is_one() || departure.to.as_list()) {
     zones_.clear();
     departure.to.each(from.id, [&](AgentId id, std::uint32_t) {
@@ -46,6 +48,7 @@ void TrunkCrossings::add(Simulation& simulation, const Agent& from, const Depart
     }
     return;
   }
+
   const AgentRange range = departure.to.as_range();
   const Audience& receivers = audience(simulation, range);
   for (std::uint32_t to = 0; to < routes.zones; to++) {

@@ -24,16 +24,16 @@ struct TrunkCrossing {
 
 class TrunkCrossings {
  public:
-  /// A message whose copies leave the sender's access link in this time.
+  /// Adds a message whose copies leave the sender's access link from `begins` to `ends`.
   void add(Simulation& simulation, const Agent& from, const Departure& departure, Time begins, Time ends);
   /// Takes back the part of a copy that would have left after its sender crashed.
   void take_back(const Simulation& simulation, const Agent& from, AgentId to, std::uint64_t bytes, TimeWindow leaving,
                  Time crash);
-  /// All since the last call.
+  /// Returns the crossings since the last call.
   std::vector<TrunkCrossing> take();
 
  private:
-  /// Receivers of a broadcast by zone: counted once.
+  /// The number of a broadcast's receivers in each zone, which is counted once for each range.
   struct Audience {
     AgentRange to;
     std::vector<std::uint32_t> by_zone;

@@ -49,6 +49,7 @@ void TrunkLoads::add(const TrunkCrossing& crossing) {
 void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
   const Time until = std::min(crossing.ends, simulation_.stop_at);
   if (crossing.begins >= simulation_.stop_at) return;
+
   if (until.time_since_epoch() >= slice_ * std::int64_t{kLoadSlices}) stretch_to(load_slice_at(until));
   if (loads_.size() <= crossing.trunk) loads_.resize(simulation_.routes.trunks.size());
   if (!loads_[crossing.trunk]) loads_[crossing.trunk] = std::make_unique<Load>();
@@ -57,7 +58,7 @@ void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
   load.last = std::max(load.last, until - until.time_since_epoch() % kLoadSlice);
 
   const std::int64_t sign = crossing.is_taken_back ? -1 : 1;
-  // Rounded up to each instant, not in each slice: so the sum of two is what one of twice the length has.
+  // The bytes are rounded at each instant and not in each slice, so two slices sum to what one of twice the length has.
   const auto carried_by = [&](Time at) -> std::int64_t {
     __extension__ using Wide = unsigned __int128;
     at = std::min(at, simulation_.stop_at);
@@ -66,6 +67,7 @@ void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
     return sign * static_cast<std::int64_t>(static_cast<Wide>(crossing.bytes) * (at - crossing.begins).count() /
                                             (crossing.ends - crossing.begins).count());
   };
+
   const std::int64_t all = carried_by(kNever);
   std::int64_t before = 0;
   for (std::int64_t i = crossing.begins.time_since_epoch() / slice_, last = until.time_since_epoch() / slice_;
@@ -74,7 +76,7 @@ void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
     load.bytes.add(Time(slice_ * i), by_now - before);
     before = by_now;
   }
-  if (simulation_.tcp) return;  // the queue is real
+  if (simulation_.tcp) return;  // TCP models the queue itself.
 
   load.queue.advance(settled_, capacity(crossing.trunk));
   const std::int64_t first = crossing.begins.time_since_epoch() / kLoadSlice,
@@ -82,6 +84,7 @@ void TrunkLoads::add_evenly(const TrunkCrossing& crossing) {
   const std::int64_t in_first = first < last ? carried_by(Time(kLoadSlice * (first + 1))) : all;
   load.queue.changes[first].bytes += in_first;
   if (first == last) return;
+
   const std::int64_t between = last - first - 1;
   const std::int64_t rate = between == 0 ? 0 : (carried_by(Time(kLoadSlice * last)) - in_first) / between;
   load.queue.changes[first + 1].rate += rate;
@@ -166,6 +169,7 @@ std::vector<TrunkUse> TrunkLoads::uses(Time until) const {
 /// One warning describes the link with the highest peak, and counts the others.
 void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   constexpr double kFull = 1.001;  // a sender that queues there fills the link, to within rounding
+
   const std::vector<Trunk>& trunks = simulation_.routes.trunks;
   std::vector<std::string> links;
   std::size_t worst = 0;
@@ -173,6 +177,7 @@ void TrunkLoads::report(std::vector<Advisory>& warnings) const {
   for (std::size_t trunk = 0; trunk < loads_.size(); trunk++) {
     if (!loads_[trunk] || trunks[trunk].host != Trunk::kShared) continue;
     if (trunks[trunk].has_one_sender) continue;
+
     FluidQueue queue = loads_[trunk]->queue;
     queue.advance(std::numeric_limits<std::int64_t>::max(), capacity(trunk));
     const double wait_s = std::min(queue.most_bytes / trunks[trunk].bytes_per_second, seconds(kLongestDuration));
@@ -186,6 +191,7 @@ void TrunkLoads::report(std::vector<Advisory>& warnings) const {
     links.push_back(trunks[trunk].link);
   }
   if (links.empty()) return;
+
   const std::string overload =
       peak(worst) > kFull
           ? fmt::format("{:.1f} times within {}", peak(worst), text(slice_))

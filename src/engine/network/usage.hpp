@@ -1,5 +1,5 @@
-// How much of hosts and links a run has used, and how long messages waited for them: the part of the metrics that says
-// what is the bottleneck.
+// Measures how much of hosts and links a run has used, and how long messages waited for them. These metrics show the
+// bottleneck.
 #pragma once
 
 #include <map>
@@ -16,7 +16,7 @@ namespace conclave {
 /// the work cannot end, and their number grows with the logarithm of the run's length.
 class UsageSampler {
  public:
-  /// Borrows both.
+  /// Borrows both arguments.
   UsageSampler(Simulation& simulation, const std::vector<simgrid::s4u::Host*>& hosts);
 
   /// The time of the sample after the one at `previous`, as a multiple of `window`.

@@ -51,10 +51,12 @@ FlowLinks::FlowLinks(Simulation& simulation) : simulation_(simulation) {
 FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const StartFlow& flow, Time now) {
   Places places = places_of(route);
   if (agents_.empty()) return places;
+
   double slowest = std::numeric_limits<double>::max();
   for (const std::uint32_t place : places) slowest = std::min(slowest, links_[place].own);
   const double alone_ns = std::min(1e9 * static_cast<double>(flow.bytes) / slowest, 1e18);
   const Duration shortest = std::max(kShortestSlice, Duration(std::llround(alone_ns)) / kSlices);
+
   for (std::size_t i = 0; i < places.size(); i++) {
     Link& link = links_[places[i]];
     if (i == 0) add_end(link, flow.from, true);
@@ -65,6 +67,7 @@ FlowLinks::Places FlowLinks::take(const std::vector<sg::Link*>& route, const Sta
     if (simulation_.traffic && shared(*link.link)) slice(places[i], now);
     want_told(places[i]);
   }
+
   tell();
   return places;
 }
@@ -180,6 +183,7 @@ void FlowLinks::limit(std::uint32_t place, Time now) {
 void FlowLinks::begin(std::uint32_t place, Time now) {
   limit(place, now);
   Link& link = links_[place];
+
   link.since = link.until = now;
   link.carried = 0;
   for (LinkTraffic* messages : link.messages) link.carried += messages->carried(now);
@@ -211,6 +215,7 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
   Link& link = links_[place];
   auto look = looks_.extract({link.until, place});
   if (link.messages.empty()) find_trunk(link);  // routes may be looked up later
+
   double carried = 0;
   for (LinkTraffic* messages : link.messages) carried += messages->carried(now);
   const double ended = seconds(now - link.since);
@@ -218,12 +223,14 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
     link.unforeseen = std::max(0.0, (carried - link.carried) / ended - link.foreseen);
     link.owed += carried - link.carried - link.left_out * ended;
   }
+
   const Duration wanted = std::max(link.shortest, (now - link.begun) / kSlices);
   const auto step = static_cast<std::int64_t>(std::bit_floor(static_cast<std::uint64_t>(wanted.count())));
   link.since = now;
   // Align the ends of slices, so that many links change at once and SimGrid recomputes its shares only once.
   link.until = Time(Duration((nanoseconds(now) / step + 2) * step));
   link.carried = carried;
+
   const double length = seconds(link.until - now);
   double foreseen = -carried;
   for (const LinkTraffic* messages : link.messages) foreseen += messages->carried_by(link.until);
@@ -241,11 +248,13 @@ void FlowLinks::slice(std::uint32_t place, Time now) {
   const auto left_out = [&] { return link.owed / length + link.foreseen + link.unforeseen; };
   const auto noticed = [&] { return std::abs(left_out() - link.left_out) > kNoticed * most; };
   if (!noticed()) return;
+
   // Bandwidth that flows left unused, because their bottleneck is elsewhere, repays what they owe to messages.
   const double for_flows = most - link.left_out;
   const double spare = for_flows - rate_of_flows(*link.link);
   if (spare > kSpare * for_flows) link.owed = std::max(0.0, link.owed - spare * ended);
   if (!noticed()) return;
+
   link.left_out = std::clamp(left_out(), 0.0, most);
   want_told(place);
 }

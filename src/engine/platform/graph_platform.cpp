@@ -20,7 +20,7 @@ namespace sg = simgrid::s4u;
 struct BuiltGraph {
   explicit BuiltGraph(std::shared_ptr<const PlatformGraph> given) : graph(std::move(given)), routes(*graph) {}
 
-  /// With the access links at both ends; empty if there is no path.
+  /// Returns the route with the access links at both ends; empty if there is no path.
   std::vector<sg::Link*> links_between(std::uint32_t from, std::uint32_t to) {
     const std::vector<GraphRoutes::Arc> path = routes.path(from, to);
     if (path.empty()) return {};
@@ -39,7 +39,7 @@ struct BuiltGraph {
   std::set<std::pair<std::uint32_t, std::uint32_t>> with_routes;  ///< pairs whose route SimGrid has
 };
 
-/// Attached to each host of a graph, which owns it.
+/// This extension is attached to each host of a graph, which owns it.
 struct GraphHost {
   std::shared_ptr<BuiltGraph> built;
   std::uint32_t node = 0;
@@ -72,6 +72,7 @@ void build_graph_platform(sg::Engine& engine, std::shared_ptr<const PlatformGrap
   const std::vector<std::string>& names = built->graph->hosts;
   const auto add_zone = names.size() <= kGraphFlowHostsMax ? zones::add_full : zones::add_star;
   sg::NetZone* zone = built->zone = add_zone(zones::outside(engine), "platform.graph");
+
   for (std::uint32_t node = 0; node < names.size(); node++) {
     sg::Host* host = zones::add_host(zone, names[node], speeds.of(names[node], section.speed));
     host->set_core_count(static_cast<int>(section.cores))->seal();
@@ -81,6 +82,7 @@ void build_graph_platform(sg::Engine& engine, std::shared_ptr<const PlatformGrap
                                            {{}, section.upload.value_or(section.bandwidth)},
                                            {{}, section.download.value_or(section.bandwidth)}));
   }
+
   for (const GraphLink& edge : built->graph->links) {
     const sg::SplitDuplexLink* link = add_graph_link(
         zone, fmt::format("{}~{}", names[edge.nodes[0]], names[edge.nodes[1]]), edge.directions[0], edge.directions[1]);
@@ -103,8 +105,10 @@ void prepare_flow(const sg::Host& from, const sg::Host& to) {
   if (built.hosts.size() > kGraphFlowHostsMax)
     throw PlatformError(fmt::format("flows and transfers need a graph of at most {} nodes, and this one has {}",
                                     kGraphFlowHostsMax, built.hosts.size()));
+
   const std::uint32_t other = to.extension(GraphHost::extension())->node;
-  for (const auto& [a, b] : {std::pair(source->node, other), std::pair(other, source->node)}) {  // acknowledgements
+  // Acknowledgements need the way back.
+  for (const auto& [a, b] : {std::pair(source->node, other), std::pair(other, source->node)}) {
     if (a == b || !built.with_routes.emplace(a, b).second) continue;
     zones::Links links;
     for (const sg::Link* link : built.links_between(a, b)) links.emplace_back(link);

@@ -12,17 +12,18 @@
 
 namespace conclave {
 
-/// Nodes of a graph on which flows and transfers are possible: SimGrid needs a table of all pairs for them.
+/// The most nodes of a graph on which flows and transfers are possible, because SimGrid needs a table of all pairs for
+/// them.
 inline constexpr std::size_t kGraphFlowHostsMax = 2048;
 
 void build_graph_platform(simgrid::s4u::Engine& engine, std::shared_ptr<const PlatformGraph> graph,
                           const HostSpeeds& speeds);
 
-/// Host::route_to(), also for the hosts of a graph.
+/// Works as Host::route_to() does, but also for the hosts of a graph.
 void find_route(const simgrid::s4u::Host& from, const simgrid::s4u::Host& to, std::vector<simgrid::s4u::Link*>& links,
                 double& latency);
 
-/// Must precede a flow between two hosts: gives SimGrid their routes if they belong to a graph. Throws PlatformError.
+/// Gives SimGrid the routes between two hosts of a graph. Call it before a flow between any two. Throws PlatformError.
 void prepare_flow(const simgrid::s4u::Host& from, const simgrid::s4u::Host& to);
 
 }  // namespace conclave

@@ -17,7 +17,7 @@ class GraphRoutes {
   /// Borrows the graph.
   explicit GraphRoutes(const PlatformGraph& graph);
 
-  /// Empty if the nodes are not connected. Requires two different nodes.
+  /// Returns an empty path if the nodes are not connected. Requires two different nodes.
   std::vector<Arc> path(std::uint32_t from, std::uint32_t to);
 
  private:
