@@ -70,7 +70,11 @@ void Mechanics<Derived>::continue_step(Agent& agent, Time begun, Duration left) 
   const bool has_effects = !out_.empty();
   process.finish_step(begun, done, out_);
   if (has_effects) execute(agent, done);
-  process.next_alarm() <= now_ ? on_alarm(agent) : schedule_alarm(agent);
+  if (process.next_alarm() <= now_) {
+    on_alarm(agent);
+  } else {
+    schedule_alarm(agent);
+  }
 }
 
 template <class Derived>
@@ -81,7 +85,11 @@ void Mechanics<Derived>::abandon_step(Agent& agent) {
   for (const Effect& effect : process.step->effects.effects()) {
     const RecordPtr& said = std::get<Emit>(effect).event;
     if (said->as<RequestsWanted>()) continue;
-    said->as<WorkControl>() ? control(agent, now_, said) : stream_.emitted(agent.log, agent.id, now_, said);
+    if (said->as<WorkControl>()) {
+      control(agent, now_, said);
+    } else {
+      stream_.emitted(agent.log, agent.id, now_, said);
+    }
   }
   process.step.reset();
 }

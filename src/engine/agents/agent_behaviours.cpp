@@ -43,7 +43,11 @@ AgentBehaviours::Planned AgentBehaviours::plan(const Deployment& deployment, std
   std::vector<const BehaviourCatalog::Chosen*> layers;
   for (const Fault* fault : faults) {
     std::optional<StopPlan> stop = stop_plan_of(fault->behaviour, deployment);
-    stop ? process->add_stop(std::move(*stop), fault->entry, fault->gate) : layers.push_back(&fault->behaviour);
+    if (stop) {
+      process->add_stop(std::move(*stop), fault->entry, fault->gate);
+    } else {
+      layers.push_back(&fault->behaviour);
+    }
   }
 
   // An outage loses the writes of the step that it interrupts.
