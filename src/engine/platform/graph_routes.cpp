@@ -10,7 +10,7 @@ namespace conclave {
 namespace {
 
 constexpr GraphRoutes::Arc kNoArc = ~GraphRoutes::Arc{0};
-/// Entries of all shortest-path trees that are kept; beyond that they are computed again.
+/// The limit on the entries of all shortest-path trees that are kept. Beyond it, the trees are computed again.
 constexpr std::size_t kTreeEntriesMax = std::size_t{1} << 25;
 
 }  // namespace
@@ -23,6 +23,7 @@ std::vector<GraphRoutes::Arc> GraphRoutes::path(std::uint32_t from, std::uint32_
   const std::vector<Arc>& arcs = leaving_[from];
   const auto direct = std::partition_point(arcs.begin(), arcs.end(), [&](Arc arc) { return head(arc) < to; });
   if (direct != arcs.end() && head(*direct) == to) return {*direct};
+
   const std::vector<Arc>& tree = tree_of(from);
   std::vector<Arc> found;
   for (Arc arc = tree[to]; arc != kNoArc; arc = tree[tail(arc)]) found.push_back(arc);
@@ -34,12 +35,14 @@ std::vector<GraphRoutes::Arc> GraphRoutes::path(std::uint32_t from, std::uint32_
 const std::vector<GraphRoutes::Arc>& GraphRoutes::tree_of(std::uint32_t source) {
   if (const auto known = trees_.find(source); known != trees_.end()) return known->second;
   if (trees_.size() * leaving_.size() > kTreeEntriesMax) trees_.clear();
+
   std::vector<Arc>& tree = trees_[source];
   tree.assign(leaving_.size(), kNoArc);
   std::vector<Duration> distance(leaving_.size(), kLongestDuration + Duration(1));
   using Reached = std::pair<Duration, std::uint32_t>;
   std::priority_queue<Reached, std::vector<Reached>, std::greater<>> queue;
   queue.emplace(distance[source] = Duration(), source);
+
   while (!queue.empty()) {
     const auto [so_far, node] = queue.top();
     queue.pop();

@@ -31,6 +31,7 @@ void set_group_links(const Scenario& scenario, const std::vector<simgrid::s4u::H
                      const std::vector<std::uint32_t>& placed) {
   if (std::ranges::none_of(scenario.groups, [](const GroupSection& group) { return group.access_link != nullptr; }))
     return;
+
   std::vector<const GroupSection*> occupants(hosts.size());
   for (std::size_t position = 0; position < scenario.groups.size(); position++) {
     const GroupSection& group = scenario.groups[position];
@@ -44,6 +45,7 @@ void set_group_links(const Scenario& scenario, const std::vector<simgrid::s4u::H
             "the {} agents (the platform has {}), or separate `hosts` for these groups",
             earlier->name, group.name, name, placed.size(), hosts.size()));
       }
+
       occupants[host] = &group;
       if (!group.access_link) continue;
       set_link_direction(name + ".link_UP", group.access_link->from_host(), group.access_link->latency);

@@ -25,7 +25,7 @@ class HostMeter {
   /// Borrows the hosts. `energy` requires the plugin.
   void attach(const std::vector<simgrid::s4u::Host*>& hosts, bool energy);
 
-  /// A computation begins (1) or ends (-1). Requires that SimGrid's clock shows this time.
+  /// Records that a computation begins (1) or ends (-1). Requires that SimGrid's clock shows this time.
   void change_load(std::uint32_t host, int computations, Time at);
   /// Call it whenever the host's power may change, with SimGrid's time.
   void read_energy(const simgrid::s4u::Host& host, Time at);

@@ -32,6 +32,7 @@ class HostOccupancy {
         occupant_(hosts, kFree) {
     for (std::uint32_t agent = 0; agent < host_of_agent.size(); agent++)
       if (choices.of_agent[agent] == HostChoices::kGraphNode) occupy(host_of_agent[agent], agent);
+
     for (std::uint32_t agent = 0; agent < host_of_agent.size(); agent++) {
       const std::uint32_t choice = choices.of_agent[agent];
       if (is_free(host_of_agent[agent]) || choice == HostChoices::kNamedHost || choice == HostChoices::kGraphNode)
@@ -62,6 +63,7 @@ class HostOccupancy {
 
   void move_unconstrained(const std::vector<std::uint32_t>& zone_of_host) {
     if (unconstrained_.empty()) return;
+
     std::vector<std::vector<std::uint32_t>> hosts_of_zone(std::ranges::max(zone_of_host) + 1);
     std::vector<std::uint32_t> hosts;
     for (std::uint32_t host = 0; host < occupant_.size(); host++) {
@@ -69,6 +71,8 @@ class HostOccupancy {
       hosts_of_zone[zone_of_host[host]].push_back(host);
       hosts.push_back(host);
     }
+
+    // An agent prefers a host in its own zone.
     std::vector<HostSpan> zones(hosts_of_zone.begin(), hosts_of_zone.end());
     move_to_free_hosts(unconstrained_,
                        [&](std::uint32_t agent) -> HostSpan& { return zones[zone_of_host[host_of_agent_[agent]]]; });
@@ -85,11 +89,12 @@ class HostOccupancy {
     host_of_agent_[agent] = host;
   }
 
-  /// False if the agent has no other host to go to. The caller must occupy its former host.
+  /// Returns false if the agent has no other host to go to. The caller must occupy its former host.
   bool move_away(std::uint32_t agent) {
     const std::uint32_t choice = choices_.of_agent[agent];
     if (choice == HostChoices::kAnyHost) unconstrained_.push_back(agent);
     if (choice >= pools_.size()) return choice == HostChoices::kAnyHost;
+
     const auto host = take_fitting_host(pools_[choice], [this](std::uint32_t each) { return is_free(each); });
     if (host) occupy(*host, agent);
     return host.has_value();
@@ -108,8 +113,8 @@ class HostOccupancy {
 
   std::vector<std::uint32_t>& host_of_agent_;
   const HostChoices& choices_;
-  std::vector<HostSpan> pools_;                        ///< the part of each pool that may still have free hosts
-  std::vector<std::uint32_t> occupant_;                ///< by host; of several agents, the last that has named it
+  std::vector<HostSpan> pools_;          ///< the part of each pool that may still have free hosts
+  std::vector<std::uint32_t> occupant_;  ///< The agent on each host; of several, the last that has named it.
   std::vector<std::uint32_t> pooled_, unconstrained_;  ///< the agents that still need a host
 };
 

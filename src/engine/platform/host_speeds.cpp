@@ -14,11 +14,13 @@ namespace conclave {
 HostSpeeds::HostSpeeds(const Scenario& scenario) {
   if (std::ranges::none_of(scenario.groups, [](const GroupSection& group) { return group.host_speed != nullptr; }))
     return;
+
   const Placement placement = placement_among(scenario, planned_hosts(scenario.platform));
   const std::vector<std::uint32_t>& placed = placement.host_of_agent;
   const ComputeSpeed usual = std::visit(Overload{[](const PlatformFile& file) { return file.graph->section.speed; },
                                                  [](const auto& generated) { return generated.speed; }},
                                         scenario.platform);
+
   const Roster& roster = scenario.roster;
   for (std::size_t position = 0; position < scenario.groups.size(); position++) {
     const HostSpeedSetting* stated = scenario.groups[position].host_speed.get();
@@ -28,6 +30,7 @@ HostSpeeds::HostSpeeds(const Scenario& scenario) {
       const ComputeSpeed own = stated ? stated->of_rank(agents.rank(id)) : usual;
       const ComputeSpeed earlier = by_host_.try_emplace(placement.hosts[host], own).first->second;
       if (earlier == own) continue;
+
       const AgentId first = agent(static_cast<std::size_t>(std::ranges::find(placed, host) - placed.begin()));
       throw PlatformError(fmt::format(
           "{} and {} differ in `host_speed` ({} and {}), but share the host `{}`; expected a host for each of the {} "

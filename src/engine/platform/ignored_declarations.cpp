@@ -35,9 +35,10 @@ std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
                                            const std::vector<simgrid::s4u::Host*>& hosts, bool energy,
                                            const std::vector<std::string>& fatpipe_clusters,
                                            const std::vector<std::string>& ignored_speeds) {
-  std::map<std::string, std::vector<std::string>> owners;  // by declaration
+  std::map<std::string, std::vector<std::string>> owners;  // The hosts or links that have each declaration.
   if (!ignored_speeds.empty())
     owners["for `handling` and signatures under `processors: shared`, the speed profile"] = ignored_speeds;
+
   std::vector<std::string> unmetered;
   for (const simgrid::s4u::Host* host : hosts) {
     for (const simgrid::s4u::Disk* disk : host->get_disks())
@@ -50,20 +51,24 @@ std::vector<Advisory> ignored_declarations(const simgrid::s4u::Engine& engine,
         if (!metered || (key != kWattages && key != kWattageOff))
           owners[fmt::format("the property `{}`", key)].push_back(host->get_name());
   }
+
   std::vector<simgrid::s4u::Link*> links = engine.get_all_links();
   for (const std::string& cluster : fatpipe_clusters)
     if (!has_unshared_host_link(cluster, links))
       owners["`sharing_policy=\"FATPIPE\"`, which SimGrid ignores for a cluster, so that connections share the links"]
           .push_back(cluster);
+
   std::erase_if(links, [](const auto* link) { return !link->get_properties() || link->get_properties()->empty(); });
   std::ranges::sort(links, {}, [](const auto* link) { return link->get_name(); });
   for (const simgrid::s4u::Link* link : links)
     for (const auto& [key, value] : *link->get_properties())
       owners[fmt::format("the link property `{}`", key)].push_back(link->get_name());
+
   std::vector<std::string> ignored;
   ignored.reserve(owners.size());
   for (const auto& [declaration, names] : owners)
     ignored.push_back(fmt::format("{} of {}", declaration, first_names(names)));
+
   std::vector<Advisory> notes;
   if (!ignored.empty())
     notes.push_back(

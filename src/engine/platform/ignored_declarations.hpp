@@ -1,4 +1,4 @@
-// What a platform file declares and a run does not use.
+// Finds the declarations of a platform file that a run does not use.
 #pragma once
 
 #include <string>

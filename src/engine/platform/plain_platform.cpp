@@ -32,6 +32,7 @@ bool is_plain_tag(std::string_view tag) {
 bool is_plain_platform(const PlatformFile& platform) {
   if (platform.graph) return true;
   if (platform.path.extension() != ".xml") return false;
+
   const InputFile file = read_input(platform.path, InputKind::external);
   const std::string_view text = *file.text;
   for (std::size_t at = text.find('<'); at != std::string_view::npos;) {

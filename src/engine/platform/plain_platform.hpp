@@ -1,4 +1,4 @@
-// Tells the platform files that a process can load one after the other.
+// Recognises the platform files that a process can load one after the other.
 #pragma once
 
 #include "scenario/scenario.hpp"

@@ -36,6 +36,7 @@ class Tidier {
         out_.text += take(std::min(rest_.find('<'), rest_.size()));
       }
     }
+
     if (!settings_.empty()) {
       out_.notes.push_back(fmt::format("settings of the platform file that are not about its machines are left out: {}",
                                        join_text(settings_, ", ")));
@@ -44,7 +45,7 @@ class Tidier {
       out_.notes.push_back(
           fmt::format("profiles are left out, for their files are not there: {}", join_text(missing_, ", ")));
     }
-    if (links_connected_) {  // it aborts on them
+    if (links_connected_) {  // SimGrid aborts on such connections.
       out_.notes.push_back(
           "`trace_connect` is left out for links, which SimGrid refuses: give them a `bandwidth_file`, `latency_file` "
           "or "
@@ -63,7 +64,7 @@ class Tidier {
     const std::size_t at = rest_.find(end);
     return take(at == std::string_view::npos ? rest_.size() : at + end.size());
   }
-  /// Up to the `>` that is in no value.
+  /// Takes the text up to the first `>` outside a quoted value.
   std::string_view take_tag() {
     char quote = 0;
     for (std::size_t i = 0; i < rest_.size(); i++) {
@@ -93,9 +94,11 @@ class Tidier {
       if (!closed) leave_out(take_through(fmt::format("</{}>", name)));
       return;
     }
+
     if (name == "prop" && value_of(tag, "id") == kWattages) out_.profiled.wattages = true;
     if (name == "cluster" && value_of(tag, "sharing_policy") == "FATPIPE")
       out_.fatpipe_clusters.push_back(value_of(tag, "id"));
+
     if (name == "config") in_config_ = !closed;
     if (tag.starts_with("</config")) in_config_ = false;
     if (in_config_ && name == "prop") {
@@ -107,6 +110,7 @@ class Tidier {
         return;
       }
     }
+
     take_profiles(tag);
   }
 
@@ -117,7 +121,7 @@ class Tidier {
     return found;
   }
 
-  /// A trace of which nobody has the file: whatever it is connected to stays as it begins.
+  /// True for a trace whose file is missing. The resource that it is connected to then keeps its initial value.
   bool lacks_file(std::string_view tag) {
     const std::string file = value_of(tag, "file");
     if (file.empty() || exists(file)) return false;
@@ -126,7 +130,7 @@ class Tidier {
     return true;
   }
 
-  /// Whether a connection of a trace is for SimGrid.
+  /// True if this `trace_connect` is passed on to SimGrid.
   bool connects(std::string_view tag) {
     if (std::find(absent_.begin(), absent_.end(), value_of(tag, "trace")) != absent_.end()) return false;
     const std::string kind = value_of(tag, "kind");
@@ -156,10 +160,12 @@ class Tidier {
     const std::size_t begin = tag.find_first_not_of(kBlank, from);
     const std::size_t equals = tag.find('=', from);
     if (begin == std::string_view::npos || equals == std::string_view::npos || equals < begin) return none;
+
     const std::size_t open = tag.find_first_not_of(kBlank, equals + 1);
     if (open == std::string_view::npos || (tag[open] != '"' && tag[open] != '\'')) return none;
     const std::size_t close = tag.find(tag[open], open + 1);
     if (close == std::string_view::npos) return none;
+
     std::string_view name = tag.substr(begin, equals - begin);
     name = name.substr(0, name.find_first_of(kBlank));
     return {begin, name, tag.substr(open + 1, close - open - 1), close + 1};
@@ -175,18 +181,20 @@ class Tidier {
     return {};
   }
 
-  /// Leaves out the profiles that are not for SimGrid, or whose files nobody has.
+  /// Copies the tag without the profiles that are not for SimGrid, or whose files are missing.
   void take_profiles(std::string_view tag) {
     std::size_t copied = 0;
     for (std::size_t at = first_attribute(tag); at < tag.size();) {
       const Attribute attribute = next_attribute(tag, at);
       at = attribute.end;
       if (std::find(kProfiles.begin(), kProfiles.end(), attribute.name) == kProfiles.end()) continue;
+
       const std::string file(attribute.value);
       const bool there = exists(file);
       if (!there) note(missing_, file);
       out_.profiled.any = out_.profiled.any || there;
       out_.profiled.latencies = out_.profiled.latencies || (there && attribute.name == "latency_file");
+
       const bool kept = there && keeps(attribute.name);
       if (kept && profiles_ != KeptProfiles::latencies_as_bandwidths) continue;
       out_.text += tag.substr(copied, attribute.begin - copied);
@@ -205,8 +213,8 @@ class Tidier {
   bool in_config_ = false;
   bool links_connected_ = false;
   std::vector<std::string> settings_;
-  std::vector<std::string> missing_;  ///< files of profiles
-  std::vector<std::string> absent_;   ///< traces that needed one of them
+  std::vector<std::string> missing_;  ///< The profile files that do not exist.
+  std::vector<std::string> absent_;   ///< The traces that need one of those files.
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Platform files as people have them: what is not about hosts, links and routes is left out before SimGrid reads them,
-// and said.
+// Prepares a platform file for SimGrid. It removes the parts that are not about hosts, links and routes, and reports
+// them in notes.
 #pragma once
 
 #include <filesystem>

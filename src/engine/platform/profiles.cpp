@@ -44,6 +44,7 @@ class Player {
       double& lowest = speeds_.try_emplace(host.get_name(), 1.0).first->second;
       lowest = std::min(lowest, host.get_available_speed());
     });
+
     play(platform, until, KeptProfiles::all, [](const sg::Link& link) { return link.get_bandwidth(); });
     for (const auto& [host, lowest] : speeds_) text_ += fmt::format("{} 0 {} {}\n", kSpeed, lowest, host);
     flush();
@@ -98,7 +99,7 @@ class Player {
   std::string text_;
   std::size_t changes_ = 0;
   std::map<const sg::Link*, std::optional<double>> untold_;  ///< initial values that are not written yet
-  std::map<std::string, double> speeds_;  ///< by host whose speed changes: its lowest share of the full speed
+  std::map<std::string, double> speeds_;  ///< The lowest share of the full speed, for each host whose speed changes.
 };
 
 std::string read_back(int memory) {
@@ -112,11 +113,13 @@ std::string read_back(int memory) {
 
 Profiles read_changes(const std::string& text) {
   Profiles profiles;
-  std::map<std::pair<std::string, std::string>, std::size_t> off;  // by kind and name: index of the open outage
+  // The index of the open outage of each kind and name.
+  std::map<std::pair<std::string, std::string>, std::size_t> off;
   std::istringstream lines(text);
   std::string what, whose;
   std::int64_t ns = 0;
   double value = 0;
+
   while (lines >> what >> ns >> value && lines.get() && std::getline(lines, whose)) {
     if (what == kSpeed) {
       profiles.lowest_speeds[whose] = value;
@@ -126,6 +129,7 @@ Profiles read_changes(const std::string& text) {
       (what == kRate ? profiles.rates : profiles.latencies)[whose].push_back({Time(Duration(ns)), value});
       continue;
     }
+
     const auto outage = off.find({what, whose});
     if (value == 0 && outage == off.end()) {
       off[{what, whose}] = profiles.outages.size();
@@ -145,6 +149,7 @@ Profiles read_changes(const std::string& text) {
 Profiles play_profiles(const PlatformFile& platform, Duration until) {
   const ProfileKinds kinds = profiles_of(platform);
   if (!kinds.any) return {};
+
   const int memory = memfd_create("profiles", MFD_CLOEXEC);
   if (memory < 0) throw PlatformError("no memory to play the profiles of the platform file in");
   try {
@@ -154,6 +159,7 @@ Profiles play_profiles(const PlatformFile& platform, Duration until) {
     close(memory);
     throw;
   }
+
   const std::string text = read_back(memory);
   close(memory);
   return read_changes(text);

@@ -23,6 +23,7 @@ void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid
     const auto name = std::ranges::find(regions.names, hosts[host]->get_englobing_zone()->get_name());
     region[zone] = static_cast<std::size_t>(name - regions.names.begin());
   }
+
   const std::uint64_t usual = regions.upload.value_or(regions.bandwidth).bits_per_second;
   const std::uint64_t core = regions.core_bandwidth.bits_per_second;
   for (std::uint32_t from = 0; from < table.zones; from++) {
@@ -31,6 +32,7 @@ void add_region_trunks(const RegionsPlatform& regions, const std::vector<simgrid
                                      ? usual
                                      : static_cast<std::uint64_t>(std::llround(fastest[from].bytes_per_second() * 8));
     if (has_shared_links || agents[from] <= core / upload) continue;
+
     table.trunks_between.resize(table.core.size());
     for (std::uint32_t to = 0; to < table.zones; to++) {
       if (region[from] == region[to]) continue;

@@ -1,4 +1,4 @@
-// How far the ways to all agents differ, from the end of a sender's access link on.
+// The least and greatest latencies of the routes to all agents, and their lowest rate, after a sender's access link.
 #pragma once
 
 #include <algorithm>

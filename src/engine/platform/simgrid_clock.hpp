@@ -3,8 +3,7 @@
 
 namespace conclave {
 
-/// To be called before a run moves the clock. If this SimGrid's clock cannot be reset, the run requires its own
-/// process.
+/// Call it before a run moves the clock. If this SimGrid's clock cannot be reset, the run requires its own process.
 void claim_simgrid_clock();
 
 /// Sets the clock to 0 where that is possible. Requires that no engine is running.

@@ -26,9 +26,10 @@ std::unique_ptr<sg::Engine> engine_with(const char* log, const std::vector<std::
     for (const std::string& setting : settings) sg::Engine::set_config(setting);
     return std::move(engine_ahead);
   }
+
   std::vector<std::string> arguments{"conclave", std::string("--log=") + log};
   for (const std::string& setting : settings) arguments.push_back("--cfg=" + setting);
-  std::vector<char*> argv(arguments.size() + 1);  // and a null
+  std::vector<char*> argv(arguments.size() + 1);  // The last entry stays null.
   std::transform(arguments.begin(), arguments.end(), argv.begin(),
                  [](std::string& argument) { return argument.data(); });
   int argc = static_cast<int>(arguments.size());

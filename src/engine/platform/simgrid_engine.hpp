@@ -11,14 +11,14 @@ class Engine;
 
 namespace conclave {
 
-/// What SimGrid says: only what it dies of, or its warnings as well.
+/// Log thresholds for SimGrid: only fatal errors, or warnings as well.
 inline constexpr const char* kOnlyCritical = "root.thresh:critical";
 inline constexpr const char* kWarningsToo = "root.thresh:warning";
 
-/// `settings` are those of its command line, as `network/model:CM02`.
+/// `settings` are options of SimGrid's command line, such as `network/model:CM02`.
 std::unique_ptr<simgrid::s4u::Engine> make_engine(const char* log, const std::vector<std::string>& settings = {});
 
-/// Changes what SimGrid says from now on.
+/// Changes SimGrid's log threshold from now on.
 void set_simgrid_log(const char* log);
 
 /// Does most of make_engine() ahead, for processes that will be forked from this one.

@@ -18,6 +18,7 @@ class UnsharedWorld {
     while (!executor_.interrupted()) {
       for (const WorldRequest& request : std::exchange(executor_.requests(), {}))
         std::visit([this](const auto& wanted) { carry_out(wanted); }, request);
+
       // An end is reported before anything else happens at its instant.
       const auto [end, ticket] = by_end_.empty() ? std::pair(kNever, Ticket()) : *by_end_.begin();
       executor_.run_until(end - Duration(1));

@@ -1,5 +1,5 @@
-// Parts of a platform, as SimGrid 4 and SimGrid 3 want them made: there a zone is made within another, here by itself,
-// and is then put into the other.
+// Creates the parts of a platform in SimGrid 3 and 4. Version 4 creates a zone within its parent. Version 3 creates it
+// alone, and it gets its parent afterwards.
 #pragma once
 
 #include <simgrid/version.h>
@@ -15,7 +15,7 @@ using Links = std::vector<sg::LinkInRoute>;
 
 #if SIMGRID_VERSION >= 40000
 
-/// What the outermost zone of ours is made within.
+/// The parent of our outermost zone.
 inline sg::NetZone* outside(const sg::Engine& engine) {
   return engine.get_netzone_root();
 }
@@ -34,11 +34,11 @@ inline sg::Link* add_link(sg::NetZone* zone, const std::string& name, double byt
 inline sg::SplitDuplexLink* add_split_link(sg::NetZone* zone, const std::string& name, double bytes_per_second) {
   return zone->add_split_duplex_link(name, bytes_per_second);
 }
-/// By which its routes to other zones leave it.
+/// Adds the router through which routes to other zones leave this one.
 inline void add_gateway(sg::NetZone* zone) {
   zone->set_gateway(zone->add_router(zone->get_name() + ".gateway"));
 }
-/// Between hosts or zones within `zone`, both ways; to its centre if `to` is nullptr.
+/// Adds a route in both directions between hosts or zones within `zone`, or to its centre if `to` is nullptr.
 template <class Place>
 void add_route(sg::NetZone* zone, const Place* from, const Place* to, const Links& links) {
   zone->add_route(from, to, links, true);

@@ -26,6 +26,7 @@ const Value* options_in(const GroupOrStack& stack, std::string_view component) {
 template <class Chosen>
 void record_changes(const Chosen& loaded, const Chosen& derived, Value& group) {
   if (same_value(loaded.options, derived.options)) return;
+
   const Value* recorded = group.find(derived.name);
   Value options = Value::map();
   for (const Value::Entry& option : derived.options.entries) {
@@ -72,6 +73,7 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     const Group& group = scenario_.roster.groups()[stacks.size()];
     const Deployment deployment{
         .roster = scenario_.roster, .group = group, .self = group.agents.first, .estimate = estimate};
+
     const std::ptrdiff_t earlier_notes = std::ssize(advisories_.notes);
     Derivation derivation(deployment, "agents." + section.name, advisories_);
     Stack& stack = stacks.emplace_back(Stack{section.protocol, section.layers});
@@ -81,12 +83,14 @@ void DerivedOptions::derive(const NetworkEstimate& estimate) {
     } catch (const UserError& error) {
       throw PlatformError(error.what());
     }
+
     std::vector<Advisory>& notes = advisories_.notes;
     const auto is_needless = [&](const Advisory& note) {
       return note.kind == kNoteOnLostState && !has_restart_without_state(scenario_, group.agents);
     };
     notes.erase(std::remove_if(notes.begin() + earlier_notes, notes.end(), is_needless), notes.end());
   }
+
   std::erase_if(advisories_.notes, [&](const Advisory& note) {
     return note.kind == kProtocolGrowth && text_named(note.values, "condition") == kAfterDisconnection &&
            !may_disconnect_agents(scenario_);
@@ -113,6 +117,7 @@ Value DerivedOptions::resolved() const {
   Value document = scenario_.resolved;
   std::vector<Value>& groups = document.find("agents")->items;
   CONCLAVE_ASSERT(groups.size() == stacks_.size());
+
   for (std::size_t i = 0; i < stacks_.size(); i++) {
     const GroupSection& loaded = scenario_.groups[i];
     for (std::size_t layer = 0; layer < loaded.layers.size(); layer++)

@@ -23,11 +23,11 @@ class DerivedOptions {
   /// Runs the hooks of all groups, once. Throws PlatformError if a component rejects its derived options.
   void derive(const NetworkEstimate& estimate);
 
-  /// By position of the group. Requires derive().
+  /// The stack of the group at this position. Requires derive().
   const Stack& stack(std::size_t group) const;
-  /// As NetworkEstimate::options().
+  /// Works as NetworkEstimate::options() does.
   const Value* find(std::string_view group, std::string_view component) const;
-  /// Those of the components' hooks, and the notes about long timers.
+  /// The warnings and notes of the components' hooks, and the notes about long timers.
   const Advisories& advisories() const { return advisories_; }
   /// The scenario's resolved form with the derived values. Requires derive().
   Value resolved() const;

@@ -65,6 +65,7 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
       if ((from[each] & to[each]) != 0) rate += (1 - rate) * losses[each].second;
     return rate;
   };
+
   PairsByLoss pairs;
   std::map<Masks, double> senders_by_masks, receivers_by_masks;
   for (const AgentId id : receivers) receivers_by_masks[masks(id, false)]++;
@@ -72,6 +73,7 @@ PairsByLoss pairs_by_loss(const std::vector<ScopedLoss>& losses, AgentRange send
     senders_by_masks[masks(id, true)]++;
     if (receivers.contains(id)) pairs[rate_between(masks(id, true), masks(id, false))]--;
   }
+
   for (const auto& [from, sending] : senders_by_masks)
     for (const auto& [to, receiving] : receivers_by_masks) pairs[rate_between(from, to)] += sending * receiving;
   std::erase_if(pairs, [](const auto& each) { return each.second == 0; });
@@ -94,6 +96,7 @@ double unavoidable_loss(const std::vector<ScopedLoss>& losses, AgentRange sender
   const PairsByLoss pairs = pairs_by_loss(losses, senders, receivers);
   const double highest = highest_unavoidable_rate(pairs);
   if (pairs.size() <= 1) return highest;
+
   double all = 0, lost = 0;
   for (const auto& [rate, count] : pairs) {
     all += count;
@@ -122,6 +125,7 @@ PlatformEstimate::PlatformEstimate(const DeploymentDescription& deployment, std:
   CONCLAVE_ASSERT(placed_.size() == deployment.roster.size());
   CONCLAVE_ASSERT(deployment.groups.size() == deployment.roster.groups().size());
   for (const std::uint32_t host : placed_) agents_on_[host]++;
+
   for (std::size_t position = 0; position < deployment.groups.size(); position++) {
     const GroupSection& group = deployment.groups[position];
     const auto add = [&](const Value& configured) {
@@ -132,6 +136,7 @@ PlatformEstimate::PlatformEstimate(const DeploymentDescription& deployment, std:
     add(group.protocol.options);
     for (const auto& layer : group.layers) add(layer.options);
   }
+
   if (deployment.network.tcp()) {
     const auto shared = std::make_shared<const std::vector<std::uint32_t>>(placed_);
     for (const LinkFault* fault : deployment.permanent_faults)
@@ -164,6 +169,7 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
   const std::scoped_lock lock(mutex_);
   const Delays& out = delays(span_of(senders), span_of(receivers));
   const Delays& back = delays(span_of(receivers), span_of(senders));
+
   const NetworkSection& network = deployment_.network;
   const double factor = network.model == NetworkModel::flow && network.fluid == FluidModel::LV08 ? kLv08Latency : 1;
   path.worst = scaled_by(std::max(out.worst, back.worst), factor);
@@ -172,11 +178,13 @@ PathEstimate PlatformEstimate::between(AgentRange senders, AgentRange receivers)
     path.worst += world->longest_propagation;
     path.typical += world->longest_propagation / 2;
   }
+
   path.bandwidth = least_known(share_of(slower(out.slowest, back.slowest), 1),
                                least_known(path.senders.bandwidth, path.receivers.bandwidth));
   path.header_bytes = network.header.bytes;
   if (network.tcp()) path.initial_window = network.initial_window;
   path.segment_loss = {.lasting = out.segment_loss, .peak = out.segment_loss};
+
   if (!access_limits_.empty()) {
     const Summary &from = summary(span_of(senders)), &to = summary(span_of(receivers));
     const double share = remaining_share(path.bandwidth, least_known(from.limit, to.limit));
@@ -201,6 +209,7 @@ ClockBounds PlatformEstimate::clock_bounds(AgentId id) const {
 Duration PlatformEstimate::latency(AgentId from, AgentId to) const {
   const std::uint32_t source = placed_[index(from)], target = placed_[index(to)];
   if (source == target || !routes_.on_demand()) return routes_.latency(source, target);
+
   const std::scoped_lock lock(mutex_);
   const std::optional<SampledRoute> route = sample_(source, target);
   if (!route) return kLongestDuration;
@@ -209,6 +218,7 @@ Duration PlatformEstimate::latency(AgentId from, AgentId to) const {
 
 PlatformEstimate::GroupSpan PlatformEstimate::span_of(AgentRange agents) const {
   if (agents.count == 0) return {0, 0};
+
   const std::vector<Group>& groups = deployment_.roster.groups();
   const std::uint64_t begin = index(agents.first), end = begin + agents.count;
   const auto first = std::partition_point(groups.begin(), groups.end(), [&](const Group& group) {
@@ -247,6 +257,7 @@ double PlatformEstimate::segment_loss(AgentRange senders, AgentRange receivers) 
     else
       partial.emplace_back(&scope, rate);
   }
+
   if (!partial.empty()) arrives *= 1 - unavoidable_loss(partial, senders, receivers);
   return 1 - arrives;
 }
@@ -255,6 +266,7 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
   const auto [known, fresh] = summaries_.try_emplace(span);
   Summary& made = known->second;
   if (!fresh) return made;
+
   std::map<std::uint32_t, ZoneShare> zones;
   for (std::size_t position = span.first; position < span.second; position++) {
     const GroupSection& group = deployment_.groups[position];
@@ -264,11 +276,13 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
       made.costs.every = made.costs.requests == 0 ? every : std::min(made.costs.every, every);
       made.costs.requests += group.workload->requests * group.count;
     }
+
     if (!access_limits_.empty() && has_workload())
       made.limit = least_known(
           made.limit, access_limits_.unavoidable(deployment_.roster.groups()[position]).value_or(Bandwidth{0}));
     if (group.disk)  // a replica stores the payloads of other groups
       made.costs.sync = std::max(made.costs.sync, group.disk->slow_sync_time(workloads_->largest_payload_bytes()));
+
     for (const AgentId id : deployment_.roster.groups()[position].agents) {
       const std::uint32_t host = placed_[index(id)];
       add_costs(group, host, made.costs);
@@ -283,6 +297,7 @@ const PlatformEstimate::Summary& PlatformEstimate::summary(GroupSpan span) const
       share.total_down_ns += static_cast<double>(access.down_latency.count());
     }
   }
+
   if (made.costs.download == made.costs.bandwidth) made.costs.download = {0};
   const std::size_t stride = routes_.on_demand() ? zones.size() / kSampledHostsMax + 1 : 1;
   std::size_t position = 0;
@@ -306,6 +321,7 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
   costs.speed = least_known(costs.speed, ComputeSpeed{static_cast<std::uint64_t>(machine.speed)});
   costs.host_cores = std::max(costs.host_cores, machine.cores);
   costs.own_cores = std::max(costs.own_cores, machine.cores / agents_on_[host]);
+
   if (routes_.on_demand()) return;
   // Flows share their host's link; messages have one link per agent.
   const std::uint32_t users = deployment_.network.model == NetworkModel::flow ? agents_on_[host] : 1;
@@ -317,7 +333,7 @@ void PlatformEstimate::add_costs(const GroupSection& group, std::uint32_t host, 
 
 SerialisationRate PlatformEstimate::access_rate(std::uint32_t host) const {
   if (!routes_.on_demand()) return slower(routes_.access[host].up, routes_.access[host].down);
-  // The table changes during the run, so it is not used: the first link of a route to some other agent stands in.
+  // The table changes during the run, so it is not used. The first link of a route to some other agent replaces it.
   const std::size_t stride = placed_.size() / kSampledHostsMax + 1;
   for (std::size_t i = 0; i < placed_.size(); i += stride) {
     const std::optional<SampledRoute> route = placed_[i] == host ? std::nullopt : sample_(host, placed_[i]);
@@ -326,7 +342,7 @@ SerialisationRate PlatformEstimate::access_rate(std::uint32_t host) const {
   return SerialisationRate::instant();
 }
 
-/// With a table, the latency between the access links; otherwise the whole route.
+/// With a table, the result is the part between the access links; otherwise it is the whole route.
 std::optional<RouteTable::Core> PlatformEstimate::route_between(const ZoneShare& from, const ZoneShare& to) const {
   if (!routes_.on_demand()) return routes_.between_zones(from.zone, to.zone);
   const std::optional<SampledRoute> route = sample_(from.host, to.host);
@@ -337,6 +353,7 @@ const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSp
   const auto [known, fresh] = delays_.try_emplace({from, to});
   Delays& made = known->second;
   if (!fresh) return made;
+
   for (const ZoneShare& a : summary(from).zones) {
     for (const ZoneShare& b : summary(to).zones) {
       const auto senders = static_cast<double>(a.agents), receivers = static_cast<double>(b.agents);
@@ -354,6 +371,7 @@ const PlatformEstimate::Delays& PlatformEstimate::delays(GroupSpan from, GroupSp
       }
     }
   }
+
   if (deployment_.network.tcp() && made.pairs > 0) made.segment_loss = segment_loss(agents_of(from), agents_of(to));
   return made;
 }

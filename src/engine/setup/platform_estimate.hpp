@@ -90,7 +90,7 @@ class PlatformEstimate final : public NetworkEstimate {
   AgentRange agents_of(GroupSpan span) const;
   bool has_workload() const;
   double segment_loss(AgentRange senders, AgentRange receivers) const;
-  // These require the lock.
+  // These methods require the lock.
   const Summary& summary(GroupSpan span) const;
   const Delays& delays(GroupSpan from, GroupSpan to) const;
   void add_costs(const GroupSection& group, std::uint32_t host, AgentsEstimate& costs) const;

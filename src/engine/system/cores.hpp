@@ -8,7 +8,8 @@
 
 namespace conclave {
 
-/// How many cores this process may run on. A job of a cluster or a container often has few of its machine's.
+/// How many cores this process may run on. A job of a cluster or a container often has only a few of its machine's
+/// cores.
 inline unsigned usable_cores() {
   cpu_set_t allowed{};
   if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) return static_cast<unsigned>(CPU_COUNT(&allowed));

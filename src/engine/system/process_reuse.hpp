@@ -8,7 +8,7 @@ namespace conclave {
 /// for the result of the run.
 struct ProcessIsUsed {};
 
-/// To be called before each run by a process that does several.
+/// A process that does several runs must call this before each.
 void begin_run_in_process();
 
 /// The current run must be the only one of its process. Throws ProcessIsUsed if it is not the first.

@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// One thread writes it. It has no effect on a run.
+/// One thread writes the beacon. It has no effect on a run.
 struct StepBeacon {
   /// From this many steps at one instant on, a further one is no progress.
   static constexpr std::uint64_t kStandstillSteps = 4096;

@@ -2,6 +2,10 @@
 // millions of them. Most have the same size and pass back to back, so an entry is only the broadcast's slot, in 4
 // bytes. The gap to the previous entry is stored only when it changes. Broadcasts that wait for a busy agent use the
 // same queue.
+//
+// A broadcast that waits for its receiver's link is not scheduled a second time. That would copy its pointer, and write
+// twice to a reference count that all receivers share. The executor merges this queue with the agent's other inputs
+// instead, and releases a broadcast only when all links have passed it.
 #pragma once
 
 #include <cstdint>
@@ -56,6 +60,7 @@ class Backlog {
   template <class Accept>
   [[gnu::always_inline]] void take_while(Words::Store& store, const Accept& accept) {
     if (empty()) return;
+
     End taken = taken_;  // a local copy, because the compiler must assume that accept() writes to the member
     std::size_t at = read_;
     for (const std::size_t size = words_.size(); at < size;) {
@@ -64,6 +69,7 @@ class Backlog {
       taken = next.end;
       at = next.at + 1;
     }
+
     taken_ = taken;
     read_ = at;
     if (empty()) {

@@ -46,6 +46,7 @@ class CoreWorker final : public TcpScheduler {
       while (!queue_.empty() && queue_.top().before(entry)) handle_next(hand_on);
       handle(entry, std::move(*burst), hand_on);
     }
+
     accepted_.clear();
     while (!queue_.empty() && queue_.top().time < ends) handle_next(hand_on);
   }

@@ -101,11 +101,13 @@ class SharedHosts {
         earliest = next_ns < first_ns ? member : earliest;
         first_ns = std::min(first_ns, next_ns);
       }
+
       const Time first{Duration(first_ns)}, second{Duration(second_ns)};
       if (first >= until) {
         host.is_active = first != kNever;
         return true;
       }
+
       // Another agent can send at its own next input, or in reply to the first step of this slice.
       const Time ends = host.count == 1 ? until : std::min(until, std::min(second, first + loopback_) + loopback_);
       if (!run_slice(earliest, ends, run)) return false;
@@ -118,8 +120,10 @@ class SharedHosts {
     const std::size_t first_key = member.next_key;
     while (member.next_key < member.end_key && time_of(keys_[member.next_key]) < ends) member.next_key++;
     member.reached = ends;
+
     if (!run(Slice{member.agent, ends, member.occurrences, {keys_.data() + first_key, member.next_key - first_key}}))
       return false;
+
     next_input_[position] = std::min(member.occurrences.empty() ? kNever : member.occurrences.top().time,
                                      member.next_key < member.end_key ? time_of(keys_[member.next_key]) : kNever);
     CONCLAVE_ASSERT(next_input_[position] >= ends);
@@ -146,6 +150,7 @@ inline SharedHosts::SharedHosts(std::span<const std::uint32_t> host_of, Duration
     if (host >= hosts_.size()) hosts_.resize(std::size_t{host} + 1);
     places_.push_back({host, hosts_[host].count++});
   }
+
   for (std::size_t host = 1; host < hosts_.size(); host++)
     hosts_[host].first = hosts_[host - 1].first + hosts_[host - 1].count;
   for (std::size_t i = 0; i < places_.size(); i++) {

@@ -1,5 +1,6 @@
 // Stores the bodies of unicast messages in flight. An arrival's queue entry holds the sender, receiver, number, time
-// and loss of a copy, and refers to a slot here for the rest. Copies of one body from the same step share a slot.
+// and loss of a copy, and refers to a slot here for the rest. Copies of one body from the same step share a slot,
+// because page faults cost more than a prefetched lookup in a pool.
 #pragma once
 
 #include <cstdint>

@@ -8,12 +8,13 @@
 
 namespace conclave {
 
-/// More latency classes take more cursors; in wider ones more copies are written down ahead of their time.
+/// More latency classes need more cursors, but wider classes store more copies ahead of their window.
 void SparseBroadcasts::form_classes() {
   constexpr std::int64_t kClassesPerZone = 32;
   const auto& destinations = state_.simulation.destinations;
   Duration width = state_.lookahead;
   for (const AgentId id : agents_) width = std::max(width, destinations[index(id)].down_latency / kClassesPerZone);
+
   std::map<std::pair<std::uint32_t, std::int64_t>, std::uint32_t> known;
   for (const AgentId id : agents_) {
     const Destination& to = destinations[index(id)];
@@ -31,6 +32,7 @@ void SparseBroadcasts::add(const SparseBroadcast& sparse, std::int64_t window) {
   const std::uint32_t first = std::max(index(to.first), index(agents_.first));
   const std::uint32_t end = std::min(index(to.first) + to.count, index(agents_.first) + agents_.count);
   if (first >= end) return;
+
   if (classes_.empty()) form_classes();
   if (recent_.empty()) recent_.resize(kRecent);
   for (std::uint32_t latency_class = 0; latency_class < classes_.size(); latency_class++)
@@ -42,6 +44,7 @@ void SparseBroadcasts::start_cursor(const SparseBroadcast& sparse, std::uint32_t
   const std::vector<AgentId>& receivers = classes_[latency_class].receivers;
   const auto first = std::lower_bound(receivers.begin(), receivers.end(), to.first);
   if (first == receivers.end() || !to.contains(*first)) return;
+
   const Time due =
       soonest(sparse, classes_[latency_class]) + state_.colocation.turns_before(*first, to, sparse.host) * sparse.turn;
   page(std::max(window, state_.window_of(due)), *first)
@@ -67,6 +70,7 @@ SparseBroadcasts::Pages::pointer& SparseBroadcasts::recent(Place place) {
 SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) {
   const Place place{window, agents_.rank(to) / kPart};
   if (const Pages::pointer found = recent(place); found && found->first == place) return found->second;
+
   Pages::value_type& found = *pages_.try_emplace(place).first;
   // Jitter with short windows spreads copies over thousands of pages at a time. A search in the map for each copy
   // would be the largest cost of such a run.
@@ -78,7 +82,7 @@ SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) 
   return found.second;
 }
 
-/// For a copy that would be there at this time but for link rules. Requires a receiver of the open page.
+/// Files a copy that would arrive at this time but for link rules. Requires a receiver of the open page.
 [[gnu::always_inline]] inline void SparseBroadcasts::arrive(const SparseBroadcast& sparse, AgentId to, Duration waited,
                                                             Time at) {
   const std::uint32_t slot = sparse.slot;
@@ -93,6 +97,7 @@ SparseBroadcasts::Page& SparseBroadcasts::page(std::int64_t window, AgentId to) 
     at += fate.delay;
     if (at <= simulation.stop_at) late_until_[slot] = std::max(late_until_[slot], at);
   }
+
   if (at > simulation.stop_at) return;
   const Duration offset = at - begins_;
   if (offset < state_.lookahead) {
@@ -114,6 +119,7 @@ void SparseBroadcasts::advance(Cursor cursor, std::uint32_t part) {
   const Time first_due = soonest(sparse, latency_class), ends = begins_ + state_.lookahead;
   const std::span<const AgentId> colocated = state_.colocation.among(broadcast.to, sparse.host);
   auto local = std::lower_bound(colocated.begin(), colocated.end(), latency_class.receivers[cursor.next]);
+
   for (; cursor.next < latency_class.receivers.size() && broadcast.to.contains(latency_class.receivers[cursor.next]);
        cursor.next++) {
     const AgentId id = latency_class.receivers[cursor.next];
@@ -121,6 +127,7 @@ void SparseBroadcasts::advance(Cursor cursor, std::uint32_t part) {
     if (to.host == sparse.host) continue;
     while (local != colocated.end() && *local < id) ++local;
     const Duration waited = (broadcast.to.rank(id) - (local - colocated.begin())) * sparse.turn;
+
     if (first_due + waited >= ends || agents_.rank(id) / kPart != part)
       return page(std::max(window_, state_.window_of(first_due + waited)), id).cursors.push_back(cursor);
     const Duration slowest = std::max(sparse.turn, slower(core.rate, to.down).of(broadcast.bytes));
@@ -134,7 +141,7 @@ void SparseBroadcasts::open(std::int64_t window) {
   turn_pages();
 }
 
-/// Until one has a copy for this window, or the window has no more.
+/// Opens pages until one has a copy for this window, or the window has no more.
 void SparseBroadcasts::turn_pages() {
   copies_.clear();
   while (copies_.empty() && first() == window_) {
@@ -144,14 +151,16 @@ void SparseBroadcasts::turn_pages() {
     copies_ = open.mapped().copies;
     for (const Cursor& cursor : open.mapped().cursors) advance(cursor, open.key().second);
   }
+
   taken_ = 0;
   order_copies();
 }
 
 void SparseBroadcasts::order_copies() {
-  constexpr std::size_t kComparedMost = 12;  // so few are sorted faster by comparing
+  constexpr std::size_t kComparedMost = 12;  // Up to this many copies are sorted faster by comparison than by counting.
   if (copies_.size() <= kComparedMost)
     return std::sort(copies_.begin(), copies_.end(), [](const Copy& a, const Copy& b) { return a.to < b.to; });
+
   std::array<std::uint32_t, kPart + 1> first{};
   for (const Copy& copy : copies_) first[agents_.rank(copy.to) % kPart + 1]++;
   std::partial_sum(first.begin(), first.end(), first.begin());

@@ -46,6 +46,7 @@ class VoteBatch {
     Time free = to.busy_until;
     std::uint32_t priced = 0;  // the tally whose steps take `cost`
     Duration cost{};
+
     for (; offered < most && next[offered].at < arrived_before; offered++) {
       const Time begins = std::max(next[offered].at, free);
       Notice& notice = notices[next[offered].broadcast];
@@ -57,6 +58,7 @@ class VoteBatch {
       begins_[offered] = begins;
       costs_[offered] = cost;
     }
+
     const std::size_t taken = offered == 0 ? 0 : to.absorber->absorb({ballots_.data(), offered});
     // A protocol that has taken all is offered twice as many the next time.
     offered_most_ = taken < offered || taken == 0 ? kOfferedLeast : std::min(2 * offered_most_, kOfferedMost);

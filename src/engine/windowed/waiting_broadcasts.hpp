@@ -26,6 +26,7 @@ class WaitingBroadcasts {
     if (copies_.size() < slots) copies_.resize(slots);
     std::unique_ptr<Backlog>& queue = queues_[agents_.rank(to)];
     if (!queue) queue = std::make_unique<Backlog>();
+
     for (const PendingArrival& arrival : arrivals) {
       queue->add(arrival.at, arrival.broadcast, store_);
       copies_[arrival.broadcast]++;

@@ -26,6 +26,7 @@ std::vector<Time> generated_times(const WorkloadSection& workload, const RatePro
   const double phase = workload.phase == ArrivalPhase::random ? unit_interval(draws.at(0)) : 0;
   const auto end = static_cast<double>(workload.duration.value_or(2 * kLongestDuration).count());
   const std::uint64_t requests = workload.requests_max.value_or(UINT64_MAX);
+
   std::vector<Time> times;
   double intervals = 0;
   for (std::uint64_t arrival = 0; times.size() < requests && (times.empty() || times.back() < stop_at); arrival++) {
@@ -35,6 +36,7 @@ std::vector<Time> generated_times(const WorkloadSection& workload, const RatePro
     const double nominal = staggered ? earlier_in_stream * gap : intervals * interval;
     const double elapsed = std::round(profile.time_of(nominal));
     if (elapsed >= end) break;
+
     const Time time(workload.start + Duration(static_cast<std::int64_t>(elapsed)));
     times.insert(times.end(), together, times.empty() ? time : std::max(time, times.back()));
   }
@@ -70,10 +72,12 @@ std::uint64_t most_generated_within(const WorkloadSection& workload, std::uint32
   if (is_unpaced(workload)) return workload.requests * agents;
   const auto length = static_cast<double>(std::min(window, workload.duration.value_or(window)).count());
   const double nominal = RateProfile(workload.profile).most_nominal_within(length);
+
   const double each = nominal / arrival_interval(workload);
   const double in_turn = std::floor(nominal / (arrival_interval(workload) / agents)) + 1;
   const double in_step = (std::floor(each) + 1) * agents;
   const double independent = std::ceil(each * agents + 3 * std::sqrt(each * agents)) + 1;
+
   const double arrivals = workload.arrivals == ArrivalPattern::poisson ? independent
                           : workload.phase == ArrivalPhase::random     ? std::min(in_step, independent)
                           : workload.phase == ArrivalPhase::staggered  ? in_turn
@@ -103,6 +107,7 @@ GroupWorkload::GroupWorkload(const GroupSection& group, std::uint64_t seed, Time
       agents_[rank].times = generated_times(section_, profile, draws.child(rank), rank, count_, stop_at);
   }
   if (section_.sizes) sample_sizes(stop_at);
+
   for (const Listed& agent : agents_)
     if (!agent.times.empty()) last_offer_ = std::max(last_offer_, agent.times.back());
   declared_end_ = periodic_.start + declared_length();
@@ -115,6 +120,7 @@ Duration GroupWorkload::declared_length() const {
   if (is_unpaced(section_)) return section_.duration.value_or(Duration::zero());
   if (last_offer_ == periodic_.start && !section_.duration) return Duration::zero();
   if (!lists_times_) return repeated(section_.every, section_.requests);
+
   Duration length = section_.duration.value_or(kLongestDuration);
   if (section_.replay) {
     const std::vector<Duration>& times = section_.replay->table.times;
@@ -122,6 +128,7 @@ Duration GroupWorkload::declared_length() const {
     return std::min(length, times.back() + (times.back() - times.front()) / gaps);
   }
   if (!section_.requests_max) return length;
+
   const RateProfile profile(section_.profile);
   const auto end_at = [&](double nominal) {
     length = Duration(std::llround(std::min(profile.time_of(nominal), static_cast<double>(length.count()))));
@@ -130,6 +137,7 @@ Duration GroupWorkload::declared_length() const {
     end_at(static_cast<double>(*section_.requests_max) * static_cast<double>(section_.every.count()));
     return length;
   }
+
   // The group has its declared rate only until the first agent has had all its requests.
   for (const Listed& agent : agents_)
     if (agent.times.size() == *section_.requests_max)
@@ -158,6 +166,7 @@ void GroupWorkload::sample_sizes(Time stop_at) {
   for (std::uint32_t rank = 0; rank < count_ && !is_unpaced(section_); rank++)
     agents_[rank].sizes =
         sampled_sizes(section_, size_draws_.child(rank), schedule(rank).before(stop_at + Duration(1)));
+
   const std::uint64_t sample = std::min(section_.requests * count_, kSampleMax);
   largest_payload_bytes_ =
       std::max<std::uint64_t>(std::min(section_.payload, section_.sizes->cap).bytes,
