@@ -35,10 +35,13 @@ class HostOccupancy {
 
     for (std::uint32_t agent = 0; agent < host_of_agent.size(); agent++) {
       const std::uint32_t choice = choices.of_agent[agent];
-      if (is_free(host_of_agent[agent]) || choice == HostChoices::kNamedHost || choice == HostChoices::kGraphNode)
+      if (is_free(host_of_agent[agent]) || choice == HostChoices::kNamedHost || choice == HostChoices::kGraphNode) {
         occupy(host_of_agent[agent], agent);
-      else
-        (choice == HostChoices::kAnyHost ? unconstrained_ : pooled_).push_back(agent);
+      } else if (choice == HostChoices::kAnyHost) {
+        unconstrained_.push_back(agent);
+      } else {
+        pooled_.push_back(agent);
+      }
     }
   }
 
@@ -106,7 +109,11 @@ class HostOccupancy {
     std::vector<std::uint32_t> left;
     for (const std::uint32_t agent : agents) {
       const auto host = take_fitting_host(candidates_of(agent), [this](std::uint32_t each) { return is_free(each); });
-      host ? occupy(*host, agent) : left.push_back(agent);
+      if (host) {
+        occupy(*host, agent);
+      } else {
+        left.push_back(agent);
+      }
     }
     agents.swap(left);
   }

@@ -126,7 +126,8 @@ Profiles read_changes(const std::string& text) {
       continue;
     }
     if (what == kRate || what == kLatency) {
-      (what == kRate ? profiles.rates : profiles.latencies)[whose].push_back({Time(Duration(ns)), value});
+      auto& changes = what == kRate ? profiles.rates : profiles.latencies;
+      changes[whose].push_back({Time(Duration(ns)), value});
       continue;
     }
 
@@ -134,7 +135,8 @@ Profiles read_changes(const std::string& text) {
     if (value == 0 && outage == off.end()) {
       off[{what, whose}] = profiles.outages.size();
       OutageSection section{.at = Duration(ns)};
-      (what == kHost ? section.host : section.link) = whose;
+      auto& resource = what == kHost ? section.host : section.link;
+      resource = whose;
       profiles.outages.push_back(std::move(section));
     } else if (value != 0 && outage != off.end()) {
       profiles.outages[outage->second].until = Duration(ns);

@@ -49,7 +49,11 @@ class UnsharedWorld {
   }
   void carry_out(const StopActivity& wanted) { finish(wanted.ticket, executor_.now()); }
   void carry_out(const SwitchHost& wanted) {
-    wanted.on ? void(hosts_off_.erase(wanted.host)) : void(hosts_off_.insert(wanted.host));
+    if (wanted.on) {
+      hosts_off_.erase(wanted.host);
+    } else {
+      hosts_off_.insert(wanted.host);
+    }
   }
   void carry_out(const SwitchLink&) {}
   void carry_out(const LimitLinks&) {}

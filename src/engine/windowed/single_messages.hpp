@@ -53,7 +53,11 @@ class SingleMessages {
   const SingleMessage& operator[](std::uint32_t slot) const { return pool_[slot]; }
   [[gnu::always_inline]] void arrived(std::uint32_t slot) {
     SingleMessage& message = pool_[slot];
-    if (message.copies > 1) return static_cast<void>(message.copies--);
+    if (message.copies > 1) {
+      message.copies--;
+      return;
+    }
+
     message.body.reset();
     pool_.give_back(slot);
   }
