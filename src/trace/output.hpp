@@ -1,5 +1,8 @@
 // Files that are written completely or not at all: every failure, down to a disk that is found full at close, is an
 // exception.
+//
+// Files are not synced to disk, because that would take most of the time of a small run. After a power failure a
+// run's files may be empty, and the same command recreates them.
 #pragma once
 
 #include <cstddef>

@@ -4,6 +4,10 @@
 //
 // Windows are counted in epochs. Those of this epoch and the next have pages, which lie in a ring; what is further off
 // waits in a list for its epoch, so that few entries far apart take little memory and time.
+//
+// A heap for each agent would be accessed in random order, which costs four or five cache misses for every message
+// with 100,000 agents. The price is that no entry is removed early: a timer that is reset moves from page to page, and
+// a cancelled timer is still visited once.
 #pragma once
 
 #include <algorithm>

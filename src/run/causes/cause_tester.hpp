@@ -1,4 +1,9 @@
 // Tests which faults a failure needs, by repeating the run without them. docs/reference/report-rules.md has the rules.
+//
+// The repetitions load the resolved scenario, so that derived timers stay as they were. The budget counts runs and
+// events, so equal runs store equal results; its wall time only guards against a repetition that does not end. The
+// shrinker cannot replace this test: it takes hundreds of runs and changes agents and periods, so it says nothing about
+// the original faults. A report of a run folder only reads the stored result, because a folder can name any program.
 #pragma once
 
 #include <cstdint>
