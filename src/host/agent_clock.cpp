@@ -28,6 +28,7 @@ AgentClock::AgentClock(ClockError error, std::span<const ClockChange> changes) {
   }
   std::sort(starts.begin(), starts.end());
   starts.erase(std::unique(starts.begin(), starts.end()), starts.end());
+
   for (const Time from : starts) {
     ClockProduct rate = kTrueRatePpb + error.drift_ppb;
     Duration offset = error.offset;
@@ -54,9 +55,11 @@ Time AgentClock::monotonic(Time at) const {
 
 Time AgentClock::reaches(Time local, Time from) const {
   if (monotonic(from) >= local) return from;
+
   auto segment = segment_at(from);
   while (segment + 1 != segments_.end() && (segment + 1)->local < local) ++segment;
   if (segment->rate_ppb == 0) return kNever;
+
   const ClockProduct missing = ClockProduct{nanoseconds(local - segment->local)} * kTrueRatePpb;
   const Time at = saturated_time(nanoseconds(segment->from) + (missing + segment->rate_ppb - 1) / segment->rate_ppb);
   return at < kFarFuture ? at : kNever;

@@ -14,14 +14,14 @@ namespace conclave {
 /// The constant error of a clock.
 struct ClockError {
   std::int64_t drift_ppb = 0;  ///< the monotonic clock gains this many nanoseconds per true second
-  Duration offset{};           ///< of the wall clock
+  Duration offset{};           ///< The offset of the wall clock.
 };
 
 /// What a clock fault does during its window.
 struct ClockChange {
   TimeWindow window;
   Factor rate{Factor::kOne};  ///< multiplies the rate of the monotonic clock; 0 freezes it
-  Duration step{};            ///< is added to the wall clock
+  Duration step{};            ///< The step is added to the wall clock.
 };
 
 /// The monotonic clock reads 0 at the start of the run, and is piecewise linear, rounded down to nanoseconds.

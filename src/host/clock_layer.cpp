@@ -24,11 +24,13 @@ class ClockLayer final : public Layer {
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (view.now >= undecided_from_) decide(view);
+
     const ClockView clocks{clock_, view};
     View local = view;
     local.now = clock_.monotonic(view.now);
     local.sent_until = clock_.monotonic(view.sent_until);
     local.clock = &clocks;
+
     const auto* fired = std::get_if<TimerFired>(&input);
     if (const auto early = fired ? provisional_.find(fired->key) : provisional_.end(); early != provisional_.end()) {
       if (early->second > local.now) return arm(local, {fired->key, early->second - local.now}, out);
@@ -67,6 +69,7 @@ class ClockLayer final : public Layer {
     const Time sent = std::max(view.now, view.sent_until);
     const Time due = end_of(wanted.after, view.now);
     const Time due_after_sent = wanted.after_sent ? end_of(*wanted.after_sent, sent) : due;
+
     provisional_.erase(wanted.key);
     if (due == kNever || due_after_sent == kNever) return out.cancel_timer(wanted.key);
     if (due > undecided_from_) provisional_[wanted.key] = local.now + std::min(wanted.after, kLongestDuration);
@@ -104,6 +107,7 @@ StackPlan with_clock(const StackPlan& plan, ClockPlan clock) {
     clocked.layers.emplace_back(
         [shared, first_depth](const Deployment&) { return std::make_unique<ClockLayer>(shared, first_depth); });
   };
+
   bool local = true;  // whether the element that was added last runs on the clock
   for (const auto& layer : plan.layers) {
     const bool honest = layer.target<HonestLayer>() != nullptr;

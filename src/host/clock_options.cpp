@@ -99,6 +99,7 @@ const ParamTable& ClockErrorOptions::params() {
 
 std::optional<ClockError> fixed_clock_error(const BehaviourCatalog::Chosen& behaviour) {
   if (!behaviour.options.find("speed")) return std::nullopt;
+
   ClockErrorOptions options;
   Diagnostics reported_before;
   ClockErrorOptions::params().read(behaviour.options, &options, reported_before);

@@ -113,6 +113,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
     if (const auto* request = emit ? emit->event->as<DiskRequest>() : nullptr) return execute(view, *request, out);
     if (const auto* control = emitted_as<WorkControl>(wanted); control && holds_transfer(*control))
       return hold(wanted, out);
+
     const auto* send = std::get_if<Send>(&wanted);
     if (send && send->body == process_.unheld) {
       process_.unheld = nullptr;
@@ -193,6 +194,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
         if (request.key) process_.syncs.push_back({log_.written(), *request.key});
         break;
     }
+
     const std::uint64_t covered = process_.flush ? process_.flush->through : log_.synced();
     if (log_.written() > covered && !process_.requested) process_.requested = view.now;
   }
@@ -225,6 +227,7 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   void end_step(Outbox& out) {
     if (!process_.syncs.empty() && process_.syncs.front().through <= log_.synced())
       out.set_timer(timer(kNotify), Duration::zero());
+
     if (process_.flush || !process_.requested) return;
     const Duration takes =
         slowed(section_->sync_time(log_.unsynced_bytes(), draws_.child(kSyncTimes).child(flushes_++)));
@@ -259,11 +262,13 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
     if (!process_.flush) return;
     const Flush flush = *process_.flush;
     process_.flush.reset();
+
     out.emit(DiskSynced{.through = flush.through,
                         .writes = flush.through - log_.synced(),
                         .took = flush.takes + (view.now - flush.blocked_since.value_or(view.now)),
                         .waited = view.now - flush.requested,
                         .released = held_messages(flush.through)});
+
     log_.sync(flush.through);
     for (auto& held = process_.held; !held.empty() && held.front().through <= flush.through; held.pop_front())
       let_out(held.front().what, out);
@@ -328,10 +333,12 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
     const Time since = std::exchange(last_boot_, view.now);
     const bool rebooted = std::holds_alternative<Restarted>(input) && rebooted_(view.self, since, view.now);
     const RestartState state = owner_ ? owner_->restart_state() : RestartState::kept;
+
     if (std::holds_alternative<Restarted>(input)) pending_ = {};
     if (rebooted) stop(random_prefix(), out);
     if (state == RestartState::lost) log_ = {};
     if (commanded_stops_ > 0) return;
+
     if (state == RestartState::lost) return start_empty(view, out);
     if (rebooted && state == RestartState::kept)
       out.emit(FaultInjected{.behaviour = std::string(kPowerFailure),
@@ -377,16 +384,16 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
   Volatile process_;
   AwaitedInputs pending_;
   std::vector<DiskCommand::Slowdown> slowdowns_;
-  std::vector<RecordPtr> recovered_;   ///< during the Start of a recovery
+  std::vector<RecordPtr> recovered_;   ///< The records during the Start of a recovery.
   Time last_boot_;                     ///< the latest Start or Restarted
-  std::uint32_t stalls_ = 0;           ///< faults that stall the disk
+  std::uint32_t stalls_ = 0;           ///< The number of faults that stall the disk.
   std::uint32_t commanded_stops_ = 0;  ///< the commands kill and power_off whose restart is still to come
   std::uint64_t restarts_ = 0;
   std::uint64_t flushes_ = 0;
   std::uint64_t failures_ = 0;
   mutable std::uint64_t file_changes_ = 0;
   std::optional<std::uint64_t> written_before_step_;  ///< set once the step in progress has written
-  std::vector<RecordPtr> step_events_;                ///< that are lost with its writes
+  std::vector<RecordPtr> step_events_;                ///< The events that are lost with the writes of the step.
 };
 
 struct DiskLayerMaker {

@@ -7,10 +7,10 @@
 
 namespace conclave {
 
-/// Their names are the numbers below this one, and their id is 0.
+/// The names of these timers are the numbers below this one, and their id is 0.
 inline constexpr std::uint32_t kDiskTimerNames = 2;
 
-/// The `layer` in their keys; 0 if the plan has no disk.
+/// Returns the `layer` in the keys of these timers; 0 if the plan has no disk.
 std::uint32_t disk_layer_depth(const StackPlan& plan);
 
 }  // namespace conclave

@@ -18,7 +18,7 @@ namespace {
 /// The `what` of a stop that finds its process down, and lengthens the downtime or loses more.
 constexpr std::string_view kKeptDown = "kept down";
 
-/// Greater for a state that leaves less.
+/// Ranks the restart states. The rank is greater for a state that leaves less.
 int loss_of(RestartState state) {
   return state == RestartState::kept ? 0 : state == RestartState::disk ? 1 : 2;
 }
@@ -94,6 +94,7 @@ void Process::start(Time now) {
     return std::tuple(-loss_of(plan.state), !plan.loses_unsent, plan.name, plan.keeps, stop.period.from,
                       stop.period.until, plan.lasts);
   });
+
   for (Entry& stop : stops_) {
     while (stop.period.from != kNever && stop.period.until <= now)
       stop.period = stop.plan.next_period ? stop.plan.next_period() : TimeWindow{kNever, kNever};
@@ -168,6 +169,7 @@ bool Process::changes_downtime(const Entry& stop) const {
   if (state() != State::down) return true;
   const StopPlan& plan = stop.plan;
   if (plan.loses_unsent && !host_off_until_ && !(crash_ && crash_->lost_unsent)) return true;
+
   const Time until = std::max(down_until_.value_or(kStartOfRun), host_off_until_.value_or(kStartOfRun));
   if (until == kNever) return false;
   return stop.period.until > until || loss_of(plan.state) > loss_of(restart_state_) ||
@@ -178,9 +180,11 @@ void Process::bring_down(const Entry& stop, Outbox& out) {
   using Kind = StopPlan::Kind;
   const StopPlan& plan = stop.plan;
   if (plan.loses_unsent) control_process(WorkControl::Action::lose_unsent, stop.source, out);
+
   // Observers must learn of a permanent crash, even if the process is down already.
   const bool crashes = !crash_ || (stop.period.until == kNever && crash_->until != kNever);
   report_stop(plan, stop.source, crashes ? effect_text(FaultEffect::crashed) : kKeptDown, out);
+
   if (!crash_) {
     control_process(WorkControl::Action::end_process, stop.source, out);
     crash_ = Crash{&stop, stop.period.until};
@@ -191,6 +195,7 @@ void Process::bring_down(const Entry& stop, Outbox& out) {
   }
   crash_->lost_power = crash_->lost_power || plan.kind == Kind::power_failure;
   crash_->lost_unsent = crash_->lost_unsent || plan.loses_unsent;
+
   must_boot_ = true;
   if (loss_of(plan.state) > loss_of(restart_state_)) restart_state_ = plan.state;
   if (plan.kind == Kind::crash) return;
@@ -237,6 +242,7 @@ bool Process::watch(Entry& stop, const Effect& effect, Time begun, Time done) {
   const auto* written = emitted_as<DiskWritten>(effect);
   const std::optional<Duration> wait = stop.after.fires(effect);
   if (!cuts && !wait && !(written && written->write == plan.after_write)) return false;
+
   trigger(stop, std::max(done, begun + wait.value_or(Duration::zero())), !wait);
   return cuts;
 }
@@ -266,8 +272,10 @@ void Process::retract_writes() {
 void Process::finish_step(Time begun, Time done, Outbox& effects) {
   for (ProcessDisk* disk : disks_) disk->keep_step();
   if (!has_triggers_) return;
+
   for (Entry& stop : stops_)
     if (std::exchange(stop.file_changed, false)) trigger(stop, done, true);
+
   std::optional<std::size_t> cut;
   for (std::size_t i = 0; i < effects.effects().size(); i++) {
     const Effect& effect = effects.effects()[i];
@@ -281,6 +289,7 @@ void Process::finish_step(Time begun, Time done, Outbox& effects) {
 
 void Process::abandon_step(Time begun, Time now, Outbox& effects) {
   cut_off(effects, 0);
+
   const std::set<RecordPtr> retracted(retracted_events_.begin(), retracted_events_.end());
   retracted_events_.clear();
   Outbox kept;

@@ -45,7 +45,7 @@ class Process {
   /// The beginning or the end of a stop.
   struct Alarm {
     Time at = kNever;
-    std::optional<TimerKey> timer{};  ///< under which a trace records it, if it does
+    std::optional<TimerKey> timer{};  ///< The key under which a trace records the alarm, if it does.
   };
 
   explicit Process(bool has_disk) : has_disk_(has_disk) {}
@@ -123,7 +123,7 @@ class Process {
     const LayerGate* gate;
     StepTrigger after;
     bool awaits_trigger;
-    TimeWindow period;  ///< the present or the next one
+    TimeWindow period;  ///< The present period, or the next one.
     bool has_begun = false;
     bool holds = false;          ///< it has begun, and its gate has let it apply
     bool begins_unseen = false;  ///< its beginning is part of a step or of the start, so it has no timer event
@@ -150,8 +150,8 @@ class Process {
   const bool has_disk_;
   std::uint32_t height_ = 0;
   std::vector<Entry> stops_;                         ///< from start() on, ordered by their content
-  std::vector<ProcessDisk*> disks_;                  ///< twins have one each
-  std::vector<std::weak_ptr<HostSockets>> sockets_;  ///< likewise
+  std::vector<ProcessDisk*> disks_;                  ///< Twins have one disk each.
+  std::vector<std::weak_ptr<HostSockets>> sockets_;  ///< Twins have their own sockets too.
 
   // These follow from the stops.
   Time next_alarm_ = kNever;
@@ -174,8 +174,8 @@ class Process {
   };
   std::optional<Crash> crash_;
   bool streams_closed_ = false;
-  std::vector<Send> unsent_;                 ///< by the last step
-  std::vector<RecordPtr> retracted_events_;  ///< of the step in progress
+  std::vector<Send> unsent_;                 ///< The messages that the last step did not send.
+  std::vector<RecordPtr> retracted_events_;  ///< The retracted events of the step in progress.
 };
 
 /// The plan whose protocols show their streams to the process.

@@ -21,7 +21,7 @@ struct StopPlan {
     power_failure,  ///< as `crash`, and the disk loses unsynced writes
   };
 
-  std::string_view name;  ///< in the catalog
+  std::string_view name;  ///< The name of the behaviour in the catalog.
   Kind kind = Kind::crash;
   RestartState state = RestartState::kept;  ///< `disk` means `lost` for an agent without a disk
   std::optional<std::uint64_t> keeps{};     ///< unsynced writes that survive a power failure; random if not set
@@ -33,13 +33,13 @@ struct StopPlan {
   std::optional<Moment> when{};
   std::optional<AfterStep> after{};
   std::optional<std::uint64_t> after_write{};
-  std::optional<Duration> lasts{};  ///< of a stop that a step triggers; it is permanent without a value
+  std::optional<Duration> lasts{};  ///< The length of a stop that a step triggers; it is permanent without a value.
 };
 
 /// A behaviour that may be a stop derives from this class too.
 class StopSource {
  public:
-  /// Nothing if the behaviour is an ordinary layer.
+  /// Returns nothing if the behaviour is an ordinary layer.
   virtual std::optional<StopPlan> stop_plan() const = 0;
 
  protected:

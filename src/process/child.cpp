@@ -37,8 +37,8 @@ bool read_all(int file, void* to, std::size_t bytes) {
 
 void belong_to(pid_t parent) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (::getppid() != parent) ::_exit(kFailed);  // it died before this was set
-  ::setpgid(0, 0);                              // Ctrl-C reaches the parent's group: it decides what becomes of this
+  if (::getppid() != parent) ::_exit(kFailed);  // The parent died before the signal was set.
+  ::setpgid(0, 0);                              // Ctrl-C reaches only the parent, which decides about this process.
 }
 
 void be_child(const std::function<std::string()>& job, pid_t parent, int output, int errors) {
@@ -46,6 +46,7 @@ void be_child(const std::function<std::string()>& job, pid_t parent, int output,
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) std::signal(signal, SIG_DFL);
   ::dup2(errors, STDOUT_FILENO);
   ::dup2(errors, STDERR_FILENO);
+
   try {
     write_all(output, job());
     ::_exit(0);

@@ -21,12 +21,12 @@ namespace conclave {
 
 namespace {
 
-/// The queue holds work for so long: longer than it takes to store results.
+/// The queue holds work for this time, which is longer than it takes to store results.
 constexpr double kAheadSeconds = 0.1;
-/// So many numbers fit into any pipe.
+/// This many job numbers fit into any pipe.
 constexpr double kAheadMost = 256;
 constexpr int kPatienceMs = 200;
-/// In the queue, it ends the server that takes it.
+/// This number in the queue ends the server that takes it.
 constexpr std::size_t kNoMoreJobs = std::numeric_limits<std::size_t>::max();
 
 /// How a job ended, or why there is none. Its two texts follow.
@@ -48,6 +48,7 @@ Workers::Ended read_report(int file) {
   };
   ReportHead head{};
   read(&head, sizeof head);
+
   Workers::Ended ended{head.number,
                        std::string(head.output_bytes, 0),
                        std::string(head.crash_bytes, 0),
@@ -103,6 +104,7 @@ void ForkServerPool::open(const Work& work) {
     ::close(queue_[1]);
     serve(work, queue_[0], reports[1]);
   }
+
   ::close(reports[1]);
   if (process > 0) return servers_.push_back({process, reports[0]});
   ::close(reports[0]);
@@ -110,9 +112,11 @@ void ForkServerPool::open(const Work& work) {
 }
 
 void ForkServerPool::end() {
-  // An idle server waits for its worker, whose CPU time then counts as this process's. A killed one takes it along.
+  // An idle server waits for its worker, whose CPU time then counts as this process's. A killed server's worker dies
+  // too.
   const bool all_done = idle();
   for (const ForkServer& server : servers_) all_done ? add(kNoMoreJobs) : void(::kill(server.process, SIGKILL));
+
   for (const ForkServer& server : servers_) {
     while (::waitpid(server.process, nullptr, 0) < 0 && errno == EINTR) {
     }
@@ -122,7 +126,8 @@ void ForkServerPool::end() {
 }
 
 void ForkServerPool::add(std::size_t number) {
-  write_all(queue_[1], {reinterpret_cast<const char*>(&number), sizeof number});  // a pipe keeps so few bytes together
+  // A write of this size to a pipe is atomic.
+  write_all(queue_[1], {reinterpret_cast<const char*>(&number), sizeof number});
   under_way_++;
 }
 
@@ -132,6 +137,7 @@ std::vector<Workers::Ended> ForkServerPool::wait() {
   for (const ForkServer& server : servers_) files.push_back({server.reports, POLLIN, 0});
   if (::poll(files.data(), files.size(), kPatienceMs) < 0 && errno != EINTR)
     throw std::system_error(errno, std::generic_category(), "cannot wait for a run");
+
   std::vector<Workers::Ended> ended;
   for (const pollfd& file : files) {
     if (file.revents == 0) continue;

@@ -17,7 +17,7 @@ namespace conclave {
 class ForkServerPool {
  public:
   struct Work {
-    std::function<void()> prepare;  ///< in each server, before it forks
+    std::function<void()> prepare;  ///< It runs in each server, before that forks.
     NumberedJobs jobs;
   };
 
@@ -28,12 +28,12 @@ class ForkServerPool {
   ForkServerPool(const ForkServerPool&) = delete;
   ForkServerPool& operator=(const ForkServerPool&) = delete;
 
-  /// While jobs are short, more are taken on than can run.
+  /// While jobs are short, the pool accepts more of them than can run at once.
   bool full() const { return under_way_ >= servers_.size() + ahead_; }
   bool idle() const { return under_way_ == 0; }
   /// Requires !full(). Jobs begin in this order, and their time counts from then.
   void add(std::size_t number);
-  /// Those that have ended, with their numbers for tags; waits for one if there is none, but not for long. Throws
+  /// Returns the jobs that have ended, with their numbers as tags. It waits briefly if there is none. Throws
   /// std::runtime_error when a fork server is gone, or can make no process.
   std::vector<Workers::Ended> wait();
 

@@ -22,7 +22,7 @@ enum class OnInterrupt {
 
 struct JobOptions {
   unsigned parallel = 1;
-  std::chrono::nanoseconds time_limit = kNoTimeLimit;  ///< of each job
+  std::chrono::nanoseconds time_limit = kNoTimeLimit;  ///< The limit applies to each job.
   OnInterrupt on_interrupt = OnInterrupt::kill;
 };
 

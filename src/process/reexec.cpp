@@ -41,6 +41,7 @@ void store_content(const std::filesystem::path& file, std::string_view text) {
   std::vector<char*> arguments;
   for (std::size_t at = 0; at < words.size(); at += std::strlen(&words[at]) + 1) arguments.push_back(&words[at]);
   arguments.push_back(nullptr);
+
   if (has_input) ::dup2(::open((folder / "input").c_str(), O_RDONLY | O_CLOEXEC), STDIN_FILENO);
   ::setenv(kReexecutionVariable, folder.c_str(), 1);
   ::execv("/proc/self/exe", arguments.data());
@@ -53,6 +54,7 @@ std::optional<std::string> reexecute(std::string_view request, std::string_view 
   const Scratch folder;
   store_content(folder.path() / "request", request);
   store_content(folder.path() / "input", input);
+
   const auto ended = in_child([&]() -> std::string { exec_own_command(folder.path(), !input.empty()); });
   if (!ended || interrupt_asked) return std::nullopt;
   if (!std::filesystem::exists(folder.path() / "reply")) throw std::runtime_error("the second process gave no result");
@@ -64,6 +66,7 @@ std::optional<Reexecution> Reexecution::take() {
   if (!variable) return std::nullopt;
   const std::filesystem::path folder(variable);
   ::unsetenv(kReexecutionVariable);
+
   if (std::error_code failed; !std::filesystem::exists(folder / "request", failed)) return std::nullopt;
   return Reexecution{content_of(folder / "request"), folder.native()};
 }

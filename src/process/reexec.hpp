@@ -17,7 +17,8 @@ struct Reexecution {
   std::string request;
   std::string folder;
 
-  /// Empty in any other process. Only the first call can succeed, so that child processes do not inherit the role.
+  /// Returns nothing in any other process. Only the first call can succeed, so that child processes do not inherit the
+  /// role.
   static std::optional<Reexecution> take();
   /// Throws OutputError.
   void reply(std::string_view result) const;

@@ -20,7 +20,8 @@ namespace {
 
 using WorkerClock = std::chrono::steady_clock;
 
-/// A process ends after a job of more CPU time. A new one costs little beside it, and the job's memory is returned.
+/// A process ends after a job that took more CPU time than this. A new one costs little beside such a job, and the
+/// job's memory is returned.
 constexpr std::clock_t kSharedJobLongest = CLOCKS_PER_SEC / 4;
 /// Bounds the memory that jobs leak.
 constexpr std::size_t kJobsOfProcessMax = 1000;
@@ -30,7 +31,7 @@ bool wants_process_per_job() {
   return value && *value != '\0' && std::string_view(value) != "0";
 }
 
-/// In the child. Returns the result of its last job.
+/// Runs in the child, and returns the result of its last job.
 std::string do_numbered_jobs(const NumberedJobs& jobs, std::size_t number, int socket) {
   const std::size_t most = wants_process_per_job() ? 1 : kJobsOfProcessMax;
   for (std::size_t done = 1;; done++) {
@@ -38,6 +39,7 @@ std::string do_numbered_jobs(const NumberedJobs& jobs, std::size_t number, int s
     std::string result = jobs.job(number);
     const bool was_short = std::clock() - before <= kSharedJobLongest;
     if (!was_short || done == most || !jobs.reusable()) return result;
+
     const std::size_t size = result.size();
     write_all(socket, std::string(reinterpret_cast<const char*>(&size), sizeof size) + result);
     if (!read_all(socket, &number, sizeof number)) return {};
@@ -67,6 +69,7 @@ Workers::Ended ReusedWorker::attempt(std::size_t number) {
     process_.begin_again(number);
     ::send(socket_, &number, sizeof number, MSG_NOSIGNAL);  // if the child is gone, wait() says why
   }
+
   while (true) {
     bool readable = false;
     if (std::vector<Workers::Ended> ended = process_.wait(socket_, readable); !ended.empty()) {
@@ -85,6 +88,7 @@ void ReusedWorker::start(std::size_t number) {
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
     throw std::system_error(errno, std::generic_category(), "cannot make a socket");
   socket_ = ends[0];
+
   try {
     process_.start(number, [&] {
       close_socket();

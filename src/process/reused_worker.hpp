@@ -17,7 +17,7 @@ namespace conclave {
 struct NumberedJobs {
   std::function<std::string(std::size_t)> job;  ///< in the child: returns the result of the job with this number
   std::function<bool()> reusable;               ///< in the child, after a job: whether it can do another
-  std::chrono::nanoseconds time_limit{};        ///< of one job, as in Workers
+  std::chrono::nanoseconds time_limit{};        ///< The limit applies to each job, as in Workers.
   std::uint64_t memory_limit_bytes = 0;
 };
 
@@ -35,7 +35,7 @@ class ReusedWorker {
  private:
   Workers::Ended attempt(std::size_t number);
   void start(std::size_t number);
-  /// Nothing if the child has closed the socket instead.
+  /// Returns nothing if the child has closed the socket instead.
   std::optional<std::string> read_result();
   void close_socket();
 

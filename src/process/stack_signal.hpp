@@ -5,7 +5,7 @@
 
 namespace conclave {
 
-/// It has a handler only once an interpreter has started.
+/// The signal has a handler only once an interpreter has started.
 inline int interpreter_stack_signal() {
   constexpr int kOffset = 6;
   return SIGRTMIN + kOffset;

@@ -36,6 +36,7 @@ Standby::Standby(const std::function<std::string(const std::string&)>& answer) {
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
     throw std::system_error(errno, std::generic_category(), "cannot make a socket pair");
   socket_ = ends[0];
+
   worker_.start(0, [&] {
     ::close(ends[0]);
     const std::string request = read_request(ends[1]);
@@ -56,6 +57,7 @@ JobResult Standby::ask(const std::string& request) {
     if (sent > 0) rest.remove_prefix(static_cast<std::size_t>(sent));
   }
   ::shutdown(socket_, SHUT_WR);
+
   std::vector<JobResult> ended;
   while (ended.empty() && !interrupt_asked) ended = worker_.wait();
   JobResult result = ended.empty() ? JobResult{.crash = "interrupted"} : std::move(ended.front());

@@ -25,7 +25,7 @@ struct TransferReader {
   void copy(void* part, std::size_t size) {
     if (admits(size)) rest.remove_prefix(rest.copy(static_cast<char*>(part), size));
   }
-  /// Whether so many bytes, or elements of at least one byte, can follow.
+  /// Whether this many bytes, or elements of at least one byte, can follow.
   bool admits(std::size_t count) {
     cut_off = cut_off || count > rest.size();
     return !cut_off;

@@ -18,7 +18,7 @@ constexpr std::uint64_t send_weight(AgentId sender, std::uint64_t message, std::
   return phase >> (64 - kBits) == 0 ? 1 << kBits : 0;
 }
 
-/// It may get the other messages too, so it must apply send_weight() itself.
+/// An observer that needs only the sample. It may get the other messages too, so it must apply send_weight() itself.
 class SendSampler : public Observer {
  public:
   virtual std::uint64_t small_bytes() const = 0;

@@ -1,4 +1,4 @@
-// What hosts and links had to carry, as shares of the measurement period.
+// The load of hosts and links, as shares of the measurement period.
 #pragma once
 
 #include <algorithm>
@@ -18,8 +18,8 @@ struct HostUse {
   double sending = 0;
   double receiving = 0;
   double handling = 0;   ///< time in steps: at most the number of agents
-  double computing = 0;  ///< of what its cores can do
-  Duration waited{};     ///< by all that waited for its link or its agents, together
+  double computing = 0;  ///< The share of the capacity of its cores.
+  Duration waited{};     ///< The total time that messages and inputs waited for its link or its agents.
   Duration computed{};   ///< in the whole run: the time that one core at its full speed needs for its operations
   /// Like `waited`, but a broadcast counts as one message, and waits at core links are left out. This measures the
   /// host's backlog, because the copies of a broadcast wait for each other even on an idle link.
@@ -35,8 +35,8 @@ struct HostUse {
 /// A link between access links.
 struct TrunkUse {
   std::string link;
-  double mean = 0;         ///< over the period
-  double peak = 0;         ///< over its busiest stretch; above 1 it was asked for more than it can carry
+  double mean = 0;         ///< The mean load in the period.
+  double peak = 0;         ///< The load in its busiest slice; above 1, it was offered more than it can carry.
   bool can_delay = false;  ///< True if messages or flows wait for it in the run's network model.
 
   double most() const { return peak; }
@@ -48,15 +48,16 @@ struct HostEnergy {
   double joules = 0;
 };
 
-/// As many as results list, unless all are asked for.
+/// The results list this many hosts and links, unless all are asked for.
 inline constexpr std::size_t kUsesListed = 32;
 
-/// All of them, the most used first, in the order given where that is equal.
+/// Sorts the uses, with the busiest first. Equal ones keep their order.
 template <class Use>
 std::vector<Use> busiest(std::vector<Use> uses) {
   std::vector<std::pair<double, std::size_t>> ranks(uses.size());
   for (std::size_t i = 0; i < uses.size(); i++) ranks[i] = {-uses[i].most(), i};
   std::sort(ranks.begin(), ranks.end());
+
   std::vector<Use> listed;
   listed.reserve(uses.size());
   for (const auto& [use, position] : ranks) listed.push_back(std::move(uses[position]));

@@ -73,6 +73,8 @@ double UsageHistory::Series::busy_s(std::size_t resource, TimeWindow period, boo
   for (auto slice = slices_.begin(); slice != slices_.end() && slice->window.from < period.until; ++slice) {
     const double busy = slice->of(resource);
     (slice->window.until <= period.from ? before : inside) += busy;
+
+    // The use after the end of the period is estimated, at no more than the rate of the next slice.
     const Time last = std::min(slice->window.until, all.last);
     if (last <= period.until || busy <= 0) continue;
     double rate = busy / seconds(last - slice->window.from);
@@ -116,6 +118,7 @@ void UsageHistory::measure(TimeWindow period, Metrics& metrics) const {
   std::ranges::sort(links, {}, &TrunkUse::link);
   metrics.hosts = busiest(std::move(hosts));
   metrics.links = busiest(std::move(links));
+
   metrics.energy.clear();
   for (const auto& [host, readings] : metered_)
     metrics.energy.push_back({host, joules_until(readings, period.until) - joules_until(readings, period.from)});

@@ -20,8 +20,8 @@ class UsageHistory {
   /// The resources are numbered: first these for each host, and then the core links.
   enum HostResource : std::size_t { kSending, kReceiving, kHandling, kComputing, kHostResources };
   struct Busy {
-    double total_s = 0;  ///< since the start of the run; of a processor, the mean over its cores
-    Time last{};         ///< it has not been busy since then
+    double total_s = 0;  ///< The busy time since the start of the run. For a processor, it is the mean over its cores.
+    Time last{};         ///< The resource has not been busy since this time.
   };
   /// The busy times of the resources. Those that flows cause are only in `flows`, which is empty until the first flow.
   struct Sample {
@@ -61,7 +61,7 @@ class UsageHistory {
    private:
     struct Slice {
       TimeWindow window;
-      std::vector<float> busy_s;  ///< by resource, without the zeros at the end
+      std::vector<float> busy_s;  ///< The busy time of each resource, without the zeros at the end.
 
       double of(std::size_t resource) const { return resource < busy_s.size() ? busy_s[resource] : 0; }
     };

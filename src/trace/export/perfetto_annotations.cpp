@@ -33,7 +33,7 @@ void add_printable(protozero::pbf_writer& annotation, protozero::pbf_tag_type ta
   annotation.add_string(tag, text.data(), text.size());
 }
 
-/// A number, `true`, `false` or `null`.
+/// Adds a number, `true`, `false` or `null`.
 bool add_scalar(std::string_view token, protozero::pbf_writer& annotation) {
   if (token.empty()) return false;
   std::uint64_t natural = 0;
@@ -72,6 +72,7 @@ bool PerfettoAnnotations::take(char wanted) {
 
 bool PerfettoAnnotations::take_string(std::string_view& text) {
   if (rest_.empty() || rest_.front() != '"') return false;
+
   bool plain = true;
   std::size_t end = 1;
   for (; end < rest_.size() && rest_[end] != '"'; end++) {
@@ -81,6 +82,7 @@ bool PerfettoAnnotations::take_string(std::string_view& text) {
     if (byte == '\\') end++;
   }
   if (end >= rest_.size()) return false;
+
   text = rest_.substr(1, end - 1);
   if (!plain) {
     const auto decoded = parse_json<nlohmann::json>(rest_.substr(0, end + 1), BadJson::discarded);
@@ -101,6 +103,7 @@ std::string_view PerfettoAnnotations::take_token() {
 
 bool PerfettoAnnotations::add_members(protozero::pbf_writer& parent, protozero::pbf_tag_type tag, int depth) {
   if (take('}')) return true;
+
   const std::size_t first = members_.size();
   do {
     std::string_view key;
@@ -109,10 +112,12 @@ bool PerfettoAnnotations::add_members(protozero::pbf_writer& parent, protozero::
       take_token();
       continue;
     }
+
     const std::size_t begin = packet_.size();
     if (!add_member(key, parent, tag, depth)) return false;
     members_.push_back({key, begin, packet_.size()});
   } while (take(','));
+
   sort_members(first);
   members_.resize(first);
   return take('}');
@@ -122,6 +127,7 @@ bool PerfettoAnnotations::add_member(std::string_view key, protozero::pbf_writer
                                      int depth) {
   protozero::pbf_writer entry(parent, tag);
   key.empty() ? entry.add_string(kAnnotationName, printable(key)) : add_printable(entry, kAnnotationName, key);
+
   if (depth > 0 || (key != "from" && key != "to") || rest_.starts_with('"')) return add_value(entry, depth);
   take_token();
   entry.add_string(kTextValue, peer_.data(), peer_.size());
@@ -142,6 +148,7 @@ bool PerfettoAnnotations::add_value(protozero::pbf_writer& annotation, int depth
   if (take('{')) return add_members(annotation, kDictionaryEntry, depth + 1);
   if (take('[')) return add_items(annotation, depth + 1);
   if (!rest_.starts_with('"')) return add_scalar(take_token(), annotation);
+
   std::string_view text;
   if (!take_string(text)) return false;
   add_printable(annotation, kTextValue, text);
@@ -156,6 +163,7 @@ void PerfettoAnnotations::sort_members(std::size_t first) {
     const int order = a.key.compare(b.key);
     return order != 0 ? order < 0 : a.begin < b.begin;
   });
+
   unsorted_.assign(packet_, begin);
   packet_.resize(begin);
   for (auto member = from; member != members_.end(); ++member) {

@@ -39,9 +39,9 @@ class PerfettoAnnotations {
   void sort_members(std::size_t first);
 
   std::string& packet_;
-  std::string_view rest_;  ///< of the line
+  std::string_view rest_;  ///< The unread part of the line.
   std::string_view peer_;
-  std::vector<Member> members_;      ///< of all open objects, the innermost last
+  std::vector<Member> members_;      ///< The members of all open objects, the innermost last.
   std::deque<std::string> decoded_;  ///< the line's strings that have escapes
   std::string unsorted_;
 };

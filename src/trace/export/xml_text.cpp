@@ -13,6 +13,7 @@ std::string xml_text(std::string_view text) {
     text.remove_prefix(character.size());
     if (find_bad_byte(character) != std::string_view::npos) continue;
     if (character == "\xef\xbf\xbe" || character == "\xef\xbf\xbf") continue;
+
     switch (character[0]) {
       case '&': out += "&amp;"; break;
       case '<': out += "&lt;"; break;

@@ -29,6 +29,7 @@ bool LineFields::next() {
   if (key_end == line_.npos || key_end >= line_.size() || line_[key_end] != ':') return false;
   const std::size_t end = end_of_value(key_end + 1);
   if (end == line_.npos) return false;
+
   key_ = line_.substr(at_ + 1, key_end - at_ - 2);
   value_ = line_.substr(key_end + 1, end - key_end - 1);
   at_ = end + 1;  // behind the comma, or the brace

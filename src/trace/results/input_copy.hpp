@@ -11,7 +11,8 @@ namespace conclave {
 
 /// The subfolder of the copies, and the key of their list in verdict.json.
 inline constexpr std::string_view kInputCopies = "inputs";
-/// The same for the files that applications have written. They have no `original`, and are protected like the inputs.
+/// The subfolder and key of the files that applications have written. They have no `original`, and are protected like
+/// the inputs.
 inline constexpr std::string_view kOutputCopies = "outputs";
 
 struct InputCopy {
@@ -23,14 +24,14 @@ struct InputCopy {
 nlohmann::ordered_json input_copies_value(const std::vector<InputCopy>& copies);
 /// Leaves out entries that are malformed or lie outside kInputCopies.
 std::vector<InputCopy> input_copies_in(const nlohmann::json& verdict);
-/// Those in kInputCopies and in kOutputCopies.
+/// Returns the copies in kInputCopies and in kOutputCopies.
 std::vector<InputCopy> all_copies_in(const nlohmann::json& verdict);
 
-// These require a canonical `folder`.
+// These functions require a canonical `folder`.
 
 /// Throws OutputError if a file at the place of one of the copies has another content, or lies behind a link.
 void require_unedited(const std::filesystem::path& folder, const std::vector<InputCopy>& copies);
-/// Also removes the folders that become empty.
+/// Removes the copies, and the folders that become empty.
 void remove_input_copies(const std::filesystem::path& folder, const std::vector<InputCopy>& copies);
 /// Creates the folders on the way to a copy, and returns its path. Throws OutputError.
 std::filesystem::path prepare_input_copy(const std::filesystem::path& folder, const InputCopy& copy);

@@ -34,10 +34,12 @@ class ListFlattener {
     if (key.ends_with("[]")) key.resize(key.size() - 2);
     const auto member = from.find(key);
     if (member == from.end()) return;
+
     const bool last = dot == std::string_view::npos;
     if (!member->is_array()) return last ? void() : follow(*member, path.substr(dot + 1), row);
     refuse_if_shortened(from, key);
     found_ = found_ || last || member->empty();
+
     for (const TableJson& entry : *member) {
       std::vector<std::string> cells = row;
       add_cells(entry, last && entry.is_object() ? "" : key, last, cells);
@@ -50,7 +52,7 @@ class ListFlattener {
 
   bool found() const { return found_; }
 
-  /// Empty if there are no rows.
+  /// Returns the CSV text, which is empty if there are no rows.
   std::string text() {
     if (rows_.empty()) return {};
     std::string out = csv_line(titles_);
@@ -84,6 +86,7 @@ class ListFlattener {
       return;
     }
     if (value.is_array() && (value.empty() || value.front().is_object())) return;
+
     const auto [column, fresh] = columns_.try_emplace(title, titles_.size());
     if (fresh) titles_.push_back(title);
     cells.resize(std::max(cells.size(), column->second + 1));
@@ -104,7 +107,7 @@ void collect_tables(const TableJson& from, const std::string& path, std::set<std
   for (const TableJson& entry : from) collect_tables(entry, path + "[]", paths);
 }
 
-/// Also collects empty lists, and those of plain values.
+/// Unlike collect_tables(), it also collects empty lists, and those of plain values.
 void collect_all_lists(const TableJson& from, const std::string& path, std::set<std::string>& paths) {
   if (from.is_object())
     for (const auto& [key, member] : from.items())
@@ -127,6 +130,7 @@ std::string dotted_keys(std::string_view path) {
 std::vector<std::string> lists_ending_with(const nlohmann::ordered_json& results, std::string_view name) {
   std::set<std::string> paths;
   collect_all_lists(results, "", paths);
+
   const std::string ending = dotted_keys(name);
   std::vector<std::string> all, of_outcomes;
   for (const std::string& path : paths) {

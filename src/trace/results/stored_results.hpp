@@ -12,7 +12,7 @@ inline constexpr std::size_t kStoredResultBytesMax = std::size_t{1} << 20;
 
 /// The JSON text, compressed with zstd; empty if it is too large.
 std::string pack_results(const nlohmann::json& results);
-/// Nothing if the bytes are damaged.
+/// Returns nothing if the bytes are damaged.
 std::optional<nlohmann::json> unpack_results(const std::string& bytes);
 
 }  // namespace conclave
