@@ -113,12 +113,9 @@ bool is_clock_fault(std::string_view behaviour) {
 
 ClockChange clock_change(const BehaviourCatalog::Chosen& behaviour) {
   ClockChange change{behaviour.window};
-  Diagnostics reported_before;
   if (traits_of(BehaviourKind::kName, behaviour.name).fault.stops_clock) change.rate = Factor{0};
-  if (const Value* rate = behaviour.options.find("rate"))
-    change.rate = ParamType<Factor>::read(*rate, reported_before).value_or(change.rate);
-  if (const Value* by = behaviour.options.find("by"))
-    change.step = ParamType<SignedDuration>::read(*by, reported_before).value_or(SignedDuration{}).value;
+  change.rate = option_in<Factor>(&behaviour.options, "rate").value_or(change.rate);
+  change.step = option_in<SignedDuration>(&behaviour.options, "by").value_or(SignedDuration{}).value;
   return change;
 }
 

@@ -119,7 +119,12 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
       process_.unheld = nullptr;
       return out.put(wanted);
     }
-    send || std::holds_alternative<Transfer>(wanted) ? hold(wanted, out) : let_out(wanted, out);
+
+    if (send || std::holds_alternative<Transfer>(wanted)) {
+      hold(wanted, out);
+    } else {
+      let_out(wanted, out);
+    }
   }
 
  private:
@@ -247,7 +252,12 @@ class DiskLayer final : public Layer, public FileHost, private ProcessDisk {
 
   void start_flush(const Flush& flush, Outbox& out) {
     const RecordPtr started = share(DiskSyncStarted{.through = flush.through});
-    written_before_step_ ? emit_with_writes(started, out) : out.put(Emit{started});
+    if (written_before_step_) {
+      emit_with_writes(started, out);
+    } else {
+      out.put(Emit{started});
+    }
+
     if (flush.blocked_since) return out.emit(DiskBlocked{.through = flush.through});
     out.set_timer(timer(kFlushed), flush.takes);
   }

@@ -143,7 +143,11 @@ Process::Alarm Process::ring(const View& view, Outbox& out) {
   Entry& stop = *std::ranges::min_element(
       stops_, {}, [](const Entry& each) { return std::tuple(each.due(), each.has_begun, kNever - each.period.until); });
   const Alarm alarm = alarm_of(stop, stop.has_begun);
-  stop.has_begun ? end(stop, out) : begin(stop, view, out);
+  if (stop.has_begun) {
+    end(stop, out);
+  } else {
+    begin(stop, view, out);
+  }
   return alarm;
 }
 

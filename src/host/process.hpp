@@ -74,7 +74,10 @@ class Process {
   std::vector<Alarm> alarms() const;
   /// Applies the next alarm, and returns it. Requires that it is due.
   Alarm ring(const View& view, Outbox& out);
-  void switch_host_off(Time until) { host_off_until_ = until, must_boot_ = true; }
+  void switch_host_off(Time until) {
+    host_off_until_ = until;
+    must_boot_ = true;
+  }
   void switch_host_on(Outbox& out);
   /// Reports a pause, which counts as a fault only once something waits for its end. Requires State::paused.
   void report_pause(Outbox& out);

@@ -115,7 +115,13 @@ void ForkServerPool::end() {
   // An idle server waits for its worker, whose CPU time then counts as this process's. A killed server's worker dies
   // too.
   const bool all_done = idle();
-  for (const ForkServer& server : servers_) all_done ? add(kNoMoreJobs) : void(::kill(server.process, SIGKILL));
+  for (const ForkServer& server : servers_) {
+    if (all_done) {
+      add(kNoMoreJobs);
+    } else {
+      ::kill(server.process, SIGKILL);
+    }
+  }
 
   for (const ForkServer& server : servers_) {
     while (::waitpid(server.process, nullptr, 0) < 0 && errno == EINTR) {

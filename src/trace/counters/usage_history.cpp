@@ -72,7 +72,8 @@ double UsageHistory::Series::busy_s(std::size_t resource, TimeWindow period, boo
   double before = 0, inside = 0;
   for (auto slice = slices_.begin(); slice != slices_.end() && slice->window.from < period.until; ++slice) {
     const double busy = slice->of(resource);
-    (slice->window.until <= period.from ? before : inside) += busy;
+    double& sum = slice->window.until <= period.from ? before : inside;
+    sum += busy;
 
     // The use after the end of the period is estimated, at no more than the rate of the next slice.
     const Time last = std::min(slice->window.until, all.last);

@@ -47,8 +47,11 @@ bool add_scalar(std::string_view token, protozero::pbf_writer& annotation) {
   } else {
     const auto number = parse_json<nlohmann::json>(token, BadJson::discarded);
     if (!number.is_number() || number.is_number_unsigned()) return false;
-    number.is_number_float() ? annotation.add_double(kRealValue, number.get<double>())
-                             : annotation.add_int64(kIntegerValue, number.get<std::int64_t>());
+    if (number.is_number_float()) {
+      annotation.add_double(kRealValue, number.get<double>());
+    } else {
+      annotation.add_int64(kIntegerValue, number.get<std::int64_t>());
+    }
   }
   return true;
 }
@@ -126,7 +129,11 @@ bool PerfettoAnnotations::add_members(protozero::pbf_writer& parent, protozero::
 bool PerfettoAnnotations::add_member(std::string_view key, protozero::pbf_writer& parent, protozero::pbf_tag_type tag,
                                      int depth) {
   protozero::pbf_writer entry(parent, tag);
-  key.empty() ? entry.add_string(kAnnotationName, printable(key)) : add_printable(entry, kAnnotationName, key);
+  if (key.empty()) {
+    entry.add_string(kAnnotationName, printable(key));
+  } else {
+    add_printable(entry, kAnnotationName, key);
+  }
 
   if (depth > 0 || (key != "from" && key != "to") || rest_.starts_with('"')) return add_value(entry, depth);
   take_token();

@@ -36,7 +36,11 @@ class ListFlattener {
     if (member == from.end()) return;
 
     const bool last = dot == std::string_view::npos;
-    if (!member->is_array()) return last ? void() : follow(*member, path.substr(dot + 1), row);
+    if (!member->is_array()) {
+      if (!last) follow(*member, path.substr(dot + 1), row);
+      return;
+    }
+
     refuse_if_shortened(from, key);
     found_ = found_ || last || member->empty();
 
