@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "core/groups/group_stack.hpp"
+
 namespace conclave {
 
 std::optional<SignedDuration> ParamType<SignedDuration>::read(const Value& value, Diagnostics& diagnostics) {
