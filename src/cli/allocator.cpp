@@ -75,6 +75,7 @@ void return_to_malloc(void* piece) {
   if (rank >= freed.by_rank.size()) return return_to_malloc(piece);
   Freed::Pieces& pieces = freed.by_rank[rank];
   if (pieces.count == Freed::kKeptMost) return return_to_malloc(piece);
+
   if (!freed.some) [[unlikely]]
     return keep_first(piece);
   pieces.first = new (piece) Freed::Piece{pieces.first};
@@ -99,6 +100,7 @@ void return_to_malloc(void* piece) {
       if (!sizes_are_rounded.load(std::memory_order_relaxed)) sizes_are_rounded.store(true, std::memory_order_relaxed);
     }
   }
+
   if (void* const piece = std::malloc(size)) [[likely]]
     return piece;
   throw std::bad_alloc();

@@ -5,7 +5,7 @@
 
 namespace conclave {
 
-/// Its full hash. It is empty if the sources came neither from a clone nor from `git archive`.
+/// Returns the commit's full hash. It is empty if the sources came neither from a clone nor from `git archive`.
 std::string_view build_commit();
 
 }  // namespace conclave

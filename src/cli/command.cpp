@@ -22,7 +22,8 @@ namespace conclave {
 
 namespace {
 
-/// As CLI11 wants it: empty if `text` is a seed, or why not. By itself it would wrap what is negative or too large.
+/// A validator for CLI11: returns why `text` is no seed, or an empty text. CLI11 alone would wrap a number that is
+/// negative or too large.
 std::string is_seed(const std::string& text) {
   std::uint64_t seed = 0;
   const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), seed);
@@ -31,7 +32,7 @@ std::string is_seed(const std::string& text) {
                      std::numeric_limits<std::uint64_t>::max());
 }
 
-/// What shells are offered, by option: there is one command line in a process.
+/// The completions of each option. A process has only one command line, so they can be static.
 std::map<const CLI::Option*, Candidates>& candidates() {
   static std::map<const CLI::Option*, Candidates> all;
   return all;
@@ -48,6 +49,7 @@ DeclaredOption declared_option(const CLI::Option& option) {
                           .flag = option.get_expected_max() == 0,
                           .many = option.get_items_expected_max() > 1,
                           .required = option.get_required()};
+
   for (const std::string& name : option.get_snames()) declared.names.push_back("-" + name);
   for (const std::string& name : option.get_lnames()) declared.names.push_back("--" + name);
   if (declared.argument) declared.names = {option.get_name(true)};
@@ -119,7 +121,7 @@ void Command::runs(std::function<int()> execute) const {
     } catch (const UserError& error) {
       fmt::print(stderr, "conclave: error: {}\n", error.what());
       *exit_code = interrupt_asked ? kExitInterrupted : kExitUsage;
-    } catch (const std::filesystem::filesystem_error& error) {  // a folder that is gone, or not ours to read
+    } catch (const std::filesystem::filesystem_error& error) {  // A folder has gone, or may not be read.
       if (std::string_view(error.what()).find("temp_directory_path") != std::string_view::npos) {
         const char* folder = std::getenv("TMPDIR");
         fmt::print(stderr, "conclave: error: there is no folder for temporary files: TMPDIR is `{}`\n",
@@ -154,7 +156,7 @@ Option Command::seed(std::optional<std::uint64_t>& value, std::string about) con
 }
 Option Command::changes(std::string name, std::vector<std::string>& values, std::string about) const {
   CLI::Option* option = app_->add_option(std::move(name), values, std::move(about));
-  // One value each time: the words after it are not its own, even where a file's name has not come yet.
+  // It takes one value each time, so that it does not swallow a file name that follows.
   return Option(option->expected(1)
                     ->allow_extra_args(false)
                     ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)
@@ -170,6 +172,7 @@ Option Command::time_limit(Duration& value) const {
     if (wrong) throw CLI::ValidationError("--time-limit", wrong->problem + "; expected " + wrong->expected);
     if (value <= Duration::zero()) throw CLI::ValidationError("--time-limit", "no run can end within " + written);
   };
+
   const std::string usual = value == kNoTimeLimit       ? "none"
                             : value == Duration::zero() ? "derived from the first run"
                                                         : text(value);

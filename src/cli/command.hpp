@@ -1,5 +1,4 @@
-// Commands and their options, as a command declares them. CLI11 behind it is large, so command.cpp and main.cpp alone
-// read it.
+// Commands and their options, as a command declares them. CLI11 is large, so only command.cpp and main.cpp include it.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +16,7 @@ class Option;
 
 namespace conclave {
 
-/// Words that an option can take: for a shell that completes it.
+/// Returns the values of an option that a shell offers as completions.
 using Candidates = std::function<std::vector<std::string>()>;
 
 /// An option, to be refined where it is declared.
@@ -28,20 +27,20 @@ class Option {
   Option needs(Option other) const;
   Option between(std::uint64_t least, std::uint64_t most) const;
   Option one_of(std::vector<std::string> names) const;
-  /// What a shell offers for it. Others may be taken all the same.
+  /// Sets the completions that a shell offers. Other values are accepted too.
   Option such_as(Candidates names) const;
-  /// What help calls its value.
+  /// Sets the name of its value in the help.
   Option of(std::string type) const;
-  /// It names a file or a folder; where there is none of that name, a shipped one.
+  /// The value names a file or a folder. If none has that name, a shipped one is used.
   Option shipped() const;
 
  private:
   CLI::Option* option_;
 };
 
-/// What has been declared: for the manual, and for shells.
+/// The declaration of an option, for the manual and for shell completion.
 struct DeclaredOption {
-  std::vector<std::string> names;  ///< with their dashes; of an argument one without
+  std::vector<std::string> names;  ///< The names with their dashes. An argument has one name, without dashes.
   std::string about;
   bool argument = false;
   bool flag = false;
@@ -67,11 +66,12 @@ class Command {
   DeclaredCommand declared() const;
   /// Sets the examples at the end of its help, one per line.
   void examples(const std::string& lines) const;
-  /// Keeps it out of help: it is for programs.
+  /// Keeps the command out of the help, because only programs call it.
   void hide() const;
-  /// One of its own commands must follow.
+  /// Requires that a subcommand follows.
   void asks_for_command() const;
-  /// What the command does; gives the exit code. A UserError is printed, and is bad usage.
+  /// Sets the function that does the command and returns its exit code. A UserError is printed, and counts as bad
+  /// usage.
   void runs(std::function<int()> execute) const;
   /// Whether the command line has this option of the command. Call it from runs().
   bool has(const std::string& option) const;
@@ -85,11 +85,11 @@ class Command {
 
   // Options that several commands have.
   Option seed(std::optional<std::uint64_t>& value, std::string about) const;
-  /// Can be given again and again, a value each.
+  /// Declares an option that can be repeated, with one value each time.
   Option changes(std::string name, std::vector<std::string>& values, std::string about) const;
-  /// Runs at a time: as many as there are cores, unless told otherwise.
+  /// Declares the number of parallel runs, which is by default the number of cores.
   Option jobs(unsigned& value) const;
-  /// Of each run. Keeps what `value` holds when it is not given.
+  /// Declares the time limit of each run. It keeps what `value` holds if it is not given.
   Option time_limit(Duration& value) const;
 
  private:

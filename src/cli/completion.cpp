@@ -1,6 +1,6 @@
 // conclave completion SHELL: a script that lets bash, zsh or fish complete commands, options and the names of
-// components. The script asks the program itself, by the hidden command `complete`, so it also knows components that a
-// program of somebody else's has.
+// components. The script asks the program itself, by the hidden command `complete`, so it also knows the components of
+// a user's program.
 
 #include <fmt/format.h>
 
@@ -72,6 +72,7 @@ std::vector<Candidate> shipped_candidates(const std::string& word) {
   if (first.empty() || !folder.starts_with(first)) return found;
   for (const auto& own : fs::directory_iterator(".", failed))
     if (own.path().filename().string().starts_with(first)) return found;
+
   const fs::path root = shipped_path(folder);
   for (const auto& entry : fs::recursive_directory_iterator(root, failed)) {
     std::string name = (folder / entry.path().lexically_relative(root)).string();
@@ -88,7 +89,7 @@ const DeclaredOption* option_called(const DeclaredCommand& command, const std::s
   return nullptr;
 }
 
-/// The argument that follows so many others; nullptr if there is none.
+/// Returns the argument at this position; nullptr if there is none.
 const DeclaredOption* argument_at(const DeclaredCommand& command, std::size_t place) {
   for (const DeclaredOption& option : command.options) {
     if (!option.argument) continue;
@@ -98,7 +99,7 @@ const DeclaredOption* argument_at(const DeclaredCommand& command, std::size_t pl
   return nullptr;
 }
 
-/// What the last of the words could become; nothing where it is anything, as the name of a file is.
+/// Returns the completions of the last word; none if it can be anything, such as the name of a file.
 std::vector<Candidate> complete(const DeclaredCommand& program, const std::vector<std::string>& words) {
   const DeclaredCommand* command = &program;
   std::size_t arguments = 0;
@@ -107,9 +108,10 @@ std::vector<Candidate> complete(const DeclaredCommand& program, const std::vecto
       const DeclaredOption* option = option_called(*command, words[i]);
       if (!option || option->flag) continue;
       if (i + 2 == words.size()) return candidates_of(option);
-      i++;  // its value
+      i++;  // This skips the option's value.
       continue;
     }
+
     const auto next = std::find_if(command->commands.begin(), command->commands.end(),
                                    [&](const DeclaredCommand& each) { return each.name == words[i]; });
     if (next != command->commands.end()) {
@@ -118,12 +120,14 @@ std::vector<Candidate> complete(const DeclaredCommand& program, const std::vecto
       arguments++;
     }
   }
+
   std::vector<Candidate> found;
   if (!words.empty() && words.back().starts_with('-')) {
     for (const DeclaredOption& option : command->options)
       if (!option.argument) found.push_back({option.names.back(), option.about});
     return found;
   }
+
   for (const DeclaredCommand& each : command->commands) found.push_back({each.name, each.about});
   const DeclaredOption* argument = argument_at(*command, arguments);
   if (found.empty() && argument && argument->shipped && !words.empty()) return shipped_candidates(words.back());

@@ -33,7 +33,8 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-/// By CoverageGoal. The keys of `situations` in the JSON output are fixed, so the console has labels of its own.
+/// The label of each CoverageGoal. The keys of `situations` in the JSON output are fixed, so the console has labels of
+/// its own.
 constexpr std::array<std::string_view, kSituations> kGoalLabels{
     "view change started",
     "proposal in a later view",
@@ -66,6 +67,7 @@ Json fault_model_json(const Adversary& adversary) {
              {"disks", std::popcount(adversary.with_disk)},
              {"heal_at_s", seconds(adversary.heal_at)},
              {"timers_s", std::move(timers)}};
+
   if (adversary.stake)
     model["stake"] = {{"total", adversary.group.stake->total()},
                       {"tolerated", adversary.stake->tolerated},
@@ -94,11 +96,13 @@ Json finding_json(const Finding& found, const std::string& out) {
                {"workload", origin ? kSearchWorkloadNames[index(origin->workload)] : "as_written"},
                {"confirmed", found.confirmed},
                {"faults", Json::array()}});
+
   for (const Value& fault : faults_in(found.document)) json["faults"].push_back(flow_text(fault));
   if (!found.reworded.empty()) json["reworded"] = found.reworded;
   if (found.seed) json["seed"] = *found.seed;
   if (found.budget) json["budget"] = *found.budget;
   if (found.further_searches > 0) json["further_searches"] = found.further_searches;
+
   if (!found.exact || !found.exact->no_return) return json;
   const auto& [at, last_good, good] = *found.exact->no_return;
   json.update({{"no_return_s", seconds(at)}, {"no_return_ns", nanoseconds(at)}, {"continuations", kContinuations}});
@@ -118,11 +122,13 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
             {"kinds", state.entries.size()},
             {"liars", result.adversary.byzantine},
             {"fault_model", fault_model_json(result.adversary)}};
+
   for (std::size_t i = 0; i < kSituations; i++)
     json["situations"][std::string(describe(static_cast<CoverageGoal>(i)))] = state.situations[i];
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     json["tried"][std::string(kSearchedFaults[i])] = state.tried[i];
   for (const auto& [fault, reason] : faults_not_tried(result.adversary, state)) json["not_tried"][fault] = reason;
+
   json.update({{"checks", result.checks},
                {"relaxed", result.relaxed},
                {"changed", result.changed},
@@ -131,6 +137,7 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
   json["longest_outage_s"] = seconds(state.longest_outage);
   json["not_outlasted"] = not_outlasted(result.adversary, state);
   json["missed_expectations"] = expectations_json(result.missed_expectations);
+
   json["reached"] = Json::object();
   for (const ReachedTally::Entry& entry : state.reached.all)
     json["reached"][entry.name] = {{"executions", entry.executions}, {"count", entry.count}};
@@ -141,11 +148,12 @@ Json exploration_json(const ExploreCommand& command, const ExplorationResult& re
                                   {"text", seen.example.text},
                                   {"executions", seen.executions},
                                   {"repeat", seen.command}});
+
   if (result.found) json["found"] = finding_json(*result.found, command.out);
   return json;
 }
 
-/// "up to 1 Byzantine in `replica` (f = 2, 1 faulty in the scenario)"
+/// Returns a text such as "up to 1 Byzantine in `replica` (f = 2, 1 faulty in the scenario)".
 std::string byzantine_text(const Adversary& model) {
   std::string text = fmt::format("up to {} Byzantine in `{}`", model.byzantine, model.group.name);
   const std::uint64_t faulty = model.stake ? model.stake->faulty : model.faulty;
@@ -171,7 +179,7 @@ std::string model_text(const Adversary& model) {
   return fmt::format("{}; {} links", text, kLinkAssumptions[static_cast<int>(model.links)]);
 }
 
-/// "not tried: restarts, pauses (reliable links); byzantine (--byzantine is 0)"
+/// Returns a text such as "not tried: restarts, pauses (reliable links); byzantine (--byzantine is 0)".
 std::string not_tried_text(const ExplorationResult& result) {
   Json by_reason = Json::object();
   for (const auto& [fault, reason] : faults_not_tried(result.adversary, result.state))
@@ -182,7 +190,7 @@ std::string not_tried_text(const ExplorationResult& result) {
   return fmt::format("not tried: {}", join_text(parts, "; "));
 }
 
-/// "faults until 2 s; timers from 50 ms to 300 ms"
+/// Returns a text such as "faults until 2 s; timers from 50 ms to 300 ms".
 std::string time_text(const Adversary& model, Duration longest_outage) {
   const std::vector<Duration>& timers = model.timeouts;
   std::string text = "faults until " + rounded(model.heal_at - kStartOfRun);
@@ -203,11 +211,13 @@ std::string first_durations(std::vector<std::string> durations) {
   return join_text(durations, ", ");
 }
 
-/// Each counter, and the few other things that the fewest executions have reached. A note names those that none has.
+/// Prints each counter, and the few other entries that the fewest executions have reached. A note names those that none
+/// has reached.
 void print_reached(const SearchState& state) {
   constexpr std::size_t kRarestShown = 4;
   std::vector<ReachedTally::Entry> entries = state.reached.all;
   std::ranges::stable_sort(entries, {}, &ReachedTally::Entry::executions);
+
   std::vector<std::string> parts;
   std::size_t others = 0;
   for (const ReachedTally::Entry& entry : entries)
@@ -225,14 +235,17 @@ void print_search(const ExplorationResult& result) {
   if (found && found->budget > state.schedules)
     fmt::print("to find it again, allow --schedules {}: a lower limit leaves out some of these schedules\n",
                *found->budget);
+
   fmt::print("{} distinct executions; {}\n{}\n", state.entries.size(), model_text(adversary),
              time_text(adversary, state.longest_outage));
+
   if (!found) fmt::print("{}\n", not_tried_text(result));
   if (const auto durations = not_outlasted(adversary, state); !found && !durations.empty())
     fmt::print("no fault outlasted: {}\n", first_durations(durations));
   if (!found) fmt::print("checks: {}\n", join_text(checks, ", "));
   if (!found && !relaxed.empty()) fmt::print("not enforced: {}\n", join_text(relaxed, ", "));
   if (!changed.empty()) fmt::print("changed: {}\n", join_text(changed, "; "));
+
   const bool has_counters = std::ranges::any_of(state.reached.all, &ReachedTally::Entry::is_counter);
   if (!found && (!adversary.f || has_counters)) print_reached(state);
   if (adversary.f)  // the situations are those of consensus
@@ -243,6 +256,7 @@ void print_finding(const Finding& found, const std::string& out) {
   if (found.origin && found.deviations == 0)
     fmt::print("the search added no fault: the scenario fails by itself with {}\n",
                found.seed ? "another seed" : "the requests and times of the search");
+
   const std::optional<NoReturn> no_return = found.exact ? found.exact->no_return : std::nullopt;
   std::vector<std::string> remarks;
   if (found.seed) remarks.push_back(fmt::format("with seed {}", *found.seed));
@@ -252,6 +266,7 @@ void print_finding(const Finding& found, const std::string& out) {
   for (const std::string& sentence : found.at_no_return) remarks.push_back("  " + sentence);
   if (found.further_searches > 0)
     remarks.emplace_back("from a further search, because the first counterexample was long or fragile");
+
   fmt::print("\n");
   print_failure(found, remarks, out);
   if (no_return && no_return->last_good)
@@ -272,9 +287,11 @@ void print(const ExploreCommand& command, const ExplorationResult& result) {
   as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(result);
   for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
   if (result.found) return print_finding(*result.found, command.out);
+
   for (const SeenAdvisory& seen : result.advisories.all) print_seen_advisory(seen, style);
   for (const ExpectationResult& missed : result.missed_expectations)
     fmt::print("{} expectation missed without a search: {}\n", style.red("!"), missed.detail());
+
   const char* summary = searched ? "nothing found within these bounds" : "nothing was searched";
   if (interrupt_asked) return fmt::print("{} interrupted; {}\n", style.red("!"), summary);
   if (command.strict && !result.warnings.empty())
@@ -292,6 +309,7 @@ void add_stated_faults(AdversaryOptions stated, AdversaryOptions& flags) {
       flags.*groups = stated.*groups;
     }
   }
+
   if (flags.byzantine) std::erase(stated.without, kSearchedFaults[index(SearchedFault::byzantine)]);
   if (!flags.byzantine) flags.byzantine = stated.byzantine;
   if (!flags.links) flags.links = stated.links;
@@ -321,6 +339,7 @@ int execute(ExploreCommand& command, const Command& line) {
   if (command.lossy) command.faults.links = LinkAssumption::lossy;
   if (command.byzantine != kToleratedByProtocol) command.faults.byzantine = command.byzantine;
   add_stated_options(command, line);
+
   Progress progress(std::chrono::seconds(1));
   const auto show = [&](std::uint64_t schedules) {
     progress.show([&] { return fmt::format("{} schedules", schedules); });
@@ -337,8 +356,10 @@ int execute(ExploreCommand& command, const Command& line) {
     return interrupt_asked ? kExitInterrupted : kExitInternal;
   }
   progress.clear();
+
   if (!report) return kExitInterrupted;
   command.json ? fmt::print("{}\n", json_line(exploration_json(command, *report))) : print(command, *report);
+
   if (report->found) return kExitCheckFailed;
   if (interrupt_asked) return kExitInterrupted;
   if (command.strict && !report->warnings.empty()) return kExitCheckFailed;
@@ -357,6 +378,7 @@ void add_explore(const Command& app) {
               "a scenario; its checks define a violation, and its section `explore` replaces the defaults below")
       .shipped()
       .required();
+
   explore.option("--schedules", command->schedules, "maximum number of schedules to execute (default: 1000000)")
       .between(1, std::uint64_t{1} << 40);
   explore
@@ -371,6 +393,7 @@ void add_explore(const Command& app) {
       .between(1, std::uint64_t{1} << 30);
   explore.option("--requests", command->requests, "maximum number of concurrent requests per client (default: 2)")
       .between(1, 1000);
+
   explore
       .option("--byzantine,--liars", command->byzantine,
               "maximum number of Byzantine agents (default: the protocol's f, less the scenario's faulty agents)")
@@ -391,6 +414,7 @@ void add_explore(const Command& app) {
       .changes("--lost-state", command->faults.lost_state,
                "let the restarts of a group lose their memory (default: if its protocol declares `loses_memory`)")
       .of("GROUP");
+
   explore.option("--seed", command->seed, "seed of the search (default: 1)").between(0, std::uint64_t{1} << 62);
   explore.jobs(command->jobs);
   explore.option("--method", command->method, "use a single search method (default: all)")
@@ -406,6 +430,7 @@ void add_explore(const Command& app) {
                "leave out one generator of schedules, to measure what it finds")
       .one_of({kSearchGenerators.begin(), kSearchGenerators.end()})
       .of("NAME");
+
   explore.option("--state", command->state, "save progress to FILE, and resume from it if it exists").of("FILE");
   explore.changes("--set", command->set, "override one value, as in agents.replica.count=7");
   explore.option("-o,--out,--output", command->out, "write the counterexample here (default: found.yaml)").of("FILE");
@@ -413,6 +438,7 @@ void add_explore(const Command& app) {
                "write a scenario that `conclave test` fails until the bug is fixed");
   explore.flag("--strict", command->strict, "fail on warnings that no fault excuses, such as for a deadlock");
   explore.flag("--json", command->json, "print one JSON object");
+
   explore.examples(R"(conclave explore scenarios/gallery/pbft.yaml --seconds 10      expect no violation
 conclave explore scenarios/gallery/pbft.yaml --byzantine 2     exceed f and get a counterexample)");
   explore.runs([command, explore] { return execute(*command, explore); });

@@ -22,6 +22,7 @@ std::string robustness_text(const Robustness& held) {
        {std::tuple(held.other_seeds, "2 other seeds", "another seed"),
         std::tuple(held.other_latencies, "1% more and less latency", "1% more or less latency")})
     !failed ? untried.emplace_back(one) : *failed ? fails.emplace_back(both) : passes.emplace_back(one);
+
   if (!fails.empty()) parts.push_back("also fails with " + join_text(fails, ", and with "));
   if (!passes.empty()) parts.push_back("can pass with " + join_text(passes, ", and with "));
   if (!untried.empty()) parts.push_back("not tried with " + join_text(untried, ", or with "));
@@ -35,6 +36,7 @@ nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::s
   std::vector<std::string> causes;
   causes.reserve(failing.causes.size());
   for (const FaultStory& story : failing.causes) causes.push_back(join_text(story, " "));
+
   const auto [seeds, latencies] = failing.held;
   return {{"check", failing.check},
           {"detail", failing.detail},
@@ -51,11 +53,13 @@ nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::s
 void print_failure(const FailingScenario& failing, const std::vector<std::string>& remarks, const std::string& out) {
   fmt::print("{} {}: {}\n", Style(colour_allowed(stdout)).red("✘"), failing.check,
              CheckVerdict{failing.check, failing.detail, failing.reworded}.text());
+
   const FaultList faults = faults_in(failing.document);
   for (std::size_t i = 0; i < faults.size(); i++) {
     fmt::print("    {}\n", flow_text(faults[i]));
     if (i < failing.causes.size()) fmt::print("      {}\n", join_text(failing.causes[i], "\n      "));
   }
+
   if (failing.trials.without_result() > 0)
     fmt::print("    smaller candidates: {}\n", failing.trials.without_result_text());
   for (const std::string& remark : remarks) fmt::print("    {}\n", remark);

@@ -11,7 +11,7 @@ namespace conclave {
 
 /// The keys of `--json` that describe a counterexample in the file `out`.
 nlohmann::ordered_json failure_json(const FailingScenario& failing, const std::string& out);
-/// The verdict, each fault with its explanation, the remarks, the robustness and the command that reproduces it.
+/// Prints the verdict, each fault with its explanation, the remarks, the robustness and the command that reproduces it.
 void print_failure(const FailingScenario& failing, const std::vector<std::string>& remarks, const std::string& out);
 
 }  // namespace conclave

@@ -1,5 +1,5 @@
 // conclave maelstrom test: Maelstrom's command line (github.com/jepsen-io/maelstrom). Its options become a scenario,
-// which runs like any other; `--scenario` shows it, to go on from there.
+// which runs like any other. `--scenario` prints it as a starting point for your own.
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -55,7 +55,7 @@ double number(const std::string& option, const std::string& text, double least) 
   return value;
 }
 
-/// `10`, or `2n` for two a node.
+/// Parses a count such as `10`, or `2n` for two per node.
 std::uint32_t count_of(const std::string& option, const std::string& text, std::uint32_t nodes) {
   const bool each = text.ends_with('n');
   const double value = number(option, each ? text.substr(0, text.size() - 1) : text, 1) * (each ? nodes : 1);
@@ -111,16 +111,18 @@ void choose_nodes(const MaelstromCommand& command, MaelstromTest& test) {
   if (!test.names.empty()) test.nodes = static_cast<std::uint32_t>(test.names.size());
 }
 
-/// Turns the texts of the command line into numbers, and judges them.
+/// Turns the texts of the command line into numbers, and validates them.
 MaelstromTest understood(const MaelstromCommand& command) {
   MaelstromTest test = command.test;
   const std::vector<std::string> known = maelstrom_workloads();
   if (std::find(known.begin(), known.end(), test.workload) == known.end())
     throw UserError(fmt::format("-w: unknown workload `{}`: {}", test.workload, suggestion(test.workload, known)));
+
   choose_nodes(command, test);
   const bool pairs = test.workload == "lin-kv";  // readers and writers
   test.clients = command.concurrency.empty() ? test.nodes * (pairs ? 2 : 1)
                                              : count_of("--concurrency", command.concurrency, test.nodes);
+
   test.rate = number("--rate", command.rate, 0);
   if (test.rate > 0) test.rate = number("--rate", command.rate, 0.001);
   test.time_limit_s = number("--time-limit", command.time_limit, 0.001);
@@ -129,9 +131,11 @@ MaelstromTest understood(const MaelstromCommand& command) {
   if (command.availability == "total") test.available = 1;
   if (!command.availability.empty() && command.availability != "total")
     test.available = std::min(1.0, number("--availability", command.availability, 0));
+
   test.faults = known_items("--nemesis", "fault", command.nemesis, maelstrom_faults());
   test.consistency = known_items("--consistency-models", "model", command.consistency, consistency_models());
   if (test.consistency.empty()) throw UserError("--consistency-models: expected a model, such as `serializable`");
+
   if (access(test.program[0].c_str(), X_OK) != 0)
     throw UserError(
         fmt::format("--bin: `{}` cannot be run: {}", test.program[0],
@@ -148,6 +152,7 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
   const auto option = [&text](std::string_view name, const std::string& value, std::string_view by_default) {
     if (value != by_default) text += fmt::format(" {} {}", name, shell_word(value));
   };
+
   option("--node-count", command.nodes, "");
   option("--nodes", join_text(test.names, ","), "");
   option("--disk", test.disk, MaelstromTest().disk);
@@ -164,6 +169,7 @@ std::string repeat_command(const MaelstromCommand& command, const MaelstromTest&
   option("--key-count", std::to_string(test.keys), std::to_string(MaelstromTest().keys));
   option("--max-txn-length", std::to_string(test.operations_most), std::to_string(MaelstromTest().operations_most));
   option("--max-writes-per-key", std::to_string(test.writes_per_key), std::to_string(MaelstromTest().writes_per_key));
+
   text += fmt::format(" --seed {}", test.seed);
   if (test.program.size() > 1) text += " --";
   for (std::size_t i = 1; i < test.program.size(); i++) text += " " + shell_word(test.program[i]);
@@ -175,6 +181,7 @@ void warn_about_unused_options(const MaelstromCommand& command, const MaelstromT
     if (!used && test.*member != MaelstromTest().*member)
       fmt::print(stderr, "conclave: warning: {} has no effect on this test\n", option);
   };
+
   const bool transactions = test.workload.starts_with("txn-");
   check("--topology", &MaelstromTest::topology, test.workload == "broadcast");
   check("--consistency-models", &MaelstromTest::consistency, transactions);
@@ -184,6 +191,7 @@ void warn_about_unused_options(const MaelstromCommand& command, const MaelstromT
   check("--max-txn-length", &MaelstromTest::operations_most, transactions);
   check("--max-writes-per-key", &MaelstromTest::writes_per_key, transactions || test.workload == "kafka");
   check("--disk", &MaelstromTest::disk, std::find(test.faults.begin(), test.faults.end(), "kill") != test.faults.end());
+
   if (!command.nodes.empty() && (!command.names.empty() || !command.single_names.empty()))
     fmt::print(stderr, "conclave: warning: --node-count overrides --nodes\n");
   if (command.scenario &&
@@ -202,6 +210,7 @@ void warn_about_nemeses(const MaelstromTest& test, const Scenario& scenario, Rep
     for (std::size_t i = 0; i < scenario.link_faults.size(); i++)
       acted = acted || (scenario.link_faults[i].rule.name == rule && !report.result.first_link_effects[i].empty());
     if (acted) continue;
+
     report.warnings.push_back(
         {"idle_nemesis",
          fmt::format(
@@ -232,8 +241,10 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
   const InputPaths inputs(test.program.begin(), test.program.end());
   check_run_folder(folder, scenario, inputs);
   NodeLogs logs(scenario, folder, inputs, command.log_stderr);
+
   std::optional<std::string> second;
   if (command.twice && !(second = second_fingerprint(test.seed))) return kExitInterrupted;
+
   const auto wall_start = std::chrono::steady_clock::now();
   Run run(scenario);
   RunOptions options{.observers = {&logs}};
@@ -245,9 +256,11 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
     leave_causes_untested(report, fmt::format("this command repeats no runs; `{} run {}` does", program_name(),
                                               shell_word((folder / "scenario.yaml").string())));
   };
+
   Report report = record_run(scenario, run, recording, std::move(options));
   logs.publish(report.folder);
   progress.clear();
+
   report.command = repeat_command(command, test);
   report.wall_time_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - wall_start).count();
   fmt::print("{}", command.json ? json_line(report_value(report)) + "\n"
@@ -271,6 +284,7 @@ int run_test_in_child(const MaelstromCommand& command, const MaelstromTest& test
     }
   });
   ::close(output), ::close(errors);
+
   if (!result || interrupt_asked) return kExitInterrupted;
   if (std::stoi(*result) == kExitUsage) throw UserError(result->substr(result->find(' ') + 1));
   return std::stoi(*result);
@@ -281,13 +295,16 @@ int execute(MaelstromCommand command, const std::string& file, const std::vector
   command.test.program.insert(command.test.program.end(), arguments.begin(), arguments.end());
   MaelstromTest test = understood(command);
   test.seed = command.seed.value_or(1);
+
   if (const std::optional<SecondRun> second = command.twice ? SecondRun::requested() : std::nullopt) {
     test.seed = second->seed();
     return second->perform(scenario_of(test)), kExitOk;
   }
+
   warn_about_unused_options(command, test);
   if (command.scenario) return fmt::print("{}", maelstrom_scenario(test)), kExitOk;
   if (command.count == 1) return run_one_test(command, test);
+
   hear_interrupts();
   for (std::uint64_t done = 0; done < command.count; done++, test.seed++)
     if (const int code = run_test_in_child(command, test); code != kExitOk) return code;
@@ -304,6 +321,7 @@ void add_maelstrom(const Command& app) {
   const Command maelstrom = app.add("maelstrom", "test an external program that speaks Maelstrom's protocol");
   maelstrom.asks_for_command();
   const Command test = maelstrom.add("test", "run a workload against instances of a program and check the history");
+
   MaelstromTest& given = command->test;
   test.option("-w,--workload", given.workload,
               "workload to run: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, …")
@@ -326,6 +344,7 @@ void add_maelstrom(const Command& app) {
   test.option("--consistency-models", command->consistency,
               "comma-separated models that transactions must satisfy (default: strict-serializable)")
       .such_as(consistency_models);
+
   test.option("--nemesis", command->nemesis, "comma-separated faults to inject: partition, loss, delay, …");
   test.option("--nemesis-interval", command->interval, "mean seconds between fault changes (default: 10)");
   test.option("--disk", given.disk, "whether a node keeps its working folder when it is killed (default: kept)")
@@ -337,6 +356,7 @@ void add_maelstrom(const Command& app) {
       .between(1, 1000);
   test.option("--max-writes-per-key", given.writes_per_key, "writes to a key before it is replaced by a new one")
       .between(1, 1'000'000);
+
   test.seed(command->seed, "random seed; the same seed reproduces the run (default: 1)");
   test.option("--out", command->out, "folder for the results (default: results/maelstrom-WORKLOAD-SEED)");
   test.flag("--scenario", command->scenario, "print the scenario instead of running it");
@@ -347,6 +367,7 @@ void add_maelstrom(const Command& app) {
   for (const char* name : {"--log-net-send", "--log-net-recv"})
     test.flag(name, command->ignored, "accepted for compatibility; the trace always contains this");
   test.option("ARGUMENTS", *arguments, "arguments for the program, after --");
+
   const std::string examples = R"(conclave maelstrom test -w echo --bin ./node --node-count 1 --time-limit 10
 conclave maelstrom test -w broadcast --bin ./node --node-count 5 --nemesis partition)";
   maelstrom.examples(examples);

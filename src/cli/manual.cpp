@@ -11,7 +11,7 @@ namespace conclave {
 
 namespace {
 
-/// Text that troff takes as it is: no escapes, and no request at the beginning of a line.
+/// Escapes a text for troff, so that it has no escape sequence, and no request at the beginning of a line.
 std::string plain(std::string_view text) {
   std::string out;
   for (const char c : text) {
@@ -27,7 +27,7 @@ std::string plain(std::string_view text) {
   return out;
 }
 
-/// `conclave run FILE [OPTION…]`
+/// Returns a synopsis such as `conclave run FILE [OPTION…]`.
 std::string usage(const DeclaredCommand& command, const std::string& name) {
   std::string out = fmt::format(".B {}\n", plain(name));
   bool options = false;
@@ -62,8 +62,10 @@ int print_manual(const DeclaredCommand& program) {
   const std::string about = program.about.substr(program.about.find(": ") + 2);
   fmt::print(".TH {0} 1 \"\" \"Conclave {1}\"\n.SH NAME\n{0} \\- {2}\n.SH SYNOPSIS\n{3}", plain(program.name),
              CONCLAVE_VERSION, plain(about), usage(program, program.name));
+
   fmt::print(".SH COMMANDS\n");
   for (const DeclaredCommand& each : program.commands) print_command(each, program.name);
+
   fmt::print(
       ".SH FILES\n.TP\n.I share/conclave\n"
       "Shipped scenarios, platforms and the JSON Schema, below the installation prefix. A file that is not in the "

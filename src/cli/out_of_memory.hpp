@@ -3,7 +3,7 @@
 
 namespace conclave {
 
-/// Allocates nothing.
+/// Prints the error without allocating memory.
 void print_out_of_memory();
 
 /// An allocation that fails in a destructor cannot be caught. From here on it gives the same error and exit code,

@@ -58,7 +58,7 @@ std::optional<TimeFrame> frame_of(const ReportCommand& command) {
   for (const auto& [written, value] :
        {std::pair(&command.from, &frame.from), std::pair(&command.until, &frame.until)}) {
     if (written->empty()) continue;
-    if (const auto error = conclave::parse(*written, *value))  // and not that of std::chrono
+    if (const auto error = conclave::parse(*written, *value))  // The qualification excludes std::chrono::parse.
       throw UserError(fmt::format("`{}`: {}\n      = {}", *written, error->problem, error->expected));
   }
   return frame;
@@ -76,6 +76,7 @@ std::vector<SweepSource> sweeps_named(const ReportCommand& command) {
   std::vector<std::string> names{runs.first};
   if (!runs.second.empty()) names.push_back(runs.second);
   names.insert(names.end(), command.more.begin(), command.more.end());
+
   const auto sweep = std::find_if(names.begin(), names.end(), names_sweep);
   if (sweep == names.end() && names.size() > 2)
     throw UserError(fmt::format("a report compares two runs at most, and {} are named", names.size()));
@@ -84,6 +85,7 @@ std::vector<SweepSource> sweeps_named(const ReportCommand& command) {
   if (sweep == names.end() && !command.figure.empty())
     throw UserError(fmt::format("--figure applies to sweeps, and {} is not one", runs.first));
   if (sweep == names.end()) return {};
+
   if (const auto other = std::find_if_not(names.begin(), names.end(), names_sweep); other != names.end())
     throw UserError(
         fmt::format("a report shows either runs or sweeps, and {} is a sweep but {} is not", *sweep, *other));
@@ -93,13 +95,14 @@ std::vector<SweepSource> sweeps_named(const ReportCommand& command) {
     throw UserError(fmt::format("--from and --until apply to runs, and {} is a sweep", runs.first));
   if (!command.figure.empty() && !is_drawing(command) && command.output != "-")
     throw UserError("--figure draws SVG, and a page has all figures; use -o FILE.svg");
+
   std::vector<SweepSource> sweeps;
   sweeps.reserve(names.size());
   for (const std::string& name : names) sweeps.push_back(open_source(name, command.database));
   return sweeps;
 }
 
-/// Also checks that the output is none of their files.
+/// Opens the sweeps' results, and checks that the output is none of their files.
 std::vector<StoredSweep> stored_sweeps(const ReportCommand& command, const std::vector<SweepSource>& sweeps) {
   std::vector<StoredSweep> stored;
   for (const SweepSource& sweep : sweeps) {
@@ -112,6 +115,7 @@ std::vector<StoredSweep> stored_sweeps(const ReportCommand& command, const std::
 
 void write_sweeps(const ReportCommand& command, const std::vector<StoredSweep>& sweeps, Output& out) {
   if (!is_drawing(command) && command.figure.empty()) return write_page(report_of_sweeps(sweeps), out);
+
   const std::vector<std::string> names = figure_names(sweeps);
   const std::string wanted = command.figure.empty() ? fs::path(command.output).stem().string() : command.figure;
   const auto found = std::ranges::find(names, wanted);
@@ -120,6 +124,7 @@ void write_sweeps(const ReportCommand& command, const std::vector<StoredSweep>& 
                                 names.empty() ? "declare it under `figures`" : suggestion(wanted, names)));
   if (found == names.end() && names.size() > 1)
     fmt::print(stderr, "conclave: note: this is the first figure; --figure selects among {}\n", join_text(names, ", "));
+
   const SweepDrawing drawing = figure_of_sweeps(sweeps, found == names.end() ? 0 : found - names.begin());
   for (const std::string& omission : drawing.omissions) fmt::print(stderr, "conclave: note: {}\n", omission);
   out.write(drawing.svg + "\n");
@@ -130,11 +135,13 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
   if (is_drawing(command) && sources.size() > 1)
     throw UserError("an SVG drawing shows one run; to compare two, name an HTML file and omit --from and --until");
   const std::optional<TimeFrame> frame = frame_of(command);
+
   // A run whose trace was switched off can be too long to repeat, and its page does without one.
   const RunSource& only = sources.front();
   const bool needs_trace = sources.size() > 1 || is_drawing(command);
   const auto write_as_stored = [&] { write_page(report_of_run({only.path, arguments_of(only)}), out); };
   if (!needs_trace && only.is_folder() && !has_omitted_trace(only.path)) return write_as_stored();
+
   const Scratch scratch;
   // Runs without a trace cost little beside the report, so their events are not limited.
   const CauseBudget budget = command.cause_runs.budget({.events = std::nullopt});
@@ -148,6 +155,7 @@ void write_runs(const ReportCommand& command, const std::vector<RunSource>& sour
     fmt::print(stderr, "conclave: warning: the page has no trace, because {}\n", error.what());
     return write_as_stored();
   }
+
   const RunResults first{folders.front(), arguments_of(only), packs && folders.front() != only.path};
   if (sources.size() > 1) return write_page(report_of_two(first, {folders.back(), arguments_of(sources.back())}), out);
   if (!is_drawing(command)) return write_page(report_of_run(first), out);
@@ -164,6 +172,7 @@ int execute(const ReportCommand& command) {
           "-o {0}: a report is HTML or SVG\n      = write -o {1}, and convert it: rsvg-convert -f {2} -o {0} {1}",
           shell_word(command.output), shell_word(fs::path(command.output).replace_extension(".svg").string()),
           picture + 1));
+
   const std::vector<SweepSource> sweeps = sweeps_named(command);
   const std::vector<RunSource> sources = command.runs.sources();
   const bool to_file = command.output != "-";
@@ -173,8 +182,10 @@ int execute(const ReportCommand& command) {
   const bool repeats = sweeps.empty() && !frame_of(command) && !std::ranges::all_of(sources, &RunSource::is_folder);
   if (command.cause_runs.given() && !repeats)
     fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
+
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
   sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(command, stored, out);
+
   if (to_file && !is_drawing(command) && !extension.empty() && extension != ".html" && extension != ".htm")
     fmt::print(stderr, "conclave: warning: {} holds HTML, whatever its extension; use -o FILE.html or -o FILE.svg\n",
                command.output);
@@ -209,6 +220,7 @@ void add_report(const Command& app) {
   report.option("--db", command->database, "the sweep file's database (default: results/NAME.sqlite)");
   report.option("--from", command->from, "draw every message sent from this time on, as in 80ms, as SVG").of("TIME");
   report.option("--until", command->until, "draw every message sent up to this time, as SVG").of("TIME");
+
   command->runs.declare(report);
   command->cause_runs.declare(report);
   report.examples(R"(conclave report results/pbft-1                        explain a finished run

@@ -37,6 +37,7 @@ void FolderCodeOption::declare(const Command& command) {
 FolderCode FolderCodeOption::policy(bool has_folder) const {
   if (!has_folder && !given_.empty())
     fmt::print(stderr, "conclave: warning: --folder-code has no effect, because no run folder is named\n");
+
   const char* variable = std::getenv("CONCLAVE_FOLDER_CODE");
   const std::string chosen = given_.empty() && variable ? variable : given_;
   if (chosen == "allow") return FolderCode::allow;
@@ -56,11 +57,13 @@ void RunSourceOptions::declare(const Command& command) {
 std::vector<RunSource> RunSourceOptions::sources() const {
   if (seed) warn_about_set_seed(set, "--seed");
   if (seed) warn_about_set_seed(set_second, "--seed");
+
   std::vector<RunSource> all{{first, {.set = set, .seed = seed}}};
   if (!second.empty()) {
     all.push_back({second, all.front().overrides});
     all.back().overrides.set.insert(all.back().overrides.set.end(), set_second.begin(), set_second.end());
   }
+
   const auto refuse = [](std::string_view option, const RunSource& source) {
     throw UserError(fmt::format("{} cannot change {}, which is a finished run\n      = to run it again, name {}",
                                 option, source.path.string(), (source.path / "scenario.yaml").string()));
@@ -71,6 +74,7 @@ std::vector<RunSource> RunSourceOptions::sources() const {
     if (!set.empty()) refuse("--set", all.front());
     if (seed) refuse("--seed", all.front());
   }
+
   const FolderCode code = folder_code.policy(std::ranges::any_of(all, &RunSource::is_folder));
   for (RunSource& source : all) source.code = code;
   return all;

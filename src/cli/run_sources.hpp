@@ -30,7 +30,8 @@ class CauseRunsOption {
 class FolderCodeOption {
  public:
   void declare(const Command& command);
-  /// That of the flag, or else of the environment. Warns if there is a flag but no folder. Throws UserError.
+  /// Returns the policy of the flag, or else of the environment. Warns if there is a flag but no folder. Throws
+  /// UserError.
   FolderCode policy(bool has_folder) const;
 
  private:

@@ -35,6 +35,7 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
   nlohmann::ordered_json json{
       {"file", command.file}, {"fails", true}, {"faults_before", before}, {"faults", faults}, {"runs", small.runs}};
   json.update(failure_json(small, command.out));
+
   std::vector<std::string> remarks{fmt::format("faults: {} before, {} after {} runs", before, faults, small.runs)};
   if (!small.complete)
     remarks.emplace_back("a limit of time or work ended the shrinking; shrink the result to continue");
@@ -79,6 +80,7 @@ int execute(const ShrinkCommand& command) {
     fmt::print(stderr, "{}", loaded.errors);
     return kExitUsage;
   }
+
   check_output_of(*loaded.scenario, inputs, command.out, OutputKind::scenario, "--out");
   std::vector<std::string> checks;
   for (const auto& check : loaded.scenario->checks) checks.push_back(check.name);
@@ -86,18 +88,21 @@ int execute(const ShrinkCommand& command) {
     throw UserError(fmt::format("--check: {} has no check `{}`\n      = {}", command.file, command.check,
                                 suggestion(command.check, checks)));
   prepare_output(command.out);
+
   hear_interrupts();
   Progress progress(std::chrono::seconds(1));
   const auto show = [&](std::uint64_t runs) { progress.show([&] { return fmt::format("{} runs", runs); }); };
   const ExplorationMonitor monitor{[&] { return progress.seconds(); }, show};
   const auto [original, small] = shrink_failure(*loaded.scenario, inputs, command, SearchControl(monitor, 0));
   progress.clear();
+
   if (!small && interrupt_asked) return kExitInterrupted;
   if (!original.has_result()) reject_missing_result(command, original);
   if (!small) {
     print_nothing_to_shrink(command, original);
     return kExitOk;
   }
+
   write_counterexample(command.out,
                        fmt::format("Minimised by `{} shrink {}`.", program_name(), shell_word(command.file)),
                        command.regression ? expect_pass(small->document) : small->document);

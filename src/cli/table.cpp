@@ -1,4 +1,4 @@
-// conclave table DIR [LIST] [-o FILE]
+// conclave table DIR [LIST] [-o FILE]: prints a list from the results of a run as CSV.
 
 #include <fmt/format.h>
 
@@ -31,6 +31,7 @@ struct TableCommand {
 nlohmann::ordered_json stored_results(const std::filesystem::path& folder) {
   if (!is_run_folder(folder))
     throw UserError(fmt::format("{}: not the folder of a run: it has no {} of a run", folder.native(), kVerdictFile));
+
   auto results = nlohmann::ordered_json::object();
   for (const std::string part : {"metrics", "outcome", "over_time"}) {
     const std::filesystem::path file = folder / (part + ".json");
@@ -71,6 +72,7 @@ int print_table(const TableCommand& command) {
     for (const std::string& path : table_paths(results)) text += path + '\n';
   else
     text = result_table(results, whole_list_path(command, results));
+
   if (command.output != "-") check_output(command.output, OutputKind::other, {}, "-o");
   Output out = command.output == "-" ? Output::to_standard_output() : Output(command.output);
   out.write(text);

@@ -42,6 +42,7 @@ class EscapedStream {
     const bool c1 = before == kC1Lead && byte >= 0x80 && byte < 0xa0;
     if (before == '\r') out += byte == '\n' ? "\r" : "\\u000d";
     if (before == kC1Lead && !c1) out += static_cast<char>(before);
+
     const auto colour = static_cast<std::size_t>(byte - static_cast<int>(ColourMark::reset));
     if (byte == '\r' || byte == kC1Lead) {
       held_ = byte;
@@ -58,6 +59,7 @@ class EscapedStream {
     std::string out;
     out.reserve(text.size());
     for (const char byte : text) append(static_cast<unsigned char>(byte), out);
+
     for (std::string_view rest = out; !rest.empty();) {
       const ssize_t written = ::write(file_, rest.data(), rest.size());
       if (written < 0 && errno != EINTR) return false;

@@ -38,6 +38,7 @@ std::string counts_text(const VerdictTally& tally, std::string_view indent, std:
       lines += fmt::format("{}{} in {}{}{}, first with seed {}: {}\n", indent, label, counted(count.runs, "run"),
                            file.empty() ? "" : " of ", file, count.first.seed, shown_finding(count.text));
   };
+
   const std::string mark = Style(colour_allowed(stdout)).red("!");
   add(tally.missed_expectations, mark + " expectation missed");
   add(tally.warnings, mark + " warning");
@@ -56,6 +57,7 @@ void add_counts_json(const VerdictTally& tally, const SeededScenario& scenario, 
                               {name, count.name},
                               {"repeat", scenario.command(count.first.seed)}});
   };
+
   add(tally.warnings, "warnings", "kind", "warning");
   add(tally.notes, "notes", "kind", "note");
   add(tally.missed_expectations, "missed_expectations", "name", "detail");

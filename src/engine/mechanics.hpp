@@ -723,6 +723,8 @@ void Mechanics<Derived>::execute(Agent& agent, Time done) {
   if (postponed) execute_timers(agent, done, {postponed, out_.effects().data() + out_.effects().size()});
 }
 
+/// A timer can wait for the sender's link, so that no retransmission is queued behind its own original. It is set after
+/// all sends of the step, because a layer cannot know what outer layers add to a message.
 template <class Derived>
 void Mechanics<Derived>::execute_timers(Agent& agent, Time done, std::span<const Effect> effects) {
   for (const Effect& effect : effects) {

@@ -344,6 +344,7 @@ std::string AdvisoryKind::description() const {
     text.erase(middle, end + 1 - middle);
     text.erase(text.rfind('[', middle - 1), 1);
   }
+
   text += levels == AdvisoryLevels::note ? " A note never fails a run."
                                          : " A warning fails `--strict`, unless `expect.warnings` lists its kind.";
   if (!values.empty()) text += fmt::format(" Its values in `--json`: {}.", values);

@@ -23,9 +23,9 @@ struct AdvisoryKind {
   std::string description() const;
 };
 
-/// Sorted by name.
+/// Returns the kinds, sorted by name.
 std::span<const AdvisoryKind> advisory_kinds();
-/// A Markdown table.
+/// Returns the kinds as a Markdown table.
 std::string advisory_kinds_reference();
 
 }  // namespace conclave

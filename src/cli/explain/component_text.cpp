@@ -16,7 +16,7 @@ namespace conclave {
 
 namespace {
 
-// In the order of their enumerations.
+// These texts are in the order of their enumerations.
 constexpr std::string_view kQuorumTexts[] = {
     "", "n / 2 + 1 votes; tolerates f < n / 2 crashes", "(n + f) / 2 + 1 votes; tolerates f < n / 3 Byzantine replicas",
     "n - f votes; tolerates f < n / 3 Byzantine replicas", "2n / 3 + 1 votes; tolerates f < n / 3 Byzantine replicas"};
@@ -55,6 +55,7 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   const auto add = [&texts](std::string_view label, std::string_view text) {
     if (!text.empty()) texts.emplace_back(label, text);
   };
+
   add("property", kPropertyTexts[static_cast<std::size_t>(traits.checker.property)]);
   add("applies only if", condition_text(traits.applies_if));
   const FaultOptions& fault = fault_options_of(component.kind, component.name);
@@ -66,12 +67,14 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
   add("serves", traits.serves);
   if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
     add("promises", promises_text(promises_of(component.name)));
+
   add("quorum", kQuorumTexts[static_cast<std::size_t>(traits.replica.quorum)]);
   if (traits.replica.counts_stake) add("stake", "quorums and leaders follow the group's `stake`");
   if (traits.replica.changes_members) add("reconfiguration", "follows the group's `members` and `changes`");
   if (traits.replica.rotates_leader) add("leaders", "change in turn, also without a fault");
   if (traits.replica.every_replica_proposes) add("proposers", "all replicas, each with the requests that it receives");
   if (!traits.replica.leader_timeout.empty()) add("leader timeout", fmt::format("`{}`", traits.replica.leader_timeout));
+
   std::vector<std::string> assumed;
   const auto assume = [&assumed](std::string_view what, std::string_view condition) {
     assumed.push_back(fmt::format("{}{}{}", what, condition.empty() ? "" : " if ", condition_text(condition)));

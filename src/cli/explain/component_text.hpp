@@ -17,7 +17,7 @@ std::vector<std::pair<std::string_view, std::string>> trait_texts(const Componen
 /// An element of the array that `conclave explain --json` prints.
 nlohmann::ordered_json component_value(const ComponentInfo& component);
 
-/// Text in lines that fit a terminal, each after two blanks.
+/// Breaks a text into lines that fit a terminal, each indented by two blanks.
 std::string paragraph(std::string_view text);
 
 }  // namespace conclave

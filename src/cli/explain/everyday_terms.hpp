@@ -14,7 +14,7 @@ struct EverydayTerm {
 
 const std::vector<EverydayTerm>& everyday_terms();
 
-/// Null if there is none. A term may have capitals, and `_` or `-` between its words.
+/// Returns null if there is no such term. A term may have capitals, and `_` or `-` between its words.
 const EverydayTerm* everyday_term_named(std::string_view name);
 
 }  // namespace conclave

@@ -87,6 +87,7 @@ std::vector<ComponentInfo> components_in_order(std::string_view family) {
                      .family = "any",
                      .summary = "Runs an unchanged Python program as a process, with its own memory and its own folder",
                      .kind = ProtocolKind::kName});
+
   for (const std::string& kind : component_kinds())
     for (const ComponentInfo& component : known)
       if (component.kind == kind && (family.empty() || component.family == family)) found.push_back(component);

@@ -45,6 +45,7 @@ std::string metric_overview() {
     outcomes.emplace_back(each.outcome);
     kinds.insert(kinds.end(), each.work.begin(), each.work.end());
   }
+
   return fmt::format(
       "{}\n{}\n\n{}\n",
       metric_lines([](const MetricInfo& metric) { return !metric.text && !metric.path.starts_with("outcome."); }),
@@ -66,6 +67,7 @@ std::string main_figures_text(const std::string& name) {
   for (const OutcomeKeys& outcome : declared_outcomes())
     for (const std::string& kind : name.empty() ? std::vector<std::string>() : outcome.work)
       for (const MainFigure& figure : figures_of_work(kind)) figures.push_back(figure);
+
   const std::vector<MetricInfo> metrics = all_metrics();
   std::string text;
   for (const MainFigure& figure : figures) {
@@ -90,6 +92,7 @@ std::string metrics_named(const std::string& name, bool widely) {
     return metric_lines([&](const MetricInfo& metric) {
       return (metric.path + ".").starts_with(result.pattern + ".") || metric.path.starts_with(result.pattern + "[");
     });
+
   return metric_lines([&](const MetricInfo& metric) {
     if (metric.path.starts_with(name + ".") || metric.path.starts_with("performance." + name + "_")) return true;
     if (!widely)

@@ -90,9 +90,11 @@ DefaultsByOption newest_edition_defaults() {
               .section = {},
               .scenario = {},
               .checks_of_components = {}};
+
   draft.section.edition = kLatestEdition;
   apply_edition(draft);
   draft.section.edition.reset();
+
   Value keys = ScenarioSection::params().write(&draft.section);
   keys.set("stop_at", Value());
   keys.set("promised_checks", ParamType<bool>::write(draft.section.promised_checks.has_value()));
@@ -100,6 +102,7 @@ DefaultsByOption newest_edition_defaults() {
   add_section_defaults(ScenarioSection::params(), keys, all);
   if (edition_defaults(draft.scenario).sizes_regions)
     *default_entry(RegionsSection::params(), "hosts", all) = {.value = "", .is_derived = true};
+
   for (const ComponentInfo& component : all_components()) {
     Value options = Value::map();
     add_edition_options(options, component, draft.scenario);

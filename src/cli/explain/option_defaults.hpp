@@ -16,8 +16,8 @@ struct OptionDefault {
 /// Requires that the components of Python files are declared before the first call.
 OptionDefault newest_default(const ParamTable::Param& param);
 
-/// `default 100`, `derived` or `derived from the scenario; otherwise 2s`. Empty if there is no default, and for a
-/// section, whose keys have their own.
+/// Returns a text such as `default 100`, `derived` or `derived from the scenario; otherwise 2s`. It is empty if there
+/// is no default, and for a section, whose keys have their own.
 std::string default_text(const ParamTable::Param& param);
 
 }  // namespace conclave

@@ -20,6 +20,7 @@ class OptionSuffixSearch {
     if (std::ranges::count(tables_, &table) > 0) return;  // a section can contain itself
     tables_.push_back(&table);
     path_.emplace_back(name);
+
     for (const ParamTable::Param& param : table.params()) {
       // Many components share an option, and one description of it suffices.
       const auto is_alike = [&](const OptionAtPath& other) {
@@ -31,6 +32,7 @@ class OptionSuffixSearch {
         found_.push_back({fmt::format("{} `{}`", path_.size() > 1 ? "key of" : owner, name), &param});
       if (param.section) visit(owner, param.name, *param.section);
     }
+
     path_.pop_back();
     tables_.pop_back();
   }
@@ -72,10 +74,12 @@ std::vector<OptionAtPath> options_at(std::span<const std::string> keys, std::spa
         options.visit(fmt::format("option of the {}", component.kind), component.name, *component.params);
     return options.found();
   };
+
   if (keys.empty()) return {};
   std::vector<OptionAtPath> found = search(keys, "");
   const std::string& list = keys.front();
   if (list != "agents" && list != "faults" && !list.ends_with("checks")) return found;
+
   // A layer can embed a protocol, so the path of a component can begin at any later key.
   for (std::size_t first = 1; found.empty() && first < keys.size(); first++) {
     const bool is_component = std::ranges::count(all_components(), keys[first], &ComponentInfo::name) > 0;
