@@ -125,7 +125,11 @@ void return_to_malloc(void* piece) {
   if (!piece) return;
   if (has_sanitizer()) return std::free(piece);
   const std::size_t size = malloc_usable_size(piece);
-  size < Freed::kSpare ? std::free(piece) : keep(piece, (size - Freed::kSpare) / Freed::kStep);
+  if (size < Freed::kSpare) {
+    std::free(piece);
+  } else {
+    keep(piece, (size - Freed::kSpare) / Freed::kStep);
+  }
 }
 
 /// Many programs replace only `new` and the unsized `delete`. Their blocks must then go to their own `delete`.

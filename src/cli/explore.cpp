@@ -284,7 +284,11 @@ void print_seen_advisory(const SeenAdvisory& seen, const Style& style) {
 void print(const ExploreCommand& command, const ExplorationResult& result) {
   const Style style(colour_allowed(stdout));
   const bool as_written = result.found && !result.found->origin, searched = !result.tried_nothing;
-  as_written ? fmt::print("the scenario fails as it is written, without a search\n") : print_search(result);
+  if (as_written) {
+    fmt::print("the scenario fails as it is written, without a search\n");
+  } else {
+    print_search(result);
+  }
   for (const std::string& warning : result.warnings) fmt::print("{} warning: {}\n", style.red("!"), warning);
   if (result.found) return print_finding(*result.found, command.out);
 
@@ -358,7 +362,11 @@ int execute(ExploreCommand& command, const Command& line) {
   progress.clear();
 
   if (!report) return kExitInterrupted;
-  command.json ? fmt::print("{}\n", json_line(exploration_json(command, *report))) : print(command, *report);
+  if (command.json) {
+    fmt::print("{}\n", json_line(exploration_json(command, *report)));
+  } else {
+    print(command, *report);
+  }
 
   if (report->found) return kExitCheckFailed;
   if (interrupt_asked) return kExitInterrupted;

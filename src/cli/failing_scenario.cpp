@@ -20,8 +20,15 @@ std::string robustness_text(const Robustness& held) {
   std::vector<std::string> fails, passes, untried, parts;
   for (const auto& [failed, both, one] :
        {std::tuple(held.other_seeds, "2 other seeds", "another seed"),
-        std::tuple(held.other_latencies, "1% more and less latency", "1% more or less latency")})
-    !failed ? untried.emplace_back(one) : *failed ? fails.emplace_back(both) : passes.emplace_back(one);
+        std::tuple(held.other_latencies, "1% more and less latency", "1% more or less latency")}) {
+    if (!failed) {
+      untried.emplace_back(one);
+    } else if (*failed) {
+      fails.emplace_back(both);
+    } else {
+      passes.emplace_back(one);
+    }
+  }
 
   if (!fails.empty()) parts.push_back("also fails with " + join_text(fails, ", and with "));
   if (!passes.empty()) parts.push_back("can pass with " + join_text(passes, ", and with "));

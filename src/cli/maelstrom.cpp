@@ -105,7 +105,11 @@ std::vector<std::string> consistency_models() {
 /// As in Maelstrom, --node-count overrides the names.
 void choose_nodes(const MaelstromCommand& command, MaelstromTest& test) {
   test.first = command.nodes.empty() ? 1 : 0;
-  if (!command.nodes.empty()) return void(test.nodes = count_of("--node-count", command.nodes, 1));
+  if (!command.nodes.empty()) {
+    test.nodes = count_of("--node-count", command.nodes, 1);
+    return;
+  }
+
   test.names = split_at_commas(command.names);
   test.names.insert(test.names.end(), command.single_names.begin(), command.single_names.end());
   if (!test.names.empty()) test.nodes = static_cast<std::uint32_t>(test.names.size());
@@ -274,7 +278,8 @@ int run_one_test(const MaelstromCommand& command, const MaelstromTest& test) {
 int run_test_in_child(const MaelstromCommand& command, const MaelstromTest& test) {
   const int output = ::fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0), errors = ::fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 0);
   const std::optional<std::string> result = in_child([&]() -> std::string {
-    ::dup2(output, STDOUT_FILENO), ::dup2(errors, STDERR_FILENO);
+    ::dup2(output, STDOUT_FILENO);
+    ::dup2(errors, STDERR_FILENO);
     try {
       const int code = run_one_test(command, test);
       if (std::fflush(stdout) != 0) throw UserError("cannot write to the standard output");
@@ -283,7 +288,8 @@ int run_test_in_child(const MaelstromCommand& command, const MaelstromTest& test
       return std::to_string(kExitUsage) + " " + error.what();
     }
   });
-  ::close(output), ::close(errors);
+  ::close(output);
+  ::close(errors);
 
   if (!result || interrupt_asked) return kExitInterrupted;
   if (std::stoi(*result) == kExitUsage) throw UserError(result->substr(result->find(' ') + 1));
@@ -298,11 +304,15 @@ int execute(MaelstromCommand command, const std::string& file, const std::vector
 
   if (const std::optional<SecondRun> second = command.twice ? SecondRun::requested() : std::nullopt) {
     test.seed = second->seed();
-    return second->perform(scenario_of(test)), kExitOk;
+    second->perform(scenario_of(test));
+    return kExitOk;
   }
 
   warn_about_unused_options(command, test);
-  if (command.scenario) return fmt::print("{}", maelstrom_scenario(test)), kExitOk;
+  if (command.scenario) {
+    fmt::print("{}", maelstrom_scenario(test));
+    return kExitOk;
+  }
   if (command.count == 1) return run_one_test(command, test);
 
   hear_interrupts();

@@ -184,7 +184,11 @@ int execute(const ReportCommand& command) {
     fmt::print(stderr, "conclave: warning: --cause-runs has no effect, because no scenario is run and explained\n");
 
   Output out = to_file ? Output(command.output) : Output::to_standard_output();
-  sweeps.empty() ? write_runs(command, sources, out) : write_sweeps(command, stored, out);
+  if (sweeps.empty()) {
+    write_runs(command, sources, out);
+  } else {
+    write_sweeps(command, stored, out);
+  }
 
   if (to_file && !is_drawing(command) && !extension.empty() && extension != ".html" && extension != ".htm")
     fmt::print(stderr, "conclave: warning: {} holds HTML, whatever its extension; use -o FILE.html or -o FILE.svg\n",

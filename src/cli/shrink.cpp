@@ -44,7 +44,12 @@ void print(const ShrinkCommand& command, const ShrunkScenario& small) {
     remarks.emplace_back("a fault with many agents was reduced by bisection, and not tried without each one of them");
   }
   if (!small.repeats) remarks.emplace_back(kNotDeterministic);
-  command.json ? fmt::print("{}\n", json_line(json)) : print_failure(small, remarks, command.out);
+
+  if (command.json) {
+    fmt::print("{}\n", json_line(json));
+  } else {
+    print_failure(small, remarks, command.out);
+  }
 }
 
 /// The scenario has passed, or has failed only other checks than the wanted one.

@@ -108,7 +108,10 @@ std::string paragraph(std::string_view text) {
   while (!text.empty()) {
     const std::string_view word = text.substr(0, text.find(' '));
     text.remove_prefix(std::min(word.size() + 1, text.size()));
-    if (column + 1 + word.size() > kColumns) out += "\n ", column = 1;
+    if (column + 1 + word.size() > kColumns) {
+      out += "\n ";
+      column = 1;
+    }
     (out += ' ') += word;
     column += 1 + word.size();
   }
