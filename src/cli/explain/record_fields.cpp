@@ -16,7 +16,8 @@ namespace conclave {
 
 namespace {
 
-/// What the type of an integer does not tell. It applies to each of the fields, at any depth, in each of the records.
+/// The unit or the enumeration of integer fields. It applies to each of the fields, at any depth, in each of the
+/// records.
 struct FieldLegend {
   std::string_view records, fields, text;
 };
@@ -110,6 +111,7 @@ class FieldLister final : public EveryPartVisitor {
     if (std::exchange(is_part_, false) || shape.kind == Kind::optional) at_.is_optional = true;
     if (shape.kind == Kind::list) at_.path += "[]";
     if (shape.kind == Kind::map) at_.path += "{}";
+
     const bool is_recursive = std::ranges::count(at_.types, &type) > 0;
     at_.types.push_back(&type);
     if (!is_recursive && shape.append)
@@ -133,7 +135,7 @@ class FieldLister final : public EveryPartVisitor {
   using Kind = codec::FieldKind;
   struct Position {
     std::string path;
-    std::string_view name;  ///< the last one in the path
+    std::string_view name;  ///< The last name in the path.
     bool is_optional = false;
     std::vector<const codec::FieldType*> types;
   };
@@ -153,6 +155,7 @@ class FieldLister final : public EveryPartVisitor {
     const auto applies = [&](const FieldLegend& row) {
       return lists(row.records, record_) && lists(row.fields, at_.name);
     };
+
     for (const FieldLegend& row : kFieldEnumerations)
       if (shape.size == 1 && applies(row)) return "enumeration: " + numbered_names(row.text);
     for (const FieldLegend& row : kFieldUnits)

@@ -37,6 +37,7 @@ std::string markdown_sentence(std::string_view text) {
 
 std::string markdown_table(const ParamTable& table) {
   if (table.params().empty()) return "No options.\n\n";
+
   std::string out = "| key | type | default | limits | meaning |\n|---|---|---|---|---|\n";
   for (const ParamTable::Param& param : table.params()) {
     const auto [value, is_derived] = newest_default(param);
@@ -62,21 +63,24 @@ class ReferenceWriter {
   void add_component(const ComponentInfo& component) {
     text_ += fmt::format("### {}\n\n{}", component.name, markdown_sentence(component.summary));
     if (!component.about.empty()) text_ += fmt::format("{}\n\n", component.about);
+
     const auto traits = trait_texts(component);
     for (const auto& [label, text] : traits) text_ += fmt::format("- {}: {}\n", label, text);
     if (!traits.empty()) text_ += "\n";
+
     if (!component.example.empty()) text_ += fmt::format("```yaml\n{}\n```\n\n", component.example);
     text_ += markdown_table(*component.params);
     add_nested_sections(fmt::format("{}.", component.name), *component.params);
   }
 
-  /// Their headings are `prefix` followed by the path of their key.
+  /// Adds the sections below a table. Each heading is `prefix` followed by the path of its key.
   void add_nested_sections(const std::string& prefix, const ParamTable& table) {
     for (const ParamTable::Param& param : table.params()) {
       if (param.section == nullptr) continue;
       const std::pair<std::string, const ParamTable*> section(param.name, param.section);
       if (std::find(described_.begin(), described_.end(), section) != described_.end()) continue;
       described_.push_back(section);
+
       add_section(prefix + param.name, param.meaning, *param.section);
       add_nested_sections(prefix + param.name + ".", *param.section);
     }
@@ -113,6 +117,7 @@ std::string family_reference(std::string_view family) {
                                                                    {"link", "Link rules"},
                                                                    {"checker", "Checkers"},
                                                                    {"outcome", "Outcomes"}};
+
   std::map<std::string_view, std::vector<ComponentInfo>> by_kind;
   for (const ComponentInfo& component : all_components()) {
     if (component.family != family) continue;
@@ -120,6 +125,7 @@ std::string family_reference(std::string_view family) {
     if (std::none_of(kinds.begin(), kinds.end(), [&](const auto& kind) { return kind.first == component.kind; }))
       kinds.emplace_back(component.kind, component.kind);
   }
+
   ReferenceWriter writer;
   for (const auto& [kind, heading] : kinds) {
     if (!by_kind.contains(kind)) continue;

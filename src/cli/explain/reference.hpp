@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-/// `scenario` for the keys of the file, followed by the families of all registered components.
+/// Returns `scenario` for the keys of the file, followed by the families of all registered components.
 std::vector<std::string> reference_parts();
 
 /// One part, without a title. Throws UserError for an unknown part.

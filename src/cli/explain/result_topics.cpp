@@ -183,6 +183,7 @@ const std::vector<ResultTopic>& result_topics() {
 std::vector<const ResultTopic*> result_topics_named(std::string_view name) {
   const std::string term = as_topic_term(name);
   const ResultLookup result = look_up_result(name);
+
   std::vector<const ResultTopic*> found;
   for (const ResultTopic& topic : result_topics()) {
     const auto is_named = [&](std::string_view key) {

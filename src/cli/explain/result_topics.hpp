@@ -12,7 +12,7 @@ struct ResultTopic {
   std::string_view outcome;             ///< empty for results that every family has
   std::vector<std::string_view> terms;  ///< what users call it, in lower case; the guide's term comes first
   std::string_view answer;
-  std::vector<std::string_view> keys;  ///< below the outcome
+  std::vector<std::string_view> keys;  ///< The paths below the outcome.
 
   std::string path_of(std::string_view key) const;
 };

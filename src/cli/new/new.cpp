@@ -1,6 +1,6 @@
-// conclave new protocol NAME: a folder with a protocol that works, its scenarios and tests, to begin one's own with.
-// Each folder of docs/templates/ is such a project, together with what is in common/, of a protocol called unison; here
-// it gets its name. docs/templates/python/ has the same folders for projects in Python.
+// conclave new protocol NAME: creates a folder with a working protocol, its scenarios and tests, as a starting point.
+// Each folder of docs/templates/, together with common/, is such a project for a protocol called unison, which this
+// command renames. docs/templates/python/ has the same folders for projects in Python.
 
 #include <fmt/format.h>
 
@@ -87,7 +87,7 @@ void check_module_name(const std::string& name) {
                     name, standard ? "a standard Python module" : "a package that the project uses"));
 }
 
-/// It is written into CMake, YAML and a shell's variable.
+/// The URL is written into CMake, YAML and a shell's variable, so it must need no quoting.
 void check_source(const std::string& url) {
   const auto fits = [](char c) {
     return c > ' ' && c < '\x7f' && std::string_view("\"'`$\\;#<>|&(){}").find(c) == std::string_view::npos;
@@ -123,6 +123,7 @@ std::vector<fs::path> templates_of(const std::string& family, bool python) {
 std::string adapted(std::string text, const NewCommand& command) {
   const std::string_view commit = build_commit().empty() ? kTemplateCommit : build_commit();
   replace_all(text, kTemplateCommit, commit);
+
   if (!command.from.empty()) {
     replace_all(text, kWorkflowSource, command.from);
     replace_all(text, kFindInstalled,
@@ -134,6 +135,7 @@ std::string adapted(std::string text, const NewCommand& command) {
                             "FetchContent_MakeAvailable(Conclave)\n",
                             command.from, commit));
   }
+
   replace_all(text, kTemplateName, command.name);
   replace_all(text, as_type_name(kTemplateName), as_type_name(command.name));
   return text;
@@ -146,6 +148,7 @@ void copy_adapted(const fs::path& source, const fs::path& target, const NewComma
     replace_all(name, kTemplateName, command.name);
     std::ifstream stream(entry.path(), std::ios::binary);
     const std::string text{std::istreambuf_iterator<char>(stream), {}};
+
     fs::create_directories((target / name).parent_path());
     Output file(target / name);
     file.write(adapted(text, command));
@@ -170,6 +173,7 @@ int create(const NewCommand& command) {
   const std::vector<fs::path> sources = templates_of(command.family, command.python);
   const fs::path target = command.name;
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
+
   for (const fs::path& source : sources) copy_adapted(source, target, command);
   if (build_commit().empty())
     fmt::print(stderr,
@@ -211,6 +215,7 @@ void add_new(const Command& app) {
   const Command start = app.add("new", "create a scenario, a sweep, or a project for your own protocol");
   start.asks_for_command();
   add_new_inputs(start);
+
   auto command = std::make_shared<NewCommand>();
   const Command protocol = start.add("protocol", "create the folder NAME with a working protocol, scenarios and tests");
   protocol.option("NAME", command->name, "name of the protocol, such as my_protocol").required();
@@ -221,6 +226,7 @@ void add_new(const Command& app) {
       .such_as([] { return known_families(or_shipped("docs/templates")); });
   protocol.flag("--python", command->python, "write it in Python, which needs no compiler (default: C++)");
   protocol.option("--from", command->from, "the git URL from which CMake and CI fetch Conclave if it is not installed");
+
   const std::string examples = R"(conclave new protocol my_paxos
 conclave new protocol my_paxos --python
 conclave new protocol my_layer --family delivery)";

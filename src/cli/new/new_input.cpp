@@ -43,6 +43,7 @@ int write_new_input(const fs::path& target, const std::string& content, std::str
   if (fs::exists(fs::symlink_status(target, failed)))
     throw UserError(fmt::format("{} exists already\n      = name another file with --out", target.string()));
   check_output(target, OutputKind::scenario, {}, "--out");
+
   prepare_output(target);
   Output file(target);
   file.write(content);
@@ -66,7 +67,7 @@ struct SuggestedParameter {
   std::vector<std::string> values;
 };
 
-/// The quantity times each factor. Without values if there is no quantity.
+/// Returns the quantity times each factor, or no values if there is no quantity.
 SuggestedParameter scaled_parameter(const std::string& path, const std::optional<Quantity>& quantity,
                                     const std::vector<double>& factors) {
   SuggestedParameter parameter{path, {}};
@@ -222,6 +223,7 @@ std::vector<MainFigure> first_metrics(const Scenario& scenario) {
     if (!offers_one_request(scenario)) metrics.push_back({"p99_latency", "p99 latency", "performance.latency_ns.p99"});
     metrics.push_back({"messages", "messages per unit of work", "performance.messages_per_unit"});
   }
+
   for (const MainFigure& figure : all_main_figures())
     if (figure.is_of_outcome() && is_sure_outcome_figure(figure, scenario)) metrics.push_back(figure);
   return metrics;
@@ -272,12 +274,14 @@ int create_sweep(const NewInputCommand& command) {
   if (!fs::exists(file, failed) && command.out.empty())
     return write_new_input(given, starter_text("sweep"),
                            "a sweep with a scenario of its own, because no scenario had that name", "sweep run");
+
   require_scenario(file);
   const Loaded loaded = load_scenario(file);
   if (!loaded.scenario) {
     fmt::print(stderr, "{}", loaded.errors);
     return kExitUsage;
   }
+
   const fs::path target = command.out.empty() ? file.stem().string() + "_sweep.yaml" : command.out;
   const fs::path named = file == given ? fs::proximate(file, fs::absolute(target).parent_path()) : given;
   return write_new_input(target, first_sweep_text(named, *loaded.scenario), "a sweep of " + command.subject,

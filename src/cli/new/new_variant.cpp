@@ -57,6 +57,7 @@ fs::path after_moves(const fs::path& original) {
   if (original.empty() || fs::exists(original)) return original;
   fs::path former = fs::weakly_canonical(fs::absolute(original));
   if (!former.has_filename()) former = former.parent_path();
+
   const fs::path root = source_root_above(former);
   if (root.empty() || !fs::exists(root / kMovedFileList)) return original;
   const std::set<fs::path> places =
@@ -66,6 +67,7 @@ fs::path after_moves(const fs::path& original) {
 
 void require_original(const fs::path& original) {
   if (fs::exists(original)) return;
+
   std::vector<std::string> siblings;
   std::error_code missing;
   for (const auto& entry : fs::directory_iterator(original.parent_path(), missing))
@@ -78,7 +80,7 @@ void require_original(const fs::path& original) {
 
 /// Sources of which no working copy can be made.
 struct RefusedOriginal {
-  const char* pattern;      ///< of the path below `src`, for fnmatch()
+  const char* pattern;      ///< The pattern of the path below `src`, for fnmatch().
   std::string_view reason;  ///< empty for an exception to the later rows
   std::string_view remedy = kExpectedOriginal;
 };
@@ -125,6 +127,7 @@ void require_free_names(const std::string& name, const VariantNames& names, cons
   for (const auto& entry : fs::recursive_directory_iterator(root))
     if (entry.path().extension() == ".hpp") taken.insert(names.clash_with(*read_input(entry.path()).text));
   taken.erase("");
+
   if (!taken.empty())
     throw UserError(
         fmt::format("a copy named `{0}` would define `{1}`, which Conclave has already\n"
@@ -144,6 +147,7 @@ TextsByPath variant_searches(const fs::path& shipped, const VariantNames& names,
   if (!fs::is_directory(shipped))
     throw UserError(fmt::format("--of: cannot find {}\n      = expected all sources of this version of Conclave",
                                 shipped.string()));
+
   TextsByPath searches;
   for (const auto& entry : fs::directory_iterator(shipped)) {
     if (entry.path().extension() != ".yaml") continue;
@@ -151,6 +155,7 @@ TextsByPath variant_searches(const fs::path& shipped, const VariantNames& names,
     if (text_after_key(text, kSubjects) != text_after_key(copy, kSubjects))
       searches[target / entry.path().filename()] = copy;
   }
+
   // Each shipped search takes about a CPU minute, and so should all those of one variant together.
   for (auto& [file, text] : searches) {
     const std::string_view budget = text_after_key(text, kBudget);
@@ -214,6 +219,7 @@ void create_variant(const std::string& name, const fs::path& path) {
   const fs::path target = fs::path("variants") / name, scenarios = fs::path("scenarios") / name;
   if (fs::exists(target)) throw UserError(fmt::format("{} exists already", target.string()));
   require_copyable(source.lexically_relative(root));
+
   VariantFiles files(root, source);
   require_whole_component(original, VariantNames(files.sources(), source.stem(), name));
   files.add_support();

@@ -57,6 +57,7 @@ std::string example_input(const ParamTable& table, std::string_view section, std
                             shows))
       ranked.emplace_back(input.find(std::string(section) + ':') == input.npos, input.size(), input);
   }
+
   return ranked.empty() ? "" : std::get<std::string>(*std::ranges::min_element(ranked));
 }
 

@@ -19,7 +19,7 @@ std::string starter_text(std::string_view name);
 /// Empty if there is none.
 std::string example_input(const ParamTable& table, std::string_view section, std::string_view key = {});
 
-/// As `platform.file` names them.
+/// Returns the shipped platforms, as `platform.file` names them.
 std::vector<std::string> shipped_platforms();
 
 }  // namespace conclave

@@ -68,6 +68,7 @@ VariantFiles::VariantFiles(fs::path root, const fs::path& original)
     : root_(std::move(root)), public_headers_(std::begin(kUnlistedInterfaces), std::end(kUnlistedInterfaces)) {
   std::istringstream listed(*read_input(root_ / kPublicHeaderList).text);
   for (std::string header; listed >> header;) public_headers_.insert(header);
+
   if (fs::is_directory(original)) {
     for (const auto& entry : fs::recursive_directory_iterator(original)) add_original(entry.path(), original);
   } else {
@@ -89,12 +90,14 @@ void VariantFiles::add_support_of(const std::string& source) {
   const auto add = [this](const fs::path& file, const std::string& text) {
     if (files_.try_emplace(file, File{kSupportFolder / file, text}).second) add_support_of(text);
   };
+
   std::istringstream lines(source);
   for (std::string line; std::getline(lines, line);) {
     const std::string header = quoted_include(line);
     if (header.empty() || public_headers_.contains(header) || files_.contains(header)) continue;
     const std::string declarations = *read_input(root_ / header).text;
     add(header, declarations);
+
     for (const auto& entry : fs::directory_iterator((root_ / header).parent_path())) {
       if (entry.path().extension() != ".cpp") continue;
       const std::string text = *read_input(entry.path()).text;

@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// `my_protocol` as a type: `MyProtocol`.
+/// Turns a name such as `my_protocol` into the type name `MyProtocol`.
 std::string as_type_name(std::string_view name);
 
 /// Whether the source defines the class of the first component that it registers. Requires that it registers one.

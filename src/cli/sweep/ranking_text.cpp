@@ -30,18 +30,21 @@ class RankingText {
   std::string text() const {
     std::string out = fmt::format("\n{}: {}{}\n", ranking_.value("label", ""), figure_of(ranking_),
                                   ranking_.at("marks").empty() ? "" : "; the unchanged scenario " + marks_of(ranking_));
+
     std::map<std::string, std::vector<std::string>> by_effect;
     for (const Entry& setting : ranking_.at("settings")) {
       std::string effect = setting.at("effect");
       if (effect == "unconfirmed" && setting.value("rare", false)) effect = "rare";
       by_effect[effect].push_back(effect == "none" || effect == "unconfirmed" ? name_of(setting) : row_of(setting));
     }
+
     if (!by_effect.contains("better")) out += "no change was confirmed to improve it\n";
     for (const auto& [effect, heading] : {std::pair("better", "settings that can improve it"),
                                           {"worse", "settings that only make it worse"},
                                           {"marked", "settings whose change fails or drops work"},
                                           {"rare", "settings that affect too few seeds to be judged; raise --seeds"}})
       if (by_effect.contains(effect)) out += fmt::format("{}\n{}", heading, join_text(by_effect[effect], ""));
+
     out += '\n' + list_line("within the noise, or not among the leading", by_effect["unconfirmed"]) +
            list_line("no effect above 1% on " + counted(ranking_.at("seeds").get<std::uint64_t>(), "seed"),
                      by_effect["none"]);
@@ -103,11 +106,13 @@ class RankingText {
       else if (change.at("effect") != "marked" && !change.at("figure").is_null())
         part += fmt::format(" {}", change.at("effect") == "none" ? "the same" : figure_of(change) + " (unconfirmed)");
       parts.push_back(change.at("marks").empty() ? part : part + " ✘ " + marks_of(change));
+
       std::vector<std::string> worse;
       for (const Entry& other : change.at("worse"))
         if (change.at("effect") == "better") worse.push_back(other.value("label", "") + " " + percent_of(other));
       if (!worse.empty()) parts.back() += " at the cost of " + join_text(worse, ", ");
     }
+
     return fmt::format("  {} = {} ({})\n", setting.value("path", ""), value_of(setting), setting.value("origin", "")) +
            wrapped_line("      ", 6, join_text(parts, " · "));
   }

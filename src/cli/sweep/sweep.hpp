@@ -1,4 +1,4 @@
-// The commands of `conclave sweep`, a file each.
+// The commands of `conclave sweep`. Each has its own file.
 #pragma once
 
 #include <filesystem>
@@ -29,15 +29,15 @@ void add_sweep_cancel(const Command& sweep);
 
 /// Prints the errors or warnings of a sweep file. Returns nothing if it has errors.
 std::optional<Campaign> open_campaign(const std::string& file, SweepUse use);
-/// The same, after validating every point too.
+/// This overload validates every point too.
 std::optional<Campaign> open_campaign(const std::string& file);
-/// False after printing the errors of the selected points.
+/// Returns false after printing the errors of the selected points.
 bool has_valid_points(const Campaign& campaign, const Where& where);
 
 /// The argument of a command that takes either a database or a sweep file.
 struct SweepSource {
   std::filesystem::path database;
-  std::optional<Campaign> campaign;  ///< if a sweep file was given
+  std::optional<Campaign> campaign;  ///< It is set if a sweep file was given.
 
   /// The plan to show. Throws UserError if the database does not match the sweep file.
   SweepPlan plan(const Store& store) const;
@@ -53,7 +53,7 @@ void check_sweep_output(const std::filesystem::path& target, const SweepSource& 
 /// The `--where` of a command, which may be empty. The runs in `store` may name checkers that this program does not
 /// have. Throws UserError.
 Where chosen_by(const std::string& written, const SweepPlan& plan, const Store* store = nullptr);
-/// The same for commands that select points. Warns of conditions on runs.
+/// Works as chosen_by() does, for commands that select points. Warns of conditions on runs.
 Where points_chosen_by(const std::string& written, const SweepPlan& plan);
 
 /// A very large sweep must be confirmed by its number of runs, because a grid grows quickly. Returns false after

@@ -26,6 +26,7 @@ fs::path owning_database(const fs::path& file) {
   for (const std::string_view suffix : {"-wal", "-shm", "-journal"})
     if (name.ends_with(suffix)) owner = name.substr(0, name.size() - suffix.size());
   if (name.starts_with('.') && file.extension() == ".lock") owner = file.stem().string().substr(1);
+
   const fs::path database = file.parent_path() / owner;
   return !owner.empty() && file_kind(database) == FileKind::database ? database : fs::path();
 }
@@ -40,6 +41,7 @@ void check_inputs_of_points(const fs::path& target, const SweepPlan& plan, std::
     for (const Point::Parameter& parameter : point.parameters)
       if (!parse_quantity(parameter.value)) load = values.emplace(parameter.path, parameter.value).second || load;
     if (!load) continue;
+
     check_output_of({plan.scenario_of(point)}, {.set = plan.settings(point)}, target, option);
     if (++loaded == kLoadedPointsMax) return;
   }
@@ -54,6 +56,7 @@ void check_sweep_output(const fs::path& target, const SweepSource& source, const
     if (const fs::path database = owning_database(name); !database.empty())
       throw OutputError(target, fmt::format("belongs to the database {}\n      = name another file with {}",
                                             database.string(), option));
+
   InputPaths inputs = source.campaign ? paths_of(*source.campaign->inputs) : InputPaths();
   inputs.insert(inputs.end(), {source.database, submission_file(source.database)});
   for (const RunInput& input : store.run_inputs()) inputs.push_back(RunInputs(plan).path_of(input));

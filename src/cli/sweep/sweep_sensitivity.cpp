@@ -29,7 +29,8 @@ namespace conclave {
 namespace {
 
 constexpr std::uint64_t kFreshSeedsPerSeed = 5;
-/// The same for a rare effect. By default that makes 75 seeds, which confirm an effect on a quarter of the seeds.
+/// The most fresh seeds per seed, for a rare effect. By default that makes 75 seeds, which confirm an effect on a
+/// quarter of the seeds.
 constexpr std::uint64_t kFreshSeedsPerSeedMax = 25;
 constexpr std::string_view kSensitivityHead = "# `conclave sweep sensitivity` wrote this file, and may replace it.\n";
 
@@ -54,6 +55,7 @@ class SensitivityStudy {
 
   int execute() {
     if (!prepare()) return kExitUsage;
+
     add_points(0, all_paths());
     const std::size_t changes = points_.items.size() - 1;
     fmt::print(command_.json ? stderr : stdout,
@@ -61,8 +63,10 @@ class SensitivityStudy {
                counted(changes, "change"), (changes + 1) * command_.seeds,
                (std::min(changes, 2 * kLeadingSettingsMax) + 1) * command_.seeds * kFreshSeedsPerSeed);
     std::fflush(stdout);
+
     if (const int code = write_and_run(); code != kExitOk || command_.plan) return code;
     if (const int code = confirm_effects(); code != kExitOk) return code;
+
     const Store store(options_.database, Store::Access::read);
     if (command_.json)
       fmt::print("{}\n", json_line(ranking_json(store, plan_)));
@@ -80,6 +84,7 @@ class SensitivityStudy {
     std::vector<std::string> leading = selection().leading;
     for (std::uint64_t block = 1; block <= kFreshSeedsPerSeed; block++) add_points(block, leading);
     if (const int code = write_and_run(); code != kExitOk) return code;
+
     if (const SettingSelection before = selection(); before.unusual_seed) {
       add_points((*before.unusual_seed - first_seed_) / command_.seeds, before.without_effect);
       if (const int code = run_added(fmt::format("seed {} is far worse than the first ones", *before.unusual_seed));
@@ -89,6 +94,7 @@ class SensitivityStudy {
       for (const std::string& path : before.without_effect)
         if (std::ranges::count(remaining, path) == 0) leading.push_back(path);
     }
+
     for (std::uint64_t blocks = kFreshSeedsPerSeed; blocks <= kFreshSeedsPerSeedMax; blocks += kFreshSeedsPerSeed) {
       for (std::uint64_t block = 1; block <= blocks; block++) add_points(block, leading);
       if (const int code = run_added("a change affects only some seeds"); code != kExitOk) return code;
@@ -115,6 +121,7 @@ class SensitivityStudy {
     Factor factor;
     if (conclave::parse(command_.factor, factor) || factor.value() <= 1)
       throw UserError(fmt::format("--factor: found `{}`, expected a number above 1", command_.factor));
+
     require_scenario(command_.file);
     const InputRecord inputs;
     const std::string source = *read_input(command_.file, InputKind::yaml).text;
@@ -122,17 +129,21 @@ class SensitivityStudy {
     const Loaded loaded = scenario.load(command_.overrides);
     fmt::print(stderr, "{}", loaded.errors);
     if (!loaded.scenario) return false;
+
     check_output(options_.database, OutputKind::database, paths_of(inputs), "--db");
     if (std::filesystem::exists(file_) && !read_input(file_).text->starts_with(kSensitivityHead))
       throw OutputError(file_, "exists, and this command did not write it\n      = name another file with -o");
+
     first_seed_ = loaded.scenario->seed;
     choose_figures(*loaded.scenario);
+
     Diagnostics ignored;  // the scenario has loaded
     Value written = read_document(source, command_.file, ignored).value_or(Value::map());
     for (const std::string& change : command_.overrides.set) apply_override(written, change, {}, ignored);
     const std::string resolved = in_child([&] { return write_yaml(Run(*loaded.scenario).resolved()); }).value_or("");
     const std::optional<Value> derived = parse_yaml(resolved, ignored);
     if (!derived) throw UserError("the scenario is too large for its settings to be listed");
+
     section_.settings = list_settings({&written, &loaded.scenario->resolved, &*derived}, factor.value());
     select_paths();
     for (VariedSetting& setting : section_.settings) confine_to_range(setting, scenario, command_.overrides);
@@ -146,12 +157,14 @@ class SensitivityStudy {
       const RunVerdict verdict = run_trial(scenario, {.results = &results});
       return trial_output(verdict, verdict.has_result() ? main_figure_values(results) : std::vector<FigureValue>());
     };
+
     const bool limited = command_.time_limit > Duration();
     const JobResult ended =
         run_job(job, {.time_limit = limited ? command_.time_limit : kNoTimeLimit}).value_or(JobResult());
     const auto [verdict, figures] = read_trial<std::vector<FigureValue>>(ended);
     if (!verdict.has_result()) throw UserError("the unchanged scenario has no results: " + verdict.reason);
     time_limit_ = limited ? command_.time_limit : std::chrono::seconds(5 + static_cast<int>(30 * ended.wall_time_s));
+
     std::vector<std::string> names;
     for (const MainFigure& figure : figures) {
       names.push_back(figure.name);
@@ -163,6 +176,7 @@ class SensitivityStudy {
       if (section_.metric.empty() && command_.figure == "latency" && figure.path.ends_with(".latency_ns.mean"))
         section_.metric = figure.name;
     }
+
     const auto labelled = std::ranges::find(figures, command_.figure, &MainFigure::label);
     if (section_.metric.empty() && labelled != figures.end()) section_.metric = labelled->name;
     if (section_.metric.empty())
@@ -176,10 +190,12 @@ class SensitivityStudy {
       const std::string whole = "." + path + ".";
       return whole.find("." + part + ".") != std::string::npos || whole.find("." + part + "[") != std::string::npos;
     };
+
     for (const std::string& part : command_.paths)
       if (std::ranges::none_of(known, [&](const std::string& path) { return contains_part(path, part); }))
         throw UserError(fmt::format("--path: `{}` names no setting that applies to this scenario\n      = {}", part,
                                     suggestion(part, known)));
+
     std::erase_if(section_.settings, [&](const VariedSetting& setting) {
       const auto selects = [&](const std::string& part) { return contains_part(setting.path, part); };
       return !command_.paths.empty() && std::ranges::none_of(command_.paths, selects);
@@ -196,6 +212,7 @@ class SensitivityStudy {
     Value unchanged = Value::map();
     unchanged.set("seed", ParamType<std::uint64_t>::write(first_seed_ + block * command_.seeds));
     if (added_.emplace(block, "").second) points_.items.push_back(unchanged);
+
     for (const VariedSetting& setting : section_.settings) {
       if (std::ranges::count(paths, setting.path) == 0 || !added_.emplace(block, setting.path).second) continue;
       for (const std::string& value : setting.other_values)
@@ -210,12 +227,14 @@ class SensitivityStudy {
     };
     sweep.set("scenario",
               Value::scalar(absolute(command_.file).lexically_relative(absolute(file_).parent_path()).string(), true));
+
     for (const std::string& change : command_.overrides.set) {
       const std::string path = change.substr(0, change.find('='));
       if (fixed.find(path)) throw UserError(fmt::format("--set: a sweep can set `{}` only once", path));
       if (path != kSeedPath) fixed.set(path, yaml_value(change.substr(path.size() + 1)));
     }
     sweep.set("set", fixed);
+
     sweep.set("repetitions", ParamType<std::uint64_t>::write(command_.seeds));
     sweep.set("time_limit", ParamType<Duration>::write(time_limit_));
     sweep.set("metrics", metrics_);
@@ -223,6 +242,7 @@ class SensitivityStudy {
     for (const VariedSetting& setting : section_.settings)
       if (!setting.skipped) labels.set(setting.path, Value::scalar(setting.path));
     sweep.set("labels", labels);
+
     block.set("list", points_);
     sweep.set("parameters", Value::list({block}));
     sweep.set("sensitivity", SensitivitySection::params().write(&section_));
@@ -234,10 +254,12 @@ class SensitivityStudy {
     Output out(file_);
     out.write(sweep_text());
     out.close();
+
     const std::optional<Campaign> campaign = open_campaign(file_.string(), SweepUse::run);
     if (campaign && command_.plan) return fmt::print("sweep     {}\n", file_.string()), kExitOk;
     if (!campaign || (plan_.points.empty() && !is_confirmed(campaign->sweep, command_.confirm))) return kExitUsage;
     plan_ = campaign->plan;
+
     hear_interrupts();
     Progress progress;
     const auto show = [&](const SweepRunState& state) {
@@ -246,6 +268,7 @@ class SensitivityStudy {
     const auto ignore = [](const auto&...) {};  // the ranking marks the runs that lack results or the figure
     const bool interrupted = run_sweep(*campaign, options_, {ignore, ignore, show}).interrupted;
     progress.clear();
+
     if (interrupted) fmt::print(stderr, "interrupted: run it again to go on\n");
     return interrupted ? kExitInterrupted : kExitOk;
   }
@@ -258,7 +281,7 @@ class SensitivityStudy {
   SensitivitySection section_;
   Value metrics_ = Value::map(), labels_ = Value::map(), points_ = Value::list();
   std::set<std::pair<std::uint64_t, std::string>> added_;  ///< the blocks and paths in `points_`
-  SweepPlan plan_;                                         ///< of the sweep that ran last
+  SweepPlan plan_;                                         ///< The plan of the sweep that ran last.
 };
 
 }  // namespace
@@ -278,6 +301,7 @@ void add_sweep_sensitivity(const Command& sweep) {
       .between(1, 1000);
   rank.seed(command->overrides.seed, "the first seed (default: the scenario's)");
   rank.changes("--set", command->overrides.set, "override a value of the scenario in all runs");
+
   rank.option("-o,--output", command->output, "the sweep file to write (default: results/NAME_sensitivity.yaml)");
   rank.flag("--plan", command->plan, "only write the sweep file, for example for `sweep submit`");
   rank.option("--db", command->database, "database for the results (default: that of the sweep file)");
@@ -286,6 +310,7 @@ void add_sweep_sensitivity(const Command& sweep) {
   rank.option("--confirm", command->confirm, "the number of runs; required for more than 10,000");
   rank.flag("--retry", command->retry, "repeat the runs that ended without results");
   rank.flag("--json", command->json, "print the ranking as one JSON object");
+
   rank.examples(
       "conclave sweep sensitivity raft.yaml                                   rank by the mean latency\n"
       "conclave sweep sensitivity raft.yaml --figure bytes_sent --path raft   rank Raft's options by traffic\n"

@@ -28,12 +28,14 @@ int execute(const SweepSubmitCommand& command) {
   const auto campaign = open_campaign(command.file, SweepUse::run);
   if (!campaign || !is_confirmed(campaign->sweep, command.options.confirm)) return kExitUsage;
   require_divisible(campaign->sweep);
+
   SubmitOptions options = command.options;
   options.database =
       command.database.empty() ? default_database(campaign->sweep.name) : std::filesystem::path(command.database);
   const InputPaths inputs = paths_of(*campaign->inputs);
   check_output(options.database, OutputKind::database, inputs, "--db");
   check_output(submission_file(options.database), OutputKind::other, inputs, "--db");
+
   const SubmitResult result = submit_sweep(
       *campaign, options, [](const std::string& note) { fmt::print(stderr, "conclave: note: {}\n", note); });
   if (result.parts_submitted == 0) {
