@@ -180,7 +180,11 @@ int create(const NewCommand& command) {
                "note: this build does not know its commit, so the project pins the earlier commit {}: replace it with "
                "the commit that you use\n",
                kTemplateCommit);
-  if (command.python) return print_python_steps(command.name), kExitOk;
+
+  if (command.python) {
+    print_python_steps(command.name);
+    return kExitOk;
+  }
   fmt::print(
       "{0}/ holds a working protocol with scenarios and tests\n\n"
       "  cd {0}\n"

@@ -256,7 +256,10 @@ class SensitivityStudy {
     out.close();
 
     const std::optional<Campaign> campaign = open_campaign(file_.string(), SweepUse::run);
-    if (campaign && command_.plan) return fmt::print("sweep     {}\n", file_.string()), kExitOk;
+    if (campaign && command_.plan) {
+      fmt::print("sweep     {}\n", file_.string());
+      return kExitOk;
+    }
     if (!campaign || (plan_.points.empty() && !is_confirmed(campaign->sweep, command_.confirm))) return kExitUsage;
     plan_ = campaign->plan;
 
