@@ -3,7 +3,18 @@
 //   - The process is down while any stop holds it down, or while its host is off. It restarts once, with the least
 //     state that any of those stops leaves.
 //   - Otherwise it is paused while any pause lasts.
-//   - At one instant, stops begin before others end. No result depends on the order in which stops were added.
+//   - At one instant, stops begin before others end, and before the agent takes any input. A step that would end at
+//     that instant is lost. No result depends on the order in which stops were added.
+//   - A lost step sends nothing and sets no timer. It writes nothing either, unless `state: kept` keeps its writes with
+//     its memory. Its other events are recorded at the time of the stop.
+//   - A stop with `when` or `after` begins no earlier than the end of the step that triggers it. It sees the messages
+//     that the agent's other behaviours have let through, and counts them across restarts.
+//   - A trace has one `crashed` and one `recovered` for each downtime. A stop that finds the process down reports
+//     `kept down` if it lengthens the downtime or loses more, or `crashed` if it is permanent.
+//   - A process that restarts during a pause takes its first step afterwards.
+//   - Twins are one process, and stop together.
+//   - A restart without state replaces the protocol and the layers of the stack. The behaviours around them continue,
+//     and get `Restarted`. A behaviour that is placed inside a layer is replaced with it.
 //
 // A driver calls ring() at each alarm, and applies the new state to the inbox, the timers and the step in progress
 // (engine/mechanics_stops.hpp). The process is outside the agent's stack, so no restart replaces a stop or its trigger.

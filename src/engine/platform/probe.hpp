@@ -1,5 +1,6 @@
 // SimGrid answers a broken platform file by aborting the process. So a file is first tried in a child process, and what
-// SimGrid says there becomes an error message here.
+// SimGrid says there becomes an error message here. The file is therefore loaded twice, which takes 1 to 4 ms for the
+// shipped ones.
 #pragma once
 
 #include <functional>

@@ -3,6 +3,10 @@
 // A message over the loopback can arrive in the window in which it was sent. So the agents of one host take turns: the
 // one with the earliest input runs for a slice, which ends before any further message from that host can reach it.
 // Other hosts cannot affect them within the window, so each host runs alone, with its agents in the cache.
+//
+// A pause, or the choice of a leader for a fault, suspends the window at that instant, so no result depends on its
+// length. Compared with windows of one loopback latency, voting in a large group takes about half the time. Traffic
+// with one input per agent and window, such as Raft's, takes up to 20% longer.
 #pragma once
 
 #include <algorithm>

@@ -7,6 +7,9 @@
 // in an inbox. Once a liveness check has failed, only completed units prolong the run, because a dead system can go on
 // failing its units for hours.
 //
+// A long task is no stall, so a computation, transfer or movement prolongs the wait for open work, unless a liveness
+// check has failed. Work beyond the workloads' requests counts only if it begins within one bound after the plan.
+//
 // The run always ends: only finitely many units count, and between two of their ends the wait is extended a limited
 // number of times. The checkers conclude at that time, as with `stop_after_work`.
 #pragma once

@@ -1,5 +1,12 @@
 // The time that a sound system may take for a unit of work. It follows from the derived timers, the network and the
-// planned faults (docs/reference/run-length.md), and separates a stall from recovery. It is no target for performance.
+// planned faults, and separates a stall from recovery. It is no target for performance. It allows for:
+//
+//   - several rounds of the slowest timer or message, and all retries of a model call;
+//   - temporary faults and their backlog, such as a partition and the requests that pile up during it;
+//   - an overloaded leader, and the timeouts of faulty leaders within the fault model, which grow with each view;
+//   - PBFT's view change with a full log;
+//   - TCP's backoff, when lasting loss hits several retransmissions in a row, and its low rate if a crash leaves no
+//     quorum without lossy connections.
 #pragma once
 
 #include <cstddef>

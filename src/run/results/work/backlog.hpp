@@ -1,5 +1,8 @@
 // Finds whether the backlog of a kind of work kept growing while work was offered, and what is left of it at the end.
-// docs/reference/results.md states the rules.
+//
+// The backlog must rise steadily, and by more than random arrivals explain. Lost units, a single stall and an empty
+// pipeline that fills do not count. A rise always counts if a link or message handler of the work's family was
+// congested.
 #pragma once
 
 #include <cstdint>
