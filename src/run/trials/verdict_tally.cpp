@@ -40,15 +40,18 @@ void VerdictTally::add(const RunVerdict& verdict, Place place) {
 
   runs++;
   statuses.add(verdict.status);
-  for (const CheckVerdict& check : verdict.failures())
-    count_once((check.state == CheckState::violated ? violated : vacuous)[check.name], check.name, check.text());
+  for (const CheckVerdict& check : verdict.failures()) {
+    Counts& counts = check.state == CheckState::violated ? violated : vacuous;
+    count_once(counts[check.name], check.name, check.text());
+  }
 
   bool warned = false, noted = false;
   for (const RunAdvisory& advisory : verdict.advisories) {
     const bool is_warning = advisory.level == AdvisoryLevel::warning;
     warned = warned || is_warning;
     noted = noted || !is_warning;
-    count_once((is_warning ? warnings : notes)[advisory.topic], advisory.kind, advisory.text);
+    Counts& counts = is_warning ? warnings : notes;
+    count_once(counts[advisory.topic], advisory.kind, advisory.text);
   }
 
   const std::vector<ExpectationResult> missed = verdict.missed_expectations();
