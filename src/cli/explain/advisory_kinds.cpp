@@ -289,7 +289,7 @@ constexpr AdvisoryKind kAdvisoryKinds[] = {
      "`file`"},
     {"unjudged_cases", AdvisoryLevels::either, "A checker could not decide some cases.", "`cases`"},
     {"unknown_host", AdvisoryLevels::note, "A host name belongs to no agent."},
-    {"unknown_name", AdvisoryLevels::either, "A [name](#names) refers to nothing.", "`option`, `name`, `nearest`"},
+    {"unknown_name", AdvisoryLevels::either, "A name refers to nothing.", "`option`, `name`, `nearest`"},
     {"unknown_remote_method", AdvisoryLevels::note,
      "An agent got a [remote call](python-api.md#remote-objects) for an object or a method that it does not serve."},
     {"unknown_request", AdvisoryLevels::warning,
