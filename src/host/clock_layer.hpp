@@ -27,7 +27,8 @@ struct ClockPlan {
   std::vector<Fault> faults;
 };
 
-/// The same plan, in which the protocol and each HonestLayer see the clock and have their timers follow it.
+/// Returns a copy of the plan, in which the protocol and each HonestLayer see the clock and have their timers follow
+/// it.
 StackPlan with_clock(const StackPlan& plan, ClockPlan clock);
 
 }  // namespace conclave

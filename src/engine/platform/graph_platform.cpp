@@ -33,9 +33,9 @@ struct BuiltGraph {
   std::shared_ptr<const PlatformGraph> graph;
   GraphRoutes routes;
   sg::NetZone* zone = nullptr;
-  std::vector<sg::Host*> hosts;                                   ///< by node
-  std::vector<sg::SplitDuplexLink*> access;                       ///< by node
-  std::vector<sg::Link*> arcs;                                    ///< by GraphRoutes::Arc
+  std::vector<sg::Host*> hosts;                                   ///< The host of each node.
+  std::vector<sg::SplitDuplexLink*> access;                       ///< The access link of each node.
+  std::vector<sg::Link*> arcs;                                    ///< The link of each GraphRoutes::Arc.
   std::set<std::pair<std::uint32_t, std::uint32_t>> with_routes;  ///< pairs whose route SimGrid has
 };
 

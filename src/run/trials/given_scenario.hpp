@@ -24,7 +24,7 @@ class GivenScenario {
     text_.resize(std::fread(text_.data(), 1, text_.size(), stdin));
     if (text_.starts_with("\xef\xbb\xbf")) text_.erase(0, 3);
   }
-  /// What comes from the standard input is called `stdin`, and finds its platform file from the current folder.
+  /// A scenario from the standard input is called `stdin`, and finds its platform file from the current folder.
   Loaded load(const Overrides& overrides = {}) const {
     return file_ == "-" ? load_scenario_text(text_, "stdin", overrides) : load_scenario(file_, overrides);
   }

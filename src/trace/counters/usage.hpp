@@ -42,7 +42,7 @@ struct TrunkUse {
   double most() const { return peak; }
 };
 
-/// What a host has consumed, by SimGrid's energy plugin.
+/// The energy that a host has consumed, according to SimGrid's plugin.
 struct HostEnergy {
   std::string host;
   double joules = 0;
