@@ -75,6 +75,7 @@ void return_to_malloc(void* piece) {
   if (rank >= freed.by_rank.size()) return return_to_malloc(piece);
   Freed::Pieces& pieces = freed.by_rank[rank];
   if (pieces.count == Freed::kKeptMost) return return_to_malloc(piece);
+
   if (!freed.some) [[unlikely]]
     return keep_first(piece);
   pieces.first = new (piece) Freed::Piece{pieces.first};
@@ -99,6 +100,7 @@ void return_to_malloc(void* piece) {
       if (!sizes_are_rounded.load(std::memory_order_relaxed)) sizes_are_rounded.store(true, std::memory_order_relaxed);
     }
   }
+
   if (void* const piece = std::malloc(size)) [[likely]]
     return piece;
   throw std::bad_alloc();
@@ -123,7 +125,11 @@ void return_to_malloc(void* piece) {
   if (!piece) return;
   if (has_sanitizer()) return std::free(piece);
   const std::size_t size = malloc_usable_size(piece);
-  size < Freed::kSpare ? std::free(piece) : keep(piece, (size - Freed::kSpare) / Freed::kStep);
+  if (size < Freed::kSpare) {
+    std::free(piece);
+  } else {
+    keep(piece, (size - Freed::kSpare) / Freed::kStep);
+  }
 }
 
 /// Many programs replace only `new` and the unsized `delete`. Their blocks must then go to their own `delete`.

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "core/groups/group_stack.hpp"
+
 namespace conclave {
 
 std::optional<SignedDuration> ParamType<SignedDuration>::read(const Value& value, Diagnostics& diagnostics) {
@@ -99,6 +101,7 @@ const ParamTable& ClockErrorOptions::params() {
 
 std::optional<ClockError> fixed_clock_error(const BehaviourCatalog::Chosen& behaviour) {
   if (!behaviour.options.find("speed")) return std::nullopt;
+
   ClockErrorOptions options;
   Diagnostics reported_before;
   ClockErrorOptions::params().read(behaviour.options, &options, reported_before);
@@ -112,12 +115,9 @@ bool is_clock_fault(std::string_view behaviour) {
 
 ClockChange clock_change(const BehaviourCatalog::Chosen& behaviour) {
   ClockChange change{behaviour.window};
-  Diagnostics reported_before;
   if (traits_of(BehaviourKind::kName, behaviour.name).fault.stops_clock) change.rate = Factor{0};
-  if (const Value* rate = behaviour.options.find("rate"))
-    change.rate = ParamType<Factor>::read(*rate, reported_before).value_or(change.rate);
-  if (const Value* by = behaviour.options.find("by"))
-    change.step = ParamType<SignedDuration>::read(*by, reported_before).value_or(SignedDuration{}).value;
+  change.rate = option_in<Factor>(&behaviour.options, "rate").value_or(change.rate);
+  change.step = option_in<SignedDuration>(&behaviour.options, "by").value_or(SignedDuration{}).value;
   return change;
 }
 

@@ -3,7 +3,18 @@
 //   - The process is down while any stop holds it down, or while its host is off. It restarts once, with the least
 //     state that any of those stops leaves.
 //   - Otherwise it is paused while any pause lasts.
-//   - At one instant, stops begin before others end. No result depends on the order in which stops were added.
+//   - At one instant, stops begin before others end, and before the agent takes any input. A step that would end at
+//     that instant is lost. No result depends on the order in which stops were added.
+//   - A lost step sends nothing and sets no timer. It writes nothing either, unless `state: kept` keeps its writes with
+//     its memory. Its other events are recorded at the time of the stop.
+//   - A stop with `when` or `after` begins no earlier than the end of the step that triggers it. It sees the messages
+//     that the agent's other behaviours have let through, and counts them across restarts.
+//   - A trace has one `crashed` and one `recovered` for each downtime. A stop that finds the process down reports
+//     `kept down` if it lengthens the downtime or loses more, or `crashed` if it is permanent.
+//   - A process that restarts during a pause takes its first step afterwards.
+//   - Twins are one process, and stop together.
+//   - A restart without state replaces the protocol and the layers of the stack. The behaviours around them continue,
+//     and get `Restarted`. A behaviour that is placed inside a layer is replaced with it.
 //
 // A driver calls ring() at each alarm, and applies the new state to the inbox, the timers and the step in progress
 // (engine/mechanics_stops.hpp). The process is outside the agent's stack, so no restart replaces a stop or its trigger.
@@ -45,7 +56,7 @@ class Process {
   /// The beginning or the end of a stop.
   struct Alarm {
     Time at = kNever;
-    std::optional<TimerKey> timer{};  ///< under which a trace records it, if it does
+    std::optional<TimerKey> timer{};  ///< The key under which a trace records the alarm, if it does.
   };
 
   explicit Process(bool has_disk) : has_disk_(has_disk) {}
@@ -74,7 +85,10 @@ class Process {
   std::vector<Alarm> alarms() const;
   /// Applies the next alarm, and returns it. Requires that it is due.
   Alarm ring(const View& view, Outbox& out);
-  void switch_host_off(Time until) { host_off_until_ = until, must_boot_ = true; }
+  void switch_host_off(Time until) {
+    host_off_until_ = until;
+    must_boot_ = true;
+  }
   void switch_host_on(Outbox& out);
   /// Reports a pause, which counts as a fault only once something waits for its end. Requires State::paused.
   void report_pause(Outbox& out);
@@ -123,7 +137,7 @@ class Process {
     const LayerGate* gate;
     StepTrigger after;
     bool awaits_trigger;
-    TimeWindow period;  ///< the present or the next one
+    TimeWindow period;  ///< The present period, or the next one.
     bool has_begun = false;
     bool holds = false;          ///< it has begun, and its gate has let it apply
     bool begins_unseen = false;  ///< its beginning is part of a step or of the start, so it has no timer event
@@ -150,8 +164,8 @@ class Process {
   const bool has_disk_;
   std::uint32_t height_ = 0;
   std::vector<Entry> stops_;                         ///< from start() on, ordered by their content
-  std::vector<ProcessDisk*> disks_;                  ///< twins have one each
-  std::vector<std::weak_ptr<HostSockets>> sockets_;  ///< likewise
+  std::vector<ProcessDisk*> disks_;                  ///< Twins have one disk each.
+  std::vector<std::weak_ptr<HostSockets>> sockets_;  ///< Twins have their own sockets too.
 
   // These follow from the stops.
   Time next_alarm_ = kNever;
@@ -174,8 +188,8 @@ class Process {
   };
   std::optional<Crash> crash_;
   bool streams_closed_ = false;
-  std::vector<Send> unsent_;                 ///< by the last step
-  std::vector<RecordPtr> retracted_events_;  ///< of the step in progress
+  std::vector<Send> unsent_;                 ///< The messages that the last step did not send.
+  std::vector<RecordPtr> retracted_events_;  ///< The retracted events of the step in progress.
 };
 
 /// The plan whose protocols show their streams to the process.

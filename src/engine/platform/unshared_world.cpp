@@ -18,6 +18,7 @@ class UnsharedWorld {
     while (!executor_.interrupted()) {
       for (const WorldRequest& request : std::exchange(executor_.requests(), {}))
         std::visit([this](const auto& wanted) { carry_out(wanted); }, request);
+
       // An end is reported before anything else happens at its instant.
       const auto [end, ticket] = by_end_.empty() ? std::pair(kNever, Ticket()) : *by_end_.begin();
       executor_.run_until(end - Duration(1));
@@ -48,7 +49,11 @@ class UnsharedWorld {
   }
   void carry_out(const StopActivity& wanted) { finish(wanted.ticket, executor_.now()); }
   void carry_out(const SwitchHost& wanted) {
-    wanted.on ? void(hosts_off_.erase(wanted.host)) : void(hosts_off_.insert(wanted.host));
+    if (wanted.on) {
+      hosts_off_.erase(wanted.host);
+    } else {
+      hosts_off_.insert(wanted.host);
+    }
   }
   void carry_out(const SwitchLink&) {}
   void carry_out(const LimitLinks&) {}

@@ -1,5 +1,6 @@
 // Stores the bodies of unicast messages in flight. An arrival's queue entry holds the sender, receiver, number, time
-// and loss of a copy, and refers to a slot here for the rest. Copies of one body from the same step share a slot.
+// and loss of a copy, and refers to a slot here for the rest. Copies of one body from the same step share a slot,
+// because page faults cost more than a prefetched lookup in a pool.
 #pragma once
 
 #include <cstdint>
@@ -52,7 +53,11 @@ class SingleMessages {
   const SingleMessage& operator[](std::uint32_t slot) const { return pool_[slot]; }
   [[gnu::always_inline]] void arrived(std::uint32_t slot) {
     SingleMessage& message = pool_[slot];
-    if (message.copies > 1) return static_cast<void>(message.copies--);
+    if (message.copies > 1) {
+      message.copies--;
+      return;
+    }
+
     message.body.reset();
     pool_.give_back(slot);
   }

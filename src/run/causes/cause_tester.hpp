@@ -1,4 +1,9 @@
 // Tests which faults a failure needs, by repeating the run without them. docs/reference/report-rules.md has the rules.
+//
+// The repetitions load the resolved scenario, so that derived timers stay as they were. The budget counts runs and
+// events, so equal runs store equal results; its wall time only guards against a repetition that does not end. The
+// shrinker cannot replace this test: it takes hundreds of runs and changes agents and periods, so it says nothing about
+// the original faults. A report of a run folder only reads the stored result, because a folder can name any program.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +18,7 @@ namespace conclave {
 struct CauseBudget {
   std::uint64_t runs = 20;
   std::optional<std::uint64_t> events = 5'000'000;  ///< The budget of all runs. A run beyond it gives no result.
-  Duration time = std::chrono::seconds(30);         ///< wall time of all runs
+  Duration time = std::chrono::seconds(30);         ///< The wall time of all runs.
 
   /// The budget of `--cause-runs`.
   static CauseBudget of_runs(std::uint64_t count) { return {count, std::nullopt, std::chrono::minutes(10)}; }
@@ -33,7 +38,7 @@ class CauseTester {
 
  private:
   const CauseBudget budget_;
-  std::optional<Standby> standby_;  ///< if there are faults to test
+  std::optional<Standby> standby_;  ///< It exists only if there are faults to test.
   double wall_time_s_ = 0;
 };
 

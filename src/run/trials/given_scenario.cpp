@@ -15,12 +15,15 @@ void require_scenario(const std::filesystem::path& file) {
         fmt::format("{:?}: the name of a scenario's file must not contain a line break\n      = rename it, "
                     "because records and counterexamples hold the name in one line",
                     file.string()));
+
   const auto refuse = [&](std::string_view found, std::string_view command) {
     throw UserError(fmt::format("{} is {}, not a scenario\n      = use `{} {} {}`", file.string(), found,
                                 program_name(), command, shell_word(file.string())));
   };
   switch (file_kind(file)) {
-    case FileKind::sweep: return holds_its_scenario(file) ? void() : refuse("a sweep", "sweep run");
+    case FileKind::sweep:
+      if (!holds_its_scenario(file)) refuse("a sweep", "sweep run");
+      return;
     case FileKind::database: return refuse("a database", "sweep status");
     case FileKind::journal: return refuse("a journal of a sweep", "sweep merge");
     case FileKind::other: return;
