@@ -14,6 +14,7 @@ Context& current_step() {
 RecordPtr unchanged_record(Py object) {
   const Context* context = ContextScope::current();
   if (!context) return nullptr;
+
   for (const KnownRecord* known : {&context->input, &context->last_signed}) {
     if (object != known->object.get()) continue;
     const bool changed =

@@ -1,4 +1,4 @@
-// What the Python code that is running now belongs to, and what it may do.
+// The context of the running Python code: its component and agent, and the operations that it may use.
 #pragma once
 
 #include <cstdint>
@@ -22,9 +22,9 @@ class OpenQuestions;
 /// The two ways in which a layer lets a message through.
 class LayerPassage {
  public:
-  /// To the inner protocol.
+  /// Passes a received message to the inner protocol.
   virtual void deliver(AgentId from, const RecordPtr& body) = 0;
-  /// To the receivers of the message that is being sent.
+  /// Passes the message that is being sent on to its receivers.
   virtual void forward(RecordPtr body) = 0;
   /// Whether the option `kinds` lists this kind.
   virtual bool names_kind(std::string_view kind) const = 0;
@@ -41,7 +41,7 @@ struct KnownRecord {
 
 /// Borrows everything. Members that do not apply are null.
 struct Context {
-  Random* random = nullptr;  ///< behind `random`, `uuid` and `os.urandom`; never null
+  Random* random = nullptr;  ///< The source of `random`, `uuid` and `os.urandom`. It is never null.
   const Component* component = nullptr;
   const Roster* roster = nullptr;
   AgentId self = kNobody;
@@ -52,7 +52,7 @@ struct Context {
   Outbox* out = nullptr;
   std::uint32_t layer = 0;
   LayerPassage* passage = nullptr;
-  std::shared_ptr<void>* family_state = nullptr;  ///< what a family's helpers keep for this agent
+  std::shared_ptr<void>* family_state = nullptr;  ///< The state that a family's helpers keep for this agent.
   ModelCalls* model_calls = nullptr;
   ConsensusClients* clients = nullptr;
   OpenQuestions* questions = nullptr;
@@ -64,7 +64,7 @@ struct Context {
   const Event* event = nullptr;
   const FaultTimeline* faults = nullptr;
 
-  /// `now` is on the agent's clock during a step.
+  /// Returns the simulator's time, which can differ from `now`: during a step, that is read from the agent's clock.
   std::optional<Time> true_now() const { return view ? true_time(*view) : now; }
 };
 
@@ -76,9 +76,9 @@ class ContextScope {
   ContextScope(const ContextScope&) = delete;
   ContextScope& operator=(const ContextScope&) = delete;
 
-  /// Null while no code of a user runs.
+  /// Returns null while no code of a user runs.
   static Context* current() { return current_; }
-  /// Counts outermost scopes. While it stands still, one call of Python is running.
+  /// Counts the outermost scopes. As long as the count is unchanged, the same call of Python is running.
   static std::uint64_t entries() { return entries_; }
 
  private:
@@ -93,10 +93,11 @@ inline bool collecting_garbage = false;
 /// The current context. Throws UserError unless it is that of a step of a protocol or a layer.
 Context& current_step();
 
-/// The record of the step's input or of its last signed message, if the object is that and is unchanged; else null.
+/// Returns the record of the step's input or of its last signed message, if the object represents it and is unchanged.
+/// Otherwise it returns null.
 RecordPtr unchanged_record(Py object);
 
-/// A message that is not None, converted unless the current context knows its record.
+/// Returns the record of a message, which must not be None. It is converted unless the current context knows it.
 RecordPtr known_record(Py object);
 
 }  // namespace conclave::python

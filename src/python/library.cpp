@@ -55,6 +55,7 @@ std::string hash_of_package(const fs::path& folder) {
   std::set<fs::path> modules;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder))
     if (entry.path().extension() == ".py") modules.insert(entry.path());
+
   std::string hashes;
   for (const fs::path& module : modules) hashes += hash_of_file(module);
   return hashes;
@@ -65,9 +66,11 @@ std::string start_runtime() {
   const fs::path package = shipped_path("src/python/conclave");
   if (package.empty())
     throw UserError("the Python package is missing: expected share/conclave/src/python/conclave beside the program");
+
   start_interpreter();
   create_native_module();
   api.PyList_Insert(api.PySys_GetObject("path"), 0, to_python(package.parent_path().string()).get());
+
   struct sigaction before {};
   ::sigaction(SIGINT, nullptr, &before);
   const bool collects = api.PyGC_Disable() != 0;  // nearly all that the package's imports create stays
@@ -82,7 +85,7 @@ std::string start_runtime() {
   return hash_of_package(package);
 }
 
-/// Python's start, which happens at most once in a process and its ancestors.
+/// Starts Python, at most once in a process and its ancestors.
 class RuntimeStart {
  public:
   /// See start_python_early.
@@ -98,6 +101,7 @@ class RuntimeStart {
   const std::string& require() {
     if (!is_attempted_) attempt();
     if (!error_.empty()) throw UserError(error_);
+
     if (deferred_) deferred_->apply();
     deferred_.reset();
     return package_hash_;
@@ -148,6 +152,7 @@ std::set<std::pair<int, ino_t>> readable_descriptors() {
   std::error_code unlisted;
   for (const fs::directory_entry& entry : fs::directory_iterator("/proc/self/fd", unlisted))
     listed.push_back(std::stoi(entry.path().filename()));
+
   std::set<std::pair<int, ino_t>> readable;
   for (const int descriptor : listed) {
     struct stat status {};
@@ -179,6 +184,7 @@ ImportedPython load_files(const std::vector<fs::path>& files, bool outside_acces
     Library::deactivate();
     return {};
   }
+
   const Library& library = Library::load(files, outside_access);
   ImportedPython imported{library.hash(), [&library] { return library.inputs(); }, {}};
   for (const DeclaredKind& kind : library.kinds())
@@ -262,13 +268,17 @@ Library& Library::load(const std::vector<fs::path>& files, bool outside_access) 
   for (Library& known : *libraries)
     if (known.files_ == files && known.outside_access_ == outside_access && known.is_current())
       return known.activate(), known;
+
   deactivate();
   Library& library = libraries->emplace_back(files, outside_access);
+
   const auto open_before = readable_descriptors();
   // The seed is not known yet: the rest of the scenario can be read only with what the files declare.
   library.used_ = while_importing(0, [&] { library.import(); });
   if (!std::ranges::includes(open_before, readable_descriptors())) library.files_opened_by_ = ::getpid();
+
   library.activate();
+
   std::string hashes = package_hash;
   while_importing(0, [&] { hashes += library.described_["versions"]().as<std::string>(); });
   for (const InputFile& source : library.sources_) hashes += source.name + source.hash;
@@ -300,10 +310,12 @@ void Library::import() {
   imported_sources = &sources_;
   const std::shared_ptr<void> reset(nullptr, [](void*) { imported_sources = nullptr; });
   described_["execute"]();
+
   for (const Object& kind : elements_of(described_["kinds"].get())) {
     const DeclaredKind& made = kinds_.emplace_back(kind);
     if (!made.phrase.empty()) add_phrases({{made.name, made.phrase}});
   }
+
   for (const Object& component : elements_of(described_["components"].get()))
     at_declaration(component, [&] { components_.emplace_back(*this, component); });
 }
@@ -337,6 +349,7 @@ void Library::declare() {
   declare_exception_check(*this);
   for (Component& component : components_)
     at_declaration(component.declaration, [&] { binding_of(component).declare(component); });
+
   for (const Component& component : components_)
     if (component.kind == ProtocolKind::kName || component.kind == LayerKind::kName)
       declare_promises(component.name, component.traits.promises());
@@ -345,6 +358,7 @@ void Library::declare() {
       declare_fault_options(component.kind, component.name, component.traits.fault_options());
   for (const Component& component : components_)
     if (component.kind == OutcomeKind::kName) declare_outcome_figures(component);
+
   declare_code_checks();
   if (std::ranges::any_of(components_, [](const Component& each) { return each.has_flag("application"); }))
     declare_application_observers();
@@ -353,6 +367,7 @@ void Library::declare() {
 void Library::activate() {
   if (active_library == this) return;
   deactivate();
+
   active_library = this;
   try {
     while_importing(0, [&] {

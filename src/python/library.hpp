@@ -25,17 +25,17 @@ struct Entry {
   /// The handler for a kind of message or event, or else `message`.
   const Object& handler(const RecordType& type) const;
 
-  Object described;  ///< also has the functions that are specific to a family
+  Object described;  ///< The Python object, which also has the functions that are specific to a family.
   Object create, close, start, restart, message, timer, request, work, send;
-  std::vector<std::pair<std::uint32_t, Object>> handlers;  ///< by wire tag
+  std::vector<std::pair<std::uint32_t, Object>> handlers;  ///< Each handler with the wire tag of its kind.
 };
 
 struct Component {
   /// `declared` is a `conclave._declarations._registry.Component`. Throws UserError.
   Component(Library& owner, const Object& declared);
-  /// Borrows the texts.
+  /// The result borrows this component's strings.
   ComponentInfo info() const;
-  /// An argument of the decorator, such as `truthful`.
+  /// Whether a Boolean argument of the decorator, such as `truthful`, is set.
   bool has_flag(std::string_view flag) const;
 
   Library& library;
@@ -68,13 +68,13 @@ class Library {
   /// Call it before each execution. Executes the modules again if an earlier execution may have changed their state,
   /// if they draw random numbers, which must follow the seed, or if they share open files with a parent process.
   void begin_execution(std::uint64_t seed);
-  /// Of the current execution; 0 before the first.
+  /// The seed of the current execution, or 0 before the first.
   std::uint64_t seed() const { return seed_; }
   /// Notes that code of the user has run outside an execution.
   void mark_used() { used_ = true; }
   /// The `conclave._interpreter._library.Library`.
   const Object& described() const { return described_; }
-  /// Of the user's modules, the package `conclave`, and the versions of Python and of imported packages.
+  /// The hash of the user's modules, the package `conclave`, and the versions of Python and of imported packages.
   const std::string& hash() const { return hash_; }
   const std::deque<DeclaredKind>& kinds() const { return kinds_; }
   /// See Scenario::python_inputs.
@@ -93,7 +93,7 @@ class Library {
   bool is_current() const;
 
   std::vector<std::filesystem::path> files_;
-  bool outside_access_;  ///< during imports
+  bool outside_access_;  ///< Whether the modules may access the outside world while they are imported.
   std::vector<InputFile> sources_;
   std::string hash_;  ///< empty unless the import has succeeded
   Object described_;

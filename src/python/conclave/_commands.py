@@ -42,6 +42,7 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
     arguments = ["run", *_options(seed=seed, strict=strict, swarm=swarm, twice=twice), *_overrides(set), "--", given]
     temporary = None if out else tempfile.mkdtemp(prefix="conclave-")
     folder = pathlib.Path(out or os.path.join(temporary or "", "run")).absolute()
+
     try:
         options = _options(json=True, out=folder, trace=trace, no_trace=not trace, tables=tables)
         with _final_states(state) as (variables, states):
@@ -52,6 +53,7 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
         if temporary:
             shutil.rmtree(temporary, ignore_errors=True)
         raise
+
     sys.stderr.writelines(f"warning: {text}\n" for text in result.warnings)
     if temporary:
         weakref.finalize(result, shutil.rmtree, temporary, ignore_errors=True)
@@ -60,11 +62,12 @@ def run(scenario: Path | Settings, *, seed: int | None = None, set: Settings | N
 
 @contextlib.contextmanager
 def _final_states(wanted: bool) -> Iterator[tuple[dict[str, str], dict[str, Any]]]:
-    """The variables for the run, and a dict that has the states once the block has ended."""
+    """Yields the run's environment variables, and a dict that has the states once the block has ended."""
     states: dict[str, Any] = {}
     if not wanted:
         yield {}, states
         return
+
     with tempfile.TemporaryDirectory(prefix="conclave-") as folder:
         file = pathlib.Path(folder, "states")
         yield {STATE_FILE_VARIABLE: str(file)}, states
@@ -85,6 +88,7 @@ def sweep(design: Path | Settings, *, db: Path | None = None, jobs: int | None =
         file = _write_design(design, pathlib.Path(folder)) if isinstance(design, Mapping) else pathlib.Path(design)
         database = pathlib.Path(db or f"results/{file.stem}.sqlite").absolute()
         done = call(["sweep", "run", *_options(db=database, jobs=jobs, where=where, confirm=confirm), "--", str(file)])
+
     rows = call(["sweep", "export", *_options(format="jsonl", where=where), "--", str(database)]).stdout
     error = (done.stderr or done.stdout).strip() if done.returncode else ""
     return Sweep(database, [json.loads(line) for line in rows.split("\n") if line], error)
@@ -105,9 +109,11 @@ def explore(scenario: Path | Settings, *, set: Settings | None = None, out: Path
     source = _name_of(scenario) if isinstance(scenario, Mapping) else os.fspath(scenario)
     search = shlex.join([source, *arguments])
     found = out or _counterexample_file(pathlib.Path(source).stem, search)
+
     with _as_file(scenario) as file:
         done = call(["explore", *arguments, *_options(out=found), "--", file])
     result = Exploration(json.loads(done.stdout), done.returncode == 0)
+
     sys.stderr.writelines(f"warning: {text}\n" for text in result.warnings)
     sys.stderr.writelines(f"warning in {each['executions']} of {result.schedules} executions: {each['text']}\n"
                           for each in result.advisories if each["level"] == "warning")
@@ -131,10 +137,11 @@ def assert_tests_pass(path: Path, **options: Any) -> None:
 
 
 def _counterexample_file(name: str, search: str) -> pathlib.Path:
-    """No two tests share one, and no two different searches of one process."""
+    """Chooses a default file that no other test uses, and no different search of this process."""
     if test := os.environ.get("PYTEST_CURRENT_TEST"):
         words = re.findall(r"[A-Za-z0-9]+", test.partition("::")[2].rpartition(" ")[0])
         name = f"{'_'.join([name, *words])[:_NAME_LENGTH_MAX]}_{_short_hash(test)}"
+
     file = pathlib.Path("results", f"{name}_found.yaml")
     file.parent.mkdir(exist_ok=True)
     is_free = _found_by.get(file.absolute(), search) == search
@@ -155,6 +162,7 @@ def _as_file(scenario: Path | Settings) -> Iterator[str]:
     if not isinstance(scenario, Mapping):
         yield os.fspath(scenario)
         return
+
     file = pathlib.Path(f".{_name_of(scenario)}.{os.urandom(4).hex()}.yaml")
     try:
         try:
@@ -202,7 +210,7 @@ def _plain(value: Any) -> object:
         return os.fspath(value)
     if isinstance(value, (range, Mapping)):
         return list(value) if isinstance(value, range) else dict(value)
-    if hasattr(value, "tolist"):  # of NumPy
+    if hasattr(value, "tolist"):  # a NumPy array or scalar
         return value.tolist()
     raise TypeError(f"a scenario cannot hold a {type(value).__name__}")
 
@@ -214,11 +222,14 @@ def _write_design(design: Settings, folder: pathlib.Path) -> pathlib.Path:
     names = [_saved(each) if isinstance(each, Mapping) else each for each in (given if is_list else [given])]
     if not names or not all(isinstance(name, (str, os.PathLike)) for name in names):
         raise ScenarioError("a sweep needs the key `scenario`, with the path of a file, a dict, or a list of these")
-    scenarios = [path.absolute() if path.exists() else path for path in map(pathlib.Path, names)]  # or else shipped ones
+
+    # A path that does not exist may name a shipped scenario.
+    scenarios = [path.absolute() if path.exists() else path for path in map(pathlib.Path, names)]
     scenario = scenarios[0]
     absolute: dict[str, object] = {"scenario": scenarios if is_list else scenario}
     if "inputs" in design:
         absolute["inputs"] = [os.path.abspath(each) for each in design["inputs"]]
+
     file = folder / f"{scenario.stem}.yaml"
     file.write_text(_yaml({**design, **absolute}), encoding="utf-8")
     return file

@@ -14,6 +14,6 @@ class _Absent:
 
 PACKAGE = "conclave"
 PACKAGE_FOLDER = os.path.dirname(__file__)
-STATE_FILE_VARIABLE = "CONCLAVE_STATE_FILE"  # by which run(state=True) asks for the final attributes of the agents
+STATE_FILE_VARIABLE = "CONCLAVE_STATE_FILE"  # names the file for the agents' final attributes, for run(state=True)
 IN_SIMULATOR = "_conclave" in sys.modules
 native: Any = sys.modules["_conclave"] if IN_SIMULATOR else _Absent()

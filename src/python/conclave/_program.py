@@ -28,8 +28,10 @@ def find_program() -> str:
         if found := shutil.which(named):
             return os.path.abspath(found)
         raise ConclaveError(f"the environment variable CONCLAVE is `{named}`, which is not an executable file")
+
     if _BUNDLED.exists():
         return str(_BUNDLED)
+
     folders = pathlib.Path(__file__).resolve().parents
     beside = [folders[3] / "build", folders[4] / "bin"] if len(folders) > 4 else []  # a checkout; PREFIX/lib/python3/*-packages
     if found := shutil.which("conclave", path=os.pathsep.join([*map(str, beside), os.environ.get("PATH", "")])):
@@ -54,6 +56,7 @@ def call(arguments: Sequence[str], standard_input: str = "",
     """A failed check is a result and not an error. Warnings, and what components print, go to sys.stderr."""
     if IN_SIMULATOR:
         raise ConclaveError("a file under `python:` cannot start a simulation: put the call under `if __name__ == '__main__':`")
+
     command = [find_program(), *arguments]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                           env={**_environment(), **(variables or {})}, encoding="utf-8", errors="replace") as process:
@@ -62,10 +65,12 @@ def call(arguments: Sequence[str], standard_input: str = "",
         except KeyboardInterrupt:  # a notebook interrupts only its kernel
             _interrupt(process)
             raise
+
     if process.returncode == _EXIT_USAGE:
         raise ScenarioError(errors.strip())
     if process.returncode not in (0, _EXIT_CHECK_FAILED):
         raise ConclaveError(f"conclave {arguments[0]} ended with exit code {process.returncode}\n{errors}".strip())
+
     sys.stderr.write(errors)
     return subprocess.CompletedProcess(command, process.returncode, output, errors)
 

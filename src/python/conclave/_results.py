@@ -142,9 +142,11 @@ class Run(_TrueIfPassed):
         file = self.folder / "work_units.csv"
         if not file.exists():
             raise ConclaveError("this run has no work_units.csv: run it with tables=True")
+
         times = {f"{name}_ns": "Int64" for name in ("offered", "started", "ended", "latency")}
         texts = dict.fromkeys(("kind", "owner", "peer"), "str")
         units = _import_pandas().read_csv(file, dtype={**times, **texts}, keep_default_na=False, na_values=[""])
+
         kinds = list(units["kind"].unique())
         if kind is not None and kind not in kinds:
             raise KeyError(f"no work of the kind `{kind}`; the run has {', '.join(kinds) or 'none'}")
@@ -193,7 +195,7 @@ class Sweep(_TrueIfPassed):
         return self._answers("limits")
 
     def correlations(self) -> list[dict[str, Any]]:
-        """The rank correlation of each named metric with each sampled parameter, likewise."""
+        """The rank correlation of each named metric with each sampled parameter, in the same form as limits()."""
         return self._answers("correlations")
 
     def _answers(self, key: str) -> list[dict[str, Any]]:
@@ -250,5 +252,6 @@ class Exploration(_TrueIfPassed):
                 lines += [fault, *(f"  {each}" for each in sentences)]
             file = shlex.quote(str(found.scenario))
             lines += [f"keep it as a test: conclave shrink {file} --regression --out FILE", f"reproduce: conclave run {file}"]
+
         if not self.passed:
             raise AssertionError("\n".join([*lines, *(f"warning: {text}" for text in self.warnings)]))

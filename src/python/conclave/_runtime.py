@@ -35,6 +35,7 @@ def start() -> None:
     sys.path.remove(os.path.dirname(PACKAGE_FOLDER))
     _debugging.install()
     sys.meta_path.insert(0, _imports.finder)
+
     _determinism.install()
     _guards.install()
     _blocking.install()
@@ -44,6 +45,7 @@ def start() -> None:
     _waits.install()
     _imports.after_import("logging", _cleanup.patch_logging)
     _imports.finder.after_imports = _shared_variables.watch_imported_packages
+
     _guards.start_watchdog()
     gc.freeze()  # a collection in a forked run would copy every page that holds these objects
 
@@ -55,6 +57,7 @@ def begin_execution() -> None:
             gc.collect()
         gc.freeze()  # later collections skip all that has been imported
         _frozen_imports = _imports.finder.installed_imports
+
     unobserved_exceptions()
     _warnings.begin_execution()
     _reached.begin_execution(active_counters())
@@ -143,7 +146,7 @@ def waiting_requests(agents: tuple[int, ...]) -> list[str]:
 
 
 def describe_waits(waits: list[Any], names: tuple[str | None, ...], may_lack_messages: bool) -> list[list[str]]:
-    """Each as its text and its kind. Takes the name of each agent, or None for one that is down or Byzantine."""
+    """Returns each wait's text and kind. `names` has each agent's name, or None if it is down or Byzantine."""
     if not waits:
         return []
     from ._loop._waiting import report
@@ -157,7 +160,7 @@ class Description(NamedTuple):
 
 
 def setup_problem(error: BaseException) -> str:
-    """Empty for an exception that is a result of the run."""
+    """Returns the message of a SetupError, or "" for an exception that is a result of the run."""
     return str(error) if isinstance(error, _warnings.SetupError) else ""
 
 
@@ -165,18 +168,21 @@ def describe(error: BaseException) -> Description:
     """The text has the exception in its first line, and then the traceback without the simulator's own frames."""
     import traceback
     _warnings.lost_exceptions[:] = [each for each in _warnings.lost_exceptions if each.exception is not error]
+
     name, function, lines = type(error).__name__, "", []
     try:
         message = str(error)
     except BaseException:  # the user's `__str__` can raise anything
         message = "<exception str() failed>"
+
     try:
         described = traceback.TracebackException.from_exception(error)
         _hide_own_frames(described)
         function = described.stack[-1].name if described.stack else ""
         lines = "".join(described.format()).rstrip().splitlines()
-    except BaseException:  # so can its `__notes__`, or the fields of a SyntaxError
+    except BaseException:  # its `__notes__`, or the fields of a SyntaxError, can raise anything too
         pass
+
     headline = "".join(f"{name}: {message}".removesuffix(": ").splitlines()[:1])
     text = _open_files.with_real_paths("\n".join([headline, *lines] if len(lines) > 1 else [headline]))
     # UTF-8 cannot encode half a surrogate pair.
@@ -213,13 +219,13 @@ def read_only_map(keys_and_values: tuple[object, ...]) -> Mapping[object, object
 
 
 def named_values(given: Any) -> list[object]:
-    """Names and values in turn."""
+    """Returns a flat list in which names and values alternate."""
     values = given._asdict() if hasattr(given, "_asdict") else given
     return [each for entry in _entries(values) for each in entry]
 
 
 def sorted_entries(given: Any) -> list[object]:
-    """Keys and values in turn. Equal dicts must have equal bytes."""
+    """Returns alternating keys and values, sorted because equal dicts must have equal bytes."""
     return [each for entry in sorted(_entries(given), key=operator.itemgetter(0)) for each in entry]
 
 

@@ -194,6 +194,7 @@ class Mechanism(Component):
                 raise TypeError(f"settle() must return pairs of one of the bids and its payment, not {award!r}")
         if len({bid.task for bid, _ in awards}) < len(awards):
             raise ValueError("settle() has awarded a task twice")
+
         return [(bid.position, payment) for bid, payment in sorted(awards, key=lambda award: award[0].task)]
 
     @classmethod

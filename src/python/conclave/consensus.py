@@ -146,7 +146,7 @@ class Service:
 class Result(NamedTuple):
     """The answer of a group of replicas."""
     request: int  # the client's number for the request, as in events
-    state: Digest  # of the group's history up to this request
+    state: Digest  # the digest of the group's history up to this request
 
 
 class Client(Agent):
@@ -166,8 +166,10 @@ class Client(Agent):
         loop = self._conclave_own_loop()
         if not isinstance(group, str):
             raise TypeError(f"submit() takes the name of a group first, and got {type(group).__name__}")
+
         for warning in native.client_connect(group):
             note("unsuitable_option", warning)
+
         request: int = native.client_submit(group, command, payload_bytes)
         future = self._conclave_submitted[request] = loop.create_future()
         try:
