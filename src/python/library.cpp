@@ -265,9 +265,12 @@ bool Component::has_flag(std::string_view flag) const {
 Library& Library::load(const std::vector<fs::path>& files, bool outside_access) {
   const std::string& package_hash = runtime_start().require();
   static auto* const libraries = new std::deque<Library>();  // never destroyed, like the interpreter
-  for (Library& known : *libraries)
-    if (known.files_ == files && known.outside_access_ == outside_access && known.is_current())
-      return known.activate(), known;
+  for (Library& known : *libraries) {
+    if (known.files_ == files && known.outside_access_ == outside_access && known.is_current()) {
+      known.activate();
+      return known;
+    }
+  }
 
   deactivate();
   Library& library = libraries->emplace_back(files, outside_access);
