@@ -1,6 +1,10 @@
 """The HTTP APIs of OpenAI and Anthropic in front of a simulated provider, for existing clients and frameworks.
 
 Importing this module registers the protocol `chat_gateway`. No request reaches a real service.
+
+The gateway is an agent that serves HTTP on simulated streams, so each call takes a further hop. A transport for each library would
+bypass its connection pool and its timeouts, and no link fault would reach it. HTTP inside the provider would need streams and JSON
+in C++, and a second path through its admission rules.
 """
 
 import asyncio
@@ -32,8 +36,8 @@ from ._net._http_filter import ANSWER_HEADER
 from .models import TOKENS_MAX, ModelAgent, Tokens, _Ended, _failure, _Request
 
 __all__ = ["ChatGateway", "TaskAnswer", "answer_of", "base_url"]
-ANSWER_CHARACTERS = 16  # of the number of a model's answer
-# Anthropic's clients add a `/v1` of their own. Azure's name the model in the path.
+ANSWER_CHARACTERS = 16  # the length that is assumed for the number of a model's answer
+# Anthropic's clients add a `/v1` of their own. Azure's clients name the model in the path.
 _PATH = re.compile(r"(?:/v1)*(?:/openai(?:/v1|/deployments/(?P<model>[^/]+))?)?(?P<endpoint>.*)", re.DOTALL)
 
 
@@ -70,11 +74,11 @@ def answer_of(completion_id: str) -> TaskAnswer:
 
 
 class _Setup(NamedTuple):
-    """What the scenario says, as the simulator lists it."""
-    models: tuple[str, ...]  # of the first provider
-    recorded_models: tuple[str, ...]  # those whose recordings have token counts
-    model: str | None  # of the option `caller`
-    has_input_tokens: bool  # in the option `calls`
+    """The scenario's settings for the gateway, in the order in which the simulator lists them."""
+    models: tuple[str, ...]  # the models of the first provider
+    recorded_models: tuple[str, ...]  # the models whose recordings have token counts
+    model: str | None  # the model that the option `caller` names
+    has_input_tokens: bool  # whether the option `calls` gives them
     has_output_tokens: bool
     has_replies: bool
 
@@ -116,6 +120,7 @@ class ChatGateway(ModelAgent):
         self._conclave_responses: dict[str, list[Json]] = {}
         self._conclave_billed = BilledReplies()
         self._conclave_tool_loops = ToolLoops()
+
         _origins.gateways.add(self.id)
         self._conclave_own_loop().network.on_refusal = lambda port: _warnings.remark(
             "invalid_api_request", f"a gateway has refused a connection to port {port}: it serves `http://` on port {self.port}")
@@ -131,13 +136,15 @@ class _Relay:
         self._dialect = Dialect()
         connection = exchange.transport.connection
         self._client: int = connection.peer
+
         named, self._path = _split_path(exchange.request.path)
         self._bearer = _origins.task_at(self._client, gateway.id, connection.stream ^ 1, exchange.offset)
-        self._task = named[1] if named else self._bearer[1] if self._bearer else None  # which the call is about
+        self._task = named[1] if named else self._bearer[1] if self._bearer else None  # the task that the call is about
         if named:
             self._bearer = named if named[0] in _origins.begun.get(named[1], ()) else _origins.bearer(named[1], self._bearer)
-        self._position: int | None = None  # of the reply in its history
-        self._message: Json | None = None  # of the reply, if it is known before the call
+
+        self._position: int | None = None  # the reply's position in its history
+        self._message: Json | None = None  # the reply's message, if it is known before the call
         self._streams = False
         self._stream: EventStream | None = None
 
@@ -150,8 +157,10 @@ class _Relay:
             # The client's retries or fallbacks could hide that the scenario does not fit its code.
             _warnings.remark("invalid_api_request", f"a gateway has rejected a request: {error.summary}")
             return self._exchange.respond(json_response(error.status, self._dialect.error_body(error)))
+
         if isinstance(routed, dict):
             return self._exchange.respond(json_response(200, routed))
+
         self._call = routed
         if self._streams:
             self._gateway._conclave_calls.streams[self._number] = self._send_chunk
@@ -166,18 +175,21 @@ class _Relay:
         if (request.method, path["endpoint"]) == ("GET", "/models"):
             return {"object": "list", "data": [{"id": name, "object": "model", "created": 0, "owned_by": "conclave"}
                                                for name in self._setup.models]}
+
         dialects = {"/chat/completions": ChatCompletions(), "/responses": Responses(self._gateway._conclave_responses),
                     "/embeddings": Embeddings(), "/messages": Messages(), "/messages/count_tokens": Messages()}
         if request.method != "POST" or path["endpoint"] not in dialects:
             raise InvalidRequest(f"unknown request `{request.method} {self._path[:80]}`: expected `GET /v1/models`, or `POST` to "
                                  f"one of {', '.join('/v1' + each for each in dialects)}", status=404, code="unknown_url")
         self._dialect = dialects[path["endpoint"]]
+
         if (encoding := request.headers.get("content-encoding", "identity")).lower() != "identity":
             raise InvalidRequest(f"expected a body without compression, found `Content-Encoding: {encoding[:80]}`", status=415)
         body = parse_body(request.body)
         body["model"] = path["model"] or field(body, "model", str)
         if isinstance(self._dialect, Embeddings):
             return self._embedding_call(body["model"], self._dialect.read(body))
+
         only_counts = path["endpoint"] == "/messages/count_tokens"
         translated = self._dialect.translate({**body, "max_tokens": 1} if only_counts else body)
         check_request(translated)
@@ -203,10 +215,12 @@ class _Relay:
             self._message = fitting_message(request, function, self._tool_call_id)
         elif not (key := gateway.replay_key(request)):
             raise InvalidRequest("the key of the recorded reply is empty", "messages", code="reply_not_recorded")
+
         blocks = [] if self._setup.has_input_tokens else blocks_of(request, gateway._conclave_billed, self._task)
         input_tokens = None if self._setup.has_input_tokens else self._tokens(sum(len(block.text) for block in blocks))
         step = math.ceil(CACHE_STEP_TOKENS * gateway.characters_per_token)
         read, written = marked_prefixes(blocks) if self._dialect.caches_only_marked else ([], list(all_prefixes(blocks, step)))
+
         self._streams, self._position = bool(request.get("stream")), len(request["messages"])
         call = self._new_call(model=model, key=key, max_tokens=request.get("max_completion_tokens") or request.get("max_tokens"),
                               input_tokens=input_tokens, output_tokens=self._output_tokens(model, scripted is not None))
@@ -227,7 +241,7 @@ class _Relay:
         return name
 
     def _output_tokens(self, model: str | None, scripted: bool) -> int | None:
-        """None if the scenario has them."""
+        """Returns None if the scenario determines the output tokens."""
         setup = self._setup
         if setup.has_output_tokens or (not scripted and (setup.has_replies or (model or setup.model) in setup.recorded_models)):
             return None
@@ -275,11 +289,13 @@ class _Relay:
             ended = ended._replace(answer=wrong or ended.answer)
         tokens, text = Tokens(*ended.tokens), ended.text if self._setup.has_replies else str(ended.answer)
         message = self._message or assistant_message(text, self._tool_call_id)
+
         characters = math.ceil(tokens.output * self._gateway.characters_per_token)
         if ended.truncated:
             message = cut_off(message, characters)
         if characters - characters_of(message) >= self._gateway.characters_per_token:
             self._gateway._conclave_billed.add(message, (self._task, self._position), characters)
+
         return Completion(f"{self._call.task}-{ended.answer}-{self._number}", int(time.time()), ended.model, message, tokens,
                           ended.cache_written, ended.truncated)
 
@@ -289,7 +305,7 @@ def _allowances(ended: _Ended) -> list[Allowance]:
 
 
 class _GatewayEntry(_AsyncEntry):
-    """It listens whichever handlers a subclass overrides."""
+    """Makes the gateway listen, whichever handlers a subclass overrides."""
 
     def _start(self, agent: Any) -> Any:
         agent.spawn(agent._conclave_listen())

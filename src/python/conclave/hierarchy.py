@@ -18,7 +18,7 @@ class Task(NamedTuple):
     number: int  # its index in Problem.tasks
     name: str
     flops: int  # an estimate
-    uncertainty: float  # of that estimate, as a fraction
+    uncertainty: float  # the uncertainty of that estimate, as a fraction
     result_bytes: int
     after: tuple[int, ...]  # its predecessors, which have lower numbers
     takes: tuple[int, ...]  # the bytes that it needs from each of them
@@ -33,7 +33,7 @@ class Needs(NamedTuple):
 class Worker(NamedTuple):
     number: int  # its index in Problem.workers
     agent: int
-    speed: int  # of one core, in flops per second
+    speed: int  # the speed of one core, in flops per second
     cores: int
     machine: int  # workers with the same number share a host, unless it is 0
 
@@ -63,7 +63,7 @@ class Problem(NamedTuple):
         return Needs(*native.task_needs(task.number))
 
     def memory(self, worker: Worker) -> int | None:
-        """In bytes, or None if it is unlimited."""
+        """The worker's memory in bytes, or None if it is unlimited."""
         size: int | None = native.worker_memory(worker.number)
         return size
 
@@ -93,7 +93,7 @@ class ReadyTask(NamedTuple):
 class Candidate(NamedTuple):
     """A worker that can take a ready task."""
     agent: int
-    tasks: int  # that it has and that have not ended
+    tasks: int  # the number of its tasks that have not ended
     start: float  # estimated times for this task
     finish: float
 
@@ -137,6 +137,7 @@ class _SchedulerEntry(Entry):
             raise ValueError("a priority must be at least 0 and less than 1e10")
         if not all(0 <= start < 1e9 for start in schedule.starts):
             raise ValueError("a start must be at least 0 and less than 1e9")
+
         return ([round(each * 1e9) for each in schedule.priorities], [each.agent if each else None for each in schedule.workers],
                 [round(each * 1e9) for each in schedule.starts])
 
@@ -173,15 +174,15 @@ class NewTask(NamedTuple):
 
 
 class AttemptResult(NamedTuple):
-    """What is None is sampled from the job's options."""
+    """A field that is None is sampled from the job's options."""
     flops: float | None = None  # the actual work
     failed: bool | None = None
-    rejected: bool | None = None  # by the task's review, or at once if it has none
-    creates: Sequence[NewTask] | None = None  # unless it fails or is rejected
+    rejected: bool | None = None  # whether the task's review rejects it; a task without a review is rejected at once
+    creates: Sequence[NewTask] | None = None  # ignored if the attempt fails or is rejected
 
 
 class JobModel(Component):
-    """Decides what the tasks of a job bring about. Each owner has its own instance."""
+    """Decides the work, the success and the new tasks of each attempt at a task. Each owner has its own instance."""
     id: int
 
     def execute(self, task: Attempt) -> AttemptResult:
@@ -204,6 +205,7 @@ def _predecessors(task: NewTask, position: int, positions: dict[str, list[int]])
     problem = f"the NewTask at position {position} has after={task.after!r}"
     if isinstance(task.after, str):
         raise TypeError(f"{problem}; expected a list, such as [{task.after!r}]")
+
     for name in (each for each in task.after if isinstance(each, str)):
         if name not in positions:
             import difflib
@@ -213,6 +215,7 @@ def _predecessors(task: NewTask, position: int, positions: dict[str, list[int]])
             raise ValueError(f"{problem}, but no task is named {name!r}" + (f"; did you mean {near[0]!r}?" if near else ""))
         if len(positions[name]) > 1:
             raise ValueError(f"{problem}, but several tasks are named {name!r}; expected a position of {positions[name]}")
+
     found = [positions[each][0] if isinstance(each, str) else each for each in task.after]
     if not all(0 <= earlier < position for earlier in found):
         raise ValueError(f"{problem}; expected earlier positions, or the names of earlier tasks")

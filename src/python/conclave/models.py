@@ -18,7 +18,7 @@ from ._net._origins import SEVERAL, begun_task
 if TYPE_CHECKING:
     import asyncio
 
-TOKENS_MAX = 100_000_000  # of one call
+TOKENS_MAX = 100_000_000  # in one call
 TURNS_MAX = 100_000
 BUDGET_MAX = 10_000_000
 _PICOS = 10**12  # in one unit of money
@@ -152,7 +152,7 @@ class TaskCompleted(BuiltIn, kind="task_completed"):
 
 
 class _Request(NamedTuple):
-    """As the simulator reads it. Money is in units of 10^-12."""
+    """A call, with its fields in the order in which the simulator reads them. Money is in units of 10^-12."""
     task: int
     sample: int
     reviewed: int | None
@@ -174,7 +174,7 @@ class _Request(NamedTuple):
     max_tokens: int | None
     account_keeper: int | None
     part_of: tuple[int, int] | None = None  # the owner and the key of the task that bears the cost
-    context: tuple[Any, ...] | None = None  # that of the conversation's last reply
+    context: tuple[Any, ...] | None = None  # the context of the conversation's last reply
     prefixes: Sequence[tuple[int, int]] = ()  # for the provider's cache: keys and token counts
     relay: tuple[float | None, int] | None = None  # the interval of chunks, and how many of the first prefixes are only read
 
@@ -193,7 +193,7 @@ class _Ended(NamedTuple):
     retry_after: float | None
     context: tuple[Any, ...]  # where the last input is cached
     cache_written: int
-    allowances: Sequence[tuple[str, int, int, int, float]]  # with `relay`
+    allowances: Sequence[tuple[str, int, int, int, float]]  # filled in only for a request with `relay`
 
     def reply(self, task: int) -> Reply:
         last_input, _, last_output = self.last_turn
@@ -203,12 +203,12 @@ class _Ended(NamedTuple):
 
 class _OpenTask:
     def __init__(self) -> None:
-        self.samples = [0, 0]  # its calls and its reviews so far
+        self.samples = [0, 0]  # the numbers of its calls and its reviews so far
         self.parts: set[int] = set()
 
 
 class _Calls:
-    """The state of one agent."""
+    """The calls and open tasks of one agent."""
 
     def __init__(self) -> None:
         self.count = 0
@@ -277,10 +277,12 @@ class ModelAgent(Agent):
         task, calls, earlier = self.task_of(request), self._conclave_calls, begun_task.get()
         if loop := self._conclave_loop:
             loop.open_tasks = calls.open
+
         if self.id not in (owners := _origins.begun.get(task, ())):
             _origins.begun[task] = (*owners, self.id)
         if loop and (_threads.current or loop.in_task()):  # other handlers share the agent's context
             begun_task.set(SEVERAL if earlier == SEVERAL or (earlier != task and earlier in calls.open) else task)
+
         calls.open.setdefault(task, _OpenTask())
         self.emit(ResultWanted(task=task))
         return task
@@ -367,6 +369,7 @@ class ModelAgent(Agent):
         native.model_begin(number, request)
         future = loop.create_future()
         calls.waiting[number] = future, conversation
+
         try:
             ended: _Ended = await future
         finally:
@@ -375,7 +378,7 @@ class ModelAgent(Agent):
         return ended
 
     def _conclave_sample(self, task: int, is_review: bool) -> int:
-        """Attempts at an own task count from 0, as in compiled protocols. Others differ from those of all other agents."""
+        """Numbers the attempts at an own task from 0, as compiled protocols do. Other samples are unique among all agents."""
         own = self._conclave_calls.open.get(task)
         if own is None:
             return int(native.model_task_key(_UNNAMED + self.id, self._conclave_calls.count, 1))
@@ -407,24 +410,27 @@ class Conversation:
 
     @property
     def cost(self) -> float:
-        """Of all its calls, also of those that have failed or were cancelled."""
+        """The cost of all its calls, also of those that have failed or were cancelled."""
         return self._picos / _PICOS
 
     async def call(self, **arguments: Any) -> Reply:
         """One further turn, with the keywords of ModelAgent.call(). A turn that fails leaves the context as it was."""
         if self._busy:
             raise RuntimeError("the previous call of this conversation has not ended: use one conversation for each task")
+
         task = self.task = self._agent._conclave_new_task() if self.task is None else _integer("task", self.task)
         request = self._agent._conclave_request(task, None, 0, {"turns": 1, **arguments})
         budgets = [] if request.budget is None else [request.budget]
         budgets += [] if self._budget is None else [max(self._budget - self._picos, 0)]
         request = request._replace(context_tokens=request.context_tokens + self.context_tokens, budget=min(budgets, default=None),
                                    context=self._context)
+
         self._busy = True
         try:
             ended = await self._agent._conclave_converse(request, self)
         finally:
             self._busy = False
+
         reply = ended.reply(task)
         self.context_tokens, self._context = reply.context_tokens, ended.context
         return reply
@@ -466,6 +472,7 @@ def _request(task: int, sample: int, reviewed: int | None, request: int, argumen
         known = sorted(_KEYWORDS)
         near = difflib.get_close_matches(name, known, 1)
         raise TypeError(f"unknown argument `{name}`: " + (f"did you mean `{near[0]}`?" if near else f"expected {', '.join(known)}"))
+
     given: dict[str, Any] = {name: value for name, value in arguments.items() if value is not None}
 
     def count(name: str, least: int = 0, most: int = TOKENS_MAX) -> int | None:

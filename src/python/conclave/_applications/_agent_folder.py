@@ -22,6 +22,7 @@ class AgentFolder:
         self.path, self._initial = path, sources.initial_files
         self.variables = {name: os.path.join(path, name.lower()) for name in _FOLDER_VARIABLES if name in os.environ}
         self.variables |= {"HOME": os.path.join(path, "home"), "TMPDIR": os.path.join(path, "tmp")}
+
         with _open_files.copying():
             for folder in self.variables.values():
                 os.makedirs(folder)
@@ -29,6 +30,7 @@ class AgentFolder:
             self.mirror = Mirror(os.path.join(path, _open_files.MIRROR_NAME))
             self._copy_initial_files()
             self._add_source(sources.source)
+
         self.source = self.mirror.top + sources.source
         self.variables["PWD"] = self.source if sources.runs_tests and not self._initial else self.variables["HOME"]
 
@@ -46,6 +48,7 @@ class AgentFolder:
         for variable in _LASTING_FOLDERS:
             if folder := self.variables.get(variable):
                 names |= {path: variable.lower() + path.removeprefix(folder) for path in self._written_below(folder)}
+
         mirrored = [path for path in self._written_below(self.mirror.top) if path not in names]
         project = os.path.commonpath([self.source, *mirrored])
         names |= {path: "project" + path.removeprefix(project) for path in mirrored}

@@ -16,7 +16,7 @@ _importers: dict[str, set[str]] = collections.defaultdict(set)
 
 
 def recording_import(name: str, globals: Any = None, locals: Any = None, fromlist: Any = (), level: int = 0) -> Any:
-    """Stands for builtins.__import__."""
+    """Replaces builtins.__import__."""
     if level == 0 and ImportScope.current and (importer := ImportScope.current.installed_module):
         _importers[name.partition(".")[0]].add(importer.partition(".")[0])
     return _import(name, globals, locals, fromlist, level)

@@ -22,8 +22,8 @@ class _Change(NamedTuple):
     """What an audit event does to the path in one of its arguments."""
     words: str
     path: int = 0  # the position of the argument
-    folder: int | None = None  # that of the descriptor to which the path is relative
-    existing: bool | None = True  # the call fails unless the entry exists, or unless it does not; None for neither
+    folder: int | None = None  # the position of the descriptor to which the path is relative
+    existing: bool | None = True  # whether the entry must exist or must be absent for the call to succeed; None for either
     follows: bool = False  # it changes the file, not only its entry in a folder
 
 
@@ -48,8 +48,8 @@ _OPERATIONS = {"os.remove": "remove", "os.rmdir": "remove", "os.rename": "rename
 _LISTINGS = ("os.listdir", "os.scandir", "os.chdir")
 EVENTS = frozenset({"open", "sqlite3.connect", "ctypes.dlopen", *_LISTINGS, *_CHANGES})
 
-reported: set[str] = set()  # in the current execution
-changed_outside: set[str] = set()  # the real paths that Python code has changed in it
+reported: set[str] = set()  # the actions that the current execution has reported
+changed_outside: set[str] = set()  # the real paths that Python code has changed in this execution
 
 
 def absolute(path: Any, folder: int | None = None) -> str:
@@ -85,7 +85,7 @@ def _operation_of_open(path: str, flags: int) -> str | None:
 
 
 class FileAccess:
-    """That of one process."""
+    """Prepares, counts and reports the file operations of one process."""
 
     def __init__(self, mirror: Mirror, refuses: bool, changes: FileChanges | None) -> None:
         self.mirror, self._refuses, self.changes = mirror, refuses, changes
@@ -115,6 +115,7 @@ class FileAccess:
                 self.mirror.prepare_read(resolved)
             if flags & os.O_NOFOLLOW:
                 self.mirror.copy_file(resolved)
+
         if flags & (os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC):
             resolved = self._prepare_change(path, _WRITE)
             if self.changes and (operation := _operation_of_open(resolved, flags)):
@@ -140,6 +141,7 @@ class FileAccess:
         """Returns the resolved path."""
         if not path or (not is_private(path) and holds_no_data(os.path.normpath(path))):
             return ""
+
         path = self.mirror.resolve(path, change.follows)
         if is_private(path):
             if not is_stamping():
@@ -156,6 +158,7 @@ class FileAccess:
         kind = "refused_operation" if self._refuses else "shared_file"
         if len(reported) < REPORTS_MAX:
             reported.add(action)
+
         if action not in reported:
             remark(kind, f"only the first {REPORTS_MAX} changes outside the folders of applications are listed")
         elif self._refuses:
@@ -163,6 +166,7 @@ class FileAccess:
         else:
             remark(kind, f"an application has {action}, which is outside its folder, so all agents share it, and no fault or new "
                    "run resets it: use a path that is relative to the working directory, or set `outside_changes: refuse`")
+
         if self._refuses:
             raise PermissionError(errno.EACCES, "outside the application's folder, and `outside_changes` is `refuse`", path)
         changed_outside.add(path)

@@ -29,7 +29,7 @@ class _Change(NamedTuple):
 
 
 class FileChanges:
-    """Those of one process. Call prepare() before each change, and count() when nothing can keep it from happening."""
+    """The changes of one process. Call prepare() before each change, and count() when nothing can keep it from happening."""
 
     def __init__(self, loop: Any, folder: str, lines: Lines) -> None:
         self.database_files: set[str] = set()
@@ -44,6 +44,7 @@ class FileChanges:
         """Raises Stopped after the stop."""
         if not self._loop.is_stopped or not _is_in_step():
             return
+
         self._refusals += 1
         if self._refusals == 1:
             self._around_stop.append(_describe(operation, path))
@@ -55,6 +56,7 @@ class FileChanges:
     def count(self, operation: str, path: str, is_done: bool = True) -> None:
         if self._loop.is_closed() or not _is_in_step():
             return
+
         change = _describe(operation, path)
         if native.file_changed(*change):
             self._around_stop.append(change)
@@ -65,6 +67,7 @@ class FileChanges:
             return
         self._forget_reports()
         self._forget_reports = None
+
         if native.gives_advice() and native.is_first_process():  # a search stops at every change
             places = " and before ".join(f"{each.line} ({each.operation} {each.file})" for each in self._around_stop)
             _warnings.remark("stopped_after_write", f"{self._name} was stopped after {places}")
@@ -72,9 +75,11 @@ class FileChanges:
     def _stop(self, spared_files: set[str]) -> None:
         for connection in list(self._loop.network.connections.values()):
             connection.send_written()
+
         self._loop.is_stopped = self._lines.is_muted = True
         self._loop._close()
         self._forget_reports = _warnings.checkpoint()
+
         with _open_files.copying():
             self.cut_files = _descriptors.cut_off(self._loop.agent, self._folder, spared_files)
 
@@ -93,7 +98,7 @@ def _name_of(path: str) -> str:
 
 
 def _source_line() -> str:
-    """The innermost one of the user, or else of an installed package, or else of the standard library."""
+    """The innermost line of the user's code, or else of an installed package, or else of the standard library."""
     frames = [(frame, line) for frame, line in traceback.walk_stack(sys._getframe())
               if not frame.f_code.co_filename.startswith((PACKAGE_FOLDER + os.sep, "<"))]
     frames.sort(key=lambda each: (not is_of_user(each[0]), is_standard(each[0].f_code.co_filename)))

@@ -17,7 +17,7 @@ class FinalProcess(NamedTuple):
     expected: str  # empty without a declaration
     has_exited: bool
     listens: bool
-    stack: str  # it continues "it waits"
+    stack: str  # the text that follows "it waits" in a message
 
 
 def describe(loop: Any, expected: str | None, package: str | None) -> FinalProcess:
@@ -31,6 +31,7 @@ def _stacks(loop: Any, package: str | None) -> str:
     waits: list[tuple[str, list[FrameType]]] = [("in a task", list(frames_of(task.get_coro()))[::-1]) for task in loop.tasks()]
     for thread, stack in sorted(loop.waiting_threads.items(), key=lambda each: int(each[0].ident)):
         waits.append((f"in {thread.operation}", [frame for frame, _ in traceback.walk_stack(stack.gr_frame)]))
+
     texts: dict[str, None] = {}
     for operation, frames in waits:
         if places := [place_of(frame) for frame in frames if is_of_user(frame) or package_of(frame) == package]:

@@ -19,7 +19,7 @@ from ._listings import Role, entries_of
 from ._root_folder import RootFolder
 
 FILES_MAX = 10_000
-SMALL_FILES_MAX, SMALL_BYTES_MAX = 64, 1 << 20  # of a folder that is copied for each execution
+SMALL_FILES_MAX, SMALL_BYTES_MAX = 64, 1 << 20  # the limits of a folder that is copied afresh for each execution
 
 Stamps = dict[str, tuple[int, int]]  # the inode and the change time of each file that has its initial content
 _spares: RootFolder | None = None
@@ -38,6 +38,7 @@ class InitialFiles:
         self.contents: dict[str, bytes | None] = {}  # by relative path; None is a folder, and precedes its entries
         self.ignored: list[str] = []  # relative paths that are no inputs, but that a program may read
         self._read("", is_hidden=False)
+
         size = sum(len(content or b"") for content in self.contents.values())
         self._is_large = len(self.contents) > SMALL_FILES_MAX or size > SMALL_BYTES_MAX
         if self._is_large and not _spares and native.is_first_process():
@@ -63,8 +64,10 @@ class InitialFiles:
                 os.utime(path, (START_OF_RUN, START_OF_RUN))  # a server tells its clients these times
                 status = posix.lstat(path)
                 stamps[name] = status.st_ino, status.st_ctime_ns
+
         for name in (*(each for each, content in self.contents.items() if content is None), os.curdir):
             os.utime(f"{target}/{name}", (START_OF_RUN, START_OF_RUN))
+
         now = posix.lstat(target).st_ctime_ns  # a further write within this tick of the clock would leave no trace
         return {name: stamp for name, stamp in stamps.items() if stamp[1] < now}
 
@@ -99,6 +102,7 @@ class InitialFiles:
     def _take_spare(self, target: str) -> Stamps:
         if not (_spares and os.path.isdir(shelf := os.path.join(_spares.path, self.identity))):
             return {}
+
         for spare in filter(str.isdigit, os.listdir(shelf)):
             try:
                 os.rename(os.path.join(shelf, spare), target)

@@ -32,7 +32,7 @@ class EndedStream(NamedTuple):
 
 
 class LoggedConnectionError(NamedTuple):
-    """A fault of one of the agents explains it, or one of a link, if it acts between the two times."""
+    """A fault of one of the agents or of a link explains this error, if the fault acts between the two times."""
     text: str
     agents: list[str]  # empty for all
     since_ns: int
@@ -41,7 +41,7 @@ class LoggedConnectionError(NamedTuple):
 
 current: "LoggedErrors | None" = None
 connection_errors: dict[object, LoggedConnectionError] = {}  # the first and the last one of each type and place
-_reported: set[tuple[str, str]] = set()  # the types and places of all others
+_reported: set[tuple[str, str]] = set()  # the types and places of all other reported exceptions
 
 
 def end_execution() -> None:
@@ -58,7 +58,7 @@ def package_of(frame: FrameType) -> str:
 
 
 class LoggedErrors:
-    """Those of one process. `package` is the installed package that `run` names."""
+    """The logged exceptions of one process. `package` is the installed package that `run` names."""
 
     def __init__(self, loop: Any, package: str | None) -> None:
         self.ended_stream: EndedStream | None = None  # the latest
@@ -84,6 +84,7 @@ class LoggedErrors:
         place = "".join(f" at {frame.f_code.co_filename}:{line} in {frame.f_code.co_name}" for frame, line in (own or frames)[-1:])
         text = with_real_paths(f"{native.name(self._loop.agent)}: `{catcher}` has caught and logged an exception{place}: "
                                f"{_headline(error)}").encode(errors="backslashreplace").decode()
+
         key = type(error).__name__, place
         is_failure = isinstance(error, AssertionError) and own and own[-1] == frames[-1]
         is_harmless = not own or isinstance(error, _PEER_HAS_LEFT)
@@ -113,7 +114,7 @@ def _headline(error: BaseException) -> str:
 
 
 def _is_assertion_helper(frame: FrameType) -> bool:
-    """By the conventions of unittest and pytest."""
+    """Recognises the frames that unittest and pytest hide from their tracebacks."""
     return "__unittest" in frame.f_globals or "__tracebackhide__" in frame.f_code.co_varnames
 
 
@@ -174,6 +175,7 @@ def install() -> None:
         for each in arguments[:2]:
             _notice(each, "traceback")
         print_exception(*arguments, **options)
+
     setattr(logging.Logger, "isEnabledFor", is_enabled_for)
     setattr(logging.Logger, "handle", handle_record)
     setattr(traceback, "print_exception", print_noticed)

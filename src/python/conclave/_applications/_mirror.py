@@ -2,7 +2,8 @@
 
 The real path /a/b is TOP/a/b in the mirror. An entry begins as a stub: a symbolic link to the real entry, through which compiled
 code can read. Before Python code uses a path, resolve() replaces the stubs along it: a folder by a folder of stubs, and a file by a
-copy. The folders above the modules are sparse, which means that they get a stub only when its name is looked up.
+copy. The folders above the modules are sparse, which means that they get a stub only when its name is looked up. An overlay mount
+would be simpler, but needs namespaces, which many machines forbid.
 
 Every method that touches files requires _open_files.copying().
 """
@@ -36,7 +37,7 @@ class Mirror:
         self.changed: set[str] = set()  # the resolved paths that the program has changed
         self.modules: dict[str, str] = {}  # the `__file__` of each module, by the real file that its code names
         self._sparse: dict[str, set[str]] = {top: set()}  # by folder, the names that have been looked up
-        self._originals: dict[str, str] = {}  # of the files that have been copied
+        self._originals: dict[str, str] = {}  # the real path of each file that has been copied
         os.mkdir(top)
         self.real_changes = RealChanges(top)
 
@@ -82,11 +83,13 @@ class Mirror:
     def copy_ahead(self, real: str) -> None:
         """Copies as much of a folder as is cheap, so that in a small project even compiled code changes only copies."""
         self.fill(self.resolve(self.top + real))
+
         folders, files_left, bytes_left = [real], SMALL_FILES_MAX, SMALL_BYTES_MAX
         for folder in folders:
             if len(entries := entries_of(folder)) > files_left:
                 continue
             files_left -= len(entries)
+
             copy = self.resolve(self.top + folder)
             for name in (each for each, role in entries.items() if role == Role.INPUT and not each.endswith(".py")):
                 if os.path.isdir(original := real_entry_of(os.path.join(copy, name))):
@@ -106,10 +109,12 @@ class Mirror:
             if (name := names.pop()) in ("", os.curdir, os.pardir):
                 done = done.rpartition(os.sep)[0] if name == os.pardir else done
                 continue
+
             entry = f"{done}/{name}"
             if self.claim(done, name):
                 with contextlib.suppress(FileNotFoundError), _keeping_times(done):
                     self.add_stub(entry, entry.removeprefix(self.top))
+
             target = target_of(entry)
             if target.startswith(STUB_MARK):
                 if os.path.isdir(target):
@@ -145,6 +150,7 @@ class Mirror:
         with _keeping_times(os.path.dirname(stub)):
             os.remove(stub)
             os.mkdir(stub)
+
         for name in entries_of(real):
             self.add_stub(os.path.join(stub, name), os.path.join(real, name))
         os.utime(stub, (START_OF_RUN, START_OF_RUN))

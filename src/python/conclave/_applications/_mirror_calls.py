@@ -38,8 +38,10 @@ def _wrap(module: Any, name: str, wrapper: Callable[..., Any], *arguments: objec
         if _open_files.application is None or _open_files.is_copying:
             return original(*given, **options)
         return wrapper(original, *arguments, *given, **options)
+
     unbound = staticmethod(chosen)  # like a built-in function, it must not become a method of a class that keeps it
     setattr(module, name, unbound)
+
     for supporting in (os.supports_dir_fd, os.supports_fd, os.supports_follow_symlinks, os.supports_effective_ids):
         if original in supporting:
             supporting.add(unbound)

@@ -8,7 +8,7 @@ from typing import Any
 from .._interpreter._debugging import line_prefix
 from .._native import native
 
-LAST_LINES = 5  # that an error quotes
+LAST_LINES = 5  # the number of lines that an error quotes
 
 
 class Lines:
@@ -39,7 +39,7 @@ class _Sink(io.RawIOBase):
     name = "<stderr>"
 
     def __init__(self) -> None:
-        self.lines: Lines | None = None  # of the process that is running
+        self.lines: Lines | None = None  # the output of the process that is running
 
     def writable(self) -> bool:
         return True

@@ -18,6 +18,7 @@ def expand(texts: Iterable[str], agent: int, group: range, may_split: bool) -> l
         if found[2]:
             raise ValueError(f"`{found[0]}` stands for several arguments, so it must be a whole entry of `arguments`")
         return ",".join(_values(found, agent, group))
+
     expanded = []
     for text in texts:
         whole = _PLACEHOLDER.fullmatch(text)
@@ -32,6 +33,7 @@ def _values(found: re.Match[str], agent: int, group: range) -> list[str]:
         if port:
             raise ValueError(f"`{found[0]}` is a number, so it cannot have a port")
         return [str(group.index(agent) if name == "rank" else len(group))]
+
     members: Iterable[int]
     if name.startswith("hosts."):
         members = native.group(name.removeprefix("hosts."))

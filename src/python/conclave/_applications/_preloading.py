@@ -23,6 +23,7 @@ def preload(sources: Sources, run: str, arguments: Iterable[str], environment: I
     os.environ.update(variables)
     outer_import = builtins.__import__
     setattr(builtins, "__import__", _dependents.recording_import)
+
     try:
         importer = _Importer(sources, {*fresh})
         first = run.removesuffix(".py").partition(":")[0]
@@ -59,8 +60,10 @@ class _Importer:
             self._seen.add(name)
             imported, is_all = _leading_imports(source)
             return (all(self.visit(each) for each in imported) and is_all) or is_program
+
         if is_program or name.partition(".")[0] in self._skipped:
             return name.partition(".")[0] not in self._sources.own_names
+
         # A package that keeps a standard stream must get that of the applications.
         with contextlib.redirect_stdout(_output.stream), contextlib.redirect_stderr(_output.stream):
             with contextlib.suppress(Exception, SystemExit):

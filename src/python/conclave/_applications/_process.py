@@ -32,7 +32,7 @@ from ._file_changes import FileChanges
 from ._sources import Loader, Sources, is_known, original_module
 from ._test_runners import PYTEST_OPTIONS
 
-FIRST_PROCESS_ID = 1 << 23  # above all real ones
+FIRST_PROCESS_ID = 1 << 23  # above all real process ids
 _LOGGER_SETTINGS = ("handlers", "filters", "level", "propagate", "disabled", "_cache")
 
 current: "Process | None" = None
@@ -47,28 +47,33 @@ class Process:
         self.exit_functions: list[tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]] = []
         self.logger_settings: dict[tuple[logging.Logger, str], Any] = {}
         self.fresh = {*fresh, *_dependents.with_dependents(sources.installed_program)}
+
         self._loop, self._folder, self._files, self._program = loop, folder, files, sources.installed_program
         self._changes = FileChanges(loop, folder, self.lines) if native.reports_file_changes() else None
         if self._changes:
             _write_calls.install()
         self._access = FileAccess(files.mirror, refuses_changes, self._changes)
+
         self._expected_state = expected_state
         self._state_when_killed: _final_state.FinalProcess | None = None
         self._working_folder = files.variables["PWD"]
+
         self._modules = {"__main__": types.ModuleType("__main__")}
-        self._import_hooks: list[Any] = []  # of pytest, while they are not in place
+        self._import_hooks: list[Any] = []  # pytest's hooks, while they are not in place
         self._module_names = {"__main__", *finder.known, *_python_modules_of(self.fresh | sources.own_names)}
         self._settings: list[tuple[dict[str, Any], dict[str, Any]]] = []  # an object's attributes, and the values not in place
-        self._timeout: float | None = None  # likewise, the default of sockets
+        self._timeout: float | None = None  # the default timeout of sockets that is not in place
         self._file_times = FileTimes(loop.agent, folder)
 
     def configure(self, argv: list[str], environment: dict[str, str], number: int, exit_now: Callable[..., Any]) -> None:
         """Call it on the main thread. `number` differs from all other processes'."""
         temporary, main = self._files.variables["TMPDIR"], threading.current_thread()
         main.name = "MainThread"
+
         variables = {**os.environ, **self._files.variables, **environment}
         variables["PYTEST_ADDOPTS"] = f"{PYTEST_OPTIONS} {variables.get('PYTEST_ADDOPTS', '')}"
         encoded = {os.fsencode(name): os.fsencode(value) for name, value in variables.items()}
+
         own: list[tuple[object, dict[str, object]]] = [
             (sys, {"argv": argv, "path": [self._files.source, *sys.path], "stdin": io.TextIOWrapper(io.BytesIO()),
                    "stdout": _output.stream, "stderr": _output.stream}),
@@ -93,6 +98,7 @@ class Process:
             os.chdir(self._working_folder)
         except FileNotFoundError:  # the application has removed it
             os.chdir(self._folder)
+
         self._swap()
         sys.meta_path[:0] = self._import_hooks
         self._module_count = len(sys.modules)
@@ -103,6 +109,7 @@ class Process:
         current = None
         if self._changes:
             self._changes.end_step()
+
         with contextlib.suppress(FileNotFoundError):
             self._working_folder = os.getcwd()
         if len(sys.modules) != self._module_count:
@@ -110,6 +117,7 @@ class Process:
         self._import_hooks = [each for each in sys.meta_path if type(each).__module__.startswith("_pytest.")]
         for each in self._import_hooks:
             sys.meta_path.remove(each)
+
         self._swap()
         os.chdir(self._outer_folder)
         self._file_times.leave()
@@ -123,12 +131,14 @@ class Process:
         if self._state_when_killed:
             return
         self._state_when_killed = self.final_state()
+
         with Cleanup(self._loop.agent, crashed=True, folder=self._folder):
             self.enter()
             try:
                 self._loop.shut_down()
             finally:
                 self.leave()
+
             for module in self._modules.values():  # the caches of libraries would keep all that a module refers to
                 if isinstance(getattr(module, "__loader__", None), Loader):
                     vars(module).clear()
@@ -139,17 +149,20 @@ class Process:
         for variables, own in self._settings:
             for name, value in own.items():
                 own[name], variables[name] = variables[name], value
+
         removed = {name: sys.modules.pop(name) for name in self._module_names if name in sys.modules}
         sys.modules.update(self._modules)
+
         timeout = socket.getdefaulttimeout()
         socket.setdefaulttimeout(self._timeout)
         self._modules, self._timeout = removed, timeout
 
     def _adopt_new_modules(self) -> None:
-        """Those that another loader has found in the mirror, as that of pytest does, and new dependents of the program."""
+        """Adopts the modules that another loader, such as pytest's, has found in the mirror, and new dependents of the program."""
         if dependents := _dependents.with_dependents(self._program) - self.fresh:
             self.fresh |= dependents
             self._module_names.update(_python_modules_of(dependents))
+
         for name, module in list(sys.modules.items()):
             if name not in self._module_names and (file := _file_of(module)).startswith(self._folder + os.sep):
                 self._module_names.add(name)
@@ -164,6 +177,7 @@ class Process:
             if file.startswith(self._folder) and (real := original_module(file)):  # it outlives the mirror
                 _move(found, real)
             return None
+
         self._module_names.add(found.name)
         if is_source:
             found.loader = Loader(found.name, file)
@@ -191,7 +205,7 @@ def _file_of(module: object) -> str:
 
 
 def _python_modules_of(packages: set[str]) -> list[str]:
-    """Those that have been imported. A compiled module cannot be executed twice."""
+    """Lists the imported modules of these packages. A compiled module cannot be executed twice."""
     return [name for name, module in list(sys.modules.items())
             if name.partition(".")[0] in packages and not _file_of(module).endswith(".so")]
 
@@ -244,7 +258,7 @@ class _LoggerSetting:
             current.logger_settings[logger, self._name] = value
 
     def _first_value(self, logger: logging.Logger) -> Any:
-        """What libraries have set during their imports. The root logger is as in a new interpreter."""
+        """Copies the value that libraries have set during their imports. The root logger is as in a new interpreter."""
         if self._name == "_cache":
             return {}
         if logger is logging.root and self._name in ("handlers", "level"):

@@ -54,6 +54,7 @@ class _Execution:
         self.lives: collections.Counter[int] = collections.Counter()
         self.processes: list[Process] = []
         _cleanup.at_end_of_execution.append(self._end)
+
         if _descriptors.has_searched_old_objects:  # the collection at each process's end must skip them
             _descriptors.has_searched_old_objects = False
             gc.collect()
@@ -68,11 +69,13 @@ class _Execution:
         _Execution.current = None
         for process in self.processes:
             process.kill()
+
         with _open_files.copying():
             for folders in self.folders.values():
                 for folder in folders:
                     folder.release()
             self.root.remove()
+
         for path in [each for each in sys.path_importer_cache if _file_access.is_private(str(each))]:
             del sys.path_importer_cache[path]
         _file_access.reported.clear()
@@ -125,26 +128,31 @@ class Application(Agent):
         execution = _Execution.current = _Execution.current or _Execution()
         sources = _sources[_key(self.run, self.source, self.arguments, self.environment, self.folder, self.fresh)]
         folder = execution.folder_of(self.id, keeps_folder, sources)
+
         loop = self._conclave_own_loop()
         loop.is_application = True
         _cleanup.applications.add(self.id)
         process = self._process = Process(loop, folder, sources, tuple(self.fresh), expected_state=self.expected_final_state,
                                           refuses_changes=self.outside_changes == "refuse")
+
         variables = (each.partition("=") for each in expand(self.environment, self.id, self.peers, may_split=False))
         number = execution.lives[self.id] % 256 << 20 | self.id
         execution.lives[self.id] += 1
         process.configure([self.run, *expand(self.arguments, self.id, self.peers, may_split=True)],
                           {name: value for name, _, value in variables}, number, self._exit)
+
         execution.processes.append(process)
         execution.latest[self.id] = process
         native.note_main(False)
         _shared_variables.add_application(sources.words.difference(process.fresh, sources.own_names))
+
         process.enter()
         try:
             self._run(folder.source)
             status = None
         except SystemExit as request:
             status = request.code
+
         self._shut_down_in_order(process)
         self._exit(status)
 
@@ -164,20 +172,21 @@ class Application(Agent):
             runpy.run_module(module, run_name="__main__", alter_sys=True)
 
     def _shut_down_in_order(self, process: Process) -> None:
-        """As Python does when the main thread ends."""
+        """Joins the threads, calls the exit functions and flushes the files, as Python does when the main thread ends."""
         loop = self._conclave_own_loop()
         while thread := next((each for each in loop.started_threads if not each.daemon), None):
             thread.join()
         for state in list(loop.library_state.values()):
             if workers := state.get("_conclave_workers"):
                 workers.shut_down(wait=True, cancel=False)
+
         while process.exit_functions:
             function, arguments, options = process.exit_functions.pop()
             function(*arguments, **options)
         _descriptors.flush(_descriptors.files_on(_descriptors.descriptors_of(self.id)))
 
     def _exit(self, status: object) -> NoReturn:
-        """Also stands for os._exit(). No thread continues, and the host closes the sockets."""
+        """Ends the process, and also replaces os._exit(). No thread continues, and the host closes the sockets."""
         loop, process = self._conclave_own_loop(), self._process
         if process and not loop.is_closed():
             process.lines.finish()
@@ -185,6 +194,7 @@ class Application(Agent):
             native.note_main(True)
             for state in list(dict.fromkeys(loop.network.sockets.values())):
                 state.close()
+
             if status not in (None, 0):
                 reason = f"exit code {status:d}" if isinstance(status, int) else f"exit code 1: {status}"
                 loop.fail(ExitStatus("\n".join([f"`{self.run}` has ended with {reason}", *process.lines.last])))

@@ -22,6 +22,7 @@ class RootFolder:
         parent = os.path.realpath(os.environ.get("TMPDIR") or "/tmp")
         _remove_abandoned(parent)
         self.path = tempfile.mkdtemp(prefix=_PREFIX, dir=parent)
+
         unpublished = os.path.join(self.path, "new_lock")  # no other process may find the lock before it is held
         self._lock = os.open(unpublished, os.O_RDONLY | os.O_CREAT, 0o600)
         with contextlib.suppress(OSError):  # the file system has no locks

@@ -72,32 +72,37 @@ def _compiled(path: str, source: bytes) -> types.CodeType:
 
 class Sources:
     """An application can import a module by a name in a text, as in `uvicorn.run("shop:app")`. So it is taken to use each of the
-    user's modules and packages whose name is a word in its options, or in a module that it uses.
+    user's modules and packages whose name is a word in its options, or in a module that it uses. That set is known before the run,
+    as a sweep needs it.
     """
 
     def __init__(self, run: str, source: str, settings: Iterable[str], folder: str | None, fresh: Iterable[str]) -> None:
         """`source` and `folder` are absolute. Raises ValueError."""
         entries_of.cache_clear()
-        entries_of(source)  # once for all processes of a search
+        entries_of(source)  # caches the listing once for all processes of a search
+
         self.source, self.runs_tests = source, run.partition(":")[0] in RUNNERS
         self.installed_program: str | None = None  # the installed package that `run` names
         self._program_root = ""
         self.words: set[str] = set()
-        self.own_names: set[str] = set()  # of top-level modules and packages
+        self.own_names: set[str] = set()  # the names of the user's top-level modules and packages
         self.initial_files = InitialFiles(folder) if folder else None
         self._modules: dict[str, bytes] = {}
         self._roots = [source, *(each for each in sys.path if os.path.isabs(each) and not is_installed(each + os.sep))]
+
         self._named = [*fresh] if run.endswith(".py") else [*fresh, _module_in(run)]
         for name in self._named:
             root = self._add_root_of(name)
             is_program = not run.endswith(".py") and name == _module_in(run)
             if is_program and is_installed(root + os.sep) and name not in (*sys.stdlib_module_names, *RUNNERS, PACKAGE):
                 self.installed_program, self._program_root = name, root
+
         if run.endswith(".py"):
             self._add_module(os.path.join(source, run))
         self._add_words(" ".join([run.removesuffix(".py"), *settings, *fresh]))
         for path in default_test_files(source) if self.runs_tests and not folder else ():
             self._add_module(path)
+
         if files := self.initial_files:
             _contents.update({os.path.join(files.folder, name): content for name, content in files.contents.items()
                               if content is not None and name.endswith(".py")})
@@ -108,6 +113,7 @@ class Sources:
         for path in self._modules:
             with contextlib.suppress(SyntaxError, ValueError):  # an import reports it
                 codes[path] = code_of(path)
+
         # The keys name the user's modules, which have no version.
         versions = _versions.versions({f"-{number}": code for number, code in enumerate(codes.values())})
         modules = sorted((os.path.relpath(path, self.source), native.digest(text)) for path, text in self._modules.items())
@@ -129,6 +135,7 @@ class Sources:
         if not spec:
             raise ValueError(f"there is no module `{name}`: expected a file or a package in {self._roots[0]}, or one that is "
                              f"installed for {sys.executable}")
+
         place = spec.origin if spec.has_location else next(iter(spec.submodule_search_locations or ()), None)
         root = os.path.dirname((place or "").removesuffix("/__init__.py"))
         if spec.has_location and not is_installed(root + os.sep) and root not in self._roots:
@@ -166,6 +173,7 @@ def _modules_at(path: str) -> list[str]:
         return [path] if path.endswith(".py") and os.path.isfile(path) else []
     if os.path.islink(path) and os.path.dirname(path).startswith(os.path.realpath(path)):
         return []
+
     entries = sorted(os.listdir(path)) if os.access(path, os.R_OK) else []
     if not any(entry.endswith(".py") for entry in entries):
         return []

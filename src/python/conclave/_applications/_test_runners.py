@@ -1,4 +1,4 @@
-"""What pytest and unittest need in order to run as applications."""
+"""Adapts pytest and unittest, so that they can run as applications."""
 
 import os
 import re
@@ -16,7 +16,7 @@ _TEST_FILE = re.compile(r"(test.*|.*_test|conftest)\.py")
 
 
 def default_test_files(source: str) -> Iterator[str]:
-    """Those with the usual names, among the first FILES_MAX entries. The import of any other one causes a note."""
+    """The test files with the usual names, among the first FILES_MAX entries. The import of any other one causes a note."""
     paths = [source]
     for path in paths:
         if _TEST_FILE.fullmatch(os.path.basename(path)) and os.path.isfile(path):
@@ -40,4 +40,5 @@ def patch_unittest(module: Any) -> None:
                 print("NO TESTS RAN", file=sys.stderr)
                 sys.exit(NO_TESTS_EXIT_CODE)
             raise
+
     module.TestProgram.__init__ = start_and_count

@@ -23,6 +23,7 @@ def install() -> None:
     for name, position in _WRITES.items():
         if hasattr(os, name):
             setattr(os, name, staticmethod(_counted(getattr(os, name), "write", position)))
+
     methods = gc.get_referents(vars(io.FileIO))[0]
     for name in ("write", "truncate"):
         methods[name] = _counted(methods[name], name, 0)
@@ -35,11 +36,13 @@ def _counted(original: Callable[..., Any], operation: str, position: int) -> Cal
         changes = _open_files.file_changes()
         if not (changes and len(arguments) > position and (path := _file_at(arguments[position], changes.cut_files))):
             return original(*arguments, **options)
+
         changes.prepare(operation, path)
         result = original(*arguments, **options)
         if result or operation == "truncate":
             changes.count(operation, path)
         return result
+
     return call
 
 
@@ -50,6 +53,7 @@ def _file_at(file: Any, cut_files: dict[int, str]) -> str:
         status = posix.fstat(descriptor)
     except (OSError, OverflowError, TypeError, ValueError):
         return ""
+
     if not stat.S_ISREG(status.st_mode):
         return cut_files.get(descriptor, "")
     path = absolute(descriptor)

@@ -112,10 +112,12 @@ class Agent(Participant):
         number, future = loop.begin_ask(receiver, message, timeout)
         if _origins.is_followed:
             _origins.note_sent(loop, receiver, _origins.ASKS, number)
+
         try:
             answer = await future
         finally:
             loop.end_ask(number)
+
         if answer is None:
             import asyncio
             raise asyncio.TimeoutError(f"{native.name(receiver)} has not answered within {timeout} s")
@@ -130,7 +132,7 @@ class Agent(Participant):
         self._conclave_served = {**self._conclave_served, name: served}
 
     def proxy(self, server: int, name: str = "", *, timeout: float | None = None, blocking: bool = False) -> Any:
-        """Stands for the object that an agent serves. Its methods are awaited, or with `blocking` they block.
+        """Represents the object that an agent serves. Its methods are awaited, or with `blocking` they block.
 
         A call raises the exception of the method, asyncio.TimeoutError after `timeout` seconds, and RemoteError.
         """
@@ -149,6 +151,7 @@ class Agent(Participant):
             except BaseException:
                 inbox.withdraw(reader)
                 raise
+
         if inbox.origins:
             _origins.take_message(inbox.origins.popleft())
         if inbox.completions and (completion := inbox.completions.pop(id(inbox.messages[0]), None)):
@@ -172,6 +175,7 @@ class Agent(Participant):
         wait, loop = _threads.Wait("block_on()"), self._conclave_own_loop()
         if loop.in_task():
             raise RuntimeError("block_on() would block the loop that must run its argument: a coroutine uses `await`")
+
         task: "asyncio.Task[T]" = loop.create_task(coroutine)
         task.add_done_callback(wait.wake)
         wait.block(None)
@@ -244,10 +248,12 @@ class _AgentEntry(Entry):
         self.start, self.restart, self.request = hook(cls, "on_start"), _restarted, hook(cls, "on_request")
         self.timer, self.work = cls._conclave_timer_fired, _work_ended
         self.message = hook(cls, "on_message") or default_handler
+
         own = _registry.handlers_of(cls)
         for kind in _registry.declared:
             if isinstance(kind, _registry.Kind) and kind.signed and (kind.name in own or self.message):
                 own[kind.name] = _verifying(own.get(kind.name, self.message))
+
         take_question = functools.partial(native.take_question, {kind_of(RemoteCall): take_call} | own, self.message)
         self.handlers = own | {kind_of(Ask): _origins.following_asks(take_question), kind_of(Answer): native.take_answer}
 
@@ -269,10 +275,12 @@ class _AsyncEntry(_AgentEntry):
         from .._loop._event_loop import AgentLoop
         self._new_loop: Callable[[int], AgentLoop] = AgentLoop
         self._has_main = overrides(cls, "main")
+
         self.start, self.restart = self._as_step(self._start), self._as_step(self._restart)
         self.timer = self._as_step(cls._conclave_timer_fired)
         self.work, self.request = self._as_step(self._work), self._as_step(cls.on_request)
         self.message = self._as_step(cls.on_message) if overrides(cls, "on_message") else _to_inbox
+
         self.handlers = {kind: self._as_step(handler) for kind, handler in self.handlers.items()}
         self.handlers |= {kind._kind: _to_network for kind in PACKETS}
         self.close = lambda agent: agent._conclave_loop.shut_down()
@@ -323,7 +331,7 @@ class _AsyncEntry(_AgentEntry):
 
 
 class _BlockingEntry(_AsyncEntry):
-    """Gives each call of a plain handler a simulated thread."""
+    """Gives each call of a plain handler a simulated thread. Only protocols that may block pay for that."""
 
     def __init__(self, cls: type[Agent]) -> None:
         self._handlers_see_loop = bool(coroutine_methods(cls))

@@ -18,7 +18,7 @@ Hook = Callable[..., Any]
 # The name in a timer's or a computation's key tells what its number means.
 NUMBERED, NAMED, AWAITED, SYNCED = range(4)
 
-# Of the current execution. Each is called with the protocol or layer that calls spend().
+# Functions of the current execution, each of which is called with the protocol or layer that calls spend().
 spend_watchers: list[Callable[[Any], None]] = []
 
 
@@ -29,9 +29,9 @@ class NoOverlay(ValueError, AttributeError):
 class Entry:
     """The functions by which the simulator calls the instances of one class. A call is skipped if its function is None."""
     close = start = restart = message = timer = request = work = send = None  # type: Hook | None
-    stream_kinds: tuple[str, ...] = ()  # of a behaviour: the kinds of whole HTTP messages that `intercept` takes
+    stream_kinds: tuple[str, ...] = ()  # for a behaviour, the kinds of whole HTTP messages that `intercept` takes
     intercept: Hook | None = None
-    host_sockets: Any = None  # of an agent with an event loop: the module that answers for its streams
+    host_sockets: Any = None  # for an agent with an event loop, the module that does the host's part in its streams
 
     def __init__(self, cls: "type[Component]") -> None:
         self.cls = cls
@@ -178,7 +178,7 @@ class Component:
 
 
 class Participant(Component, Mobile):
-    """What protocols, layers and behaviours can do during a step."""
+    """The operations that protocols, layers and behaviours can use during a step."""
     id: int
     peers: range  # the agent's group, itself included
     _conclave_keys: "_Keys | None" = None

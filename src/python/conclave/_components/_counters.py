@@ -2,8 +2,8 @@
 
 import collections
 
-declared: list[str] = []  # by the modules that are being executed
-counts: collections.Counter[str] = collections.Counter()  # of the current execution
+declared: list[str] = []  # the names that the modules being executed have declared
+counts: collections.Counter[str] = collections.Counter()  # in the current execution
 
 
 class Counter:

@@ -7,7 +7,7 @@ from ._component import SYNCED, next_number
 
 
 class _Owner(Protocol):
-    """What a disk needs of its agent."""
+    """The members of its agent that a disk uses."""
     _conclave_recovered_records: tuple[Any, ...]
 
     def on_synced(self, key: Any) -> Any: ...

@@ -27,7 +27,7 @@ def _is_envelope(message: Any) -> bool:
 
 
 class Opener:
-    """Of one class of behaviour. A behaviour that is written for an envelope gets that envelope, except for those of ask()."""
+    """Opens envelopes for one class of behaviour. One that is written for an envelope gets it whole, except for those of ask()."""
 
     def __init__(self, cls: type) -> None:
         self._cls = cls
@@ -50,6 +50,7 @@ class Opener:
         if any(isinstance(each, _registry.Component) and each.python_class is self._cls and each.family != "any"
                for each in _registry.declared):
             return True
+
         modules = {base.__module__ for base in self._cls.__mro__}
         aliases = {name for module in modules for name, value in vars(importlib.import_module(module)).items()
                    if value is type(envelope)}
@@ -58,7 +59,7 @@ class Opener:
 
 
 class Envelopes:
-    """Of one behaviour and one direction."""
+    """The envelopes that one behaviour has taken off, in one direction."""
 
     def __init__(self, outgoing: bool) -> None:
         self.outgoing = outgoing
@@ -72,6 +73,7 @@ class Envelopes:
         outer = self._current, self._peers, self._passed
         self._current, self._peers = message if message.depth else None, address if self.outgoing else (address,)
         self._passed = False
+
         try:
             hook(behaviour, address, message.body)
             for peer in self._peers if message.depth and not self._passed else ():
@@ -92,6 +94,7 @@ class Envelopes:
         current = self._current
         if current and peer in self._peers and current.body._kind == kind and (position is None or current.body is message):
             return self.replacing_current(message)
+
         if not held:
             return message
         opened = held[position or 0]
@@ -102,6 +105,7 @@ class Envelopes:
         """Sends the message if it needs an envelope for any of the receivers. Returns whether it did."""
         if self._current is None and not self._held:
             return False
+
         wrapped = {receiver: self.for_peer(receiver, message) for receiver in sorted(set(receivers))}
         if all(each is message for each in wrapped.values()):
             return False
