@@ -156,10 +156,13 @@ class _Relay:
         except InvalidRequest as error:
             # The client's retries or fallbacks could hide that the scenario does not fit its code.
             _warnings.remark("invalid_api_request", f"a gateway has rejected a request: {error.summary}")
-            return self._exchange.respond(json_response(error.status, self._dialect.error_body(error)))
+            self._exchange.respond(json_response(error.status, self._dialect.error_body(error)))
+            return
 
         if isinstance(routed, dict):
-            return self._exchange.respond(json_response(200, routed))
+            self._exchange.respond(json_response(200, routed))
+            return
+
 
         self._call = routed
         if self._streams:
@@ -263,12 +266,14 @@ class _Relay:
         if ended.reason != "replied":
             error = dialect.error_of(_failure(ended, self._call.key), _allowances(ended), self._call.max_tokens or 0)
             if not self._stream:
-                return exchange.respond(json_response(error.status, dialect.error_body(error), self._headers(ended)))
+                exchange.respond(json_response(error.status, dialect.error_body(error), self._headers(ended)))
+                return
             exchange.send_piece(dialect.encode_event(dialect.error_event(error)))
         elif self._streams:
             exchange.send_piece(self._open_stream(ended).rest())
         else:
-            return exchange.respond(json_response(200, dialect.whole(self._completion(ended)), self._headers(ended)))
+            exchange.respond(json_response(200, dialect.whole(self._completion(ended)), self._headers(ended)))
+            return
         exchange.send_piece(b"")
 
     def _send_chunk(self, expected: _Ended, generated: int) -> None:

@@ -96,7 +96,8 @@ class LoggedErrors:
             if is_failure:
                 lost_exceptions.append(Unobserved(self._loop.agent, native.true_ns(), error))
             else:
-                (remark if is_harmless else note)("logged_exception", text)
+                report = remark if is_harmless else note
+                report("logged_exception", text)
 
     def _explaining_faults(self, error: BaseException) -> tuple[list[str], int] | None:
         """`agents` and `since_ns` of a LoggedConnectionError, or None if no fault can explain the exception."""

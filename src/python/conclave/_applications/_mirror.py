@@ -107,7 +107,8 @@ class Mirror:
         names, links = path.removeprefix(done).split(os.sep)[::-1], 0
         while names:
             if (name := names.pop()) in ("", os.curdir, os.pardir):
-                done = done.rpartition(os.sep)[0] if name == os.pardir else done
+                if name == os.pardir:
+                    done = done.rpartition(os.sep)[0]
                 continue
 
             entry = f"{done}/{name}"

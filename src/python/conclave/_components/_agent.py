@@ -196,7 +196,14 @@ class Agent(Participant):
 
     @classmethod
     def _entry(cls) -> Entry:
-        entry: Entry = (_BlockingEntry if _may_block(cls) else _AsyncEntry if coroutine_methods(cls) else _AgentEntry)(cls)
+        entry: Entry
+        if _may_block(cls):
+            entry = _BlockingEntry(cls)
+        elif coroutine_methods(cls):
+            entry = _AsyncEntry(cls)
+        else:
+            entry = _AgentEntry(cls)
+
         if not any(overrides(cls, name) for name in _HANDLERS) and not _registry.handlers_of(cls):
             entry.start = _warn_of_no_handler
         return entry

@@ -70,7 +70,12 @@ class Disk:
     async def sync(self) -> None:
         """Returns when every earlier write is durable. The agent's other handlers and tasks run meanwhile."""
         future = self._agent._conclave_own_loop().create_future()
-        self._start(lambda: None if future.done() else future.set_result(None))
+
+        def wake() -> None:
+            if not future.done():
+                future.set_result(None)
+
+        self._start(wake)
         await future
 
     def _start(self, done: Callable[[], Any]) -> None:

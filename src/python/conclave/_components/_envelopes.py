@@ -76,8 +76,9 @@ class Envelopes:
 
         try:
             hook(behaviour, address, message.body)
-            for peer in self._peers if message.depth and not self._passed else ():
-                self._held.setdefault((peer, message.body._kind), collections.deque(maxlen=HELD_MAX)).append(message)
+            if message.depth and not self._passed:
+                for peer in self._peers:
+                    self._held.setdefault((peer, message.body._kind), collections.deque(maxlen=HELD_MAX)).append(message)
         finally:
             self._current, self._peers, self._passed = outer
 
