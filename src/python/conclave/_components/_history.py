@@ -26,6 +26,7 @@ class Operation:
         self._process = next(each for each in itertools.count(agent.id, _PROCESS_STEP) if each not in self._busy)
         self._busy.add(self._process)
         self._ended = False
+
         agent.emit(built_in("operation_begun")(process=self._process, function=function, value=self._asked, final=final))
 
     def ok(self, result: Any = _NO_RESULT) -> None:
@@ -57,6 +58,7 @@ class Operation:
     def _end(self, end: str, value: object) -> None:
         if self._ended:
             raise RuntimeError(f"the operation `{self._function}` has ended already")
+
         self._ended = True
         if end != "info":
             self._busy.remove(self._process)

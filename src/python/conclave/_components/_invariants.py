@@ -1,4 +1,8 @@
-"""Invariants over the attributes of agents. A checker sees copies, so it cannot change a run."""
+"""Invariants over the attributes of agents. A checker sees copies, so it cannot change a run.
+
+The watched containers are compared after each step, and those that have changed are copied. Containers that record their own
+changes would make the cost independent of their length, but would replace the user's objects.
+"""
 
 import collections
 import contextlib
@@ -15,7 +19,7 @@ from ._snapshots import Snapshots
 from ._state_values import change_text, short_text
 from ._successors import Succession
 
-CHANGES_SHOWN = 3  # before a violation
+CHANGES_SHOWN = 3  # the number of changes before a violation that its note shows
 Selectors = Mapping[str, Callable[[Any], Any]]
 
 
@@ -29,6 +33,7 @@ def invariant(component: type, /, *attributes: str, **selectors: Callable[[Any],
     if not (isinstance(component, type) and issubclass(component, Participant) and (attributes or selectors)
             and all(isinstance(each, str) for each in attributes) and all(map(callable, selectors.values()))):
         raise TypeError('@invariant takes the class of a protocol and names of its attributes, as in @invariant(Node, "term")')
+
     watched: dict[str, Callable[[Any], Any]] = {name: operator.attrgetter(name) for name in attributes}
     watched.update(selectors)
     if within := next((name for name in watched for outer in watched if name.startswith(f"{outer}.")), None):
@@ -49,7 +54,7 @@ def _own_invariants(base: type) -> dict[str, tuple[type, Selectors]]:
 
 
 def invariants_of(cls: type) -> dict[str, tuple[type, Selectors]]:
-    """What each method watches, by its name. A method that overrides an invariant is one too."""
+    """Maps each invariant's name to its class and selectors. A method that overrides an invariant is one too."""
     return {name: watched for base in reversed(getattr(cls, "__mro__", ())) for name, watched in _own_invariants(base).items()}
 
 
@@ -78,6 +83,7 @@ class _Invariant:
         if self.is_flat:
             state.__dict__.update(zip(self.names, map(resolved, values)))
             return state
+
         for name, value in zip(self.names, values):
             *outer, last = name.split(".")
             holder = state
@@ -125,6 +131,7 @@ class WatchedStates:
                 if values is not watch.values and (watch.values is None or any(map(_differs, values, watch.values))):
                     changes.append((each, watch.values, values))
                 watch.values = values
+
         if changes:
             self._changes[participant.id].append(changes)
         return bool(changes)
@@ -163,6 +170,7 @@ class WatchedStates:
             is_initial = not changes[0][1]
             if is_initial and changes is not self._latest[-1][2]:  # an initial state explains little
                 continue
+
             parts = {f"`{name}` {change_text(old, new)}" if before else f"`{name}` to {short_text(new)}": None
                      for each, before, after in changes
                      for name, old, new in zip(each.names, map(resolved, before or after), map(resolved, after))

@@ -67,7 +67,7 @@ class Behaviour(Layer):
         return None
 
     def on_http_response(self, receiver: int, response: HttpResponse) -> HttpResponse | None:
-        """The same for each response."""
+        """Called for each whole response that the agent writes to a stream. Returns another one, or None to keep it."""
         return None
 
     @functools.cached_property
@@ -111,6 +111,7 @@ class Behaviour(Layer):
             opened = opener.open(message)
             handler: Hook = handlers.get(opened.body._kind, cls.on_message)
             self._conclave_incoming.intercept(handler, self, sender, opened)
+
         entry.send, entry.message = on_send and send, on_message and receive
         entry.handlers = dict.fromkeys([*handlers, "python_ask", "python_answer"] if handlers else [], receive)
         return entry
@@ -124,6 +125,7 @@ def _intercept_http(behaviour: Behaviour, receiver: int, whole: object) -> objec
         altered = getattr(behaviour, name)(receiver, whole)
     finally:
         _threads.current = thread
+
     if altered is not None and type(altered) is not type(whole):
         raise TypeError(f"{name}() returned {type(altered).__name__}: expected None or an {type(whole).__name__}")
     return None if altered == whole else altered

@@ -14,8 +14,8 @@ from .._native import native
 
 LOGGED_TYPES = frozenset({list, dict, set, collections.defaultdict, collections.Counter})
 LOG_LENGTH_MIN = 64  # a shorter container is copied
-SHOWN_COPIES_MAX = 4  # of one log, that may be used again
-PARTS_PER_ENTRY_MAX = 8  # beyond which a new log begins, so that overwritten values do not stay in memory
+SHOWN_COPIES_MAX = 4  # the most copies of one log that are kept for reuse
+PARTS_PER_ENTRY_MAX = 8  # beyond this ratio a new log begins, so that overwritten values do not stay in memory
 
 
 class _Shown:
@@ -24,7 +24,7 @@ class _Shown:
 
     def __init__(self, copy: Any, end: int, image: object) -> None:
         self.copy, self.image = copy, image
-        self.end = end  # of the log's parts that it has
+        self.end = end  # the number of the log's parts that the copy has
 
 
 def _references(shown: _Shown) -> int:
@@ -65,6 +65,7 @@ class _Log:
                     return shown.copy
                 self._shown = [each for each in self._shown if each is not shown]
                 break
+
         shown = _Shown(self.base.copy(), end, native.new_image())
         _add(shown.copy, self.parts[:end])
         native.follow_container(shown.copy, shown.image)
@@ -73,7 +74,7 @@ class _Log:
 
 
 class LogVersion:
-    """Stands for a copy of the container as it was at one time."""
+    """Represents a copy of the container as it was at one time."""
     __slots__ = ("log", "end", "length")
 
     def __init__(self, log: _Log, length: int) -> None:
@@ -109,6 +110,7 @@ class LogKeeper:
             return latest
         if not are_immutable(added):
             return None
+
         length = len(container)
         if latest is None or replaced is None or latest.end > PARTS_PER_ENTRY_MAX * length:
             log = _Log(container)
@@ -117,5 +119,6 @@ class LogKeeper:
             if replaced:
                 log.replaced.update(zip(range(latest.end, latest.end + len(added), 2), replaced))
             log.parts += added
+
         self._latest = LogVersion(log, length)
         return self._latest

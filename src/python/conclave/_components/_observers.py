@@ -133,9 +133,11 @@ class Checker(Observer):
     def _conclave_verdict(self, handled: int, interrupted: bool) -> _Verdict:
         if not interrupted:
             _noting_false(type(self).conclude)(self)
+
         _report_ignored_code(self, handled)
         for each in self._conclave_states.invariants:
             _reached.invariant_calls[_reached.name_of(each.method)] += each.calls
+
         judged = max(handled, self._conclave_required)
         if self._conclave_violation:
             return self._conclave_violation._replace(judged=judged)
@@ -161,7 +163,7 @@ def _check_condition(condition: object, problem: object) -> None:
 def _noting_false(method: Hook) -> Hook:
     def call(instance: Checker, *arguments: object) -> None:
         result = method(instance, *arguments)
-        if result is not None and type(result).__name__ in ("bool", "bool_") and not result:  # NumPy has its own
+        if result is not None and type(result).__name__ in ("bool", "bool_") and not result:  # NumPy has its own type of Booleans
             instance._conclave_returned_false = method
     return call
 
@@ -175,13 +177,16 @@ def _report_ignored_code(instance: Checker, handled: int) -> None:
         if not requires and (method is cls.conclude or not instance._conclave_required):
             raise TypeError(text)
         remark("ignored_check", text)
+
     if not handled and instance._conclave_required:
         remark("ignored_check", f"the checker {cls.__name__} handled no event: @on needs a kind that an agent passes to emit()")
+
     methods = [member for base in cls.__mro__ for member in vars(base).values() if isinstance(member, types.FunctionType)]
     used = {name for each in methods for name in _names_in(each.__code__)} | {"__init__"}
     used |= {each.__name__ for each in methods if hasattr(each, "_handles")} | set(invariants_of(cls))
     for unused in instance._conclave_states.unused():
         remark("ignored_check", f"an invariant of {cls.__name__} watches {unused.__name__}, which no agent runs")
+
     # It is a warning if the checker has certainly checked nothing. Code can also reach a method through getattr() or a table,
     # which an execution without events cannot show.
     own = [each for each in methods if not is_of_package(each)]
@@ -229,7 +234,7 @@ def _values_text(values: Mapping[str, float | str]) -> str:
 
 
 def _plain_value(value: Any) -> Any:
-    if hasattr(value, "tolist"):  # of NumPy
+    if hasattr(value, "tolist"):  # a NumPy array or scalar
         return value.tolist()
     raise TypeError(f"JSON cannot hold a {type(value).__name__}")
 

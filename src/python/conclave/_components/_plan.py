@@ -8,7 +8,7 @@ from .._native import native
 class _Configuration(NamedTuple):
     at: float
     quorum: int
-    weights: dict[int, int]  # of the members
+    weights: dict[int, int]  # by member
 
 
 class Plan:

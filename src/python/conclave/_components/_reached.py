@@ -1,6 +1,7 @@
 """Counts the calls of handlers and invariants, and reports the code that never ran and the messages that no code took.
 
-A mistake is a warning only if the source shows that the code can never work. Otherwise it could be meant, and is a note.
+A sound run must pass `--strict`. So a mistake is a warning only if the source shows that the code can never work. Otherwise it could
+be meant, and is a note.
 """
 
 import collections
@@ -21,7 +22,7 @@ NAMES_MAX = 8  # in the note of a run
 _HOOKS = ("on_request", "on_timer", "on_work", "on_restart")
 _NEED_FAULTS = ("on_restart()", "on_invalid()")  # only a search should reach them
 
-# Of the current execution.
+# The counts of the current execution.
 invalid_messages: collections.Counter[tuple[type, str]] = collections.Counter()  # by protocol and kind
 invariant_calls: collections.Counter[str] = collections.Counter()
 
@@ -96,6 +97,7 @@ def report() -> None:
     kinds = {each.name: each.python_class for each in _registry.declared
              if isinstance(each, _registry.Kind) and not is_of_package(each.python_class)}
     delivered = {kind for used in components if used.component.kind == "protocol" for kind in used.inputs}
+
     for used in components:
         if used.component.kind == "checker":
             _report_messages_as_events(used, {kind: cls for kind, cls in kinds.items() if kind in delivered})
@@ -104,6 +106,7 @@ def report() -> None:
         if used.component.kind == "protocol":
             unhandled = sorted(kinds.keys() & _other_kinds(used).keys())
             _report_unhandled(used.component.python_class, {kind: kinds[kind] for kind in unhandled})
+
     names = [f"the counter `{each.name}`" if each.is_counter else each.name for each in _reached_in(components)
              if not each.calls and not each.name.endswith(_NEED_FAULTS)]
     if names:
@@ -127,6 +130,7 @@ def _is_written_for(method: Any, kind: type) -> bool:
 def _report_unhandled(cls: Any, kinds: dict[str, type]) -> None:
     if not kinds or hook(cls, "on_message") or "receive" in (words := _source_facts.facts().words):
         return
+
     text = f"{cls.__name__} received {', '.join(f'`{kind}`' for kind in kinds)}, but has no handler for that"
     forgotten = [each for each in _source_facts.own_methods(cls)
                  if each.__code__.co_argcount == 3 and not hasattr(each, "_handles") and each.__name__ not in words

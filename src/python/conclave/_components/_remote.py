@@ -11,8 +11,8 @@ from .._interpreter._warnings import remark, violation
 from .._loop import _threads
 from .._native import native
 
-# Of the current execution, by server, caller and method: where the latest exception was raised. It is not on the wire, because
-# a fingerprint must not depend on paths and line numbers.
+# The place where the latest exception of this execution was raised, by server, caller and method. It is not on the wire, because a
+# fingerprint must not depend on paths and line numbers.
 _tracebacks: dict[tuple[int, int, str], str] = {}
 
 
@@ -67,6 +67,7 @@ def take_call(agent: Any, caller: int, call: RemoteCall) -> Any:
     """The handler of calls. It returns the answer, or a coroutine for it."""
     if not (isinstance(call.arguments, list) and isinstance(call.keywords, dict)):
         return RemoteFailure(call.method, RemoteError(f"the arguments of {call.method}() are malformed"))
+
     served = agent._conclave_served
     method = getattr(served[call.target], call.method, None) if call.target in served and call.method[:1] != "_" else None
     if not callable(method):
@@ -75,6 +76,7 @@ def take_call(agent: Any, caller: int, call: RemoteCall) -> Any:
         text = f"{type(agent).__name__} got a remote call of {call.method}(), but {lack}"
         remark("unknown_remote_method", text)  # gather() may swallow the exception
         return RemoteFailure(call.method, RemoteError(text))
+
     try:
         result = method(*call.arguments, **call.keywords)
     except Exception as error:
@@ -95,6 +97,7 @@ def _failure(server: int, caller: int, call: RemoteCall, error: Exception) -> Re
         raise error
     import traceback
     _tracebacks[server, caller, call.method] = "".join(traceback.format_tb(getattr(error.__traceback__, "tb_next", None)))
+
     try:
         encode(error)
     except (TypeError, RecursionError):
@@ -127,7 +130,7 @@ for _name in (*"bool eq ne lt le gt ge hash str format int float index round neg
 
 
 class Proxy:
-    """Stands for an object that another agent serves. Its own members are private, so that every method's name is free."""
+    """Represents an object that another agent serves. Its own members are private, so that every method's name is free."""
 
     def __init__(self, owner: Any, server: int, target: str, timeout: float | None, blocking: bool) -> None:
         self._owner, self._server, self._target, self._timeout, self._blocking = owner, server, target, timeout, blocking
@@ -142,9 +145,10 @@ class Proxy:
 
         async def _awaited_call(*arguments: Any, **keywords: Any) -> Any:
             loop = _threads.running_loop()
-            if loop is not owner._conclave_loop:  # that of asyncio.run(), in which the agent's futures cannot be awaited
+            if loop is not owner._conclave_loop:  # the loop of asyncio.run(), in which the agent's futures cannot be awaited
                 return await loop.run_in_executor(None, lambda: _blocking_call(*arguments, **keywords))
             return await self._call(RemoteCall(self._target, method, list(arguments), keywords))
+
         _awaited_call.__qualname__ = method  # for the warning about a missing `await`
         remote = _RemoteMethod(_blocking_call if self._blocking else _awaited_call)
         vars(remote).update(__name__=method, __qualname__=method)
@@ -155,6 +159,7 @@ class Proxy:
             answer = await self._owner.ask(self._server, call, self._timeout)
         except TypeError as error:
             raise violation(str(error)) from None
+
         if isinstance(answer, RemoteResult) and not isinstance(answer.value, Malformed):
             return answer.value
         if isinstance(answer, RemoteFailure) and isinstance(answer.error, Exception):

@@ -19,8 +19,8 @@ from .._native import native
 from ._component import Component
 from ._logs import LOG_LENGTH_MIN, LOGGED_TYPES, LogKeeper, LogVersion
 
-IMMUTABLES_MAX = 1 << 20  # that are remembered
-REMEMBERED_LENGTH_MAX = 16  # of a tuple; a long one may be a growing log, of which each version would stay in memory
+IMMUTABLES_MAX = 1 << 20  # the most values that are remembered as immutable
+REMEMBERED_LENGTH_MAX = 16  # a longer tuple may be a growing log, of which each version would stay in memory
 _ATOMS = frozenset({int, float, complex, str, bytes, bool, type(None), range, types.FunctionType, types.BuiltinFunctionType,
                     LogVersion})
 _CONTAINERS = (list, dict, set, collections.deque, collections.defaultdict, collections.Counter)
@@ -30,7 +30,7 @@ _STALE, _COPYING = object(), object()
 
 
 class _Omitted:
-    """Stands for an agent, a lock, a task and the like, through which a checker could change the run."""
+    """Replaces an agent, a lock, a task and the like, through which a checker could change the run."""
 
     def __repr__(self) -> str:
         return "<omitted>"
@@ -71,7 +71,7 @@ def _belongs_to_runtime(value: object) -> bool:
 
 
 class Snapshots:
-    """Of a list of values, such as the watched attributes of one agent."""
+    """Takes successive copies of a list of values, such as the watched attributes of one agent."""
 
     def __init__(self) -> None:
         self._root = _Node([], [])
@@ -91,6 +91,7 @@ class Snapshots:
             except (_Unsupported, RecursionError):
                 self._is_supported = False
                 self._nodes, self._originals, self._copies, self._immutables, self._keepers = {}, {}, {}, {}, {}
+
         loop = getattr(owner, "_conclave_loop", None) or owner
         return copy.deepcopy(values, {id(owner): OMITTED, id(loop): OMITTED})
 
@@ -110,6 +111,7 @@ class Snapshots:
                 values[position] = self._version(position, value) or value
         if not self._nodes and _ATOMS.issuperset(map(type, values)):
             return values
+
         root = self._root
         root.content[:] = values
         for node in native.changed_containers(self._originals):
@@ -126,6 +128,7 @@ class Snapshots:
             if (node := self._nodes.get(id(container))) and node.children:
                 return None
             keeper = self._keepers[position] = LogKeeper(container)
+
         version = keeper.version(self._are_immutable)
         if version is None:
             del self._keepers[position]
@@ -151,6 +154,7 @@ class Snapshots:
         children, dropped = node.children, []
         while children and next(reversed(children)) >= start:
             dropped.append(children.popitem()[1])
+
         node.shadow[start:] = parts
         if not _ATOMS.issuperset(map(type, parts)):
             for position, part in enumerate(parts, start):
@@ -160,6 +164,7 @@ class Snapshots:
                     raise _Unsupported
                 child = children[position] = self._nodes.get(id(part)) or self._add(part)
                 child.parents[node] = child.parents.get(node, 0) + 1
+
         for child in dropped:
             self._release(child, node)
 
@@ -171,6 +176,7 @@ class Snapshots:
             return False
         if isinstance(value, (BuiltIn, ReadOnlyDict, enum.Enum, type)) or cls.__module__.partition(".")[0] in IMMUTABLE_MODULES:
             return True
+
         if isinstance(value, (tuple, frozenset)):
             parts: Any = value
         elif getattr(getattr(cls, "__dataclass_params__", None), "frozen", False):
@@ -179,6 +185,7 @@ class Snapshots:
             return False
         if not _ATOMS.issuperset(map(type, parts)) and not all(map(self._is_immutable, parts)):
             return False
+
         if len(self._immutables) >= IMMUTABLES_MAX:
             self._immutables.clear()
         if len(parts) <= REMEMBERED_LENGTH_MAX:
@@ -191,6 +198,7 @@ class Snapshots:
             node = self._nodes[id(value)] = _Node(value, ())
             node.copy = OMITTED
             return node
+
         if not is_container and not _is_plain_class(type(value)):
             raise _Unsupported
         node = self._nodes[id(value)] = _Node(value, value if is_container else vars(value))
@@ -204,6 +212,7 @@ class Snapshots:
             del node.parents[parent]
         if node.parents:
             return
+
         del self._nodes[id(node.value)]
         self._originals.pop(node, None)
         self._copies.pop(node, None)
@@ -219,6 +228,7 @@ class Snapshots:
                 raise _Unsupported
             part = self._copy(child) if child.copy is _STALE else child.copy
             made[node.shadow[position - 1] if is_map else position] = part
+
         if isinstance(content, tuple):
             made = tuple.__new__(type(content), made)
         elif node is not self._root:
@@ -229,5 +239,6 @@ class Snapshots:
             shown = made if content is node.value else vars(made)
             is_alike = not node.children and not isinstance(content, set)
             self._copies[node] = shown, node.shadow if is_alike else list(native.changed_parts(shown, [])[1])
+
         node.copy = made
         return made

@@ -17,7 +17,7 @@ DEPTH_MAX = 50
 _ATOMS = (bool, int, float, complex, str, bytes, type(None))
 
 _state_file = os.environ.pop(STATE_FILE_VARIABLE, "")
-_instances: dict[str, Any] = {}  # the latest of each agent, if a test has asked for them
+_instances: dict[str, Any] = {}  # the latest instance of each agent, if a test has asked for the final states
 
 
 def plain_state(value: Any, outer: tuple[int, ...] = ()) -> Any:
@@ -29,6 +29,7 @@ def plain_state(value: Any, outer: tuple[int, ...] = ()) -> Any:
         return value
     if id(value) in outer or len(outer) > DEPTH_MAX or isinstance(value, Component):
         return f"<{cls.__name__}>"
+
     inner = (*outer, id(value))
     if isinstance(value, Mapping):
         return {_plain_key(key, inner): plain_state(each, inner) for key, each in value.items()}
@@ -38,7 +39,7 @@ def plain_state(value: Any, outer: tuple[int, ...] = ()) -> Any:
         return _namespace(value._asdict(), inner)
     if isinstance(value, (list, tuple, collections.deque)):
         return (tuple if isinstance(value, tuple) else list)(plain_state(each, inner) for each in value)
-    if hasattr(cls, "tolist"):  # of NumPy
+    if hasattr(cls, "tolist"):  # a NumPy array or scalar
         return value.tolist()
     if cls is types.SimpleNamespace or cls.__module__ in finder.known:
         names = [*getattr(cls, "__slots__", ()), *getattr(value, "__dict__", ())]
@@ -61,7 +62,7 @@ def _plain_key(key: object, outer: tuple[int, ...]) -> Any:
 
 
 def change_text(before: Any, after: Any) -> str:
-    """Such as `from {0: 4} to {0: 2}`. Of long containers it shows only the parts that differ."""
+    """Describes a change, as in `from {0: 4} to {0: 2}`. Of long containers it shows only the parts that differ."""
     elided = ""
     if isinstance(before, (dict, set, list, tuple)) and type(before) is type(after) and max(len(before), len(after)) > 4:
         before, after = _differing_parts(before, after)

@@ -32,6 +32,7 @@ def conversion_of(annotation: Any, mutable: bool = False) -> Conversion:
         return Conversion(_same, _same)
     if origin is Annotated and PLAIN_JSON not in arguments[1:]:
         return conversion_of(arguments[0], mutable)
+
     form = field_type(annotation).form
     if form is Form.ANY:
         return Conversion(_same, plain)
@@ -41,6 +42,7 @@ def conversion_of(annotation: Any, mutable: bool = False) -> Conversion:
         return _enum(origin)
     if is_dataclass(origin):
         return _dataclass(origin)
+
     parts = [conversion_of(each, mutable) for each in arguments if each is not Ellipsis] if form > Form.OPTIONAL else []
     if form is Form.TUPLE:
         return _tuple(parts)
@@ -74,6 +76,7 @@ def _enum(cls: Any) -> Conversion:
             return cls(value) if issubclass(cls, enum.Flag) else cls[value]
         except (KeyError, ValueError):
             return None
+
     return Conversion(to_wire, from_wire)
 
 
@@ -91,6 +94,7 @@ def _dataclass(cls: Any) -> Conversion:
         for (name, field), value in zip(fields.items(), values):
             object.__setattr__(instance, name, field.from_wire(value))
         return instance
+
     return Conversion(to_wire, from_wire)
 
 

@@ -78,6 +78,7 @@ def _describe(name: str, declared: _Declared, annotation: object) -> Option:
     choices = typing.get_args(element) if typing.get_origin(element) is typing.Literal else ()
     if choices and all(isinstance(choice, str) for choice in choices):
         element = str
+
     if name in _RESERVED:
         raise TypeError(f"an option cannot be called `{name}`")
     if element not in _FORMS:
@@ -85,9 +86,11 @@ def _describe(name: str, declared: _Declared, annotation: object) -> Option:
                         "strings, or a list of one of these")
     if element in (bool, str) and (declared.least, declared.most) != (None, None):
         raise TypeError(f"the option `{name}` is not a number, so it cannot have `least` or `most`")
+
     least, most = (Limit(None, each) if isinstance(each, str) else Limit(each, None) for each in (declared.least, declared.most))
     if element != Duration and (least.text, most.text) != (None, None):
         raise TypeError(f"the option `{name}` is not a Duration, so its `least` and `most` must be numbers")
+
     required = declared.default is _REQUIRED
     default = None if required or declared.default is None else _yaml(declared.default, element == Duration)
     return Option(name, declared.meaning, _FORMS.index(element), is_list, choices, least, most, required, default,

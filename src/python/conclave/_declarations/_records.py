@@ -180,22 +180,27 @@ def _declare(written: type, name: str | None, signed: bool, role: str, phase: st
              decision: bool, phrase: str, datagram: bool = False) -> type:
     if not isinstance(written, type) or written.__bases__ != (object,):
         raise TypeError("expected a class without base classes; arguments of the decorator must be keywords")
+
     if name is None:
         words = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", written.__name__)
         name = re.sub(r"[^a-z0-9]+", "_", f"{written.__module__.rpartition('.')[2]}_{words}".lower()).lstrip("_0123456789")
+
     fields = list(getattr(written, "__annotations__", {}))
     if "name" in fields:
         raise TypeError("a field cannot be called `name`, because traces use that key for the kind")
     if signed and "signature" not in fields:
         fields.append("signature")
+
     members: dict[str, Any] = {"signature": None} if "signature" in fields else {}
     members |= {key: value for key, value in vars(written).items() if key not in ("__dict__", "__weakref__")}
     defaults = tuple(members.pop(field) for field in fields if field in members)
     if any(field not in vars(written) and field != "signature" for field in fields[len(fields) - len(defaults):]):
         raise TypeError(f"in {written.__name__}, a field without a default follows one with a default or the signature")
+
     base = _tuple_class(written.__name__, tuple(fields), defaults)
     members |= {"__slots__": (), "_kind": name, "_signed": signed, "_written": written}
     made = type(written.__name__, (Declared, base), members)
+
     numbers = [_number(given, fields, what) if role else Number() for given, what in ((view, "view"), (slot, "slot"))]
     _registry.note(Kind(_registry.check_name(name, "kind"), made, _registry.caller_place(), written, tuple(fields), signed, role,
                         phase, numbers[0], numbers[1], decision, phrase, datagram))

@@ -1,4 +1,4 @@
-"""What the decorators have declared. The simulator collects it after it has executed a scenario's files."""
+"""The kinds and components that the decorators have declared. The simulator collects them after it has executed a scenario's files."""
 
 import functools
 import re
@@ -123,6 +123,7 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
     check_name(name, kind)
     if family not in FAMILIES:
         raise ValueError(f"unknown family {family!r}: expected one of {', '.join(FAMILIES)}")
+
     declared_traits = Traits() if traits is None else traits
     if not isinstance(declared_traits, Traits):
         raise TypeError(f"traits={traits!r}: expected a conclave.Traits")
@@ -131,6 +132,7 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
     def declare(cls: ClassT) -> ClassT:
         if base not in getattr(cls, "__mro__", ()):
             raise TypeError(f"a {kind} must be a subclass of {base.__name__}")
+
         flagged = frozenset(flag for flag, on in flags.items() if on)
         own_traits = declared_traits
         if getattr(cls, "_conclave_calls_models", False):
@@ -140,8 +142,10 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
         if getattr(cls, "_conclave_submits", False):
             flagged |= {"submits"}
             own_traits = own_traits._replace(addresses_groups=True)
+
         note(Component(kind, name, cls, caller_place(), family, flagged, own_traits))
         return cls
+
     return declare
 
 
@@ -163,7 +167,7 @@ def on(*kinds: type) -> Callable[[FunctionT], FunctionT]:
     def mark(method: FunctionT) -> FunctionT:
         names = tuple(_HandledKind(getattr(kind, "_kind"), not hasattr(kind, "_written")) for kind in kinds)
         setattr(method, "_handles", getattr(method, "_handles", ()) + names)
-        if "__qualname__" in (body := sys._getframe(1).f_locals):  # of a class
+        if "__qualname__" in (body := sys._getframe(1).f_locals):  # the caller is the body of a class
             body.setdefault("_conclave_handlers", []).append(method)
         return method
     return mark
@@ -207,7 +211,7 @@ def _own_handlers(base: type) -> dict[_HandledKind, str]:
 
 
 def handlers_of(cls: type) -> dict[str, Callable[..., Any]]:
-    """By the name of the kind. A method that overrides a handler is a handler too."""
+    """Maps the name of each kind to its handler. A method that overrides a handler is a handler too."""
     methods: dict[_HandledKind, str] = {}
     for base in reversed(cls.__mro__):
         methods.update(_own_handlers(base))

@@ -8,7 +8,7 @@ from typing import Annotated, Any, NamedTuple, Optional
 
 
 class Form(enum.IntEnum):
-    """In the order of Form in declared_value.hpp."""
+    """The forms of fields, in the order of Form in declared_value.hpp."""
     (FLAG, INTEGER, UNSIGNED, REAL, TEXT, BYTES, DIGEST, AGENT, SIGNATURE, PAYLOAD, DURATION, RECORD, OPTIONAL, LIST, SET, TUPLE,
      MAP, ANY) = range(18)
 
@@ -56,7 +56,7 @@ def is_dataclass(annotation: object) -> bool:
 
 
 def dataclass_fields(cls: Any) -> dict[str, Any]:
-    """Their annotations, by name."""
+    """The annotations of a dataclass's fields, by name."""
     import dataclasses
     hints = typing.get_type_hints(cls, include_extras=True)
     return {field.name: hints[field.name] for field in dataclasses.fields(cls)}
@@ -81,6 +81,7 @@ def field_type(annotation: object, outer: tuple[object, ...] = ()) -> FieldType:
         return field_type(type(arguments[0]))
     if origin in (typing.Union, types.UnionType):
         return _union_type(annotation, outer)
+
     if origin in _SIMPLE:
         return FieldType(_SIMPLE[origin])
     if isinstance(origin, type) and issubclass(origin, Record):
@@ -91,6 +92,7 @@ def field_type(annotation: object, outer: tuple[object, ...] = ()) -> FieldType:
         if origin in outer:
             raise TypeError(f"{annotation!r} contains itself: declare it with @conclave.message instead")
         return FieldType(Form.TUPLE, tuple(field_type(each, (*outer, origin)) for each in dataclass_fields(origin).values()))
+
     parts = tuple(field_type(each, outer) for each in arguments if each is not Ellipsis)
     if origin is tuple and parts and Ellipsis not in arguments:
         return FieldType(Form.TUPLE, parts)

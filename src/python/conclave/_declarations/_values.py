@@ -21,12 +21,13 @@ _ORDER, _STATE, _ITEMS, _ENTRIES = "$:", "$ state", "$ items", "$ entries"
 _NEW = getattr(copyreg, "__newobj__")
 _WORD_BITS = 62
 _SIMULATED = ("conclave._stdlib", "conclave._loop", "conclave._net")  # their real locks and sockets cannot be copied either
-# Of the current execution, by key: a class, and the function that makes an instance. Only these can be named in a message.
+# The classes that this execution has encoded, by key, each with the function that makes an instance. Only these can be named in a
+# message.
 makers: dict[str, tuple[type, Callable[..., Any]]] = {}
 
 
 class Malformed(NamedTuple):
-    """Stands for a value that a Byzantine sender has altered so that it cannot be made."""
+    """Replaces a value that a Byzantine sender has altered so that it cannot be made."""
     encoded: Any
     reason: str
 
@@ -54,7 +55,8 @@ def _from_elements(cls: Any, *elements: Any) -> Any:
     return cls(elements)
 
 
-# By class: its arguments, and its maker. The usual parts of these are themselves, or are not valid after any alteration.
+# Classes whose usual parts are again of the class, or are not valid after any alteration. Each has a function for its arguments,
+# and its maker.
 _SPECIAL: dict[str, tuple[Callable[[Any], Any], Callable[..., Any]]] = {
     **dict.fromkeys(("builtins.tuple", "builtins.set", "builtins.frozenset", "builtins.bytearray"), (list, _from_elements)),
     "builtins.dict": (lambda value: [[*each] for each in value.items()], _from_elements),
@@ -88,6 +90,7 @@ def _parts_of(value: Any) -> tuple[Any, ...]:
     if isinstance(value, BaseException) and isinstance(cls.__init__, types.FunctionType) and not any(
             isinstance(getattr(cls, name), types.FunctionType) for name in ("__reduce__", "__reduce_ex__")):
         return _NEW, [], {**vars(value), "args": value.args}  # its `args` need not fit its constructor
+
     try:
         parts = copyreg.dispatch_table[cls](value) if cls in copyreg.dispatch_table else value.__reduce_ex__(4)
     except TypeError:
@@ -138,6 +141,7 @@ def encode(value: Any) -> Any:
         return value.encoded
     if isinstance(value, type):
         return {_key_of(f"class {_name(value)}", value, _itself): []}
+
     maker, arguments, state, items, entries = (*_parts_of(value), None, None, None)[:5]
     encoded = encode(state) if _has_plain_keys(state) else {} if state is None else {_STATE: encode(state)}
     encoded |= {key: encode(list(each)) for key, each in ((_ITEMS, items), (_ENTRIES, entries)) if each is not None}
@@ -149,13 +153,16 @@ def _decode(encoded: Any) -> Any:
         return encoded
     if not isinstance(encoded, Mapping):
         return [_decode(each) for each in encoded]
+
     plain = {key: _decode(each) for key, each in encoded.items()}
     marked = {key: plain.pop(key) for key in encoded if key.startswith("$")}
     state, items, entries = (marked.pop(key, None) for key in (_STATE, _ITEMS, _ENTRIES))
+
     for order in [key for key in marked if key.startswith(_ORDER)]:
         keys = sorted(plain)
         plain = {keys[int(at)]: plain[keys[int(at)]] for at in order.removeprefix(_ORDER).split(",")}
         del marked[order]
+
     if not marked:
         return plain
     (key, arguments), = marked.items()

@@ -138,11 +138,13 @@ class EventStream:
             self._begun = True
             yield from dialect.opening(completion)
             yield from dialect.part_began(completion, self._parts[0])
+
         for part in self._parts[self._position:]:
             yield dialect.delta(completion, part, part.text[self._sent - self._part_start:end - self._part_start])
             self._sent = min(end, self._part_start + len(part.text))
             if self._sent == end or part is self._parts[-1]:
                 return
+
             self._position, self._part_start = part.position + 1, self._sent
             yield from dialect.part_ended(completion, part)
             yield from dialect.part_began(completion, self._parts[self._position])

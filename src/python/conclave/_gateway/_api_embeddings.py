@@ -19,6 +19,7 @@ class Embeddings(Dialect):
         self._inputs: list[str | list[int]] = [given] if _is_input(given) else list(given)
         require(body, "input", 1 <= len(self._inputs) <= INPUTS_MAX and all(map(_is_input, self._inputs)),
                 f"1 to {INPUTS_MAX} texts or lists of tokens that are not empty")
+
         self._dimensions = count(body, "dimensions", DIMENSIONS_MAX) or DEFAULT_DIMENSIONS
         self._packed = body.get("encoding_format") == "base64"
         return self._inputs

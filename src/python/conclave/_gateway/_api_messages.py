@@ -19,6 +19,7 @@ class Messages(Dialect):
     def translate(self, body: Json) -> Json:
         require(body, "max_tokens", body.get("max_tokens") is not None, "an integer, which this API requires")
         require(body, "messages", objects(body, "messages"), "at least one message")
+
         system = [{"role": "system", "content": body["system"]}] if optional(body, "system", str, list) else []
         wanted = optional(optional(body, "output_config", dict), "format", dict) or optional(body, "output_format", dict)
         return {**body, "messages": system + [each for message in body["messages"] for each in _messages(message)],
@@ -84,12 +85,14 @@ def _messages(message: Json) -> list[Json]:
     role = require(message, "role", message.get("role") in ("user", "assistant"), "`user` or `assistant`")
     if isinstance(field(message, "content", str, list), str):
         return [message]
+
     messages: list[Json] = []
     for block in objects(message, "content"):
         if block.get("type") == "tool_result":
             messages.append({"role": "tool", "tool_call_id": field(block, "tool_use_id", str), "content": block.get("content"),
                              **_marker(block)})
             continue
+
         if not messages or messages[-1]["role"] != role:
             messages.append({"role": role, "content": []})
         if block.get("type") == "tool_use":

@@ -7,7 +7,7 @@ from typing import Any, Iterator, NamedTuple
 
 from ._api_request import Json, compact
 
-BILLED_REPLIES_MAX = 100_000  # of one gateway
+BILLED_REPLIES_MAX = 100_000  # that one gateway remembers
 CACHE_STEP_TOKENS = 128
 LOOKBACK_BLOCKS = 20
 MARKER = "cache_control"
@@ -21,7 +21,7 @@ Prefix = tuple[int, int]  # a hash, and the number of characters
 
 
 class Block(NamedTuple):
-    context: object  # distinguishes it besides its text, and takes no tokens
+    context: object  # also distinguishes the block, but takes no tokens
     text: str
     marked: bool
 
@@ -109,7 +109,7 @@ def characters_of(message: Json) -> int:
 
 
 def all_prefixes(blocks: list[Block], step: int | None = None) -> Iterator[Prefix]:
-    """One ends with each block, and one at each multiple of `step` characters."""
+    """Yields a prefix that ends with each block, and one at each multiple of `step` characters."""
     hashed, before = hashlib.blake2b(digest_size=6), 0
     for block in blocks:
         hashed.update(json.dumps(block.context, sort_keys=True).encode())
@@ -121,7 +121,7 @@ def all_prefixes(blocks: list[Block], step: int | None = None) -> Iterator[Prefi
 
 
 def marked_prefixes(blocks: list[Block]) -> tuple[list[Prefix], list[Prefix]]:
-    """Those that a call only reads, because they end shortly before a marker, and those that it also writes."""
+    """The prefixes that a call only reads, because they end shortly before a marker, and those that it also writes."""
     prefixes, marked = list(all_prefixes(blocks)), [at for at, block in enumerate(blocks) if block.marked]
     read = {at for marker in marked for at in range(max(0, marker - LOOKBACK_BLOCKS + 1), marker)}
     return [prefixes[at] for at in sorted(read)], [prefixes[at] for at in marked]

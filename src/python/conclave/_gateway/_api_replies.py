@@ -10,8 +10,8 @@ from ._api_prompt import text_of
 from ._api_request import Json, compact, functions_of, tool_call
 from ._schema_examples import example_of
 
-REMEMBERED_MAX = 100_000  # calls of one gateway
-REPETITIONS_MAX = 5  # of a generated call in a growing prompt; more get a note
+REMEMBERED_MAX = 100_000  # the calls that one gateway remembers
+REPETITIONS_MAX = 5  # more repetitions of a generated call in a growing prompt get a note
 
 
 def assistant_message(reply: str | Json, call_id: str) -> Json:
@@ -21,6 +21,7 @@ def assistant_message(reply: str | Json, call_id: str) -> Json:
         if calls := reply.get("tool_calls"):
             message["tool_calls"] = [_whole_call(call, f"{call_id}_{at}") for at, call in enumerate(calls)]
         return message
+
     if not isinstance(reply, str):
         raise TypeError(f"a scripted reply is {type(reply).__name__}: expected a text, a dict such as {{'tool_calls': [...]}}, "
                         "or None")
@@ -41,7 +42,11 @@ def _whole_call(call: Json, call_id: str) -> Json:
 
 
 class ToolLoops:
-    """Chooses the generated calls of one gateway. It remembers them, because a history can return them as plain text."""
+    """Chooses the generated calls of one gateway. It remembers them, because a history can return them as plain text.
+
+    Some frameworks return a tool call as the text of an assistant's message. If calls are required and the history shows none, each
+    assistant's message is therefore taken for one.
+    """
 
     def __init__(self) -> None:
         self._called: collections.OrderedDict[object, str] = collections.OrderedDict()  # by the place in the history
@@ -54,12 +59,14 @@ class ToolLoops:
             self._called.pop(_place(messages, len(messages), caller), None)
             self._latest.pop(caller, None)
             return None
+
         name, length = function["name"], len(compact(messages))
         earlier, earlier_length, count = self._latest.get(caller, ("", 0, 0))
         count = count + 1 if earlier == name and earlier_length < length else 1
         if count > REPETITIONS_MAX:
             remark("repeated_tool_call", f"a gateway has generated more than {REPETITIONS_MAX} calls of `{name[:80]}` in a row for "
                    "a growing prompt, so a tool loop may not end as it would with a model: give the gateway a `script`")
+
         _remember(self._latest, caller, (name, length, count))
         _remember(self._called, _place(messages, len(messages), caller), name)
         return function
@@ -71,6 +78,7 @@ class ToolLoops:
             if listed:  # this client returns calls as such, so a text in this place will be an answer
                 self._called.pop(_place(messages, at, caller), None)
             return listed or list(filter(None, [self._called.get(_place(messages, at, caller))]))
+
         replies = (names(at) for at in reversed(range(len(messages))) if messages[at]["role"] == "assistant")
         return [name for called in itertools.takewhile(bool, replies) for name in called]
 
@@ -91,6 +99,7 @@ def fitting_message(request: Json, function: Json | None, call_id: str) -> Json 
     if function:
         arguments = compact(example_of(function.get("parameters") or {"type": "object"}, "tools"))
         return {"role": "assistant", "content": None, "tool_calls": [tool_call(call_id, function["name"], arguments)]}
+
     wanted = request.get("response_format") or {}
     if wanted.get("type") not in ("json_schema", "json_object"):
         return None
@@ -114,11 +123,12 @@ def _function_to_call(request: Json, called: list[object]) -> Json | None:
 
 
 def cut_off(message: Json, characters: int) -> Json:
-    """What is left of a message that `max_tokens` has ended. The arguments of its last call are incomplete."""
+    """Truncates a message that `max_tokens` has ended. The arguments of its last call are incomplete."""
     cut = dict(message)
     if isinstance(message["content"], str):
         cut["content"] = message["content"][:characters]
         characters -= len(cut["content"])
+
     calls = cut.pop("tool_calls", None) or []
     for call in calls:
         if characters > 0 and "function" in call:

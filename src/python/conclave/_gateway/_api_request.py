@@ -10,7 +10,7 @@ _TYPE_NAMES = {str: "a text", list: "a list", dict: "an object", bool: "true or 
 
 
 class ApiError(Exception):
-    """In OpenAI's terms."""
+    """A failed request, described in the terms of OpenAI's API."""
 
     def __init__(self, status: int, kind: str, code: str | None, text: str, parameter: str | None = None) -> None:
         super().__init__(text)
@@ -49,7 +49,7 @@ def field(owner: Json, name: str, *types: type) -> Any:
 
 
 def optional(owner: Json, name: str, *types: type) -> Any:
-    """If it is absent, the empty value of the first type."""
+    """Returns the field, or the empty value of the first type if it is absent."""
     return types[0]() if owner.get(name) is None else field(owner, name, *types)
 
 
@@ -83,13 +83,16 @@ def check_request(request: Json) -> None:
     require(request, "messages", messages and all(isinstance(each.get("role"), str) for each in messages),
             "a list of at least one object with a `role`")
     require(request, "n", request.get("n") in (None, 1), "1, because a simulated call has one answer")
+
     optional(request, "stream_options", dict)
     optional(optional(request, "response_format", dict), "json_schema", dict)
     for name in ("max_tokens", "max_completion_tokens"):
         count(request, name)
+
     names = [field(each, "name", str) for each in functions_of(request)]
     if isinstance(choice := optional(request, "tool_choice", dict, str), dict) and "function" in choice:
         require(request, "tool_choice", field(choice, "function", dict).get("name") in names, "one of the `tools`")
+
     _check_tool_history(messages)
 
 

@@ -18,9 +18,11 @@ class Responses(Dialect):
     def translate(self, body: Json) -> Json:
         for name in ("conversation", "background", "prompt"):
             require(body, name, not body.get(name), "nothing, because the gateway does not simulate it")
+
         given = field(body, "input", str, list)
         items = [{"role": "user", "content": given}] if isinstance(given, str) else objects(body, "input")
         self._body, self._history = body, self._earlier(optional(body, "previous_response_id", str)) + _messages(items)
+
         system = [{"role": "system", "content": body["instructions"]}] if optional(body, "instructions", str) else []
         wanted = optional(optional(body, "text", dict), "format", dict)
         choice = body.get("tool_choice")
@@ -41,6 +43,7 @@ class Responses(Dialect):
             self._stored[head["id"]] = [*self._history, completion.message]
             if len(self._stored) > STORED_MAX:
                 del self._stored[next(iter(self._stored))]
+
         usage = {"input_tokens": tokens.input, "input_tokens_details": {"cached_tokens": tokens.cached},
                  "output_tokens": tokens.output, "output_tokens_details": {"reasoning_tokens": 0},
                  "total_tokens": tokens.input + tokens.output}

@@ -23,9 +23,11 @@ def unsimulated(body: Json, counts_prompt: bool) -> Iterator[str]:
     for owner, name in (("output_config", "effort"), ("text", "verbosity")):
         if isinstance(body.get(owner), dict) and body[owner].get(name):
             yield f"the parameter `{owner}.{name}`"
+
     for tool in body.get("tools") or ():
         if tool.get("type", "function") != "function" and "input_schema" not in tool:
             yield f"calls of tools of the type `{_shown(tool['type'])}`"
+
     if counts_prompt:
         markers = [{MARKER: each.get(MARKER)} for each in (body, *(body.get("tools") or ()))]
         yield from _in_prompt([markers, *map(body.get, ("system", "messages", "input"))])

@@ -26,7 +26,7 @@ class Exchange:
 
     def __init__(self, request: Message, transport: Any, offset: int) -> None:
         self.request, self.transport = request, transport
-        self.offset = offset  # of the request in the stream
+        self.offset = offset  # the request's position in the stream
         self.closes = request.headers.get("connection", "").lower() == "close"
 
     def respond(self, response: Response) -> None:

@@ -46,6 +46,7 @@ class _Example:
         schema, within = self._flat({} if schema is True else schema, within)
         for keyword in schema.keys() & _IGNORED:
             _note_unfitting(keyword)
+
         if "const" in schema:
             return schema["const"]
         if "enum" in schema:
@@ -53,6 +54,7 @@ class _Example:
         for keyword in ("anyOf", "oneOf", "type"):
             if isinstance(schema.get(keyword), list):
                 return self._alternative(schema, keyword, within, variant)
+
         kind = schema.get("type", "object" if "properties" in schema else "array" if "items" in schema else "string")
         if kind == "object":
             return self._object(schema, within, variant)
@@ -69,7 +71,7 @@ class _Example:
         return size
 
     def _flat(self, schema: Json, within: tuple[str, ...]) -> tuple[Json, tuple[str, ...]]:
-        """Without `$ref` and `allOf`."""
+        """Returns the schema with its `$ref` and `allOf` merged into it, and the references that were followed."""
         flat = dict(schema.items())
         parts = list(flat.pop("allOf", ()))
         if (reference := flat.pop("$ref", None)) is not None:
@@ -79,6 +81,7 @@ class _Example:
             for name in reference.removeprefix("#").split("/")[reference.startswith("#"):]:
                 target = target[int(name) if isinstance(target, list) else name.replace("~1", "/").replace("~0", "~")]
             parts.append(target)
+
         for part, references in [self._flat(each, within) for each in parts]:
             self._grow(1)
             joined = {"required": [*part.get("required", ()), *flat.get("required", ())]}
@@ -104,6 +107,7 @@ class _Example:
         first, other = schema.get("prefixItems", []), schema.get("items", True)
         if isinstance(other, list):  # as before the draft of 2020
             first, other = other, True
+
         length = min(max(schema.get("minItems", 0), len(first), 1), schema.get("maxItems", math.inf))
         try:
             items = [self.value(first[at] if at < len(first) else other, within, at) for at in range(length)]
@@ -111,6 +115,7 @@ class _Example:
             if schema.get("minItems"):
                 raise
             return []
+
         if schema.get("uniqueItems") and len(set(map(repr, items))) < length:
             _note_unfitting("uniqueItems")
         return items
@@ -119,6 +124,7 @@ class _Example:
         least, most = self._grow(schema.get("minLength", 0)), schema.get("maxLength", SIZE_MAX)
         if "pattern" not in schema:
             return _FORMATS.get(schema.get("format", "")) or f"{variant or ''}text".ljust(least, "t")[:most]
+
         try:
             parsed = _regex_module("parser", "parse").parse(schema["pattern"])
             for repeats in range(1, min(least, 64) + 2):
@@ -157,10 +163,12 @@ def _number(schema: Json, variant: int) -> int | float:
     step = given.pop("multipleOf", fractions.Fraction(1))
     if schema["type"] == "integer":
         step = fractions.Fraction(step.numerator)
+
     lowest = [math.ceil(bound / step) if name == "minimum" else bound // step + 1
               for name, bound in given.items() if name.endswith("inimum")]
     highest = [bound // step if name == "maximum" else math.ceil(bound / step) - 1
                for name, bound in given.items() if name.endswith("aximum")]
+
     multiple = min([max([1, *lowest]) + variant, *highest])
     value = step * multiple if all(multiple >= each for each in lowest) else (min(given.values()) + max(given.values())) / 2
     return int(value) if value.denominator == 1 else float(value)

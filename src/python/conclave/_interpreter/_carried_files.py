@@ -15,7 +15,7 @@ class _Use(NamedTuple):
     read_first: bool
 
 
-_uses: dict[str, _Use] = {}  # since the previous execution ended
+_uses: dict[str, _Use] = {}  # the uses since the previous execution ended
 
 
 def _state(path: str) -> bytes | None:

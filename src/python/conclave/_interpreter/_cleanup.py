@@ -17,7 +17,7 @@ CHANGING_EVENTS = {f"os.{name}" for name in ("remove", "rename", "mkdir", "rmdir
 _WARNING_LEVEL = 30  # logging.WARNING
 
 current: "Cleanup | None" = None
-has_finalisers = False  # the user's modules have some, which a crash must not leave to a later garbage collection
+has_finalisers = False  # whether the user's modules have finalisers, which a crash must not leave to a later garbage collection
 before_crash: list[Callable[[int, bool], object]] = []  # each takes the agent, and whether all its objects are its own
 applications: set[int] = set()  # agents whose processes make their own Cleanup
 at_end_of_execution: list[Callable[[], object]] = []  # each is called once
@@ -45,6 +45,7 @@ class Cleanup:
             for release in before_crash:
                 release(self._agent, self._folder is not None)
             self._diversion = _descriptors.Diversion(self._agent, self._folder)
+
         self._outer, self._streams, current = current, (sys.stdout, sys.stderr), self
         sys.stdout, sys.stderr = _nowhere if self.crashed else sys.stdout, _nowhere
 
@@ -52,6 +53,7 @@ class Cleanup:
         global current
         if self.crashed and (self._folder or has_finalisers):
             gc.collect()
+
         (sys.stdout, sys.stderr), current = self._streams, self._outer
         if self.crashed:
             self._diversion.end()

@@ -35,6 +35,7 @@ class _NamingStream(io.TextIOWrapper):
         if not prefix:
             self._in_line = False
             return super().write(text)
+
         for line in text.splitlines(keepends=True):
             super().write(line if self._in_line else prefix + line)
             self._in_line = not line.endswith("\n")

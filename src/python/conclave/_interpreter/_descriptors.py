@@ -10,7 +10,8 @@ from typing import Any, Container, Iterable, NamedTuple
 
 from .._native import native
 
-FIRST_PIPE_DESCRIPTOR = 512  # of agents; above the simulator's own, so that the numbers are the same in each run
+# the pipes of agents lie above the simulator's descriptors, so that their numbers are the same in each run
+FIRST_PIPE_DESCRIPTOR = 512
 
 
 class _Opened(NamedTuple):
@@ -86,7 +87,7 @@ def files_on(descriptors: set[int], also_old: bool = False) -> list[Any]:
 
 @functools.lru_cache(maxsize=1)
 def shared_files(opened: frozenset[tuple[int, str]]) -> list[Any]:
-    """Those that modules have opened during their import. The argument has each descriptor with its target."""
+    """The file objects that modules have opened during their import. The argument has each descriptor with its target."""
     return files_on({number for number, _ in opened}, also_old=True)
 
 
@@ -116,6 +117,7 @@ class Diversion:
             temporary = own | descriptors_of(None)
             self._files = shared_files(frozenset((number, _opened[number].target) for number in temporary - own))
             flush(self._files)
+
         self._own = own & temporary
         self._saved = {descriptor: os.dup(descriptor) for descriptor in (2, *temporary)}
         for descriptor in self._saved:
@@ -128,8 +130,9 @@ class Diversion:
             if descriptor in remaining:
                 os.dup2(saved, descriptor, inheritable=descriptor == 2)
             os.close(saved)
+
         remaining = _diverted(self._ended)
-        for descriptor in remaining - {file.fileno() for file in files_on(remaining)}:  # those of os.open() and os.pipe()
+        for descriptor in remaining - {file.fileno() for file in files_on(remaining)}:  # the descriptors of os.open() and os.pipe()
             os.close(descriptor)
 
 
@@ -144,6 +147,7 @@ def cut_off(agent: int, folder: str, spared: Container[str]) -> dict[int, str]:
             os.dup2(_null(), descriptor, inheritable=False)
             if descriptor in own:
                 _opened[descriptor] = _Opened(agent, os.devnull)
+
     _detach_mappings(folder)
     return files
 

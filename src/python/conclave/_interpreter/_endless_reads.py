@@ -21,10 +21,12 @@ class ReadsAtEnd:
     def note(self) -> None:
         if not native.in_run():
             return
+
         now = native.true_ns()
         self.time_ns, self.count = now, self.count + 1 if now - self.time_ns <= 1 else 1
         if self.count < READS_MAX:
             return
+
         error = EndlessLoop(f"a stream that has ended was read {READS_MAX:,} times while no time passed: leave the loop when a "
                             "read returns no bytes")
         if self.count == READS_MAX:  # it fails the run even if the code catches it

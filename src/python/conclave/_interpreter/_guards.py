@@ -39,6 +39,7 @@ def install() -> None:
     _refuse(os, "_exit", "os._exit() would end the simulator without a verdict: use self.end_run()")
     after_import("socket", _guard_real_sockets)
     setattr(sys.modules["_thread"], "start_new_thread", _refuse_thread)
+
     signal.signal(signal.SIGVTALRM, _Watchdog().tick)
     signal.siginterrupt(signal.SIGVTALRM, False)
     _ignore_signal_handlers()
@@ -62,6 +63,7 @@ def _audit(event: str, arguments: tuple[Any, ...]) -> None:
             return
         if _open_files.application and not _cleanup.is_crashing():
             _open_files.application.audit(event, arguments)
+
     if event == "open":
         _open_files.note_open(*arguments)
     elif event not in _WATCHED_EVENTS:
@@ -89,6 +91,7 @@ def _guard_real_sockets(module: Any) -> None:
             _audit(f"socket.{name.removesuffix('_ex')}", arguments)
             return getattr(module.SocketType, name)(*arguments)
         return method
+
     for name in ("bind", "connect", "connect_ex", "sendto", "sendmsg"):
         setattr(module.socket, name, guarded(name))
 
@@ -101,6 +104,7 @@ def _ignore_signal_handlers() -> None:
         if _in_simulation() and number not in (signal.SIGALRM, signal.SIGPROF):
             return signal.getsignal(number) or signal.SIG_DFL
         return install_handler(number, handler)
+
     setattr(signal, "signal", handle)
     setattr(signal, "set_wakeup_fd", lambda *given, **options: -1 if _in_simulation() else set_wakeup_fd(*given, **options))
     for owner, name in ((signal, "raise_signal"), (os, "abort"), (os, "kill"), (os, "killpg")):
@@ -141,9 +145,11 @@ class _Watchdog:
             self.call, self.ticks, self.ticks_since_interrupt = call, 0, 0
         self.ticks += 1
         self.ticks_since_interrupt += native.interrupt_asked()
+
         if self.ticks == TICKS_UNTIL_WARNING and frame:
             print(f"conclave: warning: one call of Python code has run for {self.ticks * TICK_SECONDS:g} s, and is now at "
                   f"{frame.f_code.co_filename}:{frame.f_lineno}; Ctrl-C ends it", file=sys.stderr)
+
         if self.ticks_since_interrupt >= TICKS_UNTIL_EXIT:  # the code catches KeyboardInterrupt
             _exit_process(128 + signal.SIGINT)
         if self.ticks_since_interrupt >= TICKS_UNTIL_INTERRUPT:

@@ -84,17 +84,20 @@ class Finder:
     def __init__(self) -> None:
         self.known: dict[str, ModuleSpec] = {}  # user modules, so that executing them again needs no search
         self.user_modules: UserModules = lambda spec: None
-        self.in_application = False  # whose modules are imported during the run, and are part of it
+        # whether an application is running; its modules are imported during the run, and are part of it
+        self.in_application = False
         self.installed_imports = 0
-        self.after_imports: Callable[[], None] = lambda: None  # of an installed module and all that it imports
+        self.after_imports: Callable[[], None] = lambda: None  # called after an installed module and all that it imports
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: types.ModuleType | None = None) -> ModuleSpec | None:
         if name in self.known:
             return self.known[name]
+
         others = (each.find_spec(name, path, target) for each in sys.meta_path if each is not self and hasattr(each, "find_spec"))
         spec = next(filter(None, others), None)
         if spec is None:
             return None
+
         if own := self.user_modules(spec):
             return own
         if hasattr(spec.loader, "exec_module"):

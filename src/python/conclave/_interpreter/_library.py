@@ -29,6 +29,7 @@ class _UserModule:
         lines = source.decode(errors="replace").splitlines(keepends=True)
         self.cached_lines = len(source), None, lines, shown
         linecache.cache[shown] = self.cached_lines
+
         _cleanup.has_finalisers |= b"__del__" in source or b"finalize" in source
         self.code = compile(source, shown, "exec", dont_inherit=True, optimize=0)
 
@@ -57,11 +58,13 @@ class Library:
         global _active
         if _active is self:
             return
+
         if _active:
             _active._modules = _active._unload()
             for folder in _active._folders:
                 if folder in sys.path:
                     sys.path.remove(folder)
+
         _active, _outside.allowed = self, self._outside_access
         sys.path[:0] = self._folders
         sys.modules.update(self._modules)
@@ -74,9 +77,11 @@ class Library:
     def execute(self) -> None:
         self.activate()
         self._unload()
+
         # Installed modules are executed only once, so their declarations stay.
         _registry.declared[:] = self._shared if self._shared is not None else _shared_declarations()
         _counters.declared.clear()
+
         with _seeding.ImportScope():
             for file in self._files:
                 if file not in self._names:
@@ -84,6 +89,7 @@ class Library:
                 importlib.import_module(self._names[file])
         if self._shared is None:
             self._import_random_if_named()
+
         kinds = [each for each in _registry.declared if isinstance(each, Kind)]
         components = [each for each in _registry.declared if isinstance(each, Component)]
         shared = [each for each in _registry.declared if each.python_class.__module__ not in self._specs]
@@ -92,16 +98,17 @@ class Library:
         components.sort(key=lambda component: (component.kind, component.name))
         if self._shared is not None and _outline(kinds, components) != _outline(self.kinds, self.components):
             raise RuntimeError("the files have declared other messages or components than when they were first executed")
+
         self._shared, self.kinds, self.components = shared, kinds, components
         self.counters = tuple(_counters.declared)
         self.entries = [_entry_of(component) for component in components]
 
     def seed_installed_generators(self, seed: int) -> bool:
-        """True if there are any. The modules may have drawn from them, so they must be executed again."""
+        """Returns True if there are any such generators. The modules may have drawn from them, so they must be executed again."""
         return _seeding.begin_execution(seed)
 
     def versions(self) -> str:
-        """Of Python, and of the installed packages that the modules use."""
+        """The versions of Python, and of the installed packages that the modules use."""
         loaders: list[Any] = [spec.loader for spec in self._specs.values()]
         return _versions.versions({name: loader.code for name, loader in zip(self._specs, loaders)})
 

@@ -95,16 +95,17 @@ def inputs() -> list[str]:
 
 
 def save() -> None:
-    """Flushes them. A compressed file is closed, because it is incomplete until then."""
+    """Flushes all open files. A compressed file is closed, because it is incomplete until then."""
     if not _any_opened:
         return
+
     files = _descriptors.file_objects(also_old=True)
     for file in files:
         _call(file, "flush")
     for file in files:
         if type(file).__module__.startswith(_COMPRESSING_MODULES):
             _call(file, "close")
-    for file in files:  # some of them are below those
+    for file in files:  # a compressed file writes its end into another file object
         _call(file, "flush")
 
 

@@ -4,7 +4,7 @@ The user's modules are compared before and after steps. That is slow, so after t
 and a change in another step has an unknown author. Installed packages are compared only at the end of the run.
 
 Only a search has several executions in one process. After the first, it compares only their beginnings with their ends, until a
-variable has changed.
+variable has changed. State in closures and in compiled objects is not seen.
 """
 
 import collections
@@ -17,9 +17,9 @@ from .._native import PACKAGE, native
 from ._source_facts import facts
 from ._warnings import note, remark
 
-DEPTH_MAX = 4  # of the containers and objects within a variable
-ELEMENTS_MAX = 64  # that are compared at each end of a container, beside its length
-FIRST_VALUES = 6_000  # that are compared before sampling begins
+DEPTH_MAX = 4  # the depth to which the containers and objects within a variable are compared
+ELEMENTS_MAX = 64  # the elements that are compared at each end of a container, beside its length
+FIRST_VALUES = 6_000  # the values that are compared before sampling begins
 SKIPPED_STEPS_PER_VALUE = 200
 NAMES_MAX = 5  # in a note
 _NEVER = 1 << 62
@@ -53,7 +53,7 @@ class _Layout:
                 (self.plain if type(cls) is type and cls in _PLAIN else self.data).append((f"{prefix}.{name}", at))
 
 
-_layouts: dict[str, _Layout] = {}  # the latest of each module and class
+_layouts: dict[str, _Layout] = {}  # the latest layout of each module and class
 
 
 class _Snapshot:
@@ -77,6 +77,7 @@ class _Snapshot:
         types_of_values, layout = list(map(type, values)), _layouts.get(prefix)
         if layout is None or layout.names != names or layout.types_of_values != types_of_values:
             layout = _layouts[prefix] = _Layout(prefix, names, types_of_values)
+
         self.values += len(names) + len(layout.plain)
         for name, at in layout.plain:
             self.states[name] = values[at]
@@ -97,16 +98,19 @@ class _Snapshot:
             return value
         if cls is float or cls is itertools.count:
             return repr(value)
+
         address = id(value)  # once, because each call raises an audit event
         if depth == 0 or address in self._seen:
             return address
         self._seen.add(address)
+
         if issubclass(cls, dict):
             return dict.__len__(value), [self._states(part, depth) for part in (dict.keys(value), dict.values(value))]
         base: Any
         for base in _SEQUENCES:
             if issubclass(cls, base):
                 return base.__len__(value), self._states(value if cls is base else list(base.__iter__(value)), depth)
+
         is_data = cls.__module__ in _user_modules or str(cls.__module__).partition(".")[0] in (self._package, "types", "queue")
         if is_data and cls.__dictoffset__ and not issubclass(cls, _CODE):
             return self._state(object.__getattribute__(value, "__dict__"), depth)
@@ -128,13 +132,13 @@ _latest_entry: int | None = None  # native.entries() at the end of the step that
 _values_compared = 0
 _has_skipped = False
 _authors: dict[str, set[_Life | None]] = {}  # by variable; None is unknown
-_lives: dict[int, _Life] = {}  # the latest of each agent
+_lives: dict[int, _Life] = {}  # the latest life of each agent
 _instances: collections.Counter[type] = collections.Counter()  # by protocol
 _applications: collections.Counter[str] = collections.Counter()  # the number of processes that name each package
 _installed: dict[str, _Snapshot] = {}  # by module, from before any application has used it
-_is_inspecting = True  # the steps of this execution
-_has_inspected = False  # an execution of this process
-_has_seen_change = False  # in this process
+_is_inspecting = True  # whether the steps of this execution are inspected
+_has_inspected = False  # whether an execution of this process has been inspected
+_has_seen_change = False  # whether this process has seen a variable change
 
 
 def begin_execution(user_modules: Iterable[str]) -> None:
@@ -151,13 +155,14 @@ def add_life(agent: int, protocol: type) -> None:
 
 
 def _changes() -> list[str]:
-    """Since the previous call."""
+    """The names of the variables that have changed since the previous call."""
     global _latest, _values_compared, _is_inspecting, _has_inspected, _has_seen_change
     earlier, _latest = _latest, _Snapshot(_user_modules)
     _values_compared += _latest.values
     if earlier is None:
         _is_inspecting, _has_inspected = _has_seen_change or not _has_inspected, True
         return []
+
     names = _latest.changes_since(earlier)
     _has_seen_change = _has_seen_change or bool(names)
     return names
@@ -183,8 +188,10 @@ def after_step(agent: int) -> int:
     global _has_skipped, _latest_entry
     if _latest is None or not _is_inspecting:
         return _NEVER
+
     for name in _changes():
         _authors.setdefault(name, set()).add(_lives.get(agent))
+
     _latest_entry = None if native.in_run() else native.entries()
     _has_skipped = _values_compared > FIRST_VALUES
     return SKIPPED_STEPS_PER_VALUE * _latest.values if _has_skipped else 0
@@ -209,6 +216,7 @@ def report() -> None:
         _note_changes_between_steps()
     if not _is_inspecting:
         _latest = None  # a further call has nothing to compare
+
     mistaken = [name for name, authors in _authors.items() if _is_meant_for_instances(name, authors)]
     if mistaken:
         note("shared_variable", f"several agents have changed {_listed(mistaken)} through `self`, but a container in the body of a "
@@ -216,6 +224,7 @@ def report() -> None:
     if names := [name for name, authors in _authors.items() if _is_shared(authors) and name not in mistaken]:
         remark("shared_variable", f"agents have changed {_listed(names)}, which all agents share and which no restart resets, "
                "unlike the memory of a process: keep such state in the agent, or run the code as a `python_application`")
+
     changed: dict[str, list[str]] = collections.defaultdict(list)
     for module, earlier in _installed.items():
         if _applications[package := module.partition(".")[0]] > 1:

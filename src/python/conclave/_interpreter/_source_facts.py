@@ -1,4 +1,4 @@
-"""What the user's source says, for warnings that must be certain that some code can never work."""
+"""Facts about the user's source, for warnings that must be certain that some code can never work."""
 
 import functools
 import types
@@ -16,7 +16,7 @@ class Facts(NamedTuple):
 
 
 def facts() -> Facts:
-    """Of all modules of the user."""
+    """The facts about all modules of the user."""
     return _facts_of(tuple(spec.loader for spec in finder.known.values()))
 
 
@@ -26,20 +26,23 @@ def _facts_of(loaders: tuple[Any, ...]) -> Facts:
 
     def last_name(node: ast.AST) -> str | None:
         return node.id if isinstance(node, ast.Name) else node.attr if isinstance(node, ast.Attribute) else None
+
     nodes = [node for loader in loaders for node in ast.walk(ast.parse(loader.source))]
     read = [node for node in nodes if isinstance(node, (ast.Name, ast.Attribute)) and isinstance(node.ctx, ast.Load)]
     words = {last_name(node) or "" for node in read}
     words |= {node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)}
+
     calls = [node for node in nodes if isinstance(node, ast.Call) and last_name(node.func) in _EMITTERS]
     emitted = {last_name(each.func) if isinstance(each, ast.Call) else None for call in calls for each in call.args}
     if sum(last_name(node) in _EMITTERS for node in read) > len(calls):  # the method itself is passed on
         emitted.add(None)
+
     foreign = {node.attr for node in nodes if isinstance(node, ast.Attribute) and last_name(node.value) != "self"}
     return Facts(frozenset(words), frozenset(emitted), frozenset(foreign))
 
 
 def own_methods(cls: type) -> list[types.FunctionType]:
-    """Those that this package does not define."""
+    """The methods that this package does not define."""
     return [member for base in cls.__mro__ if not is_of_package(base)
             for member in vars(base).values() if isinstance(member, types.FunctionType)]
 

@@ -5,7 +5,7 @@ import sys
 import types
 from typing import Any, Iterator, Mapping
 
-# With those that the interpreter has loaded by itself.
+# The standard library, and the modules that the interpreter has loaded by itself.
 _NOT_PACKAGES = {*sys.stdlib_module_names, *(name.partition(".")[0] for name in sys.modules)}
 
 
@@ -14,6 +14,7 @@ def versions(user_modules: Mapping[str, types.CodeType]) -> str:
     names = {*sys.modules, *(name for code in user_modules.values() for name in _imported_by(code))}
     packages = {name.partition(".")[0] for name in names.difference(user_modules)} - _NOT_PACKAGES - {""}
     packages = {name for name in packages if not name.startswith("_sysconfigdata")}
+
     found = {f"{name} {attributes['__version__']}" for name in packages
              if "__version__" in (attributes := getattr(sys.modules.get(name), "__dict__", {}))}
     if packages:

@@ -12,7 +12,7 @@ from ._guards import in_debugger
 from ._imports import after_import
 from ._warnings import Unobserved, import_remarks, lost_exceptions
 
-# Their sockets, threads or timers are in compiled code, by the module that has it.
+# Libraries whose sockets, threads or timers are in compiled code, by the name of their module.
 BYPASSING_LIBRARIES = {
     "zmq": "ZeroMQ", "grpc": "gRPC", "psycopg2": "psycopg2", "psycopg": "Psycopg", "MySQLdb": "mysqlclient", "pyodbc": "pyodbc",
     "confluent_kafka": "librdkafka", "pycurl": "libcurl", "curl_cffi": "libcurl", "gevent": "gevent", "ray": "Ray", "mpi4py": "MPI",
@@ -40,10 +40,12 @@ def _note_library(name: str, module: object) -> None:
 def _interrupt(number: int, frame: FrameType | None) -> None:
     importlib.import_module("select")  # first, because importing it is what imports and applies the patch
     from .._stdlib._select import real_select
+
     is_harmless = in_debugger() or not (_cleanup.current or native.in_run()) or not real_select([], [2], [], 0)[1]  # a full pipe
     native.note_interruption(not is_harmless)
     if is_harmless:
         return
+
     place = f" in {frame.f_code.co_name}() of `{frame.f_globals.get('__name__')}`" if frame else ""
     error = UnsimulatedWait(f"a call{place} waits in compiled code, where no simulated event can end it: use a library whose "
                             "sockets, threads and locks are Python's")

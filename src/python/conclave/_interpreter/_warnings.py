@@ -23,7 +23,7 @@ _noted: dict[str, str] = {}  # the kind of each text
 _remarks: dict[str, str] = {}
 # Installed modules that have drawn random numbers during their import. They are imported only once in a process.
 drawing_modules: set[str] = set()
-import_remarks: dict[str, str] = {}  # they last for the same reason
+import_remarks: dict[str, str] = {}  # these outlast an execution for the same reason
 delayed_mains: dict[int, str] = {}  # by agent, the on_start() that has not returned
 _collecting = False
 
@@ -37,6 +37,7 @@ def install() -> None:
             note("never_awaited", f"{file}:{line}: {message}, so it did not run: add `await`, or pass it to self.spawn()")
         else:
             show(message, category, file, line, *more)
+
     setattr(warnings, "showwarning", note_or_show)
     warnings.filterwarnings("always", "coroutine .* was never awaited", RuntimeWarning)
     gc.callbacks.append(_collection_changed)
@@ -106,17 +107,18 @@ def checkpoint() -> Callable[[], None]:
 
 
 def run_notes() -> list[list[str]]:
-    """Each as its text and its kind."""
+    """Returns each note as its text and its kind."""
     mains = {f"{place} has not returned, so main() has not begun: start a task that never ends with self.spawn()"
              for place in delayed_mains.values()}
     draws = {f"the installed module `{name}` draws random numbers while it is imported, and they are the same for every seed: "
              "draw them in a function, or install the package with `pip install -e`" for name in drawing_modules}
+
     kinds = {text: kind for text, kind in (_remarks | import_remarks).items() if text not in _noted}
     kinds |= dict.fromkeys(mains, "main_not_started") | dict.fromkeys(draws, "random_import")
     return sorted([text, kind] for text, kind in kinds.items())
 
 
 def run_warnings() -> list[list[str]]:
-    """Likewise. Sorted, so that both executors give the same list."""
+    """Returns each warning as its text and its kind. They are sorted, so that both executors give the same list."""
     kinds = _noted | dict.fromkeys(native.ask_warnings(), "unanswered_ask")
     return sorted([text, kind] for text, kind in kinds.items())

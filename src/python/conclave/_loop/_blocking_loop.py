@@ -18,7 +18,7 @@ class BlockingLoop(AgentLoop):
     def __init__(self, agent: int) -> None:
         super().__init__(agent)
         self._main_thread = _threads.Thread(self, is_main=True)
-        self._held: list[Any] = []  # while the main thread waits
+        self._held: list[Any] = []  # the handles that became ready while the main thread waits
         self._idle_threads: list[_threads.Thread] = []
 
     def call_in_thread(self, sees_loop: bool, handler: Callable[..., Any], *arguments: Any) -> None:
@@ -36,15 +36,17 @@ class BlockingLoop(AgentLoop):
                 self.fail(error)
             variables.update(contextvars.copy_context())
             self._idle_threads.append(thread)
+
         thread.run(call)
         for variable, value in variables.items():  # handlers that do not wait share the agent's context
             if variable not in (begun_task, received):
                 variable.set(value)
 
     def _run_or_hold(self, handle: Any) -> None:
-        """A coroutine that blocks holds up the loop, as in Python. This package stands for the kernel, and goes on."""
+        """A coroutine that blocks holds up the loop, as in Python. This package's callbacks model the kernel, so they still run."""
         if self.is_stopped:
             return
+
         callback = handle._callback
         if getattr(callback, "__self__", None) is self or str(getattr(callback, "__module__", "")).startswith(_OWN_MODULES):
             handle._run()
@@ -61,6 +63,8 @@ class BlockingLoop(AgentLoop):
             if self._held and self.time() > began and not self.is_closed():
                 remark("blocked_event_loop", f"a coroutine has blocked in {self._main_thread.operation}, and held up the other "
                        "tasks of its agent: use asyncio.to_thread(), or a handler without `async`")
+
             self._run_first(self._held)
             self._held.clear()
+
         self._main_thread.run(call)

@@ -23,19 +23,19 @@ from ._deadlines import OVERRUN_SECONDS, REPEATS_MAX, is_standard
 if TYPE_CHECKING:
     from ._loop_exits import Loop
 
-READINGS_PER_DELAY = 50  # of a loop that may also end for another reason
-AWAITING_READINGS_PER_DELAY = 10  # the same with `await`, which is slower under Python too
-EXAMINED_READINGS, SKIPPED_READINGS = 100, 10_000  # in turn, while none decides a loop
+READINGS_PER_DELAY = 50  # for a loop that may also end for another reason
+AWAITING_READINGS_PER_DELAY = 10  # for such a loop with `await`, which is slower under Python too
+EXAMINED_READINGS, SKIPPED_READINGS = 100, 10_000  # the readings that are examined and skipped in turn, while none decides a loop
 OTHER_READINGS_MAX = 10_000_000  # in one step; each further one takes OVERRUN_SECONDS
 UNEXAMINED_YIELDS = 1000  # in one step; nearly all steps have fewer
-WAITING_YIELDS_MAX = 5000  # of a loop that only tests and yields; more than a loop needs for a delay by its readings
-WORKING_YIELDS_MAX, WORKING_YIELDS_PER_DELAY = 100_000, 10  # of a loop that also does something else
-YIELD_DELAY_SHARE = 0.001  # of the time that a loop has yielded so far; the next delay is at least that long
+WAITING_YIELDS_MAX = 5000  # for a loop that only tests and yields; more than a loop needs for a delay by its readings
+WORKING_YIELDS_MAX, WORKING_YIELDS_PER_DELAY = 100_000, 10  # for a loop that also does something else
+YIELD_DELAY_SHARE = 0.001  # a delay is at least this share of the time that a loop has yielded so far
 _CLOCK_FUNCTIONS = ("_wall_clock", "<lambda>", "__call__", "now", "time")  # of this package and asyncio: they pass a reading on
 
 
 class BusyWaits:
-    """Those of one step. A loop takes them along to the step in which its delay ends."""
+    """The busy waits of one step. A loop takes them along to the step in which its delay ends."""
 
     def __init__(self) -> None:
         self.step: int = native.entries()
@@ -51,6 +51,7 @@ class BusyWaits:
         loop = deciding_loop(reader) if reader else None
         if loop is None:
             return self._note_miss()
+
         self._misses = 0
         self._readings[loop] += 1
         stride = AWAITING_READINGS_PER_DELAY if loop.awaits else READINGS_PER_DELAY
@@ -64,12 +65,14 @@ class BusyWaits:
         if self._unexamined_yields < UNEXAMINED_YIELDS:
             self._unexamined_yields += 1
             return 0
+
         from ._loop_exits import yielding_loop
         loop = yielding_loop(caller)
         if not (loop and loop.only_waits):  # other loops may wait for the end of this work, which needs no time
             self._forget_yields(waiting_only=loop is not None)
         if loop is None:
             return 0
+
         self._yields[loop] += 1
         most, stride = (WAITING_YIELDS_MAX, 1) if loop.only_waits else (WORKING_YIELDS_MAX, WORKING_YIELDS_PER_DELAY)
         delays, rest = divmod(self._yields[loop] - most, stride)
@@ -95,6 +98,7 @@ class BusyWaits:
                 remark("busy_wait", f"the loop at {loop.file}:{loop.line} keeps calling sleep(0), so simulated time has passed "
                        "in those calls")
             return seconds
+
         if loop in self._endless:  # the code has caught the exception
             return math.inf
         self._endless.add(loop)
@@ -107,6 +111,7 @@ class BusyWaits:
         self._misses += 1
         if self._misses % EXAMINED_READINGS:
             return 0
+
         self._skipped += SKIPPED_READINGS
         if self._skipped > OTHER_READINGS_MAX:
             self._pass(SKIPPED_READINGS * OVERRUN_SECONDS, "Python code", awaits=False)
@@ -133,7 +138,7 @@ _current: BusyWaits | None = None
 
 
 def _current_task() -> int | None:
-    """Its hash. None on a private loop, whose thread can wait instead."""
+    """The hash of the running task. None on a private loop, whose thread can wait instead."""
     loop = _threads.running_loop()
     task = sys.modules["asyncio"].current_task(loop) if hasattr(loop, "agent") else None
     return hash(task) if task else None
@@ -151,6 +156,7 @@ def delay_of_yield(caller: FrameType | None, awaits: bool) -> tuple[BusyWaits, f
     waits = _of_step()
     if awaits and waits.owed_seconds and (task := _current_task()) in waits.owed_seconds:
         return waits, waits.owed_seconds.pop(task)
+
     if caller and caller.f_code.co_name == "<lambda>" and _is_runtime(caller.f_code.co_filename):  # time.sleep()
         caller = caller.f_back
     if not caller or _is_runtime(caller.f_code.co_filename) or not native.in_run():
