@@ -97,7 +97,8 @@ class _Invariant:
         for during in watch.while_spending:
             for name, before, held, after in zip(self.names, watch.values or values, during, values):
                 if _differs(held, after) and _differs(held, before):
-                    (remark if _differs(before, after) else note)(
+                    report = remark if _differs(before, after) else note
+                    report(
                         "unseen_state", f"{place_of(self.method)} never sees the value that `{name}` has during spend(), because "
                         "an invariant sees only the ends of steps: wait with a timer or with asyncio.sleep() instead")
         watch.while_spending.clear()

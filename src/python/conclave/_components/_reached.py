@@ -152,4 +152,5 @@ def _report_messages_as_events(checker: _Used, messages: dict[str, type]) -> Non
             is_certain = emitted <= events - {messages[kind].__name__}
             text = (f"{place_of(handler)} was never called for `{kind}`, which agents send but do not emit: a checker sees only "
                     "what an agent passes to emit()")
-            (note if is_certain else remark)("ignored_check", text)
+            report_as = note if is_certain else remark
+            report_as("ignored_check", text)

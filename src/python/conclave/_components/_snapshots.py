@@ -97,13 +97,18 @@ class Snapshots:
 
     def restore(self) -> None:
         """Undoes what a checker has done to the latest copies, because later ones share their parts."""
-        for node in native.changed_containers(self._copies) if self._copies else ():
+        if not self._copies:
+            return
+
+        for node in native.changed_containers(self._copies):
             shown, parts = self._copies[node]
             shown.clear()
             if isinstance(shown, dict):
                 dict.update(shown, zip(parts[::2], parts[1::2]))
+            elif isinstance(shown, set):
+                shown.update(parts)
             else:
-                (shown.update if isinstance(shown, set) else shown.extend)(parts)
+                shown.extend(parts)
 
     def _take_shared(self, values: list[Any]) -> list[Any]:
         for position, value in enumerate(values):

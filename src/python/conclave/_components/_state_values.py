@@ -38,7 +38,8 @@ def plain_state(value: Any, outer: tuple[int, ...] = ()) -> Any:
     if isinstance(value, Record) and isinstance(value, tuple):
         return _namespace(value._asdict(), inner)
     if isinstance(value, (list, tuple, collections.deque)):
-        return (tuple if isinstance(value, tuple) else list)(plain_state(each, inner) for each in value)
+        plain_class = tuple if isinstance(value, tuple) else list
+        return plain_class(plain_state(each, inner) for each in value)
     if hasattr(cls, "tolist"):  # a NumPy array or scalar
         return value.tolist()
     if cls is types.SimpleNamespace or cls.__module__ in finder.known:

@@ -137,7 +137,8 @@ def component(kind: str, base: type, name: str, family: str, traits: Traits | No
         own_traits = declared_traits
         if getattr(cls, "_conclave_calls_models", False):
             flagged |= {"calls_models"}
-            flagged |= {"relays_calls"} if getattr(cls, "_conclave_relays_calls", False) else set()
+            if getattr(cls, "_conclave_relays_calls", False):
+                flagged |= {"relays_calls"}
             own_traits = own_traits._with_token_counts()
         if getattr(cls, "_conclave_submits", False):
             flagged |= {"submits"}
@@ -204,7 +205,9 @@ def _own_handlers(base: type) -> dict[_HandledKind, str]:
     """The name of the method for each kind."""
     own: dict[_HandledKind, str] = {}
     for name, member in vars(base).items():
-        for kind in getattr(member, "_handles", ()) if callable(member) else ():
+        if not callable(member):
+            continue
+        for kind in getattr(member, "_handles", ()):
             if own.setdefault(kind, name) != name:
                 raise TypeError(f"{base.__name__} has two handlers for `{kind.name}`: {own[kind]} and {name}")
     return own

@@ -41,7 +41,9 @@ def _texts_below(value: Any) -> str:
     if isinstance(value, dict):
         value = [] if value.get("type") in OPAQUE_PARTS else [
             each for name, each in value.items() if name not in _FREE_FIELDS and not name.endswith("_id")]
-    return value if isinstance(value, str) else "".join(map(_texts_below, value)) if isinstance(value, list) else ""
+    if isinstance(value, str):
+        return value
+    return "".join(map(_texts_below, value)) if isinstance(value, list) else ""
 
 
 def _part_text(part: Json) -> str:

@@ -42,8 +42,10 @@ def _in_prompt(value: Any) -> Iterator[str]:
         if isinstance(marker := value.get(MARKER), dict) and marker.get("ttl") not in (None, "5m"):
             yield f"`ttl: {_shown(marker['ttl'])}` of `{MARKER}`"
         value = list(value.values())
-    for each in value if isinstance(value, list) else ():
-        yield from _in_prompt(each)
+
+    if isinstance(value, list):
+        for each in value:
+            yield from _in_prompt(each)
 
 
 def _shown(name: object) -> str:

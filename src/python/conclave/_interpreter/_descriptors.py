@@ -78,10 +78,11 @@ def file_objects(also_old: bool) -> list[Any]:
 
 def files_on(descriptors: set[int], also_old: bool = False) -> list[Any]:
     found = []
-    for file in file_objects(also_old) if descriptors else ():
-        with contextlib.suppress(Exception):
-            if file.fileno() in descriptors:
-                found.append(file)
+    if descriptors:
+        for file in file_objects(also_old):
+            with contextlib.suppress(Exception):
+                if file.fileno() in descriptors:
+                    found.append(file)
     return found
 
 

@@ -48,14 +48,18 @@ def note_open(path: object, mode: object, flags: int) -> None:
     caller = sys._getframe(1).f_back
     writes = bool(flags & (os.O_WRONLY | os.O_RDWR))
     if caller and caller.f_code.co_filename.startswith("<frozen importlib"):
-        return note_use(None if writes else getattr(caller.f_locals.get("self"), "path", None))
+        note_use(None if writes else getattr(caller.f_locals.get("self"), "path", None))
+        return
+
     if name := _absolute(path):
         if writes and _cleanup.is_crashing():
             raise _cleanup.refusal()
         if writes:
             _descriptors.note_open(name)
         _note_data(name, reads=not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL))
-    _any_opened = _any_opened or (writes and name != os.devnull and not name.startswith(private_folder))
+
+    if writes and name != os.devnull and not name.startswith(private_folder):
+        _any_opened = True
     note_use(path, writes)
 
 

@@ -50,7 +50,8 @@ class _Layout:
             if issubclass(cls, type):
                 self.classes.append((f"{prefix}.{name}", at))
             elif not issubclass(cls, _CODE):
-                (self.plain if type(cls) is type and cls in _PLAIN else self.data).append((f"{prefix}.{name}", at))
+                group = self.plain if type(cls) is type and cls in _PLAIN else self.data
+                group.append((f"{prefix}.{name}", at))
 
 
 _layouts: dict[str, _Layout] = {}  # the latest layout of each module and class
@@ -87,9 +88,11 @@ class _Snapshot:
                 self.states[name] = self._state(values[at], DEPTH_MAX)
             except Exception:  # an unusual class is not watched
                 pass
-        for name, at in layout.classes if module else ():
-            if (members := vars(values[at])).get("__module__") == module:
-                self._add(name, members, None)
+
+        if module:
+            for name, at in layout.classes:
+                if (members := vars(values[at])).get("__module__") == module:
+                    self._add(name, members, None)
 
     def _state(self, value: Any, depth: int) -> object:
         self.values += 1
@@ -178,7 +181,10 @@ def before_step() -> None:
 
 def _note_changes_between_steps() -> None:
     """Unless a step was skipped, only a checker or an outcome can have made a change."""
-    for name in _changes() if native.gives_advice() else ():
+    if not native.gives_advice():
+        return
+
+    for name in _changes():
         if _has_skipped:
             _authors.setdefault(name, set()).add(None)
 
@@ -205,7 +211,10 @@ def add_application(names: Iterable[str]) -> None:
 
 
 def watch_imported_packages() -> None:
-    for module in list(sys.modules) if _applications else ():
+    if not _applications:
+        return
+
+    for module in list(sys.modules):
         if module not in _installed and module.partition(".")[0] in _applications and module not in _user_modules:
             _installed[module] = _Snapshot([module])
 

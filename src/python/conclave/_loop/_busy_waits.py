@@ -170,7 +170,8 @@ def sleep(seconds: float) -> None:
         waits, delay = delay_of_yield(sys._getframe().f_back, awaits=False)
         if delay:
             with waits.paying():
-                return _threads.sleep(delay)
+                _threads.sleep(delay)
+                return
     _threads.sleep(seconds)
 
 
