@@ -32,17 +32,17 @@ else:
         # The attributes that every AgentLoop sets. While it needs no dict, a call of a method reads less memory.
         __slots__ = ("agent", "inbox", "_computations", "_task_factory", "_exception_handler", "waiting_threads", "started_threads")
 
-# Until the end of their agents.
+# The loops whose agents have not ended.
 open_loops: dict["AgentLoop", None] = {}
 
 
 class AgentLoop(_BaseLoop):  # type: ignore[misc]
     slow_callback_duration = 0.1
     may_block = is_application = False
-    has_exited = False  # the application; the loop then only closes its connections
-    is_stopped = False  # the application, within a step; nothing that its code still does may have an effect
+    has_exited = False  # whether the application has exited; the loop then only closes its connections
+    is_stopped = False  # whether a fault has stopped the application within a step; its code must then have no further effect
     threads_made = 0
-    open_tasks: Container[int] = ()  # of a ModelAgent: the keys of those that it has begun and not ended
+    open_tasks: Container[int] = ()  # for a ModelAgent, the keys of the tasks that it has begun and not ended
     _default_executor: object = None
 
     def __init__(self, agent: int) -> None:
@@ -72,13 +72,16 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
         """Runs `finally` blocks now, when they can have no effects."""
         self._close()
         open_loops.pop(self, None)
+
         while self.waiting_threads:
             next(iter(self.waiting_threads)).end()
+
         self._abandoned = self.tasks()  # dropping one that awaits in `finally` would print an error
         for task in self._abandoned:
             task._log_destroy_pending = False
             with contextlib.suppress(Exception):
                 task.get_coro().close()
+
         self._release()
 
     # For the base class.
@@ -206,7 +209,7 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
 
     @functools.cached_property
     def generators(self) -> "weakref.WeakKeyDictionary[AsyncGenerator[Any, Any], None]":
-        """The asynchronous ones that have begun."""
+        """The asynchronous generators that have begun."""
         return weakref.WeakKeyDictionary()
 
     async def shutdown_asyncgens(self) -> None:
@@ -312,6 +315,7 @@ async def sleep(delay: float, result: Any = None) -> Any:
                 with waits.paying():
                     return await sleep(seconds, result)
         return await asyncio.tasks.sleep(delay, result)
+
     number, future = loop.begin_sleep(delay)
     try:
         await future

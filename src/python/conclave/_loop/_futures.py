@@ -116,7 +116,7 @@ def woken_task(handle: Any) -> Any:
 
 
 def continued_task(handle: Any) -> Any:
-    """Also after asyncio.sleep(0)."""
+    """The task that a handle continues, also after asyncio.sleep(0), or None."""
     task = getattr(handle._callback, "__self__", None)
     return task if isinstance(task, asyncio.Task) else None
 
@@ -128,20 +128,20 @@ def overtakes_due_timers(task: Any) -> None:
 
 
 def is_being_cancelled(task: Any) -> bool:
-    """For example by wait_for(), on behalf of the owner of its timer."""
+    """True if the task is being cancelled, for example by wait_for() on behalf of the owner of its timer."""
     return bool(getattr(task, "cancel_requested", False) and task._fut_waiter and task._fut_waiter.cancelled())
 
 
 # Exceptions.
 
-# Of the current execution: failed tasks and futures that nobody has awaited yet.
+# The failed tasks and futures of the current execution that nobody has awaited yet.
 _failed_tasks: dict[Any, Unobserved] = {}
 _failures_kept = 0
 _any_task_failed = False
 
 
 def _has_assertion(error: Any) -> bool:
-    """Also within the exception group of a TaskGroup."""
+    """True for a failed assertion, also within the exception group of a TaskGroup."""
     members = error.exceptions if isinstance(error, getattr(builtins, "BaseExceptionGroup", ())) else ()
     return isinstance(error, AssertionError) or any(map(_has_assertion, members))
 
@@ -168,6 +168,7 @@ def take_unobserved() -> list[Unobserved]:
             found.append(failure)
         task.exception()
     _failed_tasks.clear()
+
     if _any_task_failed:
         gc.collect()  # any other future reports its unobserved exception when it is destroyed
     _any_task_failed, _failures_kept = False, 0
@@ -193,6 +194,7 @@ def task_failed(loop: Any, task: Any) -> None:
     if loop.is_closed():  # a private loop runs the cleanup of its tasks while the agent ends
         task.exception()
         return
+
     _any_task_failed = True
     _keep_failure(loop, task)
     loop.call_soon(_forget_if_observed, task)
@@ -229,6 +231,7 @@ def _add_to_call_graph(outer: Any) -> None:
     def update(function: str, gathered: Any) -> None:
         for child in gathered._children:
             getattr(asyncio, function)(child, waiter)
+
     if waiter := native.running_loop() and asyncio.current_task():
         update("future_add_to_awaited_by", outer)
         outer.add_done_callback(functools.partial(update, "future_discard_from_awaited_by"))

@@ -15,18 +15,20 @@ class Inbox:
 
     def __init__(self) -> None:
         self.messages: collections.deque[tuple[int, Any]] = collections.deque()
-        self.origins: collections.deque[Any] = collections.deque()  # of each message, if tasks are followed
+        self.origins: collections.deque[Any] = collections.deque()  # the origin of each message, if tasks are followed
         self.completions: dict[int, _completions.Completion] = {}  # under a durable layer, by the id() of an entry of `messages`
         self.readers: collections.deque[asyncio.Future[None]] = collections.deque()
 
     def put(self, sender: int, message: object) -> None:
         if len(self.messages) >= INBOX_MAX:
             raise RuntimeError(f"{INBOX_MAX} messages are waiting for receive(): read them, or define on_message()")
+
         self.messages.append((sender, message))
         if _completions.pending and (completion := _completions.take()):
             self.completions[id(self.messages[-1])] = completion
         if _origins.is_followed:
             self.origins.append(_origins.received.get())
+
         self._wake_reader()
 
     def withdraw(self, reader: "asyncio.Future[None]") -> None:

@@ -16,7 +16,7 @@ from .._interpreter import _open_files
 from .._native import PACKAGE_FOLDER
 from ._deadlines import is_standard
 
-CALLERS_MAX = 4  # between the value and its loop
+CALLERS_MAX = 4  # the most frames between the value and its loop
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
 _LOOPS = (ast.While, ast.For, ast.AsyncFor)
 _ASSIGNMENTS = (ast.Assign, ast.AugAssign, ast.AnnAssign, ast.NamedExpr)
@@ -70,10 +70,12 @@ def _loop_at(file: str, line: int, is_direct: bool) -> tuple[bool, Loop | None]:
         return False, None
     if not (loop := _as_while(around[0])):
         return True, None
+
     tests = _exit_tests(loop)
     deciding = _with_sources(tests, loop)
     if tests and not any(_covers(each, line) for each in deciding):  # without a test, only an exception ends it
         return True, None
+
     only_waits = is_direct and len(tests) == 1 and _has_one_input(deciding)
     return True, Loop(file, loop.lineno, only_waits, any(isinstance(each, ast.Await) for each in ast.walk(loop)))
 
@@ -87,6 +89,7 @@ def _uncounted_loop_at(file: str, line: int, is_direct: bool) -> Loop | None:
         deciding = _with_sources(tests, loop)
         if any(isinstance(node, ast.AugAssign) for node in deciding):
             continue
+
         tested = {part for test in tests for part in ast.walk(test)}
         works = any(isinstance(node, ast.Call) and node not in tested and not _covers(node, line) for node in ast.walk(loop))
         only_waits = is_direct and position == 0 and deciding == tests and not works
@@ -95,7 +98,7 @@ def _uncounted_loop_at(file: str, line: int, is_direct: bool) -> Loop | None:
 
 
 def _loops_around(file: str, line: int) -> list[ast.AST]:
-    """Those of the line's function, innermost first."""
+    """The loops of the line's function that contain it, innermost first."""
     around = [each for each in ast.walk(_tree(file)) if isinstance(each, (*_FUNCTIONS, *_LOOPS)) and _covers(each, line)]
     return list(itertools.takewhile(lambda each: isinstance(each, _LOOPS), reversed(around)))
 
@@ -106,6 +109,7 @@ def _as_while(loop: ast.AST) -> ast.While | None:
         return loop
     if not (isinstance(loop, ast.For) and isinstance(loop.iter, ast.Call) and ast.unparse(loop.iter.func) in _ENDLESS_ITERATORS):
         return None
+
     same = ast.copy_location(ast.While(ast.Constant(True), loop.body, loop.orelse), loop)
     targets = _variables(loop.target, ast.Store)
     return None if any(_variables(each, ast.Load) & targets for each in _with_sources(_exit_tests(same), same)) else same

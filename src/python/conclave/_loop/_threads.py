@@ -1,6 +1,10 @@
 """Simulated threads. Each has a stack of its own, and runs until it waits; its agent's event loop then continues it.
 
 It does not import asyncio, which agents with callbacks do without, nor greenlet before the first thread.
+
+A thread is a greenlet. Conclave replaces only the lowest layer, which is locks, `sleep`, sockets and `poll`, and the standard
+library's queues, servers and event loops run on that. A new thread runs at once, so code that never waits has the order of an
+ordinary call. Real threads that take turns would need system calls for each switch, and would not survive the fork of a sweep.
 """
 
 import contextlib
@@ -17,7 +21,7 @@ from .._net._origins import keeping_task
 from ._deadlines import OVERRUN_SECONDS, ExpiredWait
 
 IDLE_STACKS_MAX = 256
-EXITS_MAX = 100  # that are thrown into a thread at the end of its agent, because a retry loop can catch them
+EXITS_MAX = 100  # the exits that are thrown into a thread at the end of its agent, because a retry loop can catch them
 NEEDS_BLOCKING = "add `blocking=True` to @conclave.protocol"
 
 copy_context = keeping_task(contextvars.copy_context)
@@ -28,13 +32,13 @@ _unending_stacks: list[Any] = []  # destroying one would run it again
 
 
 def running_loop() -> Any:
-    """As the running code sees it: its agent's, a private one, or None."""
+    """The event loop as the running code sees it: its agent's, a private one, or None."""
     events = sys.modules.get("asyncio.events")
     return events._get_running_loop() if events and hasattr(events, "_get_running_loop") else None
 
 
 def agent_loop() -> Any:
-    """That of the agent whose code is running, or None."""
+    """The event loop of the agent whose code is running, or None."""
     if current:
         return current.loop
     loop = running_loop()
@@ -105,9 +109,9 @@ class Thread:
         loop.threads_made += 1
         self.ident: int = (loop.agent + 1) << 32 | loop.threads_made
         self.stack: Any = None  # while a function has not returned
-        self.operation = ""  # in which it has last waited
-        self.name = ""  # that its pool gives it
-        self.expired_wait: ExpiredWait | None = None  # the last one
+        self.operation = ""  # the operation in which it has last waited
+        self.name = ""  # the name that its pool gives it
+        self.expired_wait: ExpiredWait | None = None  # its last wait that has timed out
 
     def run(self, function: Callable[[], object]) -> None:
         """Calls it with a copy of the context and without a running loop. Returns when it has ended, or waits."""
@@ -120,6 +124,7 @@ class Thread:
                 function()
             finally:
                 self.stack = None
+
         self.stack = _free_stack()
         self.stack.gr_context = context
         self._enter(self.stack.switch, job)
@@ -151,6 +156,7 @@ class Thread:
         global current
         if self.stack is not None:
             self.stack.parent = _greenlet().getcurrent()
+
         outer, current, hidden = current, self, hide_loop()
         try:
             switch(*arguments)
@@ -196,6 +202,7 @@ class Wait:
             self._over = True
             if timer:
                 timer.cancel()
+
         if not self.woken:
             self._thread.expired_wait = ExpiredWait()
         return self.woken
@@ -236,6 +243,7 @@ def wait_until(condition: Callable[[], object], signals: Iterable[Signal], timeo
             if timeout is not None and timeout <= 0:
                 note_poll()
             return False
+
         wait = Wait(operation)
         for signal in distinct:
             signal.waits[wait] = None

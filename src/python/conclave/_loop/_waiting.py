@@ -19,7 +19,7 @@ _SERVING = ("block_on()", "socket.accept()")
 _WAITS_FOR_HOLDER = ("Lock.acquire", "Semaphore.acquire")
 
 
-# By the kind of the advisory. The last is a note, because such a wait can be intended, as that of a worker for its queue.
+# The headings by the kind of the advisory. The last is a note, because such a wait can be intended, as a worker's for its queue.
 _HEADINGS = {"deadlocked_tasks": "deadlock: nothing is scheduled",
              "stuck_main": "main() cannot return: nothing is scheduled",
              "stuck_request": "on_request() cannot return: nothing is scheduled",
@@ -36,6 +36,7 @@ class Wait(NamedTuple):
 def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
     deadlocked = _agents_in_cycles()
     explained = bool(native.ask_warnings())  # a handler has returned no answer, which has its own warning
+
     waits, clients = [], set()
     for loop in sorted((each for each in loops if not each.has_exited), key=lambda each: each.agent):
         stacks = {task: frames for task in loop.tasks()
@@ -44,19 +45,23 @@ def find_waits(loops: Iterable[AgentLoop]) -> list[Wait]:
         stacks = {task: frames for task, frames in stacks.items() if not _waits_for_tasks(task)}
         # If any task waits for something else, it may hold the lock, and a message may still release it.
         locked = not loop.waiting_threads and all(map(_enters_lock, stacks.values()))
+
         for task, frames in stacks.items():
             operation = _operation(frames)
             if operation in _WAITS_FOR_INPUT and task not in serving:
                 continue
+
             kind = "stuck_main" if operation == "Agent.ask" and task in needed and not explained else "waiting_tasks"
             if task in serving and not (explained and operation == "Agent.ask"):
                 kind = "stuck_request"
             if locked or (loop.agent in deadlocked and operation in ("Agent.ask", *_WAITS_FOR_HOLDER)):
                 kind = "deadlocked_tasks"
             waits.append(Wait(loop.agent, kind, _stack_text(frames)))
+
         waits += _thread_waits(loop)
         if loop.is_application and not listens(loop):  # _applications/_final_state.py reports where it waits
             clients.add(loop.agent)
+
     return [wait for wait in waits if wait.kind != "waiting_tasks" or wait.agent not in clients]
 
 
@@ -88,6 +93,7 @@ def report(waits: Iterable[Wait], names: dict[int, str], may_lack_messages: bool
         if wait.agent in names:
             kind = "waiting_tasks" if wait.kind == "stuck_request" and may_lack_messages else wait.kind
             found[kind].setdefault(wait.stack, []).append(names[wait.agent])
+
     explained = _lines(_EXPLAINED_MAIN, found.pop("stuck_main")) if may_lack_messages else []
     return [[f"{line}; to make this a failure, list the check `main_returns`", "waiting_tasks"] for line in explained] + [
         [line, kind] for kind, stacks in found.items() for line in _lines(_HEADINGS[kind], stacks)]
@@ -113,7 +119,7 @@ def _with_awaited_tasks(task: Any) -> list[Any]:
 
 
 def _thread_waits(loop: AgentLoop) -> Iterator[Wait]:
-    """Without daemons, the threads that only libraries know, and those that wait for a task or a client."""
+    """The waits of threads, except for daemons, threads that only libraries know, and waits for a task or a client."""
     for thread, stack in loop.waiting_threads.items():
         frames = [frame for frame, _ in traceback.walk_stack(stack.gr_frame)]
         places = [place_of(frame) for frame in frames if not is_installed(frame.f_code.co_filename)]
@@ -136,7 +142,7 @@ def _lines(heading: str, stacks: dict[str, list[str]]) -> list[str]:
 
 
 def frames_of(awaited: Any) -> Iterator[types.FrameType]:
-    """Outermost first."""
+    """The frames of a coroutine and of those that it awaits, outermost first."""
     while frame := getattr(awaited, "cr_frame", None) or getattr(awaited, "gi_frame", None):
         yield frame
         awaited = getattr(awaited, "cr_await", None) or getattr(awaited, "gi_yieldfrom", None)
@@ -160,6 +166,7 @@ def _operation(frames: list[types.FrameType]) -> str:
             called = frame
     if called is None:
         return ""
+
     name = called.f_code.co_name
     owners = type(called.f_locals.get("self")).__mro__
     return next((f"{owner.__name__}.{name}" for owner in reversed(owners) if getattr(vars(owner).get(name), "__code__", None)
@@ -167,22 +174,23 @@ def _operation(frames: list[types.FrameType]) -> str:
 
 
 def _enters_lock(frames: list[types.FrameType]) -> bool:
-    """With `async with`. A bare acquire() can wait for a signal from a handler."""
+    """True for a wait in `async with`. A bare acquire() can wait for a signal from a handler."""
     return _operation(frames) in _WAITS_FOR_HOLDER and len(frames) > 1 and frames[-2].f_code.co_name == "__aenter__"
 
 
 def _waits_for_tasks(task: Any) -> bool:
-    """Those are reported themselves."""
+    """True if it waits for other tasks, which are reported themselves."""
     return isinstance(task._fut_waiter, asyncio.Task) or hasattr(task._fut_waiter, "_children")
 
 
 def _agents_in_cycles() -> set[int]:
-    """Those whose unanswered questions have arrived, and lead to agents that wait for each other."""
+    """The agents whose unanswered questions have arrived, and lead to agents that wait for each other."""
     asked: dict[int, set[int]] = collections.defaultdict(set)
     askers: dict[int, set[int]] = collections.defaultdict(set)
     for asker, receiver in native.unanswered_asks():
         asked[asker].add(receiver)
         askers[receiver].add(asker)
+
     free = [agent for agent in askers if agent not in asked]
     for agent in free:
         for asker in askers.get(agent, ()):

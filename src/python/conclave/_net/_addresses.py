@@ -14,7 +14,7 @@ def address_of(agent: int) -> str:
 
 
 def host_name_of(agent: int) -> str:
-    """Such as `replica-3`, because a URL cannot hold the brackets."""
+    """Returns a name such as `replica-3`, because a URL cannot hold the brackets."""
     return str(native.name(agent)).replace("[", "-").removesuffix("]")
 
 

@@ -1,7 +1,11 @@
 """One end of a reliable, ordered stream of bytes over the simulator's messages.
 
-The receiver acknowledges each segment. A sender that has waited in vain sends a probe, and retransmits the segments that the
-answer shows to be missing. The probe queues behind the data, so a slow link causes no retransmissions.
+The receiver acknowledges each segment. A sender whose timer expires sends a probe, and retransmits the segments that the answer
+shows to be missing. The probe queues behind the data, so a slow link causes no retransmissions. The stream thus needs no estimate
+of the round-trip time, and does not disturb the TCP model below it, under which its acknowledgements are extra messages.
+
+Segments are ordinary messages, so faults, traces and the explorer apply to them. Relying on `network.transport: tcp` or a delivery
+layer instead would let a stream stall in every other scenario, and would give no back pressure from the reader.
 """
 
 import asyncio
@@ -52,8 +56,9 @@ class Connection:
         self.received = 0
         self.ended = False  # the network has forgotten it
         self._opening: StreamOpen | None = None
-        self._closed = False  # by its user, who reads nothing more
+        self._closed = False  # its user has closed it, and reads nothing more
         self._ends_with_reset = False
+
         # Sending.
         self._unsent = bytearray()
         self._end_unsent = self._end_sent = self._flush_scheduled = False
@@ -62,6 +67,7 @@ class Connection:
         self._timer: asyncio.TimerHandle | None = None
         self._timeout, self._unanswered = TIMEOUT_SECONDS, 0
         self._probes = self._probes_before_retransmission = 0
+
         # Receiving.
         self._early: dict[int, bytes] = {}
         self._unread: collections.deque[bytes] = collections.deque()
@@ -85,7 +91,7 @@ class Connection:
 
     @property
     def backlog_bytes(self) -> int:
-        """Those that the window has no room for."""
+        """The written bytes that the window has no room for."""
         return max(0, self._sent + len(self._unsent) - self._limit)
 
     @property
@@ -111,9 +117,11 @@ class Connection:
         """
         if self._network.loop.is_stopped:
             return
+
         self._closed, self._ends_with_reset = True, self._must_reset()
         self._keepalive.stop()
         self._discard_unread()
+
         if self._ends_with_reset:
             self._flush()
             if not may_wait:
@@ -149,6 +157,7 @@ class Connection:
         if orderly:
             self._send(StreamData(self.stream ^ 1, end, b""))
         self._send(StreamProbe(self.stream ^ 1, 0, end + 1) if orderly else StreamReset(self.stream ^ 1))
+
         self.ended = True
         self._network.forget(self, orderly)
 
@@ -158,17 +167,20 @@ class Connection:
             return self._break(errno.ECONNRESET)
         if isinstance(packet, StreamReset):
             return self._break(errno.ECONNREFUSED if self._opening else errno.ECONNRESET)
+
         if self._closed and isinstance(packet, StreamData) and packet.data and packet.offset >= self.received:
             self._ends_with_reset = True
             self._flush()
             if self.ended:
                 return
+
         self._unanswered = 0
         self._keepalive.note_packet()
         if self._opening:
             self._opening = None
             self._note_progress()
             self._user.on_established()
+
         if isinstance(packet, StreamAck):
             self._take_acknowledgement(packet)
         else:
@@ -182,6 +194,7 @@ class Connection:
         while (data := self._early.pop(self.received, None)) is not None:
             self.received += len(data) or 1
             self._unread.append(data)
+
         if self._closed:
             self._discard_unread()
         else:
@@ -200,6 +213,7 @@ class Connection:
         while self._unacknowledged and self._unacknowledged[0].offset < ack.received:
             self._unacknowledged.popleft()
             self._note_progress()
+
         self._limit = max(self._limit, ack.consumed + WINDOW_BYTES)
         if isinstance(ack.probe, StreamProbe) and ack.probe.number > self._probes_before_retransmission:
             self._retransmit(ack.probe.sent, set(ack.early))
@@ -221,18 +235,21 @@ class Connection:
         self._flush_scheduled = False
         if self.ended:
             return
+
         while self._unsent and self._sent < self._limit:
             size = min(SEGMENT_BYTES_MAX, self._limit - self._sent)
             data = bytes(self._unsent[:size])
             for start, end in itertools.pairwise((0, *native.segment_cuts(self.peer, len(data)), len(data))):
                 self._send_segment(data[start:end])
             del self._unsent[:size]
+
         if self._ends_with_reset and not self._unsent:
             self.abort()
             return self._user.on_sent()
         if self._end_unsent and not self._unsent:
             self._end_unsent, self._end_sent = False, True
             self._send_segment(b"")
+
         self._update_timer()
         self._end_if_done()
         self._user.on_sent()
@@ -268,6 +285,7 @@ class Connection:
             return self._break(errno.ETIMEDOUT)
         if self._opening and self._unanswered == UNANSWERED_OPENS_OF_LINUX:
             note_difference("a connect() without an answer fails after 924.6 s, but on Linux after about 130 s")
+
         self._unanswered += 1
         self._probes += 1
         self._timeout = min(2 * self._timeout, TIMEOUT_SECONDS_MAX)

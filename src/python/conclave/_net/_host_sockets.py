@@ -33,6 +33,7 @@ def close_all(loop: Any, unsent: tuple[tuple[int, Any], ...]) -> None:
             lost = [packet.offset for peer, packet in unsent if isinstance(packet, StreamData) and (peer, packet.stream ^ 1) == key]
             held = ports.held.pop(key, None)
             connection.release(lost, held is not None and held.received > connection.received)
+
         unreset = [(peer, packet.stream ^ 1) for peer, packet in unsent if isinstance(packet, StreamReset)]
         for peer, stream in [*ports.held, *unreset]:
             ports.send(peer, StreamReset(stream ^ 1))
@@ -53,11 +54,13 @@ def acknowledge(loop: Any, sender: int, packet: Any) -> None:
     """Accepts a connection or data for a paused process. The process gets the packet itself when it resumes."""
     if not isinstance(packet, (StreamOpen, StreamData, StreamProbe)):
         return
+
     with _ports_of(loop) as ports:
         key = sender, packet.stream
         connection = ports.connections.get(key)
         if not (connection or key in ports.held or (isinstance(packet, StreamOpen) and ports.admits(sender, packet))):
             return ports.answer_without_connection(key, packet)
+
         held = ports.held.setdefault(key, HeldStream())
         held.add(packet, connection.received if connection else 0)
         probe: Any = packet if isinstance(packet, StreamProbe) else None

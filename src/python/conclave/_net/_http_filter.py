@@ -29,7 +29,7 @@ def filter_for(peer: int, is_server: bool, write: Callable[[bytes], None]) -> "H
 
 
 class HttpFilter:
-    """Of one end of a stream."""
+    """The filter at one end of a stream."""
 
     def __init__(self, peer: int, is_server: bool, write: Callable[[bytes], None]) -> None:
         self._peer, self._is_server, self._write = peer, is_server, write
@@ -43,6 +43,7 @@ class HttpFilter:
         """A server may respond before the body has arrived, so a request counts from its head."""
         if (parser := self._incoming) is None:
             return
+
         parser.buffer += data
         try:
             while parser.buffer:
@@ -81,6 +82,7 @@ class HttpFilter:
         except MalformedMessage:
             self._finish()
             return b""
+
         if message is None:
             if parser.head and (parser.awaits_continue or parser.head.headers.get("content-type", "").startswith("text/event-s")):
                 remark("unaltered_http", "a behaviour has not seen an event stream or a request with `Expect: 100-continue`, "
@@ -88,6 +90,7 @@ class HttpFilter:
                 self._is_passing = True
                 self._release()
             return b""
+
         del self._held[len(self._held) - len(parser.buffer):]
         is_interim = message.status in range(100, 200)
         if self._is_server and not is_interim:
@@ -102,9 +105,11 @@ class HttpFilter:
         whole = HttpResponse(method, path, status, dict(headers), body) if self._is_server else HttpRequest(
             method, path, query, dict(headers), body)
         altered: Any = native.intercept(self._peer, whole) or whole
+
         if self._peer in _origins.gateways and not self._is_server and altered.path.endswith(_ANSWERED_PATHS):
             if answer := native.model_deliberate_answer(self._peer):
                 altered = replace(altered, headers={**altered.headers, ANSWER_HEADER: answer})
+
         if altered is not whole:
             self._held[:] = _encode(altered, bytes(self._held[:self._held.index(b"\r\n")]).decode("latin-1"), method)
 
@@ -125,6 +130,7 @@ def _encode(message: Any, first_line: str, method: str) -> bytes:
         first_line = f"{message.method} {message.path}{message.query} {first_line[-8:]}"
     else:
         first_line = f"{first_line[:8]} {message.status} {_PHRASES.get(message.status, 'Unknown')}"
+
     if isinstance(message, HttpRequest) or has_body(method, message.status):
         headers.pop("transfer-encoding", None)
         headers["content-length"] = str(len(body))

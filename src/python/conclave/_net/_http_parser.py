@@ -15,7 +15,7 @@ class Message(NamedTuple):
     headers: Mapping[str, str]  # names are in lower case
     body: bytes = b""
     query: str = ""  # with its `?`
-    status: int = 0  # of a response
+    status: int = 0  # 0 in a request
 
 
 class MalformedMessage(Exception):
@@ -27,7 +27,7 @@ class RequestParser:
 
     def __init__(self) -> None:
         self.buffer = bytearray()
-        self.head: Message | None = None  # of the message that is incomplete
+        self.head: Message | None = None  # the head of the message that is incomplete
         self._chunks = bytearray()
         self._in_trailer = False
         self.awaits_continue = False  # the client sends the body only after the status 100
@@ -39,6 +39,7 @@ class RequestParser:
             self.awaits_continue = self.head.headers.get("expect", "").lower() == "100-continue"
         if self.head is None:
             return None
+
         if (body := self._take_body(self.head)) is None:
             return None
         request, self.head, self.awaits_continue = self.head._replace(body=body), None, False
@@ -81,10 +82,12 @@ class RequestParser:
                 return None
             self._chunks += chunk[start:start + size]
             self._in_trailer = size == 0
+
         while line := self._take_until(LINE_END):
             pass
         if line is None:
             return None
+
         body, self._chunks, self._in_trailer = bytes(self._chunks), bytearray(), False
         return body
 
@@ -95,7 +98,7 @@ class ResponseParser(RequestParser):
     def __init__(self, request: Message) -> None:
         super().__init__()
         self._request = request
-        self.at_end = False  # of the stream, which ends a body of unstated length
+        self.at_end = False  # whether the stream has ended, which ends a body of unstated length
 
     def _parse_head(self, text: str) -> Message:
         start, headers = _split_head(text, r"HTTP/1\.[01] (\d{3})\b.*", "response")

@@ -2,6 +2,10 @@
 
 A sender records the task of each question and each write. The code that handles the question, or reads the bytes, finds that task
 in a context variable, and so do the coroutines and threads that it starts.
+
+So a message has the same size and fingerprint with and without a task, and no behaviour can move a cost. A header with the task
+would change the size of every request, and would need a parser for each protocol on a stream. The table of changes grows with the
+number of tasks, and a task does not pass through a queue inside an agent.
 """
 
 import bisect
@@ -21,7 +25,7 @@ ASKS = -1  # in place of a stream; the number of a question is its offset
 begun_task: contextvars.ContextVar[int | None] = contextvars.ContextVar("begun_task", default=None)
 received: contextvars.ContextVar["Received | Inflow | None"] = contextvars.ContextVar("received", default=None)
 is_followed = False  # only scenarios with a ModelAgent have tasks, and others should not pay for them
-# Of the current execution.
+# The state of the current execution.
 begun: dict[int, tuple[int, ...]] = {}  # the owners of each key
 gateways: set[int] = set()
 _changes: dict[tuple[int, int, int], list[tuple[int, Task | None]]] = {}  # by sender, receiver and the sender's stream
@@ -99,7 +103,7 @@ def take_message(origin: Received | None) -> None:
 def keeping_task(start: Callable[..., T]) -> Callable[..., T]:
     """Wraps a function that starts a coroutine or a thread, which then keeps the present task while the connection goes on.
 
-    What starts before the first byte is read is the handler of the connection itself, and follows it.
+    Code that starts before the first byte is read is the handler of the connection itself, and follows it.
     """
     def start_with_task(*arguments: Any, **options: Any) -> T:
         origin = received.get()
@@ -110,7 +114,7 @@ def keeping_task(start: Callable[..., T]) -> Callable[..., T]:
 
 
 class Inflow:
-    """What one end of a stream has read. `task` is that of the last byte.
+    """The position up to which one end of a stream has read. `task` is the task of the last byte.
 
     A server often reads in a callback, and handles the request in a coroutine that it has started for the connection. So the
     context of an accepted connection holds this object, and sees each change.
@@ -121,7 +125,8 @@ class Inflow:
         self._loop, self._key, self._is_accepted = loop, (peer, loop.agent, stream ^ 1), bool(stream & 1)
         self.offset = 0
         self.task: Task | None = None
-        self.is_buffered = False  # by a StreamReader, whose reads count instead
+        self.is_buffered = False  # whether a StreamReader buffers the bytes, whose reads then count instead
+
         if "create_task" not in vars(loop):
             for name in ("create_task", "create_critical_task", "run_in_executor"):
                 setattr(loop, name, keeping_task(getattr(loop, name)))
@@ -171,4 +176,5 @@ def _follow_stream_readers(asyncio: Any) -> None:
         if inflow := getattr(reader, "_conclave_inflow", None):
             inflow.reach(inflow.offset - len(reader._buffer))
         resume(reader)
+
     asyncio.StreamReader.feed_data, asyncio.StreamReader._maybe_resume_transport = feed_data, after_read

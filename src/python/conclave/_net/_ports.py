@@ -50,6 +50,7 @@ class Ports(Network):
         except asyncio.CancelledError:
             transport.abort()
             raise
+
         if transport.is_closing():
             raise os_error(errno.ECONNRESET)
         protocol = make_protocol()
@@ -67,15 +68,18 @@ class Ports(Network):
             else:
                 note_undelivered(sender, packet)
             return
+
         key = sender, packet.stream
         if isinstance(packet, StreamOpen) and key not in self.connections and self.admits(sender, packet):
             server = self.servers[packet.port]
             options = SocketOptions(inherited=server.options)
             server.accept(self._new_transport(sender, packet.stream, packet.port, packet.source_port, options))
+
         if connection := self.connections.get(key):
             connection.receive(packet)
         else:
             self.answer_without_connection(key, packet)
+
         if key in self.held and (not connection or connection.ended or connection.received >= self.held[key].received):
             del self.held[key]
 
@@ -124,10 +128,12 @@ class Ports(Network):
             return
         if isinstance(packet, StreamReset):
             return
+
         is_keepalive = isinstance(packet, StreamProbe) and packet.number == KEEPALIVE_PROBE
         received = None if is_keepalive or isinstance(packet, StreamCut) else self._ended.get(key)
         if received is not None and isinstance(packet, StreamData) and packet.offset >= received:
             received = self._ended[key] = received + 1 if (packet.offset, packet.data) == (received, b"") else None
+
         probe: Any = packet if isinstance(packet, StreamProbe) else None
         stream = packet.stream ^ 1
         self.send(key[0], StreamReset(stream) if received is None else StreamAck(stream, received, received, probe, ()))

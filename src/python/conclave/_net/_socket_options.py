@@ -39,6 +39,7 @@ class SocketOptions:
         is_short = name in _DEFAULTS and name != "IP_TOS" and len(packed) < struct.calcsize(_LAYOUTS.get(name, "i"))
         if is_short or (name in _MAXIMA and not 1 <= struct.unpack_from("i", packed)[0] <= _MAXIMA[name]):
             raise OSError(errno.EINVAL, os.strerror(errno.EINVAL))
+
         self._values[name] = packed
         if name not in _DEFAULTS or name in _FIXED:
             note_difference(f"the socket option {name} has no effect")

@@ -23,7 +23,7 @@ _endpoints: "weakref.WeakValueDictionary[tuple[int, int], DatagramTransport]" = 
 
 
 class Socket(NamedTuple):
-    """What `get_extra_info("socket")` and `Server.sockets` give."""
+    """The stand-in for a socket that `get_extra_info("socket")` and `Server.sockets` give."""
     type: int
     options: SocketOptions
     own: Address
@@ -101,6 +101,7 @@ class DatagramTransport(_Transport, asyncio.DatagramTransport):
         content = _as_bytes(data)
         if self._closing:
             return
+
         try:
             destination = self._remote if addr is None else self._network.destination(*addr[:2])
             if destination is None:
@@ -136,14 +137,15 @@ class StreamTransport(_Transport, asyncio.Transport):
         super().__init__(network, Socket(socket.SOCK_STREAM, options, (network.address, own_port), (address_of(peer), peer_port),
                                          is_readable=self._is_readable))
         self.connection = Connection(network, peer, stream, self, options)
-        self._write_error: OSError | None = None  # that the next write finds
-        self.established: asyncio.Future[None] | None = None  # of the end that connects
+        self._write_error: OSError | None = None  # the error that the next write finds
+        self.established: asyncio.Future[None] | None = None  # only at the end that connects
         self.server: Server | None = None
         self._reading = True
         self._bytes_written = 0
         self._end_read = self._end_written = self._writing_paused = False
         self._low_water, self._high_water = HIGH_WATER_BYTES // 4, HIGH_WATER_BYTES
-        self._unread = b""  # of a segment that has not fitted the buffer of a BufferedProtocol
+        self._unread = b""  # the rest of a segment that has not fitted the buffer of a BufferedProtocol
+
         self.inflow = _origins.Inflow(network.loop, peer, stream) if _origins.is_followed else None
         self._filter = None
         if native.has_stream_interceptor():
@@ -194,9 +196,11 @@ class StreamTransport(_Transport, asyncio.Transport):
     def on_broken(self, error: OSError) -> None:
         if self.established and not self.established.done():
             self.established.set_exception(error)
+
         while self._serves_socket() and self.connection.has_unread and not self._closing:  # these bytes stay readable
             self._reading = True
             self.on_readable()
+
         if self._end_read and error.errno == errno.ECONNRESET:
             error = os_error(errno.EPIPE)
             if not (self._serves_socket() or self._closing or self._writing_paused):  # asyncio no longer polls such a socket
@@ -215,6 +219,7 @@ class StreamTransport(_Transport, asyncio.Transport):
         size = min(len(buffer), len(data))
         if not size:
             raise RuntimeError("get_buffer() returned an empty buffer")
+
         taken = self._take(data, size)
         buffer[:len(taken)] = taken
         buffer.release()
@@ -262,6 +267,7 @@ class StreamTransport(_Transport, asyncio.Transport):
             return
         if self._end_written:
             raise RuntimeError("write() is not possible after write_eof()")
+
         if self._write_error:
             return self._lose(self._write_error)
         if self._filter and self._network.loop.can_act():
@@ -273,6 +279,7 @@ class StreamTransport(_Transport, asyncio.Transport):
         if self.inflow:
             _origins.note_sent(self._network.loop, self.connection.peer, self.connection.stream, self._bytes_written)
         self._bytes_written += len(content)
+
         if not self._writing_paused and self.get_write_buffer_size() > self._high_water:
             self._writing_paused = True
             self._protocol.pause_writing()

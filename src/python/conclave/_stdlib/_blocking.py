@@ -17,6 +17,7 @@ from .._native import native
 def install() -> None:
     real_sleep = time.sleep
     setattr(time, "sleep", lambda seconds: (_busy_waits.sleep if native.in_run() or _threads.can_wait() else real_sleep)(seconds))
+
     after_import("threading", lambda module: _own("_threading").install())
     after_import("queue", _patch_queue)
     after_import("concurrent.futures.thread", lambda module: _own("_executors").patch_thread_pool(module.ThreadPoolExecutor))
@@ -29,6 +30,7 @@ def install() -> None:
     after_import("uvloop", _patch_uvloop)
     after_import("sqlite3", lambda module: _own("_sqlite").install())
     after_import("fcntl", lambda module: setattr(module, "fcntl", _OnDescriptor(module.fcntl, "control")))
+
     for name in ("dup", "close", "read", "write", "sendfile", "set_inheritable"):
         setattr(os, name, _OnDescriptor(getattr(os, name), name))
     real_pipe = os.pipe2
@@ -90,6 +92,7 @@ def _patch_socket(module: Any) -> None:
             return module.SocketType.__new__(cls)
         if fileno is not None:
             return module.SocketType.__new__(_own("_sockets").SimulatedSocket if is_simulated(fileno) else cls)
+
         if family == module.AF_INET6:
             raise OSError(errno.EAFNOSUPPORT, os.strerror(errno.EAFNOSUPPORT))
         kind = module.SOCK_STREAM if type == -1 else type & ~(module.SOCK_NONBLOCK | module.SOCK_CLOEXEC)
@@ -102,6 +105,7 @@ def _patch_socket(module: Any) -> None:
     def create_pair(family: int | None = None, type: int = module.SOCK_STREAM, proto: int = 0) -> Any:
         simulated = _has_agent_loop() and type == module.SOCK_STREAM
         return _own("_sockets").create_pair() if simulated else real_pair(family, type, proto)
+
     real, real_pair, real_dup = module.socket, module.socketpair, module.dup
     real.__new__, module.socketpair = create, create_pair
     module.dup = lambda descriptor: (_own("_sockets").duplicate if is_simulated(descriptor) else real_dup)(descriptor)
@@ -113,6 +117,7 @@ def _patch_asyncio(module: Any) -> None:
     policy._loop_factory = staticmethod(lambda: _own("_private_loop").PrivateLoop())
     selector_loop = module.SelectorEventLoop
     selector_loop.__new__ = lambda cls, *given, **options: policy._loop_factory() if cls is selector_loop else object.__new__(cls)
+
     get_event_loop, run = policy.get_event_loop, module.run
 
     def loop_of_thread(self: Any) -> Any:
@@ -132,6 +137,7 @@ def _patch_asyncio(module: Any) -> None:
             return run(*arguments, **options)
         finally:
             _threads.show_loop(*hidden)
+
     policy.get_event_loop, module.run = loop_of_thread, run_beside_agent
 
 

@@ -32,13 +32,16 @@ def _wall_clock() -> float:
 def _patch_time() -> None:
     os.environ["TZ"] = "UTC"
     time.tzset()
+
     for name in ("monotonic", "perf_counter", "process_time", "thread_time"):
         setattr(time, name, native.now)
         setattr(time, f"{name}_ns", native.now_ns)
+
     setattr(time, "time", _wall_clock)
     setattr(time, "time_ns", lambda: START_OF_RUN * 10**9 + native.wall_ns())
     setattr(time, "clock_gettime", lambda clock: time.time() if clock == time.CLOCK_REALTIME else native.now())
     setattr(time, "clock_gettime_ns", lambda clock: time.time_ns() if clock == time.CLOCK_REALTIME else native.now_ns())
+
     for name in ("gmtime", "localtime", "ctime"):
         setattr(time, name, _WithDefault(getattr(time, name), 0, _wall_clock))
     setattr(time, "asctime", _WithDefault(time.asctime, 0, time.localtime))

@@ -95,7 +95,7 @@ class Workers:
 
 
 def workers_of(pool: Any) -> Workers:
-    """Those of the running agent."""
+    """The running agent's workers in this pool."""
     loop = _threads.agent_loop()
     state = loop.library_state.setdefault(pool, {}) if loop else vars(pool)
     if "_conclave_workers" not in state:
@@ -115,6 +115,7 @@ def _initialiser(pool: Any) -> Job:
 def _submit(pool: Any, function: Callable[..., Any], /, *arguments: Any, **options: Any) -> _Result:
     if pool._shutdown:
         raise RuntimeError("the executor is shut down, and takes no more functions")
+
     workers = workers_of(pool)
     workers.submitted += 1
     result = _Result(workers.submitted)
@@ -125,6 +126,7 @@ def _submit(pool: Any, function: Callable[..., Any], /, *arguments: Any, **optio
                 result.set_result(function(*arguments, **options))
             except (Exception, SystemExit) as error:
                 result.fail(error)
+
     workers.submit(job, result)
     return result
 
@@ -142,6 +144,7 @@ def patch_thread_pool(cls: Any) -> None:
         construct(pool, DEFAULT_WORKERS if max_workers is None else max_workers, *arguments, **options)
         pool._conclave_most = max_workers
         pool._conclave_name_prefix = arguments[0] if arguments else options.get("thread_name_prefix", "")
+
     cls.__init__, cls.submit, cls.shutdown = initialise, _submit, _shutdown
 
 
@@ -154,5 +157,6 @@ def patch_multiprocessing_pool(module: Any) -> None:
 
     def wait_for_updates(sentinels: Any, notifier: Any, timeout: float | None = None) -> Any:
         return notifier.get() if isinstance(notifier, module.queue.SimpleQueue) else wait(sentinels, notifier, timeout)
+
     module.ThreadPool.__init__, module.ThreadPool._get_sentinels = initialise, staticmethod(list)
     module.Pool._wait_for_updates = staticmethod(wait_for_updates)

@@ -51,7 +51,8 @@ class FileTimes:
         _install()
         self._agent, self._prefix = agent, folder + os.sep
         self._now_ns = 0
-        self._changed = {os.path.join(folder, name) for name in posix.listdir(folder)}  # perhaps, in this step
+        # the paths that may have changed in this step
+        self._changed = {os.path.join(folder, name) for name in posix.listdir(folder)}
         # Writes to these raise no audit event.
         self._open: dict[int, str] = {}
         self._databases: set[str] = set()
@@ -66,10 +67,12 @@ class FileTimes:
         if _current is not self:
             return
         _current = None
+
         for path in self._changed.union(self._open.values(), self._databases):
             with contextlib.suppress(OSError, ValueError):
                 if _is_real((status := posix.stat(path)).st_mtime_ns, status):
                     self._stamp(path)
+
         if self._changed:
             self._changed.clear()
             self._open = {each: path for each in _descriptors.descriptors_of(self._agent).union(self._open)
@@ -90,16 +93,18 @@ class FileTimes:
             self._databases.update((path, f"{path}-wal", os.path.dirname(path)))
 
     def simulated(self, status: os.stat_result, file: Any, folder_descriptor: int | None) -> os.stat_result:
-        """What the program sees instead of the real status of this path or descriptor."""
+        """The status that the program sees instead of the real one of this path or descriptor."""
         path, modified_ns = _path_of(file, folder_descriptor), status.st_mtime_ns
         if not path.startswith(self._prefix):
             return status
+
         if _is_real(modified_ns, status):
             if not self._stamp(file if isinstance(file, int) else path, is_link=S_ISLNK(status.st_mode)):
                 return status
             modified_ns = self._now_ns
         accessed_ns = modified_ns if _is_real(status.st_atime_ns, status) else status.st_atime_ns
         times = {"st_atime": accessed_ns, "st_mtime": modified_ns, "st_ctime": modified_ns}
+
         reduced: Any = status.__reduce__()
         make, (fields, named) = reduced
         for name, time_ns in times.items():
@@ -167,6 +172,7 @@ def _install() -> None:
         listen(event, lambda path, *more: _note_change(path, more[-1]))
     for event in ("os.link", "os.symlink"):
         listen(event, lambda target, path, *more: _note_change(path, more[-1]))
+
     for name in ("stat", "lstat", "fstat"):
         real = getattr(os, name)
         setattr(os, name, _Stat(real))
@@ -175,5 +181,6 @@ def _install() -> None:
                 functions.add(getattr(os, name))
     if accessor := getattr(pathlib, "_NormalAccessor", None):  # Python 3.10
         accessor.stat = os.stat
+
     gc.get_referents(vars(os.DirEntry))[0]["stat"] = functools.partialmethod(_Stat(os.DirEntry.stat))
     getattr(sys, "_clear_internal_caches" if sys.version_info >= (3, 13) else "_clear_type_cache")()

@@ -18,6 +18,7 @@ def resolve(host: Any, asker: int | None) -> int:
         agent = member_for(name, asker)
     if agent is not None:
         return agent
+
     text = (f"{name!r} is outside the simulation: expected the name of a group, or the name or the address of an agent, such as "
             f"{host_name_of(0)!r} or {address_of(0)!r}")
     remark("unknown_host", f"the host {text}")  # a client's retries hide the error

@@ -1,4 +1,8 @@
-"""Adapts HTTP clients. Libraries keep them in modules, which all agents share, but a connection belongs to one agent."""
+"""Adapts HTTP clients. Libraries keep them in modules, which all agents share, but a connection belongs to one agent.
+
+So each connection pool gets one state for each agent. A copy of the libraries for each agent would take seconds, and compiled
+modules forbid it. The adapters depend on private attributes; if those change, the run fails with a shared connection.
+"""
 
 import functools
 from typing import Any, Callable, NamedTuple
@@ -9,7 +13,7 @@ from .._loop._threads import agent_loop, running_loop
 
 
 class Destination(NamedTuple):
-    """Stands for a connected socket in loop.create_connection(), which then connects."""
+    """Replaces a connected socket in loop.create_connection(), which then connects."""
     remote: tuple[Any, ...]
     local: tuple[Any, ...] | None
 
@@ -91,6 +95,6 @@ def _patch_idle_test(module: Any) -> None:
 
 
 def _ignore_proxies(module: Any) -> None:
-    """Those of the environment are outside the simulation."""
+    """The proxies of the environment are outside the simulation."""
     real = module.getproxies
     module.getproxies = lambda: real() if _outside.is_allowed() else {}

@@ -123,6 +123,7 @@ class SocketMethods:
         if sock.type == socket.SOCK_DGRAM:
             sock.connect(address)
             return
+
         state = self._state(sock)
         state.connect(*address)
         await self._when(sock, "is_writable", state.raise_error)
@@ -146,6 +147,7 @@ class SocketMethods:
             raise refused("TLS is outside the simulation")
         if not hasattr(state.transport, "hand_over") or state.transport.is_closing():
             raise state.error or os_error(errno.ENOTCONN)
+
         del self._loop.network.sockets[sock.detach()]
         protocol = protocol_factory()
         state.transport.hand_over(protocol, bytes(state.received))

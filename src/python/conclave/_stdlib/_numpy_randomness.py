@@ -17,6 +17,7 @@ def patch_numpy(module: Any) -> None:
         if callable(getattr(stream, name, None)):
             setattr(module, name, getattr(stream, name))
             setattr(module.mtrand, name, getattr(stream, name))
+
     read_entropy = module.bit_generator.randbits
 
     def watched_entropy(bits: int) -> int:
@@ -25,6 +26,7 @@ def patch_numpy(module: Any) -> None:
         if scope and scope.installed_module:
             scope.finders.append(functools.partial(_generators_with, module, entropy))
         return entropy
+
     module.bit_generator.randbits = watched_entropy
 
 
@@ -71,6 +73,7 @@ def _generators_with(module: Any, entropy: int) -> list[Reseed]:
     objects = gc.get_objects()
     legacy = [each for each in objects if type(each) is module.RandomState]
     found = [bits for bits in objects if issubclass(type(bits), module.BitGenerator) and has_entropy(bits)]
+
     if any(bits.random_raw() != type(bits)(bits._seed_seq).random_raw() for bits in found):
         note_draw()
     return [functools.partial(reseed, bits, [each for each in legacy if each._bit_generator is bits]) for bits in found]

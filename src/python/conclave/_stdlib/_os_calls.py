@@ -100,6 +100,7 @@ def read(descriptor: int, size: int) -> bytes:
     if descriptor >= FIRST_DESCRIPTOR:
         with _socket_at(descriptor) as borrowed:
             return borrowed.recv(size)
+
     end = _states()[descriptor]
     if posix.get_blocking(descriptor):
         _threads.wait_until(end.is_readable, [end.changed], None, "os.read()")
@@ -111,6 +112,7 @@ def write(descriptor: int, data: Any) -> int:
     if descriptor >= FIRST_DESCRIPTOR:
         with _socket_at(descriptor) as borrowed:
             return borrowed.send(data)
+
     end = _states()[descriptor]
     unwritten = content = memoryview(data).cast("B")
     while posix.get_blocking(descriptor) and unwritten:

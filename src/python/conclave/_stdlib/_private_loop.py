@@ -16,7 +16,7 @@ from .._net._origins import keeping_task
 from ._http_clients import Destination
 from ._select import Poll
 
-IDLE_ITERATIONS_MAX = 64  # without a wait; a task that keeps yielding may wait for another thread
+IDLE_ITERATIONS_MAX = 64  # the iterations without a wait after which other threads run, because a yielding task may wait for one
 
 if TYPE_CHECKING:
     _SelectorLoop = Any
@@ -37,6 +37,7 @@ class _Selector(_BaseSelector):  # type: ignore[misc]
         self._iterations = self._iterations + 1 if timeout == 0 else 0
         if self._iterations > IDLE_ITERATIONS_MAX and _threads.can_wait():
             _threads.sleep(0)
+
         self.poll.wanted = {each: select.POLLIN * (each in readers) | select.POLLOUT * (each in writers)
                             for each in readers | writers}
         ready = self.poll.wait(timeout)
@@ -75,6 +76,7 @@ class PrivateLoop(_SelectorLoop):  # type: ignore[misc]
             task = super().create_task(coroutine, **options)
         else:
             task = native.new_task(self, coroutine, self.new_hash(), options)
+
         if owner := _threads.agent_loop():
             owner.adopt_task(task)
         return task

@@ -25,6 +25,7 @@ class _Stream(random.Random):
             return int(fixed.getrandbits(k))
         if k < 0:
             raise ValueError("number of bits must be non-negative")
+
         note_draw()
         bits = 0
         for _ in range(0, k, 64):
@@ -76,6 +77,7 @@ def patch_random() -> None:
 
 def _seed_from_stream(self: random.Random, a: Any = None, version: int = 2) -> None:
     _original_seed(self, native.draw() if a is None else a, version)
+
     scope = ImportScope.current
     if scope and scope.installed_module:
         unseeded = next((each for each in scope.finders if isinstance(each, _Unseeded)), None)

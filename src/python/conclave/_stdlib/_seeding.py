@@ -11,7 +11,7 @@ Reseed = Callable[[str], None]
 # The unseeded generators of installed modules, by module and position. These modules are executed only once in a process.
 _installed: dict[str, Reseed] = {}
 _execution_seed = 0
-_seeds_given: dict[str, str] = {}  # to global generators during this execution, with the text about the first call
+_seeds_given: dict[str, str] = {}  # the seeds that global generators got in this execution, with the text about the first call
 
 
 class ImportScope:
@@ -44,7 +44,7 @@ def fixed_generator(library: str) -> Any:
 
 
 def note_draw() -> None:
-    """For numbers that no explicit seed has fixed."""
+    """Call it for each draw of a number that no explicit seed has fixed."""
     module = ImportScope.current and ImportScope.current.installed_module
     if module and module.partition(".")[0] not in sys.stdlib_module_names:
         _warnings.drawing_modules.add(module)

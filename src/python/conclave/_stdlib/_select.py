@@ -9,7 +9,7 @@ from .._interpreter._warnings import refused
 from .._loop import _threads
 from .._native import native
 
-FIRST_DESCRIPTOR = 1 << 30  # of simulated sockets; above all real ones
+FIRST_DESCRIPTOR = 1 << 30  # the first descriptor of simulated sockets, above all real ones
 real_select, real_poll = select.select, select.poll
 
 
@@ -44,6 +44,7 @@ class Poll:
     def poll(self, milliseconds: float | None = None) -> list[tuple[int, int]]:
         if _is_simulated():
             return self.wait(None if milliseconds is None or milliseconds < 0 else milliseconds / 1000, reports_hangups=True)
+
         real = real_poll()
         for number, events in self.wanted.items():
             real.register(number, events)
@@ -58,6 +59,7 @@ class Poll:
         def ready() -> list[tuple[int, int]]:
             return [(number, events) for number, state in states.items()
                     if number in self.wanted and (events := _events(state, self.wanted[number], reports_hangups))]
+
         signals = [self._interruption, *(state.changed for state in states.values() if state)]
         _threads.wait_until(lambda: self._interrupted or ready(), signals, seconds, "select()")
         self._interrupted = False
@@ -85,12 +87,14 @@ class _Select:
             return real_select(readers, writers, others, timeout)
         if timeout is not None and timeout < 0:
             raise ValueError(f"expected a timeout of 0 or more seconds, found {timeout}")
+
         poll = Poll()
         groups = {event: [(_descriptor(file), file) for file in files]
                   for event, files in ((select.POLLIN, readers), (select.POLLOUT, writers), (select.POLLPRI, others))}
         for event, files in groups.items():
             for number, _ in files:
                 poll.register(number, poll.wanted.get(number, 0) | event)
+
         ready = dict(poll.wait(timeout))
         if select.POLLNVAL in ready.values():
             raise OSError(errno.EBADF, os.strerror(errno.EBADF))

@@ -14,7 +14,7 @@ from .._net._socket_options import SocketOptions
 from .._net._transports import Server
 from ._differences import note_difference
 
-RECEIVE_BUFFER_BYTES = 1 << 18  # of a stream
+RECEIVE_BUFFER_BYTES = 1 << 18  # the receive buffer of a stream
 
 
 class SocketState(asyncio.Protocol):
@@ -25,7 +25,7 @@ class SocketState(asyncio.Protocol):
         self.changed = Signal()
         self.port = 0
         self.type = socket.SOCK_STREAM
-        self.descriptors = 0  # that refer to it
+        self.descriptors = 0  # the number of descriptors that refer to it
         self.options = SocketOptions()
         self.blocks = True  # without O_NONBLOCK
         self.transport: Any = None
@@ -33,7 +33,7 @@ class SocketState(asyncio.Protocol):
         self.received = bytearray()
         self.reads_at_end = ReadsAtEnd()
         self.arrivals: collections.deque[Any] = collections.deque()  # datagrams with their senders, or new connections
-        self.error: OSError | None = None  # that the next operation reports
+        self.error: OSError | None = None  # the error that the next operation reports
         self.connecting = self.at_end = self.write_ended = self.closed = self._writing_paused = False
         self.is_broken = False  # by a reset or a timeout
         self.owes_connect_result = False  # a connect() has returned EINPROGRESS
@@ -59,10 +59,12 @@ class SocketState(asyncio.Protocol):
         """Streams that do not listen yet can have one port if they all reuse it."""
         if self.port:
             raise os_error(errno.EINVAL)
+
         if self.type == socket.SOCK_DGRAM:
             self._note_shared_port(address[1], self.network.endpoints)
             self.network.open_endpoint(lambda: self, address, None)
             return
+
         self._note_shared_port(address[1], self.network.servers)
         port = self.network.bind(address, self.network.servers)
         for other in self.network.sockets.values() if address[1] else ():
@@ -86,6 +88,7 @@ class SocketState(asyncio.Protocol):
     def listen(self, backlog: int) -> None:
         if self.transport:
             raise os_error(errno.EINVAL)
+
         self._backlog, self.at_end = max(backlog, 0), False
         if not self.server:
             self._note_shared_port(self.port, self.network.servers)
@@ -107,6 +110,7 @@ class SocketState(asyncio.Protocol):
             del self.received[:len(data)]
         if inflow:
             inflow.read(len(data))
+
         if len(self.received) < RECEIVE_BUFFER_BYTES:
             self.transport.resume_reading()
         return data

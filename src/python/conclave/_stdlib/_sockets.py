@@ -13,7 +13,7 @@ from ._differences import note_difference
 from ._select import FIRST_DESCRIPTOR
 from ._socket_state import PairEnd, SocketState
 
-SEND_BYTES_MAX = 1 << 20  # that one send() takes
+SEND_BYTES_MAX = 1 << 20  # the most that one send() takes
 _FLAGS = int(socket.MSG_DONTWAIT | socket.MSG_PEEK | socket.MSG_WAITALL | socket.MSG_NOSIGNAL | socket.MSG_MORE)
 
 if TYPE_CHECKING:
@@ -32,6 +32,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
         self._io_refs, self._closed = 0, False
         self.type = socket.SOCK_STREAM if type == -1 else socket.SocketKind(type & ~(socket.SOCK_NONBLOCK | socket.SOCK_CLOEXEC))
         self.timeout = 0.0 if type != -1 and type & socket.SOCK_NONBLOCK else socket.getdefaulttimeout()
+
         self._network = _threads.agent_loop().network
         self._is_detached = True  # until it has a descriptor
         if fileno is None:
@@ -69,7 +70,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
         return self._state
 
     def _settings(self) -> SocketState:
-        """They stay available after an event loop has taken the socket over."""
+        """The socket's settings stay available after an event loop has taken the socket over."""
         if self._closed and self.fileno() < 0:
             raise os_error(errno.EBADF)
         return self._state
@@ -77,17 +78,19 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
     def _wait(self, ready: Callable[[], bool], operation: str, flags: int = 0, waited: float = 0) -> None:
         if unknown := int(flags) & ~_FLAGS:
             raise refused(f"the flag {socket.MsgFlag(unknown).name or unknown} of socket.{operation}() is outside the simulation")
+
         timeout: float | None = 0 if flags & socket.MSG_DONTWAIT or not self.timeout else self.timeout - waited
         if self._blocks(flags):
             timeout = self._state.options.timeout_seconds("SO_SNDTIMEO" if operation in ("send", "connect") else "SO_RCVTIMEO")
         if not _threads.wait_until(ready, [self._state.changed], timeout, f"socket.{operation}()"):
             raise TimeoutError("timed out") if self.timeout and not flags & socket.MSG_DONTWAIT else os_error(errno.EAGAIN)
+
         if self._state.closed and not self._is_shut_down:
             note_difference(f"close() has ended the {operation}() of another thread, which on Linux needs shutdown()")
         self._open_state()
 
     def _blocks(self, flags: int) -> bool:
-        """In the kernel. Python implements a timeout with calls that do not block."""
+        """Whether the call would block in the kernel. Python implements a timeout with calls that do not block."""
         return self.timeout is None and self._state.blocks and not flags & socket.MSG_DONTWAIT
 
     def _transport(self, error_without: int = errno.ENOTCONN) -> Any:
@@ -164,6 +167,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
             self._wait(state.is_readable, "accept")
         if not (state.server and state.arrivals):
             raise os_error(errno.EINVAL)
+
         accepted = SimulatedSocket(fileno=_new_descriptor(state.arrivals.popleft()))
         if inflow := accepted._state.transport.inflow:
             inflow.accept()
@@ -177,10 +181,12 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
             self._network.endpoints.pop(state.port, None)
             self._network.open_endpoint(lambda: state, (None, state.port), address)
             return
+
         if state.owes_connect_result and not state.connecting:
             state.owes_connect_result = False
             if state.transport or state.error:
                 return state.raise_error()
+
         state.connect(*address)
         if not (self.timeout or self._blocks(0)):
             state.owes_connect_result = True
@@ -203,6 +209,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
             if how != socket.SHUT_RD:
                 state.transport.write_eof()
                 state.write_ended = True
+
         state.at_end |= how != socket.SHUT_WR
         state.changed.notify()
 
@@ -234,6 +241,7 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
             transport.sendto(content, address)
             self._state.raise_error()
             return len(content)
+
         self._wait(self._state.is_writable, "send", flags, waited)
         self._state.raise_error()
         if self._state.write_ended:
@@ -244,17 +252,20 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
     def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Any]:
         if size < 0:
             raise ValueError(f"expected a size of 0 or more bytes, found {size}")
+
         self._transport()
         state, peek = self._state, bool(flags & socket.MSG_PEEK)
         self._wait(state.is_readable, "recv", flags)
         if state.arrivals:
             data, sender = state.arrivals[0] if peek else state.arrivals.popleft()
             return data[:size], sender
+
         if not state.received:
             if not isinstance(state.error, BrokenPipeError):  # the stream had ended before its reset
                 state.raise_error()
             state.reads_at_end.note()
             return b"", None
+
         data = state.take(size, peek)
         wants_all = flags & socket.MSG_WAITALL and self._blocks(flags) and not peek
         while wants_all and len(data) < size and (more := self.recv(size - len(data))):

@@ -46,9 +46,11 @@ def _when_unlocked(connection: Any, sql: str, call: Callable[..., Any], *argumen
     if _cleanup.is_crashing():
         raise sqlite3.OperationalError("the agent has crashed")
     _check_thread(connection)
+
     if (commits := connection._conclave_commits) and isinstance(sql, str):
         is_script = call.__name__ == "executescript"
         call, arguments = commits.execute, (connection, sql, functools.partial(call, *arguments), is_script)
+
     waited, timeout, pragma = 0.0, connection._conclave_pragmas.get("busy_timeout", 0) / 1000, pragma_in(sql)
     for attempt in itertools.count():
         try:
@@ -56,6 +58,7 @@ def _when_unlocked(connection: Any, sql: str, call: Callable[..., Any], *argumen
         except sqlite3.OperationalError as error:
             if str(error) != BUSY or waited >= timeout or not _threads.can_wait() or not would_wait(connection, sql):
                 raise
+
         delay = min(RETRY_SECONDS[min(attempt, len(RETRY_SECONDS) - 1)], timeout - waited)
         _threads.sleep(delay)
         waited += delay + 1e-9
@@ -65,10 +68,12 @@ def _call_pragma(connection: Any, name: str, sql: str, call: Callable[[], Any]) 
     """A fixed pragma has the program's value for the time of this call."""
     if name == "wal_checkpoint" and any(mode in sql.lower() for mode in ("full", "restart", "truncate")):
         note_difference("PRAGMA wal_checkpoint does not wait for other connections")
+
     if name not in connection._conclave_pragmas:
         return call()
     if name == "synchronous" and connection.in_transaction:  # it cannot change there
         return sqlite3.Cursor.execute(call(), f"SELECT {connection._conclave_pragmas[name]} AS synchronous")
+
     query(connection, f"PRAGMA {name} = {connection._conclave_pragmas[name]}")
     try:
         return call()
@@ -142,7 +147,7 @@ class _Cursor(_Base):  # type: ignore[misc]
 class _Connection(_Base):  # type: ignore[misc]
     _conclave_pragmas: dict[str, int] = {}  # the program's values of _FIXED_PRAGMAS
     _conclave_thread: int | None = None  # the only one that may use it
-    _conclave_has_functions = False  # of the program
+    _conclave_has_functions = False  # whether the program has created functions
     _conclave_commits: Commits | None = None
 
     def cursor(self, factory: Any = sqlite3.Cursor) -> Any:
@@ -204,17 +209,20 @@ def _connect(database: Any, *arguments: Any, **options: Any) -> Any:
     names = ("timeout", "detect_types", "isolation_level", "check_same_thread", "factory", "cached_statements", "uri")
     options |= dict(zip(names, arguments))
     timeout, factory = options.pop("timeout", 5.0), _mixed(_Connection, options.pop("factory", sqlite3.Connection))
+
     connection = _real_connect(database, timeout=0 if isinstance(factory, type) else timeout, factory=factory, **options)
     _replace_functions(connection)
     if isinstance(connection, _Connection):
         _connections[connection] = native.running_agent()
         connection._conclave_commits = commits_of(database)
+
         is_application = getattr(_threads.agent_loop(), "is_application", False)
         for name in _FIXED_PRAGMAS:
             if is_application or name != "synchronous":
                 with contextlib.suppress(sqlite3.Error):
                     _fix_pragma(connection, name)
         query(connection, "PRAGMA writable_schema = RESET")  # a new connection has not read the schema yet
+
         if not connection._conclave_pragmas.get("busy_timeout"):  # a subclass may have set it
             connection._conclave_pragmas = {**connection._conclave_pragmas, "busy_timeout": max(0, int(min(timeout * 1000, 2e9)))}
         if is_application and native.in_run() and options.get("check_same_thread", True):  # a protocol's handlers share it

@@ -30,12 +30,14 @@ class Commits:
     def before(self, connection: Any, sql: str, is_script: bool = False) -> None:
         keyword = _keyword(sql)
         self._rows_changed = connection.total_changes
+
         if connection.in_transaction:
             commits = self.is_dirty and keyword in ("commit", "end", "release")
         elif keyword in _ROW_CHANGES:
             commits = is_script or connection.isolation_level is None or getattr(connection, "autocommit", None) is True
         else:
             commits = bool(_OTHER_CHANGE.match(sql) or (keyword == "with" and _HAS_ROW_CHANGE.search(sql)))
+
         self.is_dirty &= connection.in_transaction
         if commits:
             self._changes.prepare("commit", self._file)
@@ -44,6 +46,7 @@ class Commits:
         keyword = _keyword(sql)
         self.is_dirty |= connection.total_changes != self._rows_changed or bool(_OTHER_CHANGE.match(sql))
         self._rows_changed = connection.total_changes
+
         if self.is_dirty and (not connection.in_transaction or keyword == "commit"):  # `autocommit=False` begins the next at once
             self.is_dirty = False
             if keyword != "rollback":

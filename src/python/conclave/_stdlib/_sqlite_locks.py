@@ -38,12 +38,15 @@ def would_wait(connection: Any, sql: str) -> bool:
     """Requires that the statement has just failed with BUSY. A reader never waits for a writer, which may be waiting for it."""
     if _COMMIT.match(sql):
         return True
+
     if not connection.in_transaction and not _error_of(connection, "BEGIN IMMEDIATE"):  # only readers are in the way
         query(connection, "ROLLBACK")
         note_difference("a statement outside a transaction has waited for SQLite's readers, without keeping new readers out")
         return True
+
     if pragma_in(sql) == "journal_mode":  # it reads first
         return _error_of(connection, "PRAGMA schema_version") == BUSY
+
     # A checkpoint has this error exactly if the connection holds a lock on the database, in any journal mode.
     holds_lock = _error_of(connection, "PRAGMA main.wal_checkpoint") == "database table is locked"
     if not _error_of(connection, "PRAGMA database_list") and query(connection, "PRAGMA database_list")[-1][0] > 1:

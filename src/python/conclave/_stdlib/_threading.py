@@ -26,12 +26,14 @@ class Lock:
                 raise ValueError(f"expected a blocking call with a timeout of 0 or more seconds, found the timeout {timeout}")
             if timeout > threading.TIMEOUT_MAX:
                 raise OverflowError(f"expected a timeout of at most threading.TIMEOUT_MAX, found {timeout}")
+
         if not self._locked:
             self._locked = True
             return True
         if not blocking or timeout == 0:
             _threads.note_poll()
             return False
+
         wait = _threads.Wait("a lock, queue or event of threads")
         self._waits.append(wait)
         try:
@@ -99,6 +101,7 @@ def _start(described: Any) -> None:
         finally:
             del loop.started_threads[described]
             described._conclave_ended.set()
+
     thread = _threads.Thread(loop, described)
     _mark_started(thread)
     loop.started_threads[described] = None
