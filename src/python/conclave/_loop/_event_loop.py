@@ -174,7 +174,9 @@ class AgentLoop(_BaseLoop):  # type: ignore[misc]
     def call_exception_handler(self, context: dict[str, Any]) -> None:
         """A future reports its exception when it is destroyed, at no definite time. So the user's handler does not get that."""
         if self._exception_handler is None or "future" in context or not self.in_step() or is_collecting():
-            return self.default_exception_handler(context)
+            self.default_exception_handler(context)
+            return
+
         try:
             self._exception_handler(self, context)
         except Exception as error:

@@ -42,4 +42,5 @@ class Inbox:
         while self.readers:
             reader = self.readers.popleft()
             if not reader.done():
-                return reader.set_result(None)
+                reader.set_result(None)
+                return

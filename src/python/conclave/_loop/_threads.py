@@ -117,7 +117,8 @@ class Thread:
         """Calls it with a copy of the context and without a running loop. Returns when it has ended, or waits."""
         context = copy_context()
         if not _greenlet():
-            return self._enter(context.run, function)
+            self._enter(context.run, function)
+            return
 
         def job() -> None:
             try:

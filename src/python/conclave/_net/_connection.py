@@ -164,9 +164,11 @@ class Connection:
     def receive(self, packet: Any) -> None:
         if isinstance(packet, StreamCut):
             self._send(StreamReset(self.stream ^ 1))
-            return self._break(errno.ECONNRESET)
+            self._break(errno.ECONNRESET)
+            return
         if isinstance(packet, StreamReset):
-            return self._break(errno.ECONNREFUSED if self._opening else errno.ECONNRESET)
+            self._break(errno.ECONNREFUSED if self._opening else errno.ECONNRESET)
+            return
 
         if self._closed and isinstance(packet, StreamData) and packet.data and packet.offset >= self.received:
             self._ends_with_reset = True
@@ -245,7 +247,8 @@ class Connection:
 
         if self._ends_with_reset and not self._unsent:
             self.abort()
-            return self._user.on_sent()
+            self._user.on_sent()
+            return
         if self._end_unsent and not self._unsent:
             self._end_unsent, self._end_sent = False, True
             self._send_segment(b"")
@@ -282,7 +285,8 @@ class Connection:
     def _time_out(self) -> None:
         self._timer = None
         if self._unanswered == UNANSWERED_MAX:
-            return self._break(errno.ETIMEDOUT)
+            self._break(errno.ETIMEDOUT)
+            return
         if self._opening and self._unanswered == UNANSWERED_OPENS_OF_LINUX:
             note_difference("a connect() without an answer fails after 924.6 s, but on Linux after about 130 s")
 

@@ -59,7 +59,8 @@ def acknowledge(loop: Any, sender: int, packet: Any) -> None:
         key = sender, packet.stream
         connection = ports.connections.get(key)
         if not (connection or key in ports.held or (isinstance(packet, StreamOpen) and ports.admits(sender, packet))):
-            return ports.answer_without_connection(key, packet)
+            ports.answer_without_connection(key, packet)
+            return
 
         held = ports.held.setdefault(key, HeldStream())
         held.add(packet, connection.received if connection else 0)

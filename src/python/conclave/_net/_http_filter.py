@@ -59,7 +59,8 @@ class HttpFilter:
         while data:
             self._outgoing = self._outgoing or self._parser_for(data)
             if self._outgoing is None:
-                return self._write(data)
+                self._write(data)
+                return
             self._outgoing.buffer += data
             self._held += data
             data = self._advance(self._outgoing)

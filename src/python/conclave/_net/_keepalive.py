@@ -51,7 +51,9 @@ class Keepalive:
     def _time_out(self, idle_since: float) -> None:
         self._timer = None
         if self._unanswered >= self._options["TCP_KEEPCNT"]:
-            return self._give_up()
+            self._give_up()
+            return
+
         if idle_since == self._idle_since:
             if self._probe():
                 self._unanswered += 1

@@ -269,10 +269,11 @@ class StreamTransport(_Transport, asyncio.Transport):
             raise RuntimeError("write() is not possible after write_eof()")
 
         if self._write_error:
-            return self._lose(self._write_error)
-        if self._filter and self._network.loop.can_act():
-            return self._filter.write(content)
-        self._write(content)
+            self._lose(self._write_error)
+        elif self._filter and self._network.loop.can_act():
+            self._filter.write(content)
+        else:
+            self._write(content)
 
     def _write(self, content: bytes) -> None:
         self.connection.write(content)

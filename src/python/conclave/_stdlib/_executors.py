@@ -67,7 +67,9 @@ class Workers:
             if not self._most:
                 remark("default_thread_pool", f"functions have waited for one of the {DEFAULT_WORKERS} threads of a default pool, "
                        "whose real size depends on the machine: give a ThreadPoolExecutor `max_workers`")
-            return self._queued.append((functools.partial(_threads.copy_context().run, job), future))
+            self._queued.append((functools.partial(_threads.copy_context().run, job), future))
+            return
+
         is_new = not self._idle
         thread = (self._loop and _threads.Thread(self._loop)) if is_new else self._idle.pop()
         if thread and is_new and self._name_prefix:
@@ -85,7 +87,11 @@ class Workers:
                 self._busy -= 1
             self._idle.append(thread)
             self._finished.notify()
-        return thread.run(work) if thread else work()
+
+        if thread:
+            thread.run(work)
+        else:
+            work()
 
     def shut_down(self, wait: bool, cancel: bool) -> None:
         while cancel and self._queued:

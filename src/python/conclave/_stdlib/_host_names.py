@@ -70,7 +70,9 @@ def _replace(simulated: Callable[..., Any]) -> None:
 
     @functools.wraps(simulated)
     def chosen(*arguments: Any, **options: Any) -> Any:
-        return (real if _outside.is_allowed() else simulated)(*arguments, **options)
+        function = real if _outside.is_allowed() else simulated
+        return function(*arguments, **options)
+
     setattr(socket, simulated.__name__, chosen)
 
 

@@ -91,7 +91,9 @@ def dup(descriptor: int) -> int:
 
 def close(descriptor: int) -> None:
     if descriptor >= FIRST_DESCRIPTOR:
-        return socket.socket(fileno=descriptor).close()
+        socket.socket(fileno=descriptor).close()
+        return
+
     _states().pop(descriptor).changed.notify()
     posix.close(descriptor)
 

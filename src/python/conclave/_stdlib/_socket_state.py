@@ -67,10 +67,11 @@ class SocketState(asyncio.Protocol):
 
         self._note_shared_port(address[1], self.network.servers)
         port = self.network.bind(address, self.network.servers)
-        for other in self.network.sockets.values() if address[1] else ():
-            if isinstance(other, SocketState) and (other.type, other.port) == (self.type, port):
-                if not any(self.options[name] and other.options[name] for name in ("SO_REUSEADDR", "SO_REUSEPORT")):
-                    raise os_error(errno.EADDRINUSE)
+        if address[1]:
+            for other in self.network.sockets.values():
+                if isinstance(other, SocketState) and (other.type, other.port) == (self.type, port):
+                    if not any(self.options[name] and other.options[name] for name in ("SO_REUSEADDR", "SO_REUSEPORT")):
+                        raise os_error(errno.EADDRINUSE)
         self.port = port
 
     def _note_shared_port(self, port: int, taken: dict[int, Any]) -> None:

@@ -185,7 +185,8 @@ class SimulatedSocket(_RealSocket):  # type: ignore[misc]
         if state.owes_connect_result and not state.connecting:
             state.owes_connect_result = False
             if state.transport or state.error:
-                return state.raise_error()
+                state.raise_error()
+                return
 
         state.connect(*address)
         if not (self.timeout or self._blocks(0)):

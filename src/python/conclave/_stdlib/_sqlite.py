@@ -180,7 +180,10 @@ class _Connection(_Base):  # type: ignore[misc]
     def backup(self, target: Any, **options: Any) -> None:
         copy = functools.partial(super().backup, target, **options)
         commits = getattr(target, "_conclave_commits", None)
-        commits.replace_all(copy) if commits else copy()
+        if commits:
+            commits.replace_all(copy)
+        else:
+            copy()
 
     def close(self) -> None:
         _check_thread(self)
@@ -267,7 +270,10 @@ def _release(agent: int, are_its_own: bool) -> None:
     """A crash ends the agent's transactions."""
     for connection in [each for each, owner in _connections.items() if owner == agent]:
         with contextlib.suppress(sqlite3.Error):
-            (sqlite3.Connection.close if are_its_own else sqlite3.Connection.rollback)(connection)
+            if are_its_own:
+                sqlite3.Connection.close(connection)
+            else:
+                sqlite3.Connection.rollback(connection)
 
 
 def install() -> None:
