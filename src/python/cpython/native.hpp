@@ -25,7 +25,7 @@ struct Call {
   std::span<const Py> positional;
   Py keywords;  ///< null, or a tuple of names, whose values follow the positional ones
 
-  /// Calls use(name, value) for each.
+  /// Calls use(name, value) for each keyword.
   template <class Use>
   void for_keywords(const Use& use) const {
     const Py* values = positional.data() + positional.size();

@@ -71,6 +71,7 @@ Object take_exception() {
   api.PyErr_Fetch(&type, &value, &traceback);
   api.PyErr_NormalizeException(&type, &value, &traceback);
   if (traceback) api.PyException_SetTraceback(value, traceback);
+
   api.Py_DecRef(type);
   api.Py_DecRef(traceback);
   return value ? Object::own(value) : throw std::logic_error("a call of Python failed without an exception");
@@ -128,6 +129,7 @@ std::vector<Object> elements_of(Py object) {
   const bool refused = is_instance(object, api.PyUnicode_Type) || is_instance(object, api.PyDict_Type);
   Py made = refused ? nullptr : api.PySequence_Tuple(object);
   if (!made) wrong_type(object, "a sequence");
+
   const Object tuple = Object::own(made);
   std::vector<Object> elements;
   elements.reserve(static_cast<std::size_t>(api.PyTuple_Size(made)));
@@ -167,6 +169,7 @@ void from_python(Py object, std::string& value) {
     value.assign(text, static_cast<std::size_t>(size));
     return;
   }
+
   api.PyErr_Clear();
   value = bytes_of(Object::own(api.PyUnicode_AsEncodedString(object, "utf-8", kKeepBytes)).get(), "a str");
 }

@@ -71,7 +71,7 @@ class Object {
   explicit operator bool() const { return object_ != nullptr; }
   bool is_none() const { return object_ == api.none; }
 
-  /// An attribute.
+  /// Returns an attribute.
   Object operator[](const char* name) const { return own(api.PyObject_GetAttrString(object_, name)); }
   /// Calls the object. Arguments are converted with to_python().
   template <class... Arguments>
@@ -126,7 +126,7 @@ inline Object tuple_item(Py tuple, PySize position) {
   return Object::borrow(api.PyTuple_GetItem(tuple, position));
 }
 
-/// Both set the error indicator, and throw Raised.
+/// Both functions set the error indicator, and throw Raised.
 [[noreturn]] void raise_exception(const Object& exception);
 [[noreturn]] void raise_runtime_error(std::string_view text);
 
@@ -134,7 +134,7 @@ inline Object tuple_item(Py tuple, PySize position) {
 Object runtime(const char* name);
 /// Takes the exception that made a call throw Raised.
 Object take_exception();
-/// Takes it, and returns its message and traceback.
+/// Takes that exception, and returns its message and traceback.
 std::string take_exception_text();
 
 // To Python. Times and durations become seconds, sequences become tuples, and kNobody and a blank signature become

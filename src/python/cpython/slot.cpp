@@ -4,6 +4,7 @@ namespace conclave::python {
 
 Slot::Slot(const Object& type, const char* name) : name_(name) {
   if (!api.layouts_are_known) return;
+
   const Object instance = blank_instance(type), marker = Object::own(api.PyDict_New());
   set_by_name(instance, marker);
   for (const std::size_t words = type["__basicsize__"].as<std::size_t>() / sizeof(void*); word_ < words; word_++)

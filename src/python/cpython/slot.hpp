@@ -13,7 +13,7 @@ class Slot {
   /// Finds the attribute's position by setting it in a blank instance. `name` must outlive this object.
   Slot(const Object& type, const char* name);
 
-  /// Both require an instance of the class. An attribute that is not set reads as None.
+  /// Both functions require an instance of the class. An attribute that is not set reads as None.
   Py get(const Object& instance) const {
     if (word_ == kUnknownPosition) return get_by_name(instance);
     return place(instance) ? place(instance) : api.none;

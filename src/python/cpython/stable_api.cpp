@@ -15,7 +15,7 @@ namespace conclave::python {
 
 namespace {
 
-/// Raise it when the tests in tests/cli/python pass on a later version.
+/// Raise this number when the tests in tests/cli/python pass on a later version.
 constexpr int kNewestTestedMinor = 15;
 
 /// Prints the interpreter's path, its version, whether it is supported, and possible paths of its library. The
@@ -47,6 +47,7 @@ void* open_shared_library(std::istream& paths, const std::string& program, const
     if (void* library = ::dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL)) return library;
     if (problem.empty() && ::access(path.c_str(), F_OK) == 0) problem = ::dlerror();
   }
+
   if (!problem.empty()) throw UserError(fmt::format("cannot load the shared library of {}: {}", program, problem));
   throw UserError(
       fmt::format("{0} has no shared library libpython{1}.so.1.0\n"
@@ -90,6 +91,7 @@ void start_interpreter() {
         fmt::format("{} (version {}) is not supported: set CONCLAVE_PYTHON to CPython 3.10 or later, in a "
                     "build that is not free-threaded",
                     program, version));
+
   api.layouts_are_known = is_tested(version);
   api.minor_version = std::stoi(version.substr(version.find('.') + 1));
   if (!api.layouts_are_known)
@@ -97,14 +99,18 @@ void start_interpreter() {
                "note: this release of Conclave was tested up to Python 3.{}, and {} is version {}. It runs without "
                "its shortcuts, and so more slowly. If it fails, set CONCLAVE_PYTHON to an older interpreter.\n",
                kNewestTestedMinor, program, version);
+
   resolve(open_shared_library(description, program, version));
+
   // LeakSanitizer does not scan Python's arenas, so it would report everything that only Python refers to.
   if (void* disable = ::dlsym(RTLD_DEFAULT, "__lsan_disable")) reinterpret_cast<void (*)()>(disable)();
+
   ::setenv("PYTHONHASHSEED", "0", 1);
   ::unsetenv("PYTHONOPTIMIZE");  // it would remove the assertions of installed protocols
   ::setenv("PYTHONUTF8", "1", 1);
   // Threads of numerical libraries do not survive fork(), and their number changes the rounding of sums.
   for (const char* name : {"OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"}) ::setenv(name, "1", 1);
+
   api.Py_SetProgramName(api.Py_DecodeLocale(program.c_str(), nullptr));  // by this path it finds a virtual environment
   api.Py_InitializeEx(0);
 }

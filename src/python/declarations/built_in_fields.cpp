@@ -52,12 +52,13 @@ void integer_from_python(Py object, FieldReference field) {
   std::memcpy(field.address, &bits, field.type->shape.size);
 }
 
-/// Room for these avoids most reallocations.
+/// Room for this many members avoids most reallocations.
 constexpr std::size_t kUsualMembers = 8;
 
-/// Names and values in turn.
+/// Returns a flat list in which names and values alternate.
 std::vector<Object> named_values_of(Py object) {
   if (object->type != api.PyDict_Type) return elements_of(runtime("named_values")(object).get());
+
   std::vector<Object> entries;
   entries.reserve(2 * kUsualMembers);
   Py name = nullptr, value = nullptr;
@@ -78,6 +79,7 @@ void members_from_python(Py object, const Show& show) {
     members.push_back(member);
   });
   show(collect);
+
   const std::vector<Object> given = named_values_of(object);
   for (std::size_t i = 0; i + 1 < given.size(); i += 2) {
     const auto name = given[i].as<std::string>();
@@ -97,6 +99,7 @@ void container_from_python(Py object, FieldReference field) {
   if (shape.kind == FieldKind::list) items = elements_of(object);
   if (shape.kind == FieldKind::map) items = elements_of(runtime("sorted_entries")(Object::borrow(object)).get());
   if (shape.kind == FieldKind::optional && object != api.none) items.push_back(Object::borrow(object));
+
   shape.clear(field.address);
   std::size_t next = 0;
   FieldCallback fill([&](std::string_view, FieldReference item) { field_from_python(items[next++].get(), item); });
@@ -108,12 +111,14 @@ void container_from_python(Py object, FieldReference field) {
 Object field_to_python(FieldReference field, SignedIntegers integers) {
   Object simple;
   if (with_simple_field(field, [&](const auto& value) { simple = to_python(value); })) return simple;
+
   const codec::FieldShape& shape = field.type->shape;
   if (integers == SignedIntegers::millionths && field.type == &codec::FieldOf<std::int64_t>::type())
     return to_python(static_cast<double>(*static_cast<const std::int64_t*>(field.address)) / 1e6);
   if (shape.kind == FieldKind::signed_integer || shape.kind == FieldKind::unsigned_integer)
     return integer_to_python(field);
   if (shape.kind == FieldKind::record) return to_python(shape.get_record(field.address));
+
   if (!shape.show) throw WrongType("this type of field cannot be read from Python");
   std::string names;
   std::vector<Object> items;
@@ -122,6 +127,7 @@ Object field_to_python(FieldReference field, SignedIntegers integers) {
     items.push_back(field_to_python(item, integers));
   });
   shape.show(field.address, collect);
+
   if (shape.kind == FieldKind::optional) return items.empty() ? none() : items.front();
   if (shape.kind == FieldKind::list) return to_python(items);
   return shape.kind == FieldKind::map ? runtime("read_only_map")(items) : runtime("structure")(names, items);
@@ -129,6 +135,7 @@ Object field_to_python(FieldReference field, SignedIntegers integers) {
 
 void field_from_python(Py object, FieldReference field) {
   if (with_simple_field(field, [&](auto& value) { from_python(object, value); })) return;
+
   const codec::FieldShape& shape = field.type->shape;
   switch (shape.kind) {
     case FieldKind::signed_integer:

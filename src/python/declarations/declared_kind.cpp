@@ -67,6 +67,7 @@ DeclaredKind::DeclaredKind(const Object& declaration)
   const auto role_name = declaration["role"].as<std::string>();
   for (const auto& [choice, choice_name] : Choices<MessageRole>::kNames)
     if (choice_name == role_name) role = choice;
+
   const auto body_name = declaration["python_class"]["_body_field"].as<std::string>();
   const auto made = std::make_shared<DeclaredRecord>(*this);
   for (std::size_t i = 0; i < field_types.size(); i++) {
@@ -75,6 +76,7 @@ DeclaredKind::DeclaredKind(const Object& declaration)
     if (field_types[i].form == Form::record && field_names[i] == body_name) body_field = i;
   }
   blank = made;
+
   name = own_name;
   tag = user_record_tag(own_name);
   decision = declaration["decision"].as<bool>();

@@ -32,7 +32,7 @@ struct DeclaredKind : RecordType {
   std::vector<DeclaredType> field_types;
   std::vector<std::string> labels;  ///< the fields by which faults select a message, and which they do not alter
   std::optional<std::size_t> signature_field;
-  std::optional<std::size_t> body_field;  ///< of an envelope
+  std::optional<std::size_t> body_field;  ///< set only for an envelope
   bool signed_on_send = false;
   bool converted = false;  ///< it has fields that `conclave/_declarations/_conversions.py` converts
   MessageRole role = MessageRole::none;

@@ -28,6 +28,7 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
     return written;
   };
   const auto option = [&](const char* name) { return known_option(name, kept(name)); };
+
   traits_ = {.reads = kept("_reads_text"),
              .applies_if = condition("applies_if"),
              .links = static_cast<LinkAssumption>(choice("links")),
@@ -67,10 +68,12 @@ DeclaredTraits::DeclaredTraits(const Object& declared, const ParamTable& options
                       .addresses_groups = flag("addresses_groups"),
                       .part = flag("per_instance") ? JudgedPart::instance : JudgedPart::run};
   reads_text(traits_.reads);  // throws if it is malformed
+
   promises_ = {.checks = declared["promises"].is_none() ? std::string_view() : kept("_promises_text"),
                .timers = kept("_timers_text")};
-  promises_text(promises_);  // likewise
+  promises_text(promises_);  // throws if it is malformed
   for (const std::string_view timer : promised_timers(promises_)) known_option("timers", timer);
+
   fault_options_ = {.intervals = std::string(kept("_intervals_text")), .off_if = std::string(condition("off_if"))};
   for (const std::string& interval : fault_options_.interval_names()) known_option("intervals", interval);
 }

@@ -11,16 +11,19 @@ thread_local int items_depth = 0;
 /// Reads what precedes the items, and returns their number.
 std::size_t decode_count(DeclaredItems& value, codec::Decoder& decoder) {
   if (value.type->form == Form::tuple) return value.type->parts.size();
+
   if (value.type->form == Form::optional) {
     bool present = false;
     decoder.get(present);
     return present ? 1 : 0;
   }
+
   if (value.type->form == Form::any) {
     decoder.get(value.tag);
     if (value.tag > any_types().size()) decoder.fail();
     return value.tag > 0 ? 1 : 0;
   }
+
   std::uint32_t length = 0;
   decoder.get(length);
   if (length > kSequenceLengthMax) decoder.fail();
@@ -73,6 +76,7 @@ void DeclaredItems::encode(codec::Encoder& encoder) const {
 void DeclaredItems::decode(codec::Decoder& decoder) {
   items.clear();
   const std::size_t count = decode_count(*this, decoder);
+
   if (++items_depth > kValueDepthMax) decoder.fail();
   for (std::size_t i = 0; i < count && decoder.ok(); i++)
     items.emplace_back(DeclaredValue::blank(type_at(i))).decode(decoder);
@@ -83,15 +87,17 @@ void DeclaredItems::print(codec::Printer& printer) const {
   if (type->form == Form::optional || type->form == Form::any)
     return items.empty() ? printer.put(std::optional<bool>()) : printer.put(items.front());
   if (type->form != Form::map) return printer.put(items);
+
   std::vector<std::pair<const DeclaredValue&, const DeclaredValue&>> entries;
   for (std::size_t i = 0; i + 1 < items.size(); i += 2) entries.emplace_back(items[i], items[i + 1]);
   printer.put_entries(entries, type->parts.front().form == Form::text);
 }
 
 void DeclaredItems::edit(codec::Editing& editing, std::string_view name) {
-  const std::size_t stride = type->form == Form::map ? 2 : 1;  // keys stay
+  const std::size_t stride = type->form == Form::map ? 2 : 1;  // the keys of a map are not edited
   std::vector<DeclaredValue> elements = type->form == Form::set ? items : std::vector<DeclaredValue>();
   for (std::size_t i = stride - 1; i < items.size(); i += stride) items[i].edit(editing, name);
+
   // A set whose elements have only changed places is the same set, so it must keep its bytes.
   if (!elements.empty() && encoded_elements(elements) == encoded_elements(items)) items = std::move(elements);
 }

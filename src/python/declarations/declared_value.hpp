@@ -41,7 +41,7 @@ struct DeclaredType {
 
 /// The types that a value of the form `any` can have. Its tag is the position here plus 1, or 0 for None.
 const std::vector<DeclaredType>& any_types();
-/// Values within values within a field at most.
+/// The deepest nesting of values within a field.
 inline constexpr int kValueDepthMax = 32;
 
 struct DeclaredValue;
@@ -49,12 +49,12 @@ struct DeclaredValue;
 /// The content of an optional, list, set, tuple, map or `any`. A map has keys and values in turn.
 struct DeclaredItems {
   using CodesItself = void;
-  /// Empty, or the blank members of a tuple.
+  /// Makes empty content, or the blank members of a tuple.
   explicit DeclaredItems(const DeclaredType& declared);
 
   const DeclaredType* type;
   std::vector<DeclaredValue> items;
-  std::uint8_t tag = 0;  ///< of `any`
+  std::uint8_t tag = 0;  ///< used only by the form `any`
 
   /// The type of the item at this position.
   const DeclaredType& type_at(std::size_t position) const;
@@ -71,7 +71,7 @@ struct DeclaredValue {
                Duration, RecordPtr, DeclaredItems>
       content;
 
-  /// Zero, empty or absent. Borrows the type.
+  /// Returns a value that is zero, empty or absent. It borrows the type.
   static DeclaredValue blank(const DeclaredType& type);
 
   void encode(codec::Encoder& encoder) const;

@@ -28,7 +28,7 @@ constexpr ParamKind kWrittenValue{
     .section = []() -> const ParamTable* { return nullptr; },
     .counts = false};
 
-/// For people, and in JSON Schema; in the order of OptionForm.
+/// The name of each form for people and in JSON Schema, in the order of OptionForm.
 constexpr std::pair<std::string_view, std::string_view> kFormNames[] = {{"true or false", "boolean"},
                                                                         {"integer", "integer"},
                                                                         {"number", "number"},
@@ -52,16 +52,18 @@ std::optional<Number> read_number(const Value& value, std::string_view expected,
   const bool percent = std::is_floating_point_v<Number> && digits.ends_with('%');
   if (percent) digits.remove_suffix(1);
   while (percent && digits.ends_with(' ')) digits.remove_suffix(1);
+
   Number number{};
   const auto [end, failed] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
   if (value.is_scalar() && (percent || !value.quoted) && failed == std::errc() &&
       end == digits.data() + digits.size() && std::isfinite(static_cast<double>(number)))
     return percent ? number / 100 : number;
+
   params_detail::wrong_type(value, expected, diagnostics);
   return std::nullopt;
 }
 
-/// None after an error. A duration is rewritten in its usual unit.
+/// Returns None after an error. A duration is rewritten in its usual unit.
 Object read_single(const PythonOption& option, Value& value, Diagnostics& diagnostics) {
   switch (option.form) {
     case OptionForm::flag: return to_python(ParamType<bool>::read(value, diagnostics));
@@ -74,6 +76,7 @@ Object read_single(const PythonOption& option, Value& value, Diagnostics& diagno
     }
     case OptionForm::text: break;
   }
+
   const std::optional<std::string> chosen = ParamType<std::string>::read(value, diagnostics);
   if (chosen && !option.choices.empty() && std::count(option.choices.begin(), option.choices.end(), *chosen) == 0)
     diagnostics.error(value.at, "unknown choice " + value.describe(), suggestion(*chosen, option.choices));
@@ -93,17 +96,19 @@ Object read_within_limits(const PythonOption& option, Value& value, Diagnostics&
 Object read_option(const PythonOption& option, Value& value, Diagnostics& diagnostics) {
   if (!option.list) return read_within_limits(option, value, diagnostics);
   if (!value.is_list()) params_detail::wrong_type(value, "a list", diagnostics);
+
   std::vector<Object> items;
   items.reserve(value.items.size());
   for (Value& item : value.items) items.push_back(read_within_limits(option, item, diagnostics));
   return to_python(items);
 }
 
-/// `least` or `most`: a number, or for a duration also a text with a unit.
+/// Reads `least` or `most`, which is a number, or for a duration also a text with a unit.
 std::optional<double> declared_limit(const Object& declaration, const char* which) {
   const Object limit = declaration[which];
   const auto written = limit["text"].as<std::optional<std::string>>();
   if (!written) return limit["number"].as<std::optional<double>>();
+
   Diagnostics found;
   if (const auto duration = ParamType<Duration>::read(Value::scalar(*written), found))
     return to_python(*duration).as<double>();
@@ -120,6 +125,7 @@ OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour
       submits_(submits) {
   if (declarations.size() > kOptionsMax)
     throw UserError(fmt::format("a component has at most {} options", kOptionsMax));
+
   if (relays_calls) defaults_.models.caller.retries = 0;
   if (calls_models) {
     put("caller", "provider, model, retries, fallbacks and the agent's budget", ParamKindOf<CallerOptions>::get(),
@@ -132,6 +138,7 @@ OptionTable::OptionTable(const std::vector<Object>& declarations, bool behaviour
         kWrittenValue, &defaults_, &defaults_.client);
     params_.back().type = fmt::format("options of `{}`", kEmbeddedClient);
   }
+
   for (const Object& declaration : declarations) add(declaration);
 }
 
@@ -141,6 +148,7 @@ void OptionTable::add(const Object& declaration) {
       declaration["name"].as<std::string>(), static_cast<OptionForm>(declaration["form"].as<std::uint8_t>()),
       declaration["is_list"].as<bool>(), declaration["choices"].as<std::vector<std::string>>(),
       declared_limit(declaration, "least"), declared_limit(declaration, "most")});
+
   const std::vector<std::string> taken = names();
   if (std::count(taken.begin(), taken.end(), option.name) > 0)
     throw UserError(fmt::format("every {} has an option `{}`: choose another name",
@@ -148,6 +156,7 @@ void OptionTable::add(const Object& declaration) {
                                 : submits_    ? "Client"
                                               : "behaviour",
                                 option.name));
+
   if (const auto written = declaration["default_yaml"].as<std::optional<std::string>>()) {
     Diagnostics found;
     fallback = parse_yaml(*written, found).value_or(Value());
@@ -155,6 +164,7 @@ void OptionTable::add(const Object& declaration) {
     if (!found.empty())
       throw UserError(fmt::format("the default of the option `{}`: {}", option.name, found.all().front().message));
   }
+
   put(option.name, declaration["meaning"].as<std::string>(), kWrittenValue, &defaults_, &fallback,
       declaration["required"].as<bool>(), {}, {});
   const auto& [type, json_type] = kFormNames[static_cast<std::size_t>(option.form)];
@@ -173,6 +183,7 @@ OptionValues OptionTable::values(const Value& written, Diagnostics& diagnostics)
   // A section that is given starts from the defaults of its type.
   if (const Value* caller = calls_models_ ? written.find("caller") : nullptr; caller && !caller->find("retries"))
     storage.models.caller.retries = defaults_.models.caller.retries;
+
   const Object declared = Object::own(api.PyDict_New());
   for (std::size_t i = 0; i < options_.size(); i++) {
     Value& value = storage.declared[i];
@@ -180,6 +191,7 @@ OptionValues OptionTable::values(const Value& written, Diagnostics& diagnostics)
     const Object converted = absent ? none() : read_option(options_[i], value, diagnostics);
     if (api.PyDict_SetItem(declared.get(), to_python(options_[i].name).get(), converted.get()) != 0) throw Raised();
   }
+
   if (submits_) check_client_options(storage.client, diagnostics);
   return {storage.selection, declared, write(&storage), calls_models_ ? std::optional(storage.models) : std::nullopt,
           submits_ ? std::optional(storage.client) : std::nullopt};

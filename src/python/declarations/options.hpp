@@ -12,7 +12,7 @@
 
 namespace conclave::python {
 
-/// Options that one component may declare.
+/// The most options that one component may declare.
 inline constexpr std::size_t kOptionsMax = 64;
 
 /// One option, as `conclave._declarations._options.Option` describes it.
@@ -21,16 +21,16 @@ struct PythonOption {
   std::string name;
   Form form{};
   bool list = false;
-  std::vector<std::string> choices;  ///< of a text; any if empty
+  std::vector<std::string> choices;  ///< the values that a text may have; any if empty
   std::optional<double> least, most;
 };
 
 struct OptionValues {
-  MessageOptions selection;  ///< of a behaviour: when it acts, and on which messages
+  MessageOptions selection;  ///< for a behaviour: when it acts, and on which messages
   Object declared;           ///< a dict of immutable values
   Value resolved;            ///< all options, defaults included
   std::optional<ModelAgentOptions> models{};
-  std::optional<Value> client{};  ///< of a protocol that submits requests, as written
+  std::optional<Value> client{};  ///< for a protocol that submits requests: its option `consensus_client`, as written
 };
 
 class OptionTable : public ParamTable {
@@ -44,7 +44,7 @@ class OptionTable : public ParamTable {
   OptionValues values(const Value& written, Diagnostics& diagnostics) const;
 
  private:
-  /// What ParamTable reads into. Declared options stay as they are written until values() converts them.
+  /// The object into which ParamTable reads. Declared options stay as they are written until values() converts them.
   struct Storage {
     MessageOptions selection;  ///< first, so that the offsets of message_params() apply
     std::array<Value, kOptionsMax> declared;

@@ -23,17 +23,18 @@ struct TypeLayout {
   Vectorcall* vectorcall;
 };
 
-/// Null unless the call has a positional argument for each field.
+/// Returns null unless the call has a positional argument for each field.
 Object construct_declared(Py type, const Call& call) {
   const DeclaredKind* kind = kind_of_class(type);
   const bool plain = kind && !call.keywords && call.positional.size() == kind->field_names.size();
   return plain ? new_record_object(type, call.positional) : Object();
 }
 
-/// Null unless the call has only keywords.
+/// Returns null unless the call has only keywords.
 Object construct_built_in(Py type, const Call& call) {
   const RecordType* kind = find_record_type(Object::borrow(type).attribute<"_kind">().as<std::string>());
   if (!kind || DeclaredKind::of(*kind) || !call.positional.empty()) return {};
+
   std::shared_ptr<Record> record = kind->make(nullptr);
   fields_from_python(call.keyword_dict().get(), *record);
   Object instance = Object::own(slot_function<TypeFunction>(type, kNewSlot)(type, tuple_of({}).get(), nullptr));
@@ -62,6 +63,7 @@ Object new_record_object(Py type, std::span<const Py> values) {
       api.layouts_are_known &&
       Object::borrow(api.PyTuple_Type)["__basicsize__"].as<std::size_t>() == sizeof(PyObject) + sizeof(PySize);
   if (only_items) return filled_tuple(api.PyType_GenericAlloc(type, std::ssize(values)), values);
+
   const Object arguments = tuple_of(std::array{tuple_of(values).get()});
   return Object::own(slot_function<TypeFunction>(api.PyTuple_Type, kNewSlot)(type, arguments.get(), nullptr));
 }
@@ -70,9 +72,11 @@ void shorten_construction(const Object& type) {
   if (!api.layouts_are_known) return;
   void* finalize = api.PyType_GetSlot(api.PyCoro_Type, kFinalizeSlot);
   if (!finalize || reinterpret_cast<TypeLayout*>(api.PyCoro_Type)->finalize != finalize) return;
+
   const Object members = type["__dict__"];
   for (Py name : {interned<"__new__">(), interned<"__init__">()})
     if (members.call<"__contains__">(name).as<bool>()) return;
+
   reinterpret_cast<TypeLayout*>(type.get())->vectorcall =
       kind_of_class(type.get()) ? &construct_record<construct_declared> : &construct_record<construct_built_in>;
 }

@@ -13,13 +13,13 @@ namespace conclave::python {
 
 namespace {
 
-/// Looked up, never walked.
+/// The map is never iterated, so the order of its pointers has no effect.
 std::map<Py, const DeclaredKind*>& kinds_by_class() {
   static std::map<Py, const DeclaredKind*> kinds;
   return kinds;
 }
 
-/// The last lookup in it. A message is usually sent right after it is made.
+/// The last lookup in kinds_by_class(). A message is usually sent right after it is made.
 std::pair<Py, const DeclaredKind*> last_found;
 
 Object declared_to_python(const DeclaredValue& value);
@@ -28,14 +28,17 @@ Object items_to_python(const DeclaredItems& value) {
   const Form form = value.type->form;
   if (form == Form::optional || form == Form::any)
     return value.items.empty() ? none() : declared_to_python(value.items.front());
+
   std::vector<Object> items;
   items.reserve(value.items.size());
   for (const DeclaredValue& item : value.items) items.push_back(declared_to_python(item));
+
   if (form == Form::set) return Object::own(api.PyFrozenSet_New(to_python(items).get()));
   static const Py json_array = runtime("JsonArray").release(), read_only_dict = runtime("ReadOnlyDict").release();
   if (form == Form::list && value.type->parts.front().form == Form::any)
     return Object::borrow(json_array)(to_python(items));
   if (form != Form::map) return to_python(items);
+
   Object map = Object::borrow(read_only_dict)();
   for (std::size_t i = 0; i + 1 < items.size(); i += 2)
     if (api.PyDict_SetItem(map.get(), items[i].get(), items[i + 1].get()) != 0) throw Raised();
@@ -48,7 +51,7 @@ Object declared_to_python(const DeclaredValue& value) {
                     value.content);
 }
 
-/// The position in any_types() plus 1.
+/// Returns the position of the object's type in any_types() plus 1, or 0 for None.
 std::uint8_t any_tag(Py object) {
   if (object == api.none) return 0;
   const bool record = kinds_by_class().contains(object->type);
@@ -58,6 +61,7 @@ std::uint8_t any_tag(Py object) {
       {api.PyTuple_Type, 7},   {api.PyDict_Type, 8},  {api.PyDictProxy_Type, 8}};
   for (const auto& [type, tag] : tags)
     if (!record && is_instance(object, type)) return tag;
+
   if (!record && !is_instance(object, runtime("Record").get()))
     wrong_type(object, "None, a bool, int, float, str, bytes, list, dict or message");
   return 6;
@@ -67,6 +71,7 @@ void read_declared(Py object, DeclaredValue& value, int depth);
 
 void read_items(Py object, DeclaredItems& value, int depth) {
   if (depth >= kValueDepthMax) throw WrongType(fmt::format("values are nested more than {} deep", kValueDepthMax));
+
   std::vector<Object> items;
   const Form form = value.type->form;
   if (form == Form::optional || form == Form::any) {
@@ -78,10 +83,12 @@ void read_items(Py object, DeclaredItems& value, int depth) {
     items =
         elements_of(runtime(form == Form::map ? "sorted_entries" : "sorted_elements")(Object::borrow(object)).get());
   }
+
   if (form == Form::tuple && items.size() != value.type->parts.size())
     throw WrongType(fmt::format("expected {} values, found {}", value.type->parts.size(), items.size()));
   if (items.size() > std::size_t{kSequenceLengthMax} * (form == Form::map ? 2 : 1))
     throw WrongType(fmt::format("a field holds at most {} elements", kSequenceLengthMax));
+
   value.items.clear();
   value.items.reserve(items.size());
   for (std::size_t i = 0; i < items.size(); i++)
@@ -116,10 +123,12 @@ Object instance_of(const DeclaredRecord& record) {
   std::vector<Object> values;
   values.reserve(record.values.size());
   for (const DeclaredValue& value : record.values) values.push_back(declared_to_python(value));
+
   if (record.kind().converted) {
     values = elements_of(record.kind().python_class.call<"_from_wire">(values).get());
     mutable_instances++;
   }
+
   std::vector<Py> items(values.size());
   std::transform(values.begin(), values.end(), items.begin(), [](const Object& value) { return value.get(); });
   return new_record_object(record.kind().python_class.get(), items);
@@ -145,6 +154,7 @@ const DeclaredKind* kind_of_class(Py python_class) {
 std::shared_ptr<DeclaredRecord> declared_from_python(Py object) {
   const DeclaredKind* known = kind_of_class(object->type);
   if (!known) return nullptr;
+
   const DeclaredKind& kind = *known;
   auto record = std::make_shared<DeclaredRecord>(static_cast<const DeclaredRecord&>(*kind.blank));
   bool canonical = !kind.signature_field && !kind.converted;  // a signature may still be filled in
@@ -159,6 +169,7 @@ std::shared_ptr<DeclaredRecord> declared_from_python(Py object) {
     }
     canonical = canonical && is_canonical(value, kind.field_types[i].form);
   }
+
   if (canonical) record->object = Object::borrow(object);
   return record;
 }
@@ -172,6 +183,7 @@ const Signature* signature_field(const Record& record) {
     const auto& values = static_cast<const DeclaredRecord&>(record).values;
     return kind->signature_field ? &std::get<Signature>(values[*kind->signature_field].content) : nullptr;
   }
+
   const Signature* found = nullptr;
   FieldCallback find([&](std::string_view, FieldReference field) {
     if (field.type->signature) found = static_cast<const Signature*>(field.address);
@@ -191,6 +203,7 @@ Object to_python(const RecordPtr& record) {
     static const Py wrap = runtime("wrap_built_in").release();
     return Object::borrow(wrap)(selecting_name(*record->type), handle_of(record));
   }
+
   const auto& declared = static_cast<const DeclaredRecord&>(*record);
   if (declared.object) return declared.object;
   const std::uint64_t mutable_before = mutable_instances;
@@ -202,6 +215,7 @@ Object to_python(const RecordPtr& record) {
 void from_python(Py object, RecordPtr& value) {
   value = object == api.none ? nullptr : declared_from_python(object);
   if (value || object == api.none) return;
+
   Py handle = api.PyObject_GenericGetAttr(object, interned<"_handle">());
   if (!handle) handle = (api.PyErr_Clear(), api.PyObject_GetAttr(object, interned<"_handle">()));  // a proxy
   const void* held = handle ? api.PyCapsule_GetPointer(Object::own(handle).get(), nullptr) : nullptr;

@@ -12,7 +12,7 @@ namespace conclave::python {
 
 /// From now on, instances of the class are records of this kind.
 void bind_class(DeclaredKind& kind, Object python_class);
-/// Null if the class is not bound.
+/// Returns null if the class is not bound.
 const DeclaredKind* kind_of_class(Py python_class);
 
 /// A new record that is not shared yet, or nullptr if the object is not of a declared kind.
@@ -28,14 +28,14 @@ Object handle_of(RecordPtr record);
 /// In the auction family, every signed 64-bit integer is an amount in millionths, which Python sees as a float.
 enum class SignedIntegers : std::uint8_t { plain, millionths };
 
-/// A field of any type. Structures become named tuples, lists become tuples, and maps are read-only.
+/// Converts a field of any type. Structures become named tuples, lists become tuples, and maps are read-only.
 Object field_to_python(FieldReference field, SignedIntegers integers = SignedIntegers::plain);
 /// A structure is read from a dict or a named tuple. Members that it lacks keep their values.
 void field_from_python(Py object, FieldReference field);
 /// Sets the fields of a record that a dict names.
 void fields_from_python(Py values, Record& record);
 
-/// Any value that could be a field of a record, such as a struct with a `fields` function.
+/// Converts any value that could be a field of a record, such as a struct with a `fields` function.
 template <class T>
 Object value_to_python(const T& value, SignedIntegers integers = SignedIntegers::plain) {
   return field_to_python({const_cast<T*>(&value), &codec::FieldOf<T>::type()}, integers);

@@ -14,8 +14,8 @@ class AccountKeepers {
   /// Requires the deployment of a `conclave.models.ModelAgent`.
   explicit AccountKeepers(const Deployment& deployment);
 
-  /// The named agent. Without one, the only provider that the run's ModelAgents can call, or else the first ModelAgent.
-  /// Throws UserError if that agent cannot answer this one's claims.
+  /// Returns the named agent. Without one, it returns the only provider that the run's ModelAgents can call, or else
+  /// the first ModelAgent. Throws UserError if that agent cannot answer this one's claims.
   AgentId keeper(std::optional<AgentId> named, const Roster& roster) const;
 
  private:
@@ -24,7 +24,7 @@ class AccountKeepers {
     std::string obstacle;  ///< why claims do not reach them; empty if they do
   };
 
-  std::vector<Candidates> groups_;  ///< of ModelAgents
+  std::vector<Candidates> groups_;  ///< the groups that run a ModelAgent
   std::optional<AgentId> sole_provider_;
 };
 

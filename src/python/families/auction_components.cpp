@@ -32,7 +32,7 @@ std::optional<Millionths> optional_amount_of(const Object& object) {
   return object.is_none() ? std::nullopt : std::optional(amount_of(object));
 }
 
-/// `conclave.auction.Bid`.
+/// The fields of a `conclave.auction.Bid`.
 struct BidView {
   std::uint64_t position = 0;
   ScoredBid bid;
@@ -46,7 +46,7 @@ struct BidView {
   }
 };
 
-/// `conclave.auction.Column`.
+/// The fields of a `conclave.auction.Column`.
 struct ColumnView {
   std::string of;
   bool higher_is_better = false;
@@ -96,7 +96,7 @@ class HostedStrategy final : public BiddingStrategy {
   const Roster& roster_;
   const AgentId self_;
   Random random_;
-  Time now_;  ///< of the latest request
+  Time now_;  ///< the time of the latest request
 };
 
 /// A component that checkers evaluate again. Each call gets the same random numbers.
@@ -127,6 +127,7 @@ class HostedMechanism final : public HostedFunction<Mechanism> {
     std::vector<BidView> views;
     views.reserve(bids.size());
     for (const ScoredBid& bid : bids) views.push_back({views.size(), bid});
+
     std::vector<Settled> settled;
     const bool returned = call([&](const Object& function, const Object& self) {
       for (const Object& award : elements_of(function(self, with_amounts(tasks), with_amounts(views)).get())) {
@@ -158,6 +159,7 @@ class HostedScoringRule final : public HostedFunction<ScoringRule> {
     std::vector<std::vector<Millionths>> rows(static_cast<std::size_t>(measured.rows()));
     for (Eigen::Index i = 0; i < measured.rows(); i++)
       for (Eigen::Index j = 0; j < measured.cols(); j++) rows[static_cast<std::size_t>(i)].push_back(measured(i, j));
+
     Scores scores{CriteriaMatrix::Zero(measured.rows(), measured.cols()), ScoreColumn::Zero(measured.rows())};
     call([&](const Object& function, const Object& self) {
       const auto parts =

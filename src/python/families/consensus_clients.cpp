@@ -26,7 +26,7 @@ namespace {
 
 /// The name of the clients' timers. The upper half of a timer's id is the first replica of the client's group.
 constexpr std::uint32_t kClientTimer = 0x4343;
-/// Unless `outstanding` is given. The client cannot derive it, because no workload says how the agent submits.
+/// The default of `outstanding`. The client cannot derive it, because no workload says how the agent submits.
 constexpr std::uint32_t kSubmittingSessions = 64;
 
 ConsensusClients& current_clients() {
@@ -62,9 +62,11 @@ std::vector<std::string> ConsensusClients::connect(const std::string& group) {
   if (replicas && (replicas->agents.count == 0 || replicas->agents.contains(deployment_.self)))
     throw UserError(fmt::format("submit(): `{}` is {}: expected a group of replicas", group,
                                 replicas->agents.count == 0 ? "empty" : "the agent's own group"));
+
   Value given = options_.is_map() ? options_ : Value::map();
   given.set("replicas", Value::scalar(group, true));
   if (!given.find("outstanding")) given.set("outstanding", ParamType<std::uint32_t>::write(kSubmittingSessions));
+
   Diagnostics found;
   ProtocolCatalog::Chosen client =
       ProtocolCatalog::configure(ProtocolCatalog::built_in_name(kEmbeddedClient), given, found);
@@ -72,6 +74,7 @@ std::vector<std::string> ConsensusClients::connect(const std::string& group) {
   if (found.empty()) check_same_layers(deployment_, *replicas, {}, found);
   if (!found.empty())
     throw UserError(fmt::format("submit(): {}; {}", found.all().front().message, found.all().front().hint));
+
   std::vector<std::string> warnings;
   Derivation(deployment_, fmt::format("agents.{}.{}", deployment_.group.name, deployment_.group.protocol), warnings)
       .apply(kEmbeddedClient, client);
@@ -89,6 +92,7 @@ std::uint64_t ConsensusClients::submit(const View& view, const std::string& grou
     request.subject = Digest::of(encoded.bytes);
     out.emit(CommandSubmitted{.request = request.number, .group_first = first, .command = command});
   }
+
   report_offer(first, view, request.number, out);
   step_client(first, view, request, out);
   return request.number;
@@ -106,17 +110,20 @@ bool ConsensusClients::handle(const View& view, const Input& input, Outbox& out)
   offered_.reset();
   if (const auto* request = std::get_if<Request>(&input))
     offered_ = offer_schedule(deployment_.estimate, view.self).counts_from(request->number, true_time(view));
+
   if (const auto* message = std::get_if<Message>(&input)) {
     if (!reply_in(message->body)) return false;
     const AgentId first = deployment_.roster.group_of(message->from).agents.first;
     if (clients_.contains(first)) step_client(first, view, input, out);
     return true;  // also a late reply to an earlier incarnation
   }
+
   if (const auto* timer = std::get_if<TimerFired>(&input); timer && timer->key.name == kClientTimer) {
     const AgentId first = agent(timer->key.id >> 32);
     if (clients_.contains(first)) step_client(first, view, TimerFired{{.id = timer->key.id & UINT32_MAX}}, out);
     return true;
   }
+
   // Replicas ignore numbers that they have seen, so an agent that has lost its state must continue above them.
   if (std::holds_alternative<Start>(input)) requests_ = static_cast<std::uint64_t>(nanoseconds(true_time(view)) / 1000);
   if (std::holds_alternative<Restarted>(input))
@@ -130,6 +137,7 @@ void ConsensusClients::step_client(AgentId group_first, const View& view, const 
   without_disk.disk = nullptr;
   clients_.at(group_first)->step(without_disk, input, wanted);
   out.spend(wanted.spent());
+
   for (Effect effect : wanted.effects()) {
     std::visit(
         [&](auto& each) {
@@ -137,6 +145,7 @@ void ConsensusClients::step_client(AgentId group_first, const View& view, const 
             each.key = {.name = kClientTimer, .id = std::uint64_t{index(group_first)} << 32 | each.key.id};
         },
         effect);
+
     if (const auto* emit = std::get_if<Emit>(&effect)) {
       out.emit(GroupAddressed{.group_first = group_first});
       if (const auto* completed = emit->event->as<RequestCompleted>()) results_.push_back(*completed);

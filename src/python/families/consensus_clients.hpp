@@ -18,12 +18,12 @@ namespace conclave::python {
 
 inline constexpr std::string_view kEmbeddedClient = "consensus_client";
 
-/// Reports what is wrong with the option `consensus_client` of such a protocol.
+/// Reports the mistakes in the option `consensus_client` of such a protocol.
 void check_client_options(const Value& written, Diagnostics& diagnostics);
 
 class ConsensusClients {
  public:
-  /// Borrows the options, and what the deployment refers to.
+  /// Borrows the options, and the objects to which the deployment refers.
   ConsensusClients(const Value& options, const Deployment& deployment) : options_(options), deployment_(deployment) {}
 
   /// Makes the client of a group unless it exists, and returns the warnings about its options. Throws UserError if the
@@ -46,7 +46,7 @@ class ConsensusClients {
   const Deployment deployment_;
   std::map<AgentId, std::unique_ptr<Protocol>> clients_;  ///< by the first replica of their groups
   std::uint64_t requests_ = 0;
-  std::optional<Time> offered_;  ///< if this step's input is a request of the workload
+  std::optional<Time> offered_;  ///< the time of the offer, if this step's input is a request of the workload
   std::deque<RequestCompleted> results_;
 };
 

@@ -16,7 +16,7 @@ Service& current_service() {
   return *static_cast<Service*>(state->get());
 }
 
-/// Null for anything else, such as a field that a Byzantine agent has left empty.
+/// Returns null unless the object is of this kind, as for a field that a Byzantine agent has left empty.
 template <class Kind>
 std::shared_ptr<const Kind> record_if(Py object) {
   const RecordPtr record = as<RecordPtr>(object);

@@ -16,6 +16,7 @@ class HostedDataContext final : public DataContext {
     // Random numbers depend on the request alone, so that all replicas come to the same result.
     Random random(Stream(seed_, "python context").child(index(request.client)).child(request.number));
     Context context{.random = &random, .roster = &roster_, .self = self_};
+
     std::string reason;
     instance_.run(context, [&](const Object& self) {
       const Object& entry = instance_.entry().described;
@@ -27,6 +28,7 @@ class HostedDataContext final : public DataContext {
         for (const ProposalFact& fact : request.proposal->facts)
           facts.push_back(new_fact(fact.name, fact.text, fact.number));
       }
+
       reason = entry["refusal"](self, name, facts, request.client, request.number, request.operation_bytes)
                    .as<std::string>();
     });

@@ -21,6 +21,7 @@ AttemptResult attempt_result_from_python(const Object& given) {
   AttemptResult result{.actual_flops = given["flops"].as<std::optional<std::uint64_t>>(),
                        .failed = given["failed"].as<std::optional<bool>>(),
                        .rejected = given["rejected"].as<std::optional<bool>>()};
+
   const Object creates = given["creates"];
   if (creates.is_none()) return result;
   result.creates.emplace();

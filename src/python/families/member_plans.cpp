@@ -26,6 +26,7 @@ const Group& planned_group(Py member) {
 std::vector<std::vector<Object>> planned_configurations(const Group& group) {
   const MemberPlan fixed({{kStartOfRun, Stake(group)}}, decides_by_majority(group));
   const MemberPlan& plan = group.plan ? *group.plan : fixed;
+
   std::vector<std::vector<Object>> all;
   for (const auto& [at, stake] : plan.configurations()) {
     std::vector<std::uint64_t> weights(stake.members());

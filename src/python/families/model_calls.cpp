@@ -80,7 +80,7 @@ std::optional<std::string_view> wanted_wrong_answer(AgentId gateway) {
   return wanted;
 }
 
-/// Nothing if no kind has this name.
+/// Returns nothing if no kind of wrong answer has this name.
 std::optional<Answer> named_wrong_answer(const std::string& kind, AgentId liar, TaskKey task, std::uint64_t seed) {
   for (const auto& [choice, choice_name] : Choices<DeliberateAnswer>::kNames)
     if (choice_name == kind) return deliberate_answer(choice, AnswerKey(seed), liar, task);
@@ -153,9 +153,11 @@ void ModelCalls::check(const Conversation& conversation) const {
     throw UserError(fmt::format("`{}` has no model `{}`: {}", options_.caller.provider, conversation.model,
                                 suggestion(conversation.model, names)));
   }
+
   const CallPlan& plan = conversation.plan;
   if ((plan.budget || conversation.account.key != 0) && !model->prices)
     throw UserError(fmt::format("a budget needs prices, but the model `{}` has none", model->name));
+
   const auto has_tokens = [](const CallRecording& recording) { return recording && recording.rows->has_tokens; };
   const CallRecording& replies = first_provider_->replies;
   // A call with an unknown key is sent, so that it fails for that reason.
@@ -179,6 +181,7 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
                             .account = {number("account"), number("account_limit")},
                             .request = number("request"),
                             .replay_key = request["key"].as<std::string>()};
+
   for (const auto& input : request["inputs"].as<std::vector<std::vector<std::uint64_t>>>())
     conversation.inputs.push_back({input.at(0), input.at(1)});
   for (const auto& prefix : request["prefixes"].as<std::vector<std::vector<std::uint64_t>>>())
@@ -191,6 +194,7 @@ void ModelCalls::begin(const View& view, std::uint64_t key, const Object& reques
     conversation.relay = {relay->at(0).as<std::optional<Duration>>(), relay->at(1).as<std::uint64_t>()};
   if (conversation.account.key != 0)
     conversation.account_keeper = keepers_.keeper(call_argument<AgentId>(request, "account_keeper"), view.roster);
+
   check(conversation);
   caller_.begin(view, key, std::move(conversation), out);
 }
@@ -210,6 +214,7 @@ Object ModelCalls::setup() const {
       models.push_back(model.name);
       if (model.recording && model.recording.rows->has_tokens) recorded.push_back(model.name);
     }
+
   const CallPlan& plan = options_.calls;
   return to_python(std::vector{to_python(models), to_python(recorded), to_python(options_.caller.model),
                                to_python(plan.input_tokens || plan.recording),
@@ -228,12 +233,14 @@ std::string ModelCalls::missing_key_text(const std::string& key) const {
     return fmt::format("the call asks for the recorded reply `{}`, but `{}` has no option `replies`", key, provider);
   const CallRecording& replies = first_provider_->replies;
   if (replies.find(key)) return fmt::format("the fallback of `{}` has no recorded reply `{}`", provider, key);
-  // The keys around it in their order, so that the time does not grow with the recording.
+
+  // Only the neighbouring keys are compared, so that the time does not grow with the recording.
   const auto& keys = replies.rows->keys;
   auto at = keys.lower_bound(key);
   for (std::size_t i = 0; i < kComparedMax / 2 && at != keys.begin(); i++) --at;
   std::vector<std::string> names;
   for (; at != keys.end() && names.size() < kComparedMax; ++at) names.push_back(at->first);
+
   const std::string hint = suggestion(key, names);
   return fmt::format("{} has no reply with the key `{}`{}{}", replies.file.substr(replies.file.rfind('/') + 1), key,
                      hint.empty() ? "" : "; ", hint);

@@ -27,9 +27,9 @@ class ModelCalls {
   static void deliver(const ConversationResult& result, const Object& agent);
   static void deliver(const PartialReply& partial, const Object& agent);
 
-  /// Of a request of the workload; nothing unless it replays token counts.
+  /// The token counts of a request of the workload; nothing unless the workload replays them.
   std::optional<RecordedTokens> request_tokens(std::uint64_t number) const;
-  /// Why the first provider has no reply with this key.
+  /// Explains why the first provider has no reply with this key.
   std::string missing_key_text(const std::string& key) const;
   /// The fields of a `conclave.gateway._Setup`.
   Object setup() const;

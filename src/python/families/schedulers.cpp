@@ -51,6 +51,7 @@ Object problem_to_python(const Object& entry, const SchedulingProblem& problem) 
         new_task(tasks.size(), task.name, task.flops, task.uncertainty / 1000.0, task.bytes, task.after, task.takes));
   for (const SchedulingWorker& worker : problem.workers)
     workers.push_back(new_worker(workers.size(), worker.agent, worker.speed, worker.cores, worker.machine));
+
   return entry["problem"](problem.job, tasks, workers, problem.latency, problem.bandwidth.bits_per_second);
 }
 
@@ -90,6 +91,7 @@ class HostedScheduler final : public Scheduler {
       all.reserve(candidates.size());
       for (const WorkerCandidate& each : candidates)
         all.push_back(new_candidate(each.agent, each.tasks, each.start, each.finish));
+
       const Object ready =
           entry["ready_task"](task.job, task.task, task.flops, static_cast<double>(task.priority) / 1e9);
       chosen = entry["choose"](self, ready, all).as<std::size_t>();

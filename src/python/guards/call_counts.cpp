@@ -15,10 +15,10 @@ struct InputCount {
   std::string_view input;
   std::uint64_t count;
 };
-/// Of the current execution. Texts are compared by address, so one can have several entries.
+/// The counts of the current execution. Texts are compared by address, so one text can have several entries.
 std::vector<InputCount> input_counts;
 
-/// Each as the component's kind and name, the input and its count.
+/// Lists each count as the component's kind and name, the input and the number.
 std::vector<std::vector<Object>> listed_input_counts() {
   std::vector<std::vector<Object>> all;
   all.reserve(input_counts.size());

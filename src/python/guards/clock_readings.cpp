@@ -11,7 +11,7 @@ namespace conclave::python {
 
 namespace {
 
-/// Nearly all steps have fewer, and so pay only for the count.
+/// Nearly all steps have fewer readings than this, and so pay only for the count.
 constexpr std::uint64_t kUnexaminedReadings = 1000;
 
 struct {
@@ -41,8 +41,10 @@ const bool registered =
 void note_clock_reading() {
   const Context* context = ContextScope::current();
   if (!context || !context->out || collecting_garbage) return;
+
   if (unexamined_readings.step != ContextScope::entries()) skip_readings(kUnexaminedReadings);
   if (unexamined_readings.left-- > 0) return;
+
   skip_readings(kUnexaminedReadings);  // the examination reads the clock too
   skip_readings(runtime("examine_clock_reading")().as<std::uint64_t>());
 }

@@ -61,6 +61,7 @@ class CodeAdvisories : public IdleRunReader {
     if (!is_python_execution()) return {};
     Advisories found{listed(runtime("run_warnings")()), listed(runtime("run_notes")())};
     if (!waits_ || has_raised()) return found;
+
     const FaultTimeline faults(facts);
     std::vector<std::optional<std::string>> names(facts.roster.size());
     for (std::size_t i = 0; i < names.size(); i++)
@@ -151,6 +152,7 @@ class PythonWarningCheck final : public Checker, public CodeAdvisories {
     // A handler that returns nothing may intend to reply after a further message.
     if (may_lack_messages(facts_))
       std::erase_if(found, [](const Advisory& each) { return each.kind == "unanswered_ask"; });
+
     if (found.empty()) return {.detail = "no Python code caused a warning", .judged = facts_.roster.size()};
     return {.holds = false,
             .detail = found.front().text,
@@ -190,7 +192,7 @@ class MainCheck final : public Checker, public TimeDemand {
                       suggestion(*options.group, names));
   }
 
-  /// Called in the agent's step. Returns whether any checker wants to know.
+  /// Called in the agent's step. Returns whether any checker watches `main`.
   static bool note_main(bool returned) {
     for (MainCheck* each : instances()) {
       const AgentId id = current_step().self;
@@ -205,18 +207,21 @@ class MainCheck final : public Checker, public TimeDemand {
 
   Verdict conclude(const RunEnd& end) override {
     if (returned_.empty()) return {.detail = "no agent has a main()", .judged = 0};
+
     const std::vector<AgentId> late = end.interrupted ? std::vector<AgentId>() : running(end.at);
     CaseCounts cases;
     for (const auto& [id, returned] : returned_) {
       std::uint64_t& unreturned = end.interrupted ? cases.undecided : cases.violated;
       (returned ? cases.held : faults_.live(id, end.at) ? unreturned : cases.excused)++;
     }
+
     if (cases.excused == returned_.size())
       return {.detail = "no main() has returned, and no agent with one is live", .judged = 0, .cases = cases};
     if (late.empty())
       return {.detail = end.interrupted ? "the run was interrupted" : "main() of every live agent has returned",
               .judged = returned_.size(),
               .cases = cases};
+
     const std::string others = late.size() > 1 ? " and of " + counted(late.size() - 1, "other agent") : "";
     return {.holds = false,
             .detail = fmt::format("main() of {}{} has not returned by {}", roster_.name(late.front()), others,
@@ -229,7 +234,7 @@ class MainCheck final : public Checker, public TimeDemand {
   }
 
  private:
-  /// Of the current execution.
+  /// The checkers of the current execution.
   static std::vector<MainCheck*>& instances() {
     static std::vector<MainCheck*> all;
     return all;
@@ -246,7 +251,8 @@ class MainCheck final : public Checker, public TimeDemand {
   const Roster& roster_;
   FaultTimeline faults_;
   const std::optional<std::string> group_;
-  std::map<AgentId, bool> returned_;  ///< in its latest incarnation, for each agent that has a `main`
+  /// whether the latest incarnation's `main` has returned, for each agent that has one
+  std::map<AgentId, bool> returned_;
 };
 
 template <class Check>

@@ -1,4 +1,4 @@
-// What Python code does wrong without raising an exception: its warnings, and a `main` that does not return.
+// Checks for mistakes of Python code that raise no exception: its warnings, and a `main` that does not return.
 #pragma once
 
 namespace conclave::python {

@@ -41,7 +41,8 @@ struct PythonFailure {
   std::string detail;
 };
 
-/// Of the current execution. The first is the earliest by time and agent, so it is the same under both executors.
+/// The failures of the current execution. The first is the earliest by time and agent, so it is the same under both
+/// executors.
 struct {
   std::optional<PythonFailure> first;
   std::uint64_t count = 0;
@@ -58,6 +59,7 @@ bool aborted = false;
 DescribedException record_failure(const Context& context, const Object& exception) {
   if (const auto problem = runtime("setup_problem")(exception).as<std::string>(); !problem.empty())
     throw SetupError(problem);
+
   const Object described = runtime("describe")(exception);
   std::string place;
   if (context.roster && context.self != kNobody) place += context.roster->name(context.self);
@@ -68,9 +70,11 @@ DescribedException record_failure(const Context& context, const Object& exceptio
         fmt::format("{}in the {} `{}`", place.empty() ? "" : ", ", context.component->kind, context.component->name);
   std::string detail = fmt::format("{}: {}", place, described["text"].as<std::string>());
   if (aborted) throw UserError("interrupted " + detail);
+
   if (context.out)
     context.out->emit(ExceptionRaised{.exception = described["type"].as<std::string>(),
                                       .function = described["function"].as<std::string>()});
+
   const PythonFailure failure{context.true_now().value_or(kNever), context.self, detail};
   failures.count++;
   if (context.out) failures.stopped.insert(context.self);
@@ -110,7 +114,9 @@ class ExceptionCheck final : public Checker {
     for (const FinalCall* call : final_calls) call->finish(end);
     record_unobserved();
     runtime("end_run")(crashed_agents(end.at));
+
     if (!failures.first) return {.detail = "no Python code raised an exception", .judged = roster_.size()};
+
     Verdict verdict{.holds = false,
                     .detail = failures.first->detail,
                     .judged = roster_.size(),
@@ -130,7 +136,7 @@ class ExceptionCheck final : public Checker {
     return crashed;
   }
 
-  /// Exceptions of asyncio tasks that were never awaited. Until the run ends, somebody might still handle them.
+  /// Records the exceptions of asyncio tasks that were never awaited. Until the run ends, code might still handle them.
   void record_unobserved() const {
     for (const Object& lost : elements_of(runtime("unobserved_exceptions")().get())) {
       const Time time{Duration(lost["time_ns"].as<std::int64_t>())};

@@ -9,7 +9,7 @@ namespace conclave::python {
 
 class ProgressGuard {
  public:
-  /// Steps in a row that are at most 1 ns apart, which is the shortest timer of the event loop.
+  /// The most steps in a row that may be at most 1 ns apart, which is the shortest timer of the event loop.
   static constexpr std::uint32_t kStepsMax = 1u << 20;
   /// The limit at an instant at which another agent has reached kStepsMax, so that many agents fail in little time.
   static constexpr std::uint32_t kStepsMaxOfOthers = 1u << 10;

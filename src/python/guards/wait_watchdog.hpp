@@ -19,7 +19,7 @@ class WaitWatchdog {
   WaitWatchdog& operator=(const WaitWatchdog&) = delete;
 
  private:
-  std::optional<timer_t> timer_;  ///< nothing if the system has refused it
+  std::optional<timer_t> timer_;  ///< empty if the system has refused to create it
 };
 
 }  // namespace conclave::python
