@@ -40,7 +40,8 @@ template <class Work>
 Py result_for_python(const Work& work) {
   try {
     if constexpr (std::is_void_v<decltype(work())>) {
-      return work(), none().release();
+      work();
+      return none().release();
     } else {
       return Object(to_python(work())).release();
     }

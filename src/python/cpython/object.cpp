@@ -139,7 +139,8 @@ std::vector<Object> elements_of(Py object) {
 
 void from_python(Py object, bool& value) {
   const int truth = api.PyObject_IsTrue(object);
-  value = truth < 0 ? throw Raised() : truth != 0;
+  if (truth < 0) throw Raised();
+  value = truth != 0;
 }
 
 void from_python(Py object, AgentId& value) {

@@ -56,7 +56,10 @@ class Object {
   [[gnu::always_inline]] static Object borrow(Py object) { return own(retained(object)); }
   Object(const Object& other) : object_(retained(other.object_)) {}
   Object(Object&& other) noexcept : object_(std::exchange(other.object_, nullptr)) {}
-  Object& operator=(Object other) noexcept { return std::swap(object_, other.object_), *this; }
+  Object& operator=(Object other) noexcept {
+    std::swap(object_, other.object_);
+    return *this;
+  }
   ~Object() {
     if (!object_) return;
     if (references(object_) > 1) {

@@ -18,18 +18,19 @@ using codec::FieldKind;
 template <class Use>
 bool with_simple_field(FieldReference field, const Use& use) {
   switch (field.type->shape.kind) {
-    case FieldKind::flag: return use(*static_cast<bool*>(field.address)), true;
-    case FieldKind::real: return use(*static_cast<double*>(field.address)), true;
-    case FieldKind::agent: return use(*static_cast<AgentId*>(field.address)), true;
-    case FieldKind::duration: return use(*static_cast<Duration*>(field.address)), true;
-    case FieldKind::time: return use(*static_cast<Time*>(field.address)), true;
-    case FieldKind::text: return use(*static_cast<std::string*>(field.address)), true;
-    case FieldKind::bytes: return use(*static_cast<Bytes*>(field.address)), true;
-    case FieldKind::digest: return use(*static_cast<Digest*>(field.address)), true;
-    case FieldKind::signature: return use(*static_cast<Signature*>(field.address)), true;
-    case FieldKind::filler: return use(*static_cast<Filler*>(field.address)), true;
+    case FieldKind::flag: use(*static_cast<bool*>(field.address)); break;
+    case FieldKind::real: use(*static_cast<double*>(field.address)); break;
+    case FieldKind::agent: use(*static_cast<AgentId*>(field.address)); break;
+    case FieldKind::duration: use(*static_cast<Duration*>(field.address)); break;
+    case FieldKind::time: use(*static_cast<Time*>(field.address)); break;
+    case FieldKind::text: use(*static_cast<std::string*>(field.address)); break;
+    case FieldKind::bytes: use(*static_cast<Bytes*>(field.address)); break;
+    case FieldKind::digest: use(*static_cast<Digest*>(field.address)); break;
+    case FieldKind::signature: use(*static_cast<Signature*>(field.address)); break;
+    case FieldKind::filler: use(*static_cast<Filler*>(field.address)); break;
     default: return false;
   }
+  return true;
 }
 
 /// The high bits of a 64-bit word that an integer field does not have. Like the codec, this assumes little-endian.

@@ -84,8 +84,14 @@ void DeclaredItems::decode(codec::Decoder& decoder) {
 }
 
 void DeclaredItems::print(codec::Printer& printer) const {
-  if (type->form == Form::optional || type->form == Form::any)
-    return items.empty() ? printer.put(std::optional<bool>()) : printer.put(items.front());
+  if (type->form == Form::optional || type->form == Form::any) {
+    if (items.empty()) {
+      printer.put(std::optional<bool>());
+    } else {
+      printer.put(items.front());
+    }
+    return;
+  }
   if (type->form != Form::map) return printer.put(items);
 
   std::vector<std::pair<const DeclaredValue&, const DeclaredValue&>> entries;

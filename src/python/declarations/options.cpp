@@ -19,14 +19,17 @@ namespace {
 using OptionForm = PythonOption::Form;
 
 /// Keeps a value as it is written.
-constexpr ParamKind kWrittenValue{
-    .name = [] { return std::string(); },
-    .schema = [] { return std::string("{}"); },
-    .read = [](const Value& value, void* target, Diagnostics&) { return *static_cast<Value*>(target) = value, true; },
-    .write = [](const void* value) { return *static_cast<const Value*>(value); },
-    .compare = [](const void*, const Value&) { return 0; },
-    .section = []() -> const ParamTable* { return nullptr; },
-    .counts = false};
+constexpr ParamKind kWrittenValue{.name = [] { return std::string(); },
+                                  .schema = [] { return std::string("{}"); },
+                                  .read =
+                                      [](const Value& value, void* target, Diagnostics&) {
+                                        *static_cast<Value*>(target) = value;
+                                        return true;
+                                      },
+                                  .write = [](const void* value) { return *static_cast<const Value*>(value); },
+                                  .compare = [](const void*, const Value&) { return 0; },
+                                  .section = []() -> const ParamTable* { return nullptr; },
+                                  .counts = false};
 
 /// The name of each form for people and in JSON Schema, in the order of OptionForm.
 constexpr std::pair<std::string_view, std::string_view> kFormNames[] = {{"true or false", "boolean"},
@@ -71,7 +74,10 @@ Object read_single(const PythonOption& option, Value& value, Diagnostics& diagno
     case OptionForm::real: return to_python(read_number<double>(value, "a number", diagnostics));
     case OptionForm::duration: {
       const std::optional<Duration> duration = ParamType<Duration>::read(value, diagnostics);
-      if (duration) value.text = text(*duration), value.quoted = false;
+      if (duration) {
+        value.text = text(*duration);
+        value.quoted = false;
+      }
       return to_python(duration);
     }
     case OptionForm::text: break;

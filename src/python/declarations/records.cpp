@@ -217,7 +217,10 @@ void from_python(Py object, RecordPtr& value) {
   if (value || object == api.none) return;
 
   Py handle = api.PyObject_GenericGetAttr(object, interned<"_handle">());
-  if (!handle) handle = (api.PyErr_Clear(), api.PyObject_GetAttr(object, interned<"_handle">()));  // a proxy
+  if (!handle) {  // the object may be a proxy
+    api.PyErr_Clear();
+    handle = api.PyObject_GetAttr(object, interned<"_handle">());
+  }
   const void* held = handle ? api.PyCapsule_GetPointer(Object::own(handle).get(), nullptr) : nullptr;
   if (!held) wrong_type(object, "an instance of a class with @conclave.message or @conclave.event");
   value = *static_cast<const RecordPtr*>(held);

@@ -66,8 +66,13 @@ class CodeAdvisories : public IdleRunReader {
     std::vector<std::optional<std::string>> names(facts.roster.size());
     for (std::size_t i = 0; i < names.size(); i++)
       if (faults.live(agent(i), facts.stop_at)) names[i] = facts.roster.name(agent(i));
-    for (const Advisory& wait : listed(runtime("describe_waits")(*waits_, names, may_lack_messages(facts))))
-      wait.kind == "waiting_tasks" ? found.note(wait.kind, wait.text) : found.warn(wait.kind, wait.text);
+    for (const Advisory& wait : listed(runtime("describe_waits")(*waits_, names, may_lack_messages(facts)))) {
+      if (wait.kind == "waiting_tasks") {
+        found.note(wait.kind, wait.text);
+      } else {
+        found.warn(wait.kind, wait.text);
+      }
+    }
     return found;
   }
 
@@ -211,8 +216,15 @@ class MainCheck final : public Checker, public TimeDemand {
     const std::vector<AgentId> late = end.interrupted ? std::vector<AgentId>() : running(end.at);
     CaseCounts cases;
     for (const auto& [id, returned] : returned_) {
-      std::uint64_t& unreturned = end.interrupted ? cases.undecided : cases.violated;
-      (returned ? cases.held : faults_.live(id, end.at) ? unreturned : cases.excused)++;
+      if (returned) {
+        cases.held++;
+      } else if (!faults_.live(id, end.at)) {
+        cases.excused++;
+      } else if (end.interrupted) {
+        cases.undecided++;
+      } else {
+        cases.violated++;
+      }
     }
 
     if (cases.excused == returned_.size())
