@@ -21,7 +21,7 @@ constexpr long kWatchTickNs = 500'000'000;
 /// Ticks without progress until the interruption. After the first one, other agents need not wait as long.
 constexpr int kTicksUntilFirstError = 6, kTicksUntilLaterError = 2;
 constexpr int kInterruptionsMax = 4;
-/// Of all threads in one tick. A library that computes on its own threads uses more.
+/// The CPU time of all threads in an idle tick. A library that computes on its own threads uses more.
 constexpr std::int64_t kIdleCpuMicroseconds = 10'000;
 constexpr int kExitUnsupportedWait = 2;
 
@@ -51,7 +51,7 @@ volatile std::sig_atomic_t idle_ticks = 0, ticks_until_error = kTicksUntilFirstE
 
 void on_watch_tick(int);
 
-/// Unless a tick `interrupts`, the kernel restarts the system call that it has met.
+/// Unless a tick `interrupts`, the kernel restarts the system call during which the tick arrives.
 void install_tick_handler(bool interrupts) {
   struct sigaction action {};
   action.sa_handler = on_watch_tick;
@@ -61,12 +61,14 @@ void install_tick_handler(bool interrupts) {
 
 [[noreturn]] void end_waiting_process(const Context& context) {
   const auto print = [](std::string_view text) { return ::write(STDERR_FILENO, text.data(), text.size()) > 0; };
+
   // The thread is in a system call, so it does not hold the allocator's lock.
   print("conclave: error: ");
   print(context.roster && context.self != kNobody ? context.roster->name(context.self) : "Python code");
   print(
       " waits in compiled code, which is outside the simulation and cannot be interrupted: use a library whose "
       "sockets, threads and locks are Python's\n");
+
   std::raise(interpreter_stack_signal());
   ::_exit(kExitUnsupportedWait);
 }
@@ -75,12 +77,15 @@ void on_watch_tick(int) {
   const int saved_errno = errno;
   const Context* context = ContextScope::current();
   const ProgressSample now = sample_progress(), before = std::exchange(last_progress, now);
+
   // An import may wait for a program or, if the scenario allows it, for the network.
   const bool waits = context && (context->component || context->self != kNobody) && now.call == before.call &&
                      now.cpu_microseconds - before.cpu_microseconds < kIdleCpuMicroseconds &&
                      now.disk_operations == before.disk_operations;
   if (!waits) idle_ticks = 0;
-  if (waits && now.preemptions == before.preemptions) idle_ticks = idle_ticks + 1;  // or else the machine is busy
+  // a preempted thread may only be waiting for a busy machine
+  if (waits && now.preemptions == before.preemptions) idle_ticks = idle_ticks + 1;
+
   install_tick_handler(idle_ticks + 1 >= ticks_until_error);
   if (waits && idle_ticks >= ticks_until_error + kInterruptionsMax) end_waiting_process(*context);
   if (idle_ticks >= ticks_until_error) std::raise(signal_number(kInterruptSignal));
@@ -103,12 +108,14 @@ const bool registered =
 
 WaitWatchdog::WaitWatchdog() {
   install_tick_handler(false);
+
   sigevent event{};
   event.sigev_notify = SIGEV_THREAD_ID;
   event.sigev_signo = signal_number(kTickSignal);
   event._sigev_un._tid = ::gettid();
   timer_t timer{};
   if (::timer_create(CLOCK_MONOTONIC, &event, &timer) != 0) return;
+
   timer_ = timer;
   const itimerspec period{.it_interval = {0, kWatchTickNs}, .it_value = {0, kWatchTickNs}};
   ::timer_settime(timer, 0, &period, nullptr);

@@ -47,6 +47,7 @@ class ApplicationFiles final : public FinalAdvisories {
           fmt::format("compiled code of {} can have changed real files in {}, where there are too many to compare all",
                       name, first_file_names(folders)),
           {{"files", folders}});
+
     const auto files = changes["files"].as<std::vector<std::string>>();
     if (files.empty()) return;
     if (changes["is_attributed"].as<bool>()) {

@@ -56,10 +56,11 @@ struct FinalProcess {
   }
 };
 
-/// In the order of the agents. Requires that the run has ended.
+/// Returns the processes in the order of their agents. Requires that the run has ended.
 std::vector<FinalProcess> final_processes(const RunFacts& facts, Time end) {
   std::vector<FinalProcess> processes;
   if (!is_python_execution()) return processes;
+
   const FaultTimeline faults(facts);
   for (const Object& each : elements_of(runtime("final_processes")().get())) {
     const auto id = each["agent"].as<AgentId>();
@@ -86,6 +87,7 @@ class ApplicationStateCheck final : public Checker {
     if (end.interrupted)
       return with_cases({.detail = "the run was interrupted", .judged = processes.size()},
                         {.undecided = processes.size()});
+
     CaseCounts cases;
     cases.excused = std::erase_if(processes, [&](const FinalProcess& each) {
       return each.state == ProcessState::down || !facts_.roster.cooperative(each.agent);
@@ -93,10 +95,12 @@ class ApplicationStateCheck final : public Checker {
     const std::size_t judged = processes.size();
     if (judged == 0)
       return {.detail = "no agent with an `expected_final_state` is up at the end", .judged = 0, .cases = cases};
+
     cases.held = std::erase_if(processes, [](const FinalProcess& each) { return each.is_as_expected(); });
     cases.violated = processes.size();
     if (processes.empty())
       return {.detail = counted(judged, "application") + " ended as declared", .judged = judged, .cases = cases};
+
     const FinalProcess& first = processes.front();
     const std::string found = first.state == ProcessState::running
                                   ? fmt::format("is still running at {}", rounded(end.at - kStartOfRun))
@@ -165,7 +169,7 @@ class ApplicationNotes final : public FinalAdvisories {
   }
 
  private:
-  /// One note for each group.
+  /// Adds at most one note for each group.
   static void add_unfinished(const RunFacts& facts, Advisories& found) {
     const std::vector<FinalProcess> processes = final_processes(facts, facts.stop_at);
     const auto exited = std::ranges::count(processes, ProcessState::exited, &FinalProcess::state);

@@ -3,7 +3,8 @@
 
 namespace conclave::python {
 
-/// For the active library, if it has the protocol of applications. A user's component with the same name stays.
+/// Call it for the active library, if that has the protocol of applications. A user's component with the same name
+/// stays.
 void declare_application_observers();
 void withdraw_application_observers();
 

@@ -20,7 +20,7 @@ namespace conclave::python {
 
 namespace {
 
-/// Commands that make many runs fork, so no run of theirs has this number.
+/// Commands that make many runs fork, so none of their runs has this process id.
 const pid_t first_process = ::getpid();
 
 std::vector<std::string> texts_of_option(const Value& options, std::string_view key) {
@@ -35,6 +35,7 @@ std::string read_application(const Value& options) {
   Random random(Stream(0, "python import"));
   Context context{.random = &random};
   const ContextScope scope(context);
+
   try {
     const Object read = Object::own(api.PyImport_ImportModule("conclave._applications._protocol"))["read_sources"];
     const Object identity = read(options.find("run")->text, options.find("source")->text,

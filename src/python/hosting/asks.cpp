@@ -22,7 +22,7 @@ struct UntimedAsk {
   bool unanswered = false;  ///< the question has arrived, and has not been answered
   std::string warning{};    ///< set if its handler has returned without an answer
 };
-/// Of the current execution, by asker, receiver and number.
+/// The calls of the current execution, by asker, receiver and number.
 std::map<std::tuple<AgentId, AgentId, std::uint64_t>, UntimedAsk> untimed_asks;
 
 UntimedAsk* find_untimed(AgentId asker, AgentId receiver, std::uint64_t number) {
@@ -75,7 +75,9 @@ void answer_with_result(Py responder, AgentId asker, const AskEnvelope& ask, con
     own_questions().take(asker, ask.body.get(), ask.number);
     return send_answer(asker, ask.number, result);
   }
+
   if (!result.is_none()) raise_exception(ask_helper<"wrong_answer">()(responder, asker, ask.body, result));
+
   const AgentId self = current_step().self;
   if (const UntimedAsk* untimed = find_untimed(asker, self, ask.number);
       untimed && untimed->unanswered && !ask.body.is_none())
@@ -90,11 +92,14 @@ Object take_question(Py handlers, Py fallback, Py responder, Py sender, Py envel
   own_questions().add(asker, ask.body, ask.number);
   if (UntimedAsk* untimed = find_untimed(asker, current_step().self, ask.number)) untimed->unanswered = true;
   if (ask.body.is_none()) return none();
+
   const DeclaredKind* kind = kind_of_class(ask.body.get()->type);
   count_input(*current_step().component, kind ? kind->name : known_record(ask.body.get())->type->name);
+
   Py own = api.PyDict_GetItem(handlers, ask.body.attribute<"_kind">().get());
   const Object handler = Object::borrow(own ? own : fallback);
   const Object result = handler.is_none() ? none() : handler(responder, sender, ask.body);
+
   if (is_coroutine(result.get())) return ask_helper<"_answer_later">()(responder, sender, envelope, result);
   answer_with_result(responder, asker, ask, result);
   return none();
@@ -111,7 +116,7 @@ void reply_to(AgentId asker, Py question, Py answer) {
   current_step().out->send(asker, outgoing_record(answer));
 }
 
-/// Askers and receivers.
+/// Returns pairs of an asker and a receiver.
 std::vector<std::pair<AgentId, AgentId>> unanswered_asks() {
   std::vector<std::pair<AgentId, AgentId>> found;
   for (const auto& [key, ask] : untimed_asks)
@@ -148,6 +153,7 @@ std::pair<std::uint64_t, Object> PendingAsks::begin(EventLoop& loop, Py receiver
   const Object envelope = in_envelope(ask_helper<"Ask">(), number, Object::borrow(question));
   const AgentId to = receiver_of(receiver);
   current_step().out->send(to, envelope_record(envelope));
+
   const Object future = loop.create_private_future();
   std::optional<std::uint64_t> timer;
   if (timeout == api.none) {
@@ -167,6 +173,7 @@ void PendingAsks::take_answer(AgentId sender, std::uint64_t number, Py answer) c
 void PendingAsks::end(EventLoop& loop, std::uint64_t number) {
   const auto ended = pending_.extract(number);
   if (!ended) return;
+
   const Pending& ask = ended.mapped();
   if (ask.timer) return loop.cancel_timer(*ask.timer);
   UntimedAsk* untimed = find_untimed(loop.agent(), ask.receiver, number);
@@ -184,6 +191,7 @@ void PendingAsks::end_all(EventLoop& loop) {
 void OpenQuestions::add(AgentId asker, const Object& question, std::uint64_t number) {
   numbers_.try_emplace({asker, question.get(), ++arrivals_}, number);
   by_arrival_.try_emplace(by_arrival_.end(), arrivals_, asker, question);
+
   if (by_arrival_.size() <= kCountMax) return;
   const auto& oldest = by_arrival_.begin()->second;
   take(oldest.first, oldest.second.get(), std::nullopt);

@@ -35,6 +35,7 @@ class HostedLayer final : public Behaviour {
     /// Returns null if the message stays as it is.
     RecordPtr intercept(AgentId peer, const RecordPtr& whole) {
       if (!takes(whole->type->name) || !layer_.strikes(view(), *whole)) return nullptr;
+
       Context context{.random = &layer_.draws(),
                       .roster = &view().roster,
                       .self = view().self,
@@ -60,16 +61,20 @@ class HostedLayer final : public Behaviour {
     std::optional<WholeMessages> streams;
     const View& view = stream_kinds_.empty() ? outer : streams.emplace(*this, outer, out).view();
     const Entry& entry = instance_.entry();
+
     if (const auto* message = std::get_if<Message>(&input)) {
       const Object& handler = handler_for(*message->body);
       if (!faulty_) count_input(instance_.configuration().component, message->body->type->name);
       if (!handler || !strikes(view, *message->body)) return forward(view, input, out);
+
       Interception call(*this, view, out, message->body, nullptr);
       call.run([&](const Object& self) { handler(self, message->from, call.message()); });
+
       if (!faulty_ || call.unchanged()) return call.report_additions();
       has_intercepted_ = true;
       return inject(out, "intercepted", message->body->type->name, message->from);
     }
+
     if (!faulty_) count_hook(instance_.configuration().component, input);
     if (std::holds_alternative<Start>(input)) call_hook(view, out, entry.start);
     if (std::holds_alternative<Restarted>(input)) call_hook(view, out, entry.restart);
@@ -80,11 +85,13 @@ class HostedLayer final : public Behaviour {
     const std::optional<Outgoing> message = outgoing(view, wanted);
     const Object& hook = instance_.entry().send;
     if (!message || !hook || !strikes(view, *message->body)) return out.put(wanted);
+
     std::vector<AgentId> receivers;
     each_receiver(view, wanted, [&](AgentId to) { receivers.push_back(to); });
     const std::size_t effects_before = out.effects().size();
     Interception call(*this, view, out, message->body, &wanted);
     call.run([&](const Object& self) { hook(self, receivers, call.message()); });
+
     if (!faulty_ || (call.unchanged() && out.effects().size() == effects_before + 1)) return;
     has_intercepted_ = true;
     inject(out, "intercepted", *message);
@@ -93,6 +100,7 @@ class HostedLayer final : public Behaviour {
   void on_timer(const View& outer, TimerKey key, Outbox& out) override {
     std::optional<WholeMessages> streams;
     const View& view = stream_kinds_.empty() ? outer : streams.emplace(*this, outer, out).view();
+
     Interception call(*this, view, out, nullptr, nullptr);
     call.run([&](const Object& self) {
       progress_.note_step(view);
@@ -189,7 +197,7 @@ class HostedLayer final : public Behaviour {
   ProgressGuard progress_;
   const bool faulty_;
   bool has_intercepted_ = false;
-  const std::vector<std::string> stream_kinds_;  ///< of the whole messages for which it has methods
+  const std::vector<std::string> stream_kinds_;  ///< the kinds of whole messages for which it has methods
 };
 
 bool has_stream_interceptor() {
@@ -213,7 +221,7 @@ RecordPtr intercepted(AgentId peer, const RecordPtr& whole) {
   return latest;
 }
 
-/// Replaces what is `depth` envelopes deep. An envelope that another agent has signed keeps that signature.
+/// Replaces the message that is `depth` envelopes deep. An envelope that another agent has signed keeps that signature.
 RecordPtr with_body_at(const Record& envelope, std::uint32_t depth, const RecordPtr& body) {
   if (depth == 0) return body;
   if (!body_field(envelope).type) throw UserError("the message is no envelope");

@@ -31,6 +31,7 @@ class HostedObserver : public Base {
   void observe(const Event& event) override {
     if (FaultTimeline::kInterests.contains(event.kind)) faults_.observe(event);
     if (event.kind != EventKind::emitted || !sees(event.agent, event.time)) return;
+
     const Object& handler = instance_.entry().handler(*event.type);
     if (!handler) return;
     handled_++;
@@ -73,8 +74,10 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   void observe(const Event& event) override {
     HostedObserver::observe(event);
     if (changes_.empty()) return;
+
     for (; !attacks_.empty() && attacks_.begin()->first <= event.time; attacks_.erase(attacks_.begin()))
       call(event.time, &event, [&](const Object&) { states_.call<"forget">(attacks_.begin()->second); });
+
     const auto due = [&](auto change) {
       return change != changes_.end() && change->first == event.agent && change->second <= event.time;
     };
@@ -95,6 +98,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
       verdict.values = values_in(result["values"].as<std::string>());
       for (const Object& place : elements_of(result["events"].get())) add_event(place, verdict.subject);
     });
+
     has_failed_ = !concluded || !verdict.holds;
     return concluded ? verdict
                      : Verdict{.holds = false,
@@ -107,6 +111,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   /// The instance may have been stopped by an assertion, so the states are asked directly.
   Advisories advisories() const override {
     if (!has_failed_ || !states_) return {};
+
     Random random(Stream(0, "python close"));
     Context context{.random = &random, .roster = &roster_};
     const ContextScope scope(context);
@@ -155,7 +160,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
     states_["succession"].call<"add_controls">(control, new_checker());
   }
 
-  /// From a JSON object of numbers and texts.
+  /// Reads a JSON object of numbers and texts.
   static NamedValues values_in(const std::string& text) {
     NamedValues values;
     const auto object = parse_json<nlohmann::ordered_json>(text);
@@ -175,6 +180,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   static void add_event(const Object& place, Subject& subject) {
     const auto numbers = place.as<std::vector<std::int64_t>>();
     if (numbers.size() != 3) wrong_type(place.get(), "a value of `self.event`");
+
     EventPlace& event = subject.events.emplace_back();
     event.time = Time(Duration(numbers[0]));
     event.agent = agent(static_cast<std::size_t>(numbers[1]));
@@ -186,7 +192,7 @@ class HostedChecker final : public HostedObserver<Checker>, private StateWatcher
   const bool has_invariants_;
   bool has_failed_ = false;
   Object states_;                                    ///< a `WatchedStates`, from the first step of an agent on
-  std::multiset<std::pair<AgentId, Time>> changes_;  ///< of states, which the invariants have not seen yet
+  std::multiset<std::pair<AgentId, Time>> changes_;  ///< the changes of states that the invariants have not seen yet
   std::set<std::pair<Time, AgentId>> attacks_;       ///< The invariants lose these agents at these times.
 };
 
@@ -202,7 +208,7 @@ class HostedOutcome final : public HostedObserver<Outcome>, private FinalCall {
  private:
   void finish(const RunEnd& end) const override { results(end); }
 
-  /// JSON and a summary. After an exception, which fails `no_exceptions`, the value is null.
+  /// Returns the JSON and the summary. After an exception, which fails `no_exceptions`, the value is null.
   const std::pair<std::string, std::string>& results(const RunEnd& end) const {
     if (results_) return *results_;
     auto& results = results_.emplace("null", "");

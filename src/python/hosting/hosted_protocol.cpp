@@ -33,6 +33,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
   void step(const View& view, const Input& input, Outbox& out) override {
     if (is_application_ && std::holds_alternative<Restarted>(input)) lose_memory();
     const StepScope scope(view.self, is_application_);
+
     Context context;  // with braces, GCC would first clear it with a slow string instruction
     context.random = &view.random;
     context.roster = &view.roster;
@@ -44,10 +45,12 @@ class HostedProtocol final : public Protocol, public HostSockets {
     context.model_calls = model_calls_.get();
     context.clients = clients_.get();
     context.questions = &questions_;
+
     if (clients_ && clients_->handle(view, input, out))
       deliver_results(context);
     else if (!model_calls_ || !model_calls_->handle(view, input, out))
       instance_.run(context, [&](const Object& self) { handle(self, input, context); });
+
     if (!model_calls_) return;
     if (const std::optional<PartialReply> partial = model_calls_->caller().take_partial())
       instance_.run(context, [&](const Object& self) { ModelCalls::deliver(*partial, self); });
@@ -99,6 +102,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
   template <class Act>
   void as_host(const View& view, Outbox& out, const Act& act) {
     if (instance_.failure() || (loop_object_ && !loop_)) return;
+
     Context context{.random = &view.random,
                     .component = &instance_.configuration().component,
                     .roster = &view.roster,
@@ -107,6 +111,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
                     .view = &view,
                     .out = &out};
     const ContextScope scope(context);
+
     try {
       const Object host = instance_.entry().described["host_sockets"];
       if (!host.is_none()) act(host, loop_object_ ? loop_object_ : none());
@@ -121,6 +126,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
       loop_object_ = self["_conclave_loop"];
       loop_ = EventLoop::of(loop_object_.get());
     }
+
     context.loop = loop_;
     if (is_application_) self.call<"_conclave_enter">();
     if (loop_) return loop_->step([&] { return dispatch(self, input, context); });
@@ -138,6 +144,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
   bool handle_durably(const Object& self, const Message& message, Context& context) {
     const auto* repeated = message.from == context.self ? message.body->as<HandlerStarted>() : nullptr;
     if (message.from == context.self && !repeated) return false;
+
     const auto now_ns = static_cast<std::uint64_t>(nanoseconds(true_time(*context.view)));
     const HandlerStarted started =
         repeated ? *repeated
@@ -145,6 +152,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
                        .handler = std::max(now_ns, last_handler_ + 1), .from = message.from, .body = message.body};
     const Object& handler = instance_.entry().handler(*started.body->type);
     if (!handler) return false;
+
     last_handler_ = started.handler;
     if (!repeated) context.out->emit(started);
     count_input(instance_.configuration().component, started.body->type->name);
@@ -158,6 +166,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
     const Entry& entry = instance_.entry();
     const Component& component = instance_.configuration().component;
     count_hook(component, input);
+
     Object result;
     const auto call = [&](const Object& hook, const auto&... arguments) {
       if (hook) result = hook(self, arguments...);
@@ -187,7 +196,7 @@ class HostedProtocol final : public Protocol, public HostSockets {
   }
 
   Instance instance_;
-  const bool is_durable_;  ///< a layer around it is
+  const bool is_durable_;  ///< whether a layer around it is durable
   std::uint64_t last_handler_ = 0;
   const bool is_application_ = instance_.configuration().component.has_flag("application");
   Object loop_object_;  ///< None if the agent has no event loop; null before the first input

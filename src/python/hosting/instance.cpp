@@ -16,6 +16,7 @@ void Instance::reset() {
   failure_.reset();
   const std::string& kind = configuration_->component.kind;
   if (!object_ || (kind != ProtocolKind::kName && kind != LayerKind::kName)) return;
+
   // Suspended coroutines and finalisers run now, and not in a garbage collection during another agent's step.
   Random random(Stream(0, "python close"));
   Context context{.random = &random, .self = id_};
@@ -27,6 +28,7 @@ void Instance::reset() {
       api.PyErr_Clear();
     }
   };
+
   Object cleanup;
   attempt([&] { cleanup = runtime("begin_cleanup")(id_); });
   if (entry_->close) attempt([&] { entry_->close(object_); });
@@ -45,10 +47,12 @@ void check_options(const Configuration& configuration, const Deployment* deploym
   const Entry& entry = *configuration.component.entry;
   const Object check = entry.described["check_options"];
   if (check.is_none()) return;
+
   configuration.component.library.mark_used();
   Random random(Stream(0, "python import"));
   Context context{.random = &random, .roster = deployment ? &deployment->roster : nullptr};
   const ContextScope scope(context);
+
   try {
     const Object problem = check(configuration.options.declared, deployment ? deployment->self : kNobody,
                                  deployment ? deployment->group.agents : AgentRange());

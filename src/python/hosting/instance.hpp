@@ -1,4 +1,4 @@
-// One Python object that stands for a component: an agent, a layer, a checker, a strategy.
+// One Python object that implements a component, such as an agent, a layer, a checker or a strategy.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// What the Python package does around a step of a protocol, whether that succeeds or not.
+// Calls the Python package before and after a step of a protocol, whether that step succeeds or not.
 #pragma once
 
 #include <cstdint>

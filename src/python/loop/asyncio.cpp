@@ -29,6 +29,7 @@ void Asyncio::recycle(Object handle) {
       spare_handles_.size() >= kSpareHandlesMax)
     return;
   if (*reinterpret_cast<Py*>(reinterpret_cast<char*>(handle.get()) + weak_references_offset_)) return;
+
   for (const Slot* slot : {&arguments_, &callback_, &context_, &loop_}) slot->set(handle, {});
   spare_handles_.push_back(std::move(handle));
 }
@@ -51,6 +52,7 @@ void Asyncio::run(const Object& handle) const {
     handle.call<"_run">();  // it reports the error, or accepts a substitute for a context
     return;
   }
+
   Py returned = api.PyObject_Call(callback.get(), arguments.get(), nullptr);
   const Object outcome = returned ? Object::own(returned) : take_exception();
   check_status(api.PyContext_Exit(context.get()));
@@ -74,9 +76,11 @@ Object Asyncio::new_task(Py loop, Py coroutine, Object hash, std::uint64_t numbe
   Py given_name = options ? api.PyDict_GetItem(options.get(), interned<"name">()) : nullptr;
   const Object name =
       given_name && as<bool>(given_name) ? Object::borrow(given_name) : to_python("Task-" + std::to_string(number));
+
   const Object arguments = tuple_of({&coroutine, 1});
   Object task = blank_instance(task_class_);
   task_hash_.set(task, std::move(hash));
+
   if (!options) options = task_options_;
   check_status(api.PyDict_SetItem(options.get(), interned<"loop">(), loop));
   check_status(api.PyDict_SetItem(options.get(), interned<"name">(), name.get()));

@@ -1,5 +1,9 @@
 // asyncio's handles, futures and tasks, as the event loop makes and uses them. They are instances of asyncio's own
-// classes, so libraries cannot tell them from those of the standard loop.
+// classes, so libraries cannot tell them from those of the standard loop. Tasks of our own would have to follow each
+// version's rules for cancellation, and libraries read their private attributes.
+//
+// Bypassing asyncio's weak set of tasks, reading fields at their offsets and prefetching gain too little to justify
+// more private layouts, and huge pages for Python's objects gain nothing.
 #pragma once
 
 #include <cstdint>
@@ -32,10 +36,10 @@ class Asyncio {
   /// `type` is asyncio.Future or a subclass, whose own `__init__` is not called.
   Object new_future(const Object& type, Py loop) const;
   Object new_hashed_future(Py loop, Object hash) const;
-  /// Its name is `Task-NUMBER`, unless the dict `options` has another. That may be null, and is changed.
+  /// The task's name is `Task-NUMBER`, unless the dict `options` has another. That dict may be null, and is changed.
   Object new_task(Py loop, Py coroutine, Object hash, std::uint64_t number, Object options) const;
 
-  /// `conclave/_loop/_futures.py`, which has what is rare enough to stay in Python.
+  /// The module `conclave/_loop/_futures.py`, which has the cases that are rare enough to stay in Python.
   const Object helpers = Object::own(api.PyImport_ImportModule("conclave._loop._futures"));
   const Object module = helpers["asyncio"];
   const Object future_class = module["Future"];

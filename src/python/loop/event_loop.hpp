@@ -3,6 +3,10 @@
 //
 // The garbage collector does not see its references. That is sound because a loop lives until its agent ends, drops
 // them all then, and takes no new ones.
+//
+// With a loop in Python, a protocol with `ask`, `gather` and timeouts took 2.5 times as long as SimPy's processes.
+// Errors, transports and threads stay in Python. tests/cli/python/python_event_order_test.py compares the order of
+// events in random programs with recorded fingerprints.
 #pragma once
 
 #include <array>
@@ -18,11 +22,11 @@
 
 namespace conclave::python {
 
-/// What the exception of a task means.
+/// The effect of a task's exception.
 enum class TaskRole : std::uint8_t {
   background,  ///< it fails the run unless somebody takes it
   critical,    ///< it stops the agent
-  handler,     ///< so does a CancelledError, unless this task itself was cancelled
+  handler,     ///< like `critical`, and a CancelledError stops the agent too unless this task itself was cancelled
 };
 
 /// The place of a task among the futures and tasks that its loop has made, and among the tasks that it has adopted.
@@ -33,9 +37,9 @@ struct TaskNumbers {
 class EventLoop {
  public:
   static constexpr std::uint32_t kCallbacksPerStepMax = 1u << 22;
-  /// Of timers that set the next one without a delay. Later ones take 1 ns, so that time advances.
+  /// The most rounds of timers that can follow each other without a delay. Later ones take 1 ns, so that time advances.
   static constexpr std::uint32_t kInstantRoundsMax = 32;
-  /// Before other due timers catch up: a task that keeps yielding may wait for their effects.
+  /// The most iterations before other due timers catch up. A task that keeps yielding may wait for their effects.
   static constexpr std::uint32_t kPrivateIterationsMax = 64;
 
   /// `self` is the Python object that contains it. With `may_block`, that object's `_run_or_hold` runs the handles.
@@ -69,22 +73,22 @@ class EventLoop {
   std::uint64_t resolve_later(Py delay, Object future, Object owner);
   void cancel_timer(std::uint64_t number);
   void fire_timer(std::uint64_t number);
-  /// After a crash, which has dropped the engine's timers.
+  /// Sets all timers again after a crash, which has dropped the engine's timers.
   void restore_timers();
 
   /// Follows the clock, so that an agent that restarts without its state does not use a number again.
   std::uint64_t new_number();
   Object create_future() { return asyncio_.new_hashed_future(self_, hash_of(++objects_)); }
-  /// One that never gets into a set. Tasks wait faster for the exact class.
+  /// Makes a future that never gets into a set, and so needs no fixed hash. Tasks wait faster for the exact class.
   Object create_private_future();
   /// `options` is null or a dict of keywords for asyncio.Task.
   Object create_task(Py coroutine, TaskRole role, Object options = {});
   /// Keeps the task alive, because the garbage collector must not decide when it ends, and watches its end.
   void adopt_task(const Object& task, TaskRole role) { adopt_task(task, role, ++adopted_); }
   void task_done(const Object& task, TaskRole role);
-  /// Those that have not ended, oldest first.
+  /// The tasks that have not ended, oldest first.
   std::vector<Object> tasks() const;
-  /// A task or None.
+  /// Returns a task or None.
   Object current_task() const;
 
   // For a task that is made after its coroutine has begun (lazy_task.hpp).

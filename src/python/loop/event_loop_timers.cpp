@@ -54,11 +54,13 @@ std::uint64_t EventLoop::resolve_later(Py delay, Object future, Object owner) {
 
 void EventLoop::arm(LoopTimer timer) {
   const Context& step = current_step();
+
   const double wait = std::isnan(timer.deadline_seconds) ? 0 : timer.deadline_seconds - seconds_on_clock();
   const Duration delay(std::llround(std::clamp(wait, -kLoopWaitSecondsMax, kLoopWaitSecondsMax) * kLoopTicksPerSecond));
   const Duration shortest(instant_rounds_ >= kInstantRoundsMax ? 1 : 0);
   if (wait < kLoopWaitSecondsMax)
     step.out->set_timer(loop_timer_key(timer.number), std::clamp(delay, shortest, kLongestDuration));
+
   timer.due_ns = nanoseconds(step.view->now) + (step.out->spent() + delay).count();  // it can be in the past
   timers_.add(std::move(timer));
 }
@@ -76,9 +78,11 @@ void EventLoop::restore_timers() {
 void EventLoop::fire_timer(std::uint64_t number) {
   std::optional<LoopTimer> fired = timers_.take(number);
   if (!fired) return;
+
   count_instant_round(*fired);
   latest_deadline_seconds_ = std::max(latest_deadline_seconds_, fired->deadline_seconds);
   timers_.advance(std::max(fired->due_ns, nanoseconds(current_step().view->now)));
+
   if (fired->future && !timers_.any_due()) return resolve_future(fired->future, api.none);
   make_ready(*fired);
   if (timers_.any_due()) run_before_due_timers(fired->find_owner());
@@ -100,9 +104,11 @@ void EventLoop::make_ready(const LoopTimer& timer) {
 /// Each timer has its own step while it concerns only the task that has set it. Before any task can see the effects of
 /// only some timers, the others catch up: asyncio would have run them in the same iterations. That still differs from
 /// asyncio if the task waits and continues within its step, which a note says. `joint_timers` lets all catch up at
-/// once.
+/// once. It is not the default, because one step for all timers holds back the first task's messages until the last
+/// task has spent its processing time.
 void EventLoop::run_before_due_timers(Py owner) {
   if (current_step().component->has_flag("joint_timers")) return catch_up(timers_.take_due(), 0);
+
   bool has_owner_run = false, cancels = false;
   for (std::uint32_t iterations = 0; !ready_.empty() && !error_;) {
     bool wakes_owner = false, wakes_other = false, runs_owner = false;
@@ -115,6 +121,7 @@ void EventLoop::run_before_due_timers(Py owner) {
       cancels |= is_cancelled;
       wakes_other |= task.get() != owner && !is_cancelled;
     }
+
     if (wakes_other || iterations == kPrivateIterationsMax) return catch_up(timers_.take_due(), iterations);
     if (auto own = wakes_owner ? timers_.take_due_of(owner) : std::vector<LoopTimer>(); !own.empty()) {
       catch_up(std::move(own), iterations);
@@ -130,11 +137,13 @@ void EventLoop::run_before_due_timers(Py owner) {
 void EventLoop::catch_up(std::vector<LoopTimer> timers, std::uint32_t iterations) {
   const std::vector<Object> ahead(ready_.begin(), ready_.end());
   ready_.clear();
+
   for (const LoopTimer& timer : timers) {
     latest_deadline_seconds_ = std::max(latest_deadline_seconds_, timer.deadline_seconds);
     make_ready(timer);
   }
   timers.clear();
+
   for (std::uint32_t i = 0; i < iterations; i++) iterate();
   run_first(ahead);
 }

@@ -1,5 +1,6 @@
 // asyncio.gather(), with the same results and the same order of callbacks. Unlike asyncio's, it reports the exceptions
-// that it discards or holds back to `conclave/_loop/_futures.py`.
+// that it discards or holds back to `conclave/_loop/_futures.py`. The original marks an exception as taken when it
+// discards it, and not when it holds it as a result.
 
 #include <vector>
 
@@ -50,6 +51,7 @@ Object future_of_awaitable(const Object& awaitable, Object& loop) {
 Object Gathering::start(const std::vector<Object>& awaitables) {
   const Asyncio& asyncio = Asyncio::get();
   static const bool eager = asyncio.helpers["GATHERS_EAGERLY"].as<bool>();
+
   children_ = Object::own(api.PyList_New(0));
   Object loop = none();
   const Object futures = Object::own(api.PyDict_New());  // equal arguments share one
@@ -60,6 +62,7 @@ Object Gathering::start(const std::vector<Object>& awaitables) {
     const Object child = known ? Object::borrow(known) : future_of_awaitable(awaitable, loop);
     check_status(api.PyList_Append(children_.get(), child.get()));
     if (known) continue;
+
     check_status(api.PyDict_SetItem(futures.get(), awaitable.get(), child.get()));
     if (child.get() != awaitable.get()) child.set_attribute<"_log_destroy_pending">(false);
     unfinished_++;
@@ -69,6 +72,7 @@ Object Gathering::start(const std::vector<Object>& awaitables) {
       child.call<"add_done_callback">(self_);
     }
   }
+
   outer_ = asyncio.new_future(asyncio.helpers.attribute<"_GatheringFuture">(), loop.get());
   outer_.set_attribute<"_children">(children_);
   outer_.set_attribute<"_cancel_requested">(false);
@@ -83,6 +87,7 @@ void Gathering::child_done(const Object& child) {
     helpers.call<"ended_after_gather">(child, outer_ ? outer_ : none());
     return;
   }
+
   if (!return_exceptions_) {
     const Object error =
         child.call<"cancelled">().as<bool>() ? child.call<"_make_cancelled_error">() : child.call<"exception">();
@@ -91,6 +96,7 @@ void Gathering::child_done(const Object& child) {
       return;
     }
   }
+
   if (unfinished_ == 0) return finish(child);
   if (return_exceptions_ && is_instance(child.get(), Asyncio::get().future_class.get()) &&
       child.attribute<"_log_traceback">().as<bool>())
@@ -104,6 +110,7 @@ void Gathering::finish(const Object& last) const {
     for (const Object& child : elements_of(children_.get())) helpers.call<"ended_after_gather">(child, outer_);
     return;
   }
+
   const Object results = Object::own(api.PyList_New(0));
   for (const Object& child : elements_of(children_.get())) {
     Object result =

@@ -55,6 +55,7 @@ bool LazyTask::try_start(EventLoop& loop, Py coroutine) {
   if (!api.layouts_are_known || api.minor_version < kLazyTasksMinorLeast || current_) return false;
   LazyTaskBackoff& backoff = LazyTaskBackoff::of(coroutine);
   if (backoff.skip()) return false;
+
   LazyTask lazy(loop, coroutine);
   lazy.run_coroutine();
   backoff.note_attempt(lazy.needs_task());
@@ -88,6 +89,7 @@ void LazyTask::hand_over() {
   CONCLAVE_ASSERT(!is_running_);
   make();
   if (!first_step_) raise_runtime_error("the task of a handler could not be made");
+
   const Asyncio& asyncio = Asyncio::get();
   if (is_entered_) asyncio.module.call<"_leave_task">(loop_.object(), task_);
   asyncio.run(first_step_);
@@ -98,6 +100,7 @@ Object LazyTask::enter_running(Py loop) {
   LazyTask* const lazy = current_;
   if (!lazy || !lazy->is_running_ || lazy->is_entered_) return none();
   if (loop != api.none && loop != lazy->loop_.object().get()) return none();
+
   lazy->make();
   if (!lazy->task_) return none();  // a finaliser has asked while the task is being made
   Asyncio::get().module.call<"_enter_task">(lazy->loop_.object(), lazy->task_);
@@ -112,6 +115,7 @@ void LazyTask::make_running() {
 Object LazyTask::replay(Py argument) {
   const LazyTask* const lazy = current_;
   if (!lazy || lazy->is_running_ || !lazy->task_) throw UserError("no step of a handler is being replayed");
+
   // The handler has cancelled its own task. asyncio must act on that after this step, and not before it.
   if (argument != api.none) lazy->task_.call<"_conclave_renew_cancellation">();
   if (lazy->outcome_ == Outcome::yielded) return lazy->value_;

@@ -51,7 +51,7 @@ class LazyTask {
   Object task_;
   Object first_step_;  ///< The task's first handle, which is kept out of the ready queue.
   Outcome outcome_ = Outcome::returned;
-  Object value_;  ///< What the coroutine has raised, returned or yielded.
+  Object value_;  ///< The object that the coroutine has raised, returned or yielded.
 };
 
 }  // namespace conclave::python

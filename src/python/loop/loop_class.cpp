@@ -28,6 +28,7 @@ struct ScheduledCall {
         throw WrongType(fmt::format("unexpected keyword `{}`: expected only `context`", as<std::string>(name)));
       }
     });
+
     if (!callback) throw WrongType("the argument `callback` is missing");
     if (time_name && !time) throw WrongType(fmt::format("the argument `{}` is missing", as<std::string>(time_name)));
   }
@@ -43,7 +44,7 @@ PyMethodDef loop_method(const char* name, Body body) {
   return native_method<EventLoop, Count>(name, body);
 }
 
-/// Those of asyncio's interface.
+/// The methods of asyncio's interface.
 std::vector<PyMethodDef> standard_loop_methods() {
   const auto call_soon = [](EventLoop& loop, const Call& call) {
     const ScheduledCall given(call, nullptr);
@@ -62,6 +63,7 @@ std::vector<PyMethodDef> standard_loop_methods() {
     if (loop.has_task_factory) return loop.object().call<"_task_from_factory">(call.positional[0], call.keyword_dict());
     return loop.create_task(call.positional[0], TaskRole::background, call.keywords ? call.keyword_dict() : Object());
   };
+
   return {
       variadic_method<EventLoop>("call_soon", call_soon, "call_soon($self, /, callback, *args, context=None)\n--\n\n"),
       variadic_method<EventLoop>("call_soon_threadsafe", call_soon,
@@ -76,7 +78,7 @@ std::vector<PyMethodDef> standard_loop_methods() {
       loop_method<0>("is_closed", [](EventLoop& loop, Arguments) { return loop.is_closed(); })};
 }
 
-/// Those that only the package `conclave` calls.
+/// The methods that only the package `conclave` calls.
 std::vector<PyMethodDef> private_loop_methods() {
   const auto step = [](EventLoop& loop, const Call& call) {
     const ScheduledCall given(call, nullptr);
@@ -86,6 +88,7 @@ std::vector<PyMethodDef> private_loop_methods() {
     const Object future = loop.create_private_future();
     return std::pair(loop.resolve_later(given[0], future, {}), future);
   };
+
   return {
       variadic_method<EventLoop>("step", step),
       loop_method<0>("in_step", [](EventLoop& loop, Arguments) { return loop.in_step(); }),

@@ -42,6 +42,7 @@ bool RunningLoop::set_in_place(Py loop) const {
 void RunningLoop::set(Py loop) {
   if (set_in_place(loop)) return;
   set_(loop);
+
   if (!has_holders_) return;
   Py holder = api.PyDict_GetItem(api.PyThreadState_GetDict(), interned<"__asyncio_running_event_loop__">());
   has_holders_ = holder && holder != loop && reinterpret_cast<LoopHolder*>(holder)->loop == loop;

@@ -1,7 +1,8 @@
 // asyncio's running loop, which changes twice in each step.
 //
 // Before Python 3.12, asyncio keeps it in a holder together with the id of the process, and makes a system call
-// whenever it is read or set. This class changes the current holder in place instead.
+// whenever it is read or set, which took 8% of a profile. This class changes the current holder in place instead. If it
+// does not find the holder, it calls asyncio's functions.
 #pragma once
 
 #include "python/cpython/object.hpp"
@@ -12,7 +13,7 @@ class RunningLoop {
  public:
   explicit RunningLoop(const Object& asyncio);
 
-  /// A loop or None.
+  /// Returns a loop or None.
   Object get() const;
   void set(Py loop);
   /// Sets None. Unlike set(), it may be called while the error indicator is set.

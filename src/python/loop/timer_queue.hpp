@@ -15,7 +15,7 @@ namespace conclave::python {
 struct LoopTimer {
   std::uint64_t number = 0;
   double deadline_seconds = 0;
-  Object handle{};  ///< to run; if null, `future` gets the result None
+  Object handle{};  ///< the handle to run; if null, `future` gets the result None
   Object future{};
   Object owner{};  ///< the task that has set it, or None; if null, the task that awaits `future`
   std::int64_t due_ns = 0;
@@ -30,7 +30,7 @@ class TimerQueue {
   void add(LoopTimer timer);
   bool contains(std::uint64_t number) const { return timers_.contains(number); }
   std::optional<LoopTimer> take(std::uint64_t number);
-  /// In the order of their numbers.
+  /// Returns the timers in the order of their numbers.
   std::vector<LoopTimer> take_all();
 
   /// Marks the timers up to this time as due.
@@ -45,7 +45,7 @@ class TimerQueue {
     LoopTimer timer;
     std::uint64_t due_rank = 0;  ///< 0 until it is due
   };
-  /// Requires that it is listed.
+  /// Requires that the timer is listed.
   LoopTimer remove(std::uint64_t number);
 
   std::map<std::uint64_t, Listed> timers_;
