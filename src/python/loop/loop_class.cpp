@@ -73,7 +73,11 @@ std::vector<PyMethodDef> standard_loop_methods() {
       variadic_method<EventLoop>("call_at", call_at, "call_at($self, /, when, callback, *args, context=None)\n--\n\n"),
       variadic_method<EventLoop>("create_task", create_task, "create_task($self, coro, /, **options)\n--\n\n"),
       loop_method<0>("create_future", [](EventLoop& loop, Arguments) { return loop.create_future(); }),
-      loop_method<0>("time", [](EventLoop& loop, Arguments) { return note_clock_reading(), loop.time(); }),
+      loop_method<0>("time",
+                     [](EventLoop& loop, Arguments) {
+                       note_clock_reading();
+                       return loop.time();
+                     }),
       loop_method<0>("get_debug", [](EventLoop& loop, Arguments) { return loop.debug; }),
       loop_method<0>("is_closed", [](EventLoop& loop, Arguments) { return loop.is_closed(); })};
 }
