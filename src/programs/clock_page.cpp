@@ -137,6 +137,7 @@ std::vector<Replacement> replacements() {
   std::vector<Replacement> all;
   void* own = dlopen("linux-vdso.so.1", RTLD_LAZY | RTLD_NOLOAD);
   if (!own) return all;
+
   for (const auto& [name, function] :
        {std::pair("__vdso_clock_gettime", &conclave_clock_gettime),
         std::pair("__vdso_gettimeofday", &conclave_gettimeofday), std::pair("__vdso_time", &conclave_time),
@@ -165,9 +166,11 @@ std::optional<std::uint64_t> attach(pid_t process, int id) {
   constexpr std::uint64_t kSystemCall = 0x050f;
   user_regs_struct before{};
   if (!to_next_call(process) || ptrace(PTRACE_GETREGS, process, nullptr, &before) != 0) return std::nullopt;
+
   errno = 0;
   const long code = ptrace(PTRACE_PEEKTEXT, process, before.rip, nullptr);
   if (errno != 0) return std::nullopt;
+
   user_regs_struct call = before;
   call.orig_rax = ~0ull;
   call.rax = SYS_shmat, call.rdi = static_cast<std::uint64_t>(id), call.rsi = 0, call.rdx = SHM_EXEC;
@@ -175,6 +178,7 @@ std::optional<std::uint64_t> attach(pid_t process, int id) {
   const bool done = poke(process, before.rip, kSystemCall) && ptrace(PTRACE_SETREGS, process, nullptr, &call) == 0 &&
                     to_next_call(process) && to_next_call(process) &&
                     ptrace(PTRACE_GETREGS, process, nullptr, &after) == 0;
+
   poke(process, before.rip, static_cast<std::uint64_t>(code));
   ptrace(PTRACE_SETREGS, process, nullptr, &before);
   if (!done || static_cast<std::int64_t>(after.rax) < 0) return std::nullopt;
@@ -188,6 +192,7 @@ ClockPage::ClockPage() {
   id_ = shmget(IPC_PRIVATE, size, 0600);
   void* memory = id_ < 0 ? kNowhere : shmat(id_, nullptr, 0);
   if (id_ >= 0) shmctl(id_, IPC_RMID, nullptr);  // the segment is freed when its last user detaches
+
   if (memory == kNowhere) {
     id_ = -1;
     alone_ = std::make_unique<Shared>();
@@ -223,6 +228,7 @@ bool ClockPage::install(pid_t process, std::uint64_t vdso) const {
   const std::vector<Replacement> all = replacements();
   const std::optional<std::uint64_t> page = id_ < 0 || all.empty() ? std::nullopt : attach(process, id_);
   if (!page) return false;
+
   return std::all_of(all.begin(), all.end(), [&](const Replacement& one) {
     const std::uint64_t to = *page + one.by;  // mov $to, %rax; jmp *%rax
     return poke(process, vdso + one.at, 0xb848 | to << 16) && poke(process, vdso + one.at + 8, 0xe0ff0000 | to >> 48);

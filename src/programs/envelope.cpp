@@ -9,6 +9,7 @@ namespace conclave {
 OutputLine parse_output_line(std::string_view line) {
   Json message = parse_exact_json(line);
   if (message.is_discarded()) return {"it wrote a line that is no JSON"};
+
   const auto malformed = [](std::string_view why) {
     return OutputLine{fmt::format("it wrote JSON that is no message: {}", why)};
   };
@@ -20,6 +21,7 @@ OutputLine parse_output_line(std::string_view line) {
     if (!message[key].is_string()) return malformed(fmt::format("`{}` is missing or is not a string", key));
   if (message.contains("id") && !message["id"].is_number_integer()) return malformed("`id` is not an integer");
   if (!message["body"].is_object()) return malformed("`body` is missing or is not an object");
+
   return {{}, message["src"].get<std::string>(), message["dest"].get<std::string>(), std::move(message["body"])};
 }
 

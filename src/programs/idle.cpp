@@ -19,6 +19,7 @@ namespace {
 std::string read_small(const char* path) {
   const int fd = open(path, O_RDONLY | O_CLOEXEC);
   if (fd < 0) return {};
+
   std::string text(4096, '\0');
   const ssize_t got = read(fd, text.data(), text.size());
   close(fd);
@@ -81,6 +82,7 @@ void see_off(pid_t process) {
   for (int status = 0;;) {
     const pid_t got = waitpid(process, &status, __WALL | WNOHANG);
     if (got < 0 || (got == process && !WIFSTOPPED(status))) return;
+
     each_thread(process, [process](pid_t thread) {
       if (thread != process) waitpid(thread, nullptr, __WALL | WNOHANG);
     });
@@ -102,6 +104,7 @@ std::uint64_t sleeping(pid_t root) {
           number_after(status, "\nvoluntary_ctxt_switches:") + number_after(status, "\nnonvoluntary_ctxt_switches:");
       threads++;
     });
+
   return all ? switches * 1024 + threads + 1 : 0;
 }
 

@@ -1,4 +1,4 @@
-// Whether a process has nothing left to do, as far as that can be seen from outside.
+// Finds out whether a process is idle, as far as that can be seen from outside.
 #pragma once
 
 #include <sys/types.h>
@@ -9,19 +9,19 @@
 
 namespace conclave {
 
-/// A process and all that it has started.
+/// Returns a process and all its descendants.
 std::vector<pid_t> process_tree(pid_t root);
 
 /// The CPU time of a process and its descendants, including those that it has waited for.
 std::chrono::nanoseconds cpu_time(pid_t root);
 
-/// The letter that the system has for what a thread does: R runs, S sleeps, Z is over; 0 if there is none.
+/// The kernel's letter for a thread's state, such as R (running), S (sleeping) or Z (zombie); 0 if it does not exist.
 char thread_state(pid_t thread);
 /// Calls waitpid for a process that was killed until it is gone, and for its threads if they are traced.
 void see_off(pid_t process);
 
-/// If all threads of the process and of those that it has started wait for something: a number that changes as soon as
-/// one of them has done anything. Equal numbers in a row mean idle. 0 if one of them runs.
+/// Returns 0 if a thread of the process or of its descendants runs. Otherwise it returns a number that changes as soon
+/// as one of them has done anything, so equal numbers in a row mean that all are idle.
 std::uint64_t sleeping(pid_t root);
 
 }  // namespace conclave

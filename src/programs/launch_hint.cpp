@@ -15,6 +15,7 @@ namespace {
 std::string interpreter_line(const std::string& file) {
   constexpr std::size_t kLineBytesMax = 256;  // the kernel reads no more
   if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return {};
+
   std::string start(kLineBytesMax, '\0');
   std::ifstream stream(file, std::ios::binary);
   start.resize(static_cast<std::size_t>(stream.read(start.data(), kLineBytesMax).gcount()));
@@ -30,6 +31,7 @@ std::string launch_hint(const std::vector<std::string>& command) {
   if (std::string interpreter;
       std::istringstream(line) >> interpreter && !std::filesystem::exists(interpreter, ignored))
     return fmt::format("; the interpreter `{}` in its `#!` line does not exist", interpreter);
+
   for (std::size_t i = 1; i < command.size(); i++)
     if (const std::filesystem::path file = command[i];
         file.is_relative() && std::filesystem::is_regular_file(file, ignored))

@@ -3,9 +3,9 @@
 //
 //   {"src": "c1", "dest": "n1", "body": {"type": "echo", "msg_id": 1, "echo": "hello"}}
 //
-// To the simulator it is a protocol like others: an input is a line to read, what it writes until it is idle are the
-// effects, and the time at which it wants to go on is a timer. The first line is `init`, with its name and those of its
-// group. What it writes to its standard error is in the trace, at the event at which it wrote it.
+// To the simulator it is a protocol like any other. An input is a line for the program to read, the lines that it
+// writes until it is idle are the effects, and the time at which it must continue is a timer. The first line is `init`,
+// with its name and those of its group. Its standard error is in the trace, at the event at which it was written.
 //
 //   Start ── seeded delay ──► launch, `init` ── `init_ok` ──► requests of clients ── all clients finished ──► stopped
 
@@ -53,7 +53,7 @@ struct Choices<ProgramDisk> {
 
 namespace {
 
-/// Lines of its log that one step puts into the trace.
+/// The most lines of a program's log that one step puts into the trace.
 constexpr std::size_t kLogLinesMax = 1000;
 
 /// Maelstrom's time limits for the replies to `init` and `topology`.
@@ -67,10 +67,12 @@ Duration launch_delay(const Roster& roster, AgentId self, std::uint64_t seed) {
   constexpr std::uint64_t kMillisecond = 1'000'000, kSlotsMax = 100, kFirstSlotMax = 8;
   const Stream draws(seed, "program_start");
   const std::uint64_t own = draws.child(roster.random_key(self)).at(0);
+
   std::uint64_t programs = 0, earlier = 0;
   for (const Group& group : roster.groups())
     if (group.protocol == ProtocolCatalog::built_in_name("maelstrom"))
       for (const AgentId other : group.agents) programs++, earlier += draws.child(roster.random_key(other)).at(0) < own;
+
   const std::uint64_t slot = std::max<std::uint64_t>(2, kMillisecond * kSlotsMax / std::max(programs, kSlotsMax));
   return Duration(
       static_cast<std::int64_t>(draws.at(0) % kFirstSlotMax * kMillisecond + earlier * slot + own % (slot / 2)));
@@ -125,10 +127,12 @@ class MaelstromNode final : public Protocol {
     if (const std::string problem = problem_with_names(deployment.roster, deployment.group, options.names);
         !problem.empty())
       diagnostics.error(written.find("names")->at, problem, "expected a distinct name for each node");
+
     const Value* program = written.find("program");
     const Location at = program ? program->at : written.at;
     if (options.program.empty() || options.program[0].empty())
       return diagnostics.error(at, "`program` is empty", "expected a file and its arguments, as in [./node, --flag]");
+
     const std::string& file = options.program[0];
     if (file.find('/') != std::string::npos && access(file.c_str(), X_OK) != 0)
       diagnostics.error(
@@ -137,6 +141,7 @@ class MaelstromNode final : public Protocol {
     else if (std::error_code ignored;
              file.find('/') != std::string::npos && std::filesystem::is_directory(file, ignored))
       diagnostics.error(at, fmt::format("`{}` cannot be run", file), "it is a folder; expected an executable file");
+
     for (const std::string& variable : options.environment)
       if (variable.find('=') == std::string::npos || variable.front() == '=')
         diagnostics.error(written.find("environment")->at, fmt::format("`{}` is not a variable assignment", variable),
@@ -162,6 +167,7 @@ class MaelstromNode final : public Protocol {
     if (!record_) return;
     harness_->note_step(true_time(view));
     if (over_ || harness_->is_finished_with(view.self)) return;
+
     const auto* fired = std::get_if<TimerFired>(&input);
     if (std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input)) {
       if (!program_) out.set_timer({kLaunch}, launch_delay(roster_, view.self, seed_));
@@ -174,6 +180,7 @@ class MaelstromNode final : public Protocol {
       if (auto received = received_message(message->from, *message->body, roster_))
         waiting_.push_back(std::move(*received));
     }
+
     if (program_) go_on(view, out);
   }
 
@@ -186,9 +193,9 @@ class MaelstromNode final : public Protocol {
     std::string client;
     Json id;
     Duration timeout;
-    Duration waited{};      ///< while the node was running
-    bool wrote = false;     ///< any line since the request
-    std::string mistake{};  ///< in a message that has the type of the reply
+    Duration waited{};      ///< the time that has passed while the node was running
+    bool wrote = false;     ///< whether it has written any line since the request
+    std::string mistake{};  ///< the flaw of a message that has the type of the reply
   };
 
   void start(const View& view) {
@@ -203,6 +210,7 @@ class MaelstromNode final : public Protocol {
     const std::uint64_t earlier = record_->launches++;
     const Stream draws(seed_, "program");
     const bool simulated = options_.clock == ProgramClock::simulated && can_rule_time();
+
     try {
       if (!record_->folder || options_.disk == ProgramDisk::lost) record_->folder = std::make_shared<ProgramFolder>();
       const ProgramCommand command{
@@ -218,11 +226,13 @@ class MaelstromNode final : public Protocol {
       over_ = true;
       return fail_setup(view, error.what() + launch_hint(options_.program), {}, out);
     }
+
     if (!simulated) {
       ProgramInRealTime said;
       said.why = options_.clock == ProgramClock::machine ? "asked for" : "this machine does not let it be traced";
       out.emit(std::move(said));
     }
+
     Json everyone = Json::array();
     for (const AgentId peer : view.peers) everyone.push_back(names_.of(peer));
     run_program(view);
@@ -258,7 +268,7 @@ class MaelstromNode final : public Protocol {
     return "; nothing arrived on its standard output: if that is buffered, flush it after each message";
   }
 
-  /// Why a message is not the reply to the handshake; empty if it is.
+  /// Explains why a message is not the reply to the handshake. Returns an empty text if it is.
   std::string reply_mismatch(const OutputLine& message) const {
     if (message.dest != handshake_->client)
       return fmt::format("has `dest` `{}`, expected `{}`, the request's `src`", message.dest, handshake_->client);
@@ -295,10 +305,12 @@ class MaelstromNode final : public Protocol {
       if (type_of(message.body) == expected) handshake_->mistake = std::move(mismatch);
       return;
     }
+
     if (type_of(message.body) != expected)
       return fail_setup(view, fmt::format("its reply to `{}` is not `{}`", request, expected), line, out);
     if (request == "topology" && message.body.size() > 2 + message.body.count("msg_id"))
       return fail_setup(view, "its `topology_ok` has members other than `type`, `msg_id` and `in_reply_to`", line, out);
+
     end_handshake(view, out);
     if (request != "init" || record_->topology.is_null()) return;
     record_->topology["msg_id"] = 2;
@@ -333,18 +345,22 @@ class MaelstromNode final : public Protocol {
       const std::uint64_t heard = heard_;
       run_program(view);
       take_log(out);
+
       const std::vector<std::string> output = program_->take_output();
       over_ = program_->ended().has_value();
       if (handshake_ && !output.empty()) handshake_->wrote = true;
       const bool starting = handshake_ && handshake_->type == "init" && !handshake_->wrote;
       if (over_)
         out.emit(fault(*program_->ended() + (starting ? launch_hint(options_.program) : ""), program_->last_lines()));
+
       for (const std::string& line : output) say(view, line, out);
       if (over_ && handshake_) harness_->abort();
       if (over_) return end_handshake(view, out);
+
       deliver(view, out);
       more = heard_ != heard;
     }
+
     const Time wakes = program_->wakes();
     if (wakes == kNever) return;
     const Duration wait = std::max(wakes - view.now, Duration(1));
@@ -360,20 +376,22 @@ class MaelstromNode final : public Protocol {
     for (std::string& line : log) out.emit(note(std::move(line)));
   }
 
-  /// One line of the program's output: a message, or a fault.
+  /// Handles one line of the program's output, which becomes a message or a fault.
   void say(const View& view, const std::string& line, Outbox& out) {
     const OutputLine message = parse_output_line(line);
     if (!message.problem.empty()) return refuse(message.problem, line, out);
+
     const std::optional<AgentId> src = names_.agent(message.src), to = names_.agent(message.dest);
     if (!src)
       return refuse(fmt::format("it wrote a message whose `src` is the unknown name `{}`", message.src), line, out);
+
     if (handshake_) check_handshake(view, message, line, out);
     if (message.dest == setup_client_) return;
     if (!to) return refuse(fmt::format("it wrote to `{}`, which is nobody", message.dest), line, out);
     out.send(*to, *src == view.self ? node_message(message.body) : forwarded_message(*src, message.body));
   }
 
-  /// Says so once for each kind of problem: a program that is wrong is wrong again and again.
+  /// Reports each kind of problem only once, because a faulty program tends to repeat its mistake.
   void refuse(const std::string& problem, const std::string& line, Outbox& out) {
     if (refused_.size() < kLastLinesMax && refused_.insert(problem).second) out.emit(fault(problem, line));
   }

@@ -47,6 +47,7 @@ class ProcessIds {
       pid_t id = 0;
       const bool numeric = std::from_chars(part.data(), part.data() + part.size(), id).ptr == part.data() + part.size();
       result += numeric && real(id) != id ? std::to_string(real(id)) : std::string(part);
+
       from += part.size() + 1;
       if (from <= path.size()) result += '/';
     }

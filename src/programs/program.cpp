@@ -49,6 +49,7 @@ std::vector<std::string> environment_of(const ProgramCommand& command, const std
     if (std::none_of(all.begin(), all.end(), [name](const std::string& known) { return known.starts_with(name); }))
       all.emplace_back(entry);
   };
+
   add(mark);
   for (char** entry = environ; *entry; entry++) add(*entry);
   for (const std::string_view entry : kCalm) add(entry);
@@ -69,6 +70,7 @@ bool is_go(const std::string& file) {
   std::ifstream in(file, std::ios::binary);
   char magic[4] = {};
   if (!in.read(magic, sizeof magic) || std::string_view(magic + 1, 3) != "ELF") return false;
+
   // The marker that Go's linker writes follows the byte 0xff. The whole file would be most of a small run's memory.
   for (std::string piece; std::getline(in, piece, '\xff');)
     if (piece.find("Go buildinf:") != std::string::npos) return true;
@@ -110,12 +112,14 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   busy_limit_ = command.busy_limit;
   std::vector<std::string> words(command.words), environment = environment_of(command, mark_);
   const std::vector<char*> argv = pointers(words), envp = pointers(environment);
+
   const Pipe input, output, log, failure;
   fstat(input.in, &input_id_);
   fcntl(input.in, F_SETPIPE_SZ, kPipeBytes);
   fcntl(output.in, F_SETPIPE_SZ, kPipeBytes);
   reads_without_waiting_ = is_go(words[0]);
   if (reads_without_waiting_) fcntl(input.out, F_SETFL, O_NONBLOCK);
+
   signal(SIGPIPE, SIG_IGN);
   prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0);  // adopt orphaned descendants, so that end() finds them
   const pid_t parent = getpid();
@@ -126,23 +130,28 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
     if (getppid() != parent) _exit(127);
     dup2(input.out, STDIN_FILENO), dup2(output.in, STDOUT_FILENO), dup2(log.in, STDERR_FILENO);
     signal(SIGPIPE, SIG_DFL), signal(SIGINT, SIG_DFL), signal(SIGXFSZ, SIG_DFL);
+
     const rlimit memory{command.memory_bytes, command.memory_bytes}, no_core{0, 0};
     if (command.memory_bytes > 0) setrlimit(RLIMIT_DATA, &memory);
     setrlimit(RLIMIT_CORE, &no_core);
     personality(ADDR_NO_RANDOMIZE);
+
     if (chdir(folder_->path().c_str()) == 0 && (!prepare || prepare())) execvpe(argv[0], argv.data(), envp.data());
     const int problem = errno;
     static_cast<void>(!write(failure.in, &problem, sizeof problem));
     _exit(127);
   }
+
   for (const int end : {input.out, output.in, log.in, failure.in}) close(end);
   input_ = input.in, output_.fd = output.out, log_.fd = log.out;
   for (const int end : {input_, output_.fd, log_.fd}) fcntl(end, F_SETFL, O_NONBLOCK);
+
   int problem = pid_ < 0 ? errno : 0;
   if (pid_ > 0) attach();
   if (pid_ > 0) static_cast<void>(!read(failure.out, &problem, sizeof problem));  // blocks until exec succeeds or fails
   close(failure.out);
   if (problem == 0) return;
+
   if (pid_ > 0 && !ended_) reap();
   pid_ = -1;
   throw UserError(fmt::format("cannot start the program `{}`: {}", words[0], std::strerror(problem)));
@@ -157,6 +166,7 @@ void Program::end() {
   for (const pid_t pid : tree)
     if (pid != pid_) kill(pid, SIGKILL);
   reap();
+
   for (bool found = true; found;) {
     found = false;
     for (const pid_t pid : process_tree(getpid())) {
@@ -197,6 +207,7 @@ bool Program::stop_if_overdue() {
   const Duration now = machine_time();
   if (ended_ || now < busy_.next) return ended_.has_value();
   busy_.next = now + kBusyCheckEvery;
+
   const Duration used = cpu_time(pid_);
   if (busy_.count++ == 0) busy_.first_cpu_time = used;
   if (used - busy_.first_cpu_time > busy_limit_)
@@ -254,6 +265,7 @@ std::vector<std::string> Program::take_lines(Writing& stream) {
   for (std::size_t end; (end = stream.text.find('\n', from)) != std::string::npos; from = end + 1)
     lines.push_back(stream.text.substr(from, end - from));
   stream.text.erase(0, from);
+
   const std::size_t kept = std::min(lines.size(), kLastLinesMax);
   stream.last.insert(stream.last.end(), lines.end() - static_cast<std::ptrdiff_t>(kept), lines.end());
   if (stream.last.size() > kLastLinesMax)
@@ -285,11 +297,13 @@ class RealProgram final : public Program {
     if (!began_) began_ = Clock::now() - Clock::duration(now.time_since_epoch());
     const auto early = std::chrono::ceil<std::chrono::milliseconds>(*began_ + now.time_since_epoch() - Clock::now());
     if (early.count() > 0) poll(nullptr, 0, static_cast<int>(early.count()));
+
     std::uint64_t last = 0;
     while (!ended()) {
       feed();
       int status = 0;
       if (waitpid(pid_, &status, WNOHANG) == pid_) return note_end(status);
+
       const std::uint64_t seen = has_heard_all() ? sleeping(pid_) : 0;
       if (drain()) {
         last = 0;
@@ -299,6 +313,7 @@ class RealProgram final : public Program {
         last = seen;
         if (seen == 0) sched_yield();
       }
+
       stop_if_overdue();
     }
   }

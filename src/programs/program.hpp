@@ -56,7 +56,7 @@ class Program {
   void hear(std::string_view line);
   /// Runs the program at this simulated time until it is idle.
   void run(Time now);
-  /// How far its wall clock is ahead of its monotonic clock from the next run() on. No effect in real time.
+  /// Sets how far its wall clock is ahead of its monotonic clock from the next run() on. It has no effect in real time.
   virtual void set_wall_offset(Duration) {}
   /// When the program must run next if it gets no input.
   virtual Time wakes() const = 0;
@@ -75,7 +75,7 @@ class Program {
   Program() = default;
   /// Called between fork and exec, so it must be async-signal-safe. On failure it returns false and sets errno.
   using Prepare = bool (*)();
-  /// Starts it. Throws UserError if it cannot be started.
+  /// Starts the program. Throws UserError if it cannot be started.
   void start(const ProgramCommand& command, Prepare prepare);
   /// Kills the program and all its descendants. The destructor of each derived class must call it.
   void end();
@@ -98,10 +98,11 @@ class Program {
   bool is_input(const struct stat& file) const {
     return file.st_ino == input_id_.st_ino && file.st_dev == input_id_.st_dev;
   }
-  /// Stops it if it has spent too long on this step. Returns true if it has ended. Cheap enough for any loop.
+  /// Stops the program if it has spent too long on this step. Returns true if it has ended. It is cheap enough for any
+  /// loop.
   bool stop_if_overdue();
   void stop(std::string why);
-  /// Notes how it ended. `status` is that of waitpid.
+  /// Records how the program has ended. `status` is that of waitpid.
   void note_end(int status);
 
   pid_t pid_ = -1;
@@ -109,8 +110,8 @@ class Program {
  private:
   struct Writing {
     int fd = -1;
-    std::string text{};             ///< not taken yet
-    std::vector<std::string> last;  ///< lines, the newest at the end
+    std::string text{};             ///< the output that has not been taken yet
+    std::vector<std::string> last;  ///< the latest lines, the newest at the end
   };
   bool drain(Writing& stream);
   static std::vector<std::string> take_lines(Writing& stream);
@@ -120,7 +121,7 @@ class Program {
   bool reads_without_waiting_ = false;
   std::string unread_;
   Writing output_, log_;
-  std::size_t written_ = 0;  ///< in this step, in bytes
+  std::size_t written_ = 0;  ///< the bytes that it has written in this step
   std::optional<std::string> ended_;
   std::shared_ptr<ProgramFolder> folder_;
   std::string mark_;  ///< an environment entry that identifies the program's descendants

@@ -94,6 +94,7 @@ constexpr Filter make_filter() {
   const auto equals = [](long value, std::uint8_t skip_if, std::uint8_t skip_if_not) {
     return sock_filter{BPF_JMP | BPF_JEQ | BPF_K, skip_if, skip_if_not, static_cast<std::uint32_t>(value)};
   };
+
   const sock_filter descriptor = load(offsetof(seccomp_data, args));
   // clang-format off
   Filter filter{load(offsetof(seccomp_data, nr)),
@@ -114,6 +115,7 @@ constinit Filter filter = make_filter();
 bool submit() {
   if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) return false;
   raise(SIGSTOP);
+
   prctl(PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0);
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
   if (fcntl(STDIN_FILENO, F_GETFL) & O_NONBLOCK) filter[kUnwatchedReads].k = STDIN_FILENO;  // its reads never wait
@@ -170,7 +172,7 @@ struct Thread {
   State state = State::ready;
   std::int64_t deadline = kForever;
   bool follows_wall = false;   ///< the deadline is a time of the wall clock, so it moves when that clock is set
-  std::uint64_t address = 0;   ///< of a futex
+  std::uint64_t address = 0;   ///< the futex on which it waits
   std::uint32_t expected = 0;  ///< its value when the thread began to wait
   Registers again{};           ///< the registers that repeat its polling call
   Borrowed events{};           ///< its epoll descriptor, if the simulator can poll that without repeating the call
@@ -209,7 +211,7 @@ class VirtualProgram final : public Program {
 
  private:
   using State = Thread::State;
-  /// What a descriptor reads from.
+  /// The source from which a descriptor reads.
   enum class Source { input, random, other };
 
   /// Converts an address in the traced process to the pointer that the kernel expects. It is never dereferenced here.
@@ -314,9 +316,11 @@ class VirtualProgram final : public Program {
 void VirtualProgram::attach() {
   int status = 0;
   waitpid(pid_, &status, __WALL);
+
   const pid_t id = ids_.add(pid_);
   threads_.push_back({.tid = pid_, .process = pid_, .simulated = {id, id, ProcessIds::kSimulator}});
   if (!WIFSTOPPED(status)) return leave(threads_.front(), status);
+
   ptrace(PTRACE_SETOPTIONS, pid_, nullptr,
          PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC |
              PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL);
@@ -325,6 +329,7 @@ void VirtualProgram::attach() {
     if (waitpid(pid_, &status, __WALL) != pid_ || !WIFSTOPPED(status)) return leave(threads_.front(), status);
     if (status >> 16 == PTRACE_EVENT_EXEC) break;
   }
+
   rule_start(threads_.front());
   ready_.push_back(&threads_.front());
 }
@@ -342,6 +347,7 @@ void VirtualProgram::settle(Time now) {
       threads_.remove_if([](const Thread& thread) { return thread.state == State::gone; });
       return;
     }
+
     if (ready_.empty()) continue;
     Thread& next = *ready_.front();
     ready_.pop_front();
@@ -376,12 +382,14 @@ bool VirtualProgram::ask_again() {
       thread.events = {};
       return wake(thread), true;
     }
+
     const std::uint64_t before = changes_;
     const std::int64_t deadline = thread.deadline;
     set(thread, thread.again);
     thread.state = State::ready;
     thread.deadline = deadline;
     resume(thread);
+
     // A poll that finds nothing causes one stop. More stops mean that the thread has worked, even if it now waits
     // again.
     if (changes_ != before + 1 || thread.state != State::poll || thread.deadline != deadline) return true;
@@ -415,6 +423,7 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
     if (got == thread.tid) return status;
     if (got < 0) return thread.state = State::gone, std::nullopt;
     looks < kSpinsMax ? sched_yield() : usleep(50);
+
     if (looks % 16 != 0) continue;
     const char state = thread_state(thread.tid);
     asleep = state == 'S' ? asleep + 1 : 0;
@@ -441,6 +450,7 @@ void VirtualProgram::resume(Thread& thread) {
     if (ptrace(PTRACE_CONT, thread.tid, nullptr, static_cast<std::uintptr_t>(signal)) != 0 && errno == ESRCH &&
         thread_state(thread.tid) == 0)
       return void(thread.state = State::gone);
+
     const std::optional<int> status = next_stop(thread);
     if (ended() || thread.state == State::gone) return;
     changes_++;
@@ -464,17 +474,20 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
       waitpid(static_cast<pid_t>(child), &first, __WALL);
       const auto id = static_cast<pid_t>(child);
       const pid_t simulated = ids_.add(id);
+
       if (event == PTRACE_EVENT_CLONE)
         threads_.push_back({id, thread.process, {simulated, thread.simulated.process, thread.simulated.parent}});
       else
         threads_.push_back({id, id, {simulated, simulated, thread.simulated.process}});
       ready_.push_back(&threads_.back());
+
       if (event != PTRACE_EVENT_VFORK) return true;
       ptrace(PTRACE_CONT, thread.tid, nullptr, nullptr);  // the parent blocks until the child calls exec
       return wait(thread, State::kernel, kForever), false;
     }
     default: break;
   }
+
   const int signal = WSTOPSIG(status);
   if (signal == SIGSEGV && read_counter(thread)) return true;
   if (signal != SIGTRAP && signal != (SIGTRAP | 0x80) && status >> 16 == 0) thread.signal = signal;
@@ -486,6 +499,7 @@ void VirtualProgram::leave(Thread& thread, int status) {
   thread.deadline = kForever;
   ids_.remove(thread.simulated.thread);
   if (thread.tid == pid_) return note_end(status);
+
   for (Thread& other : threads_) {  // the kernel signals a thread's exit by changing a futex
     std::uint32_t value = 0;
     if (other.state == State::futex && get(other, other.address, &value, sizeof value) && value != other.expected)
@@ -545,6 +559,7 @@ bool VirtualProgram::call_read(Thread& thread, const Registers& all) {
       get(thread, all.rsi + i * sizeof first, &first, sizeof first);
     return answer_randomly(thread, all, reinterpret_cast<std::uint64_t>(first.iov_base), first.iov_len), true;
   }
+
   if (source == Source::other || !has_heard_all()) return true;
   if (!input_waits_ && (++thread.looks <= kLooksMax || !ready_.empty())) return true;
   return wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait), false;
@@ -558,7 +573,7 @@ void VirtualProgram::answer_randomly(const Thread& thread, const Registers& all,
          put(thread, address, bytes.data(), bytes.size()) ? static_cast<std::int64_t>(bytes.size()) : -EFAULT);
 }
 
-/// Lets the system call run to its end. False if the thread has ended or blocks in it.
+/// Lets the system call run to its end. Returns false if the thread has ended or blocks in it.
 bool VirtualProgram::complete_call(Thread& thread) {
   ptrace(PTRACE_SYSCALL, thread.tid, nullptr, nullptr);
   const std::optional<int> status = next_stop(thread);
@@ -575,9 +590,11 @@ bool VirtualProgram::call_with_id(Thread& thread, const Registers& all) {
     const auto id = static_cast<pid_t>(argument);
     if (ids_.real(id) != id) argument = static_cast<std::uint64_t>(ids_.real(id));
   };
+
   if (is_among(kIdFirst, all)) translate(changed.rdi);
   if (is_among(kIdSecond, all)) translate(changed.rsi);
   if (changed.rdi == all.rdi && changed.rsi == all.rsi) return true;
+
   set(thread, changed);
   if (!complete_call(thread)) return false;
   changed = registers(thread);
@@ -589,16 +606,19 @@ bool VirtualProgram::call_with_path(Thread& thread, const Registers& all) {
   constexpr std::size_t kPageBytes = 4096;
   const bool relative_to_folder = all.orig_rax == SYS_openat || all.orig_rax == SYS_readlinkat;
   const std::uint64_t address = relative_to_folder ? all.rsi : all.rdi;
+
   std::string path;
   while (path.find('\0') == std::string::npos && path.size() < PATH_MAX) {  // the next page may not be mapped
     const std::uint64_t from = address + path.size();
     path += memory(thread, from, kPageBytes - from % kPageBytes).bytes;
   }
   path = path.substr(0, path.find('\0'));
+
   // The JVM locks a file there that is named after its process ID. Concurrent runs with one seed would collide.
   if (path.starts_with("/tmp/hsperfdata_")) return answer(thread, all, -EACCES), true;
   if (all.orig_rax == SYS_open) report_open(thread, AT_FDCWD, path, all.rsi);
   if (all.orig_rax == SYS_openat) report_open(thread, static_cast<int>(all.rdi), path, all.rdx);
+
   const std::string real = path.starts_with("/proc/") ? ids_.real_path(path) : path;
   if (real == path || !put(thread, address, real.c_str(), real.size() + 1)) return true;
   if (!complete_call(thread)) return false;
@@ -620,16 +640,19 @@ void VirtualProgram::report_open(const Thread& thread, int folder, std::filesyst
 bool VirtualProgram::call_clock(Thread& thread, const Registers& all) {
   const std::int64_t shown = clock_.look();
   const std::int64_t of_day = clock_.epoch() + shown;
+
   if (all.orig_rax == SYS_time) {
     const std::int64_t value = of_day / kSecond;
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
     return answer(thread, all, value), true;
   }
+
   if (all.orig_rax == SYS_gettimeofday) {
     const timeval value{of_day / kSecond, of_day % kSecond / 1000};
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
     return answer(thread, all, 0), true;
   }
+
   const bool day = all.rdi == CLOCK_REALTIME || all.rdi == CLOCK_REALTIME_COARSE || all.rdi == CLOCK_TAI;
   const std::int64_t read = day ? of_day : kBooted + shown;
   const timespec value{read / kSecond, read % kSecond};
@@ -646,6 +669,7 @@ bool VirtualProgram::call_sleep(Thread& thread, const Registers& all) {
     thread.follows_wall = (all.rsi & TIMER_ABSTIME) != 0 && all.rdi == CLOCK_REALTIME;
     deadline = all.rsi & TIMER_ABSTIME ? until(given, thread.follows_wall) : after(given);
   }
+
   answer(thread, all, 0);
   return wait(thread, State::sleep, deadline), false;
 }
@@ -656,6 +680,7 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
     std::uint32_t value = 0;
     get(thread, all.rdi, &value, sizeof value);
     if (value != static_cast<std::uint32_t>(all.rdx)) return answer(thread, all, -EAGAIN), true;
+
     const std::int64_t given = span(thread, all.r10);
     thread.address = all.rdi;
     thread.expected = value;
@@ -664,8 +689,10 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
     wait(thread, State::futex, operation == FUTEX_WAIT ? after(given) : until(given, all.rsi & FUTEX_CLOCK_REALTIME));
     return false;
   }
+
   if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET)
     return answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx))), true;
+
   // The other operations wake some waiters and requeue others. Waking all is safe, because futexes allow spurious
   // wake-ups.
   const std::int64_t woken = wake_waiters(thread, all, all.rdi, INT32_MAX);
@@ -717,15 +744,18 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
   } else {
     given = kShortWait;
   }
+
   if (thread.deadline == kForever) thread.deadline = after(given);
   const bool epoll = all.orig_rax != SYS_poll && all.orig_rax != SYS_ppoll && all.orig_rax != SYS_select &&
                      all.orig_rax != SYS_pselect6;
   if (epoll) thread.events = Borrowed(thread.process, static_cast<int>(all.rdi));
   if (!thread.events) return ask(thread, all);
+
   if (!thread.events.has_something()) {
     thread.asked = changes_;
     return wait(thread, State::poll, thread.deadline), false;
   }
+
   thread.events = {};
   thread.deadline = kForever;
   return true;
@@ -743,6 +773,7 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
     argument = spare->address;
     put(thread, {spare->address, std::string(sizeof(timespec), '\0')});
   };
+
   switch (static_cast<long>(all.orig_rax)) {
     case SYS_poll: once.rdx = 0; break;
     case SYS_epoll_wait:
@@ -754,9 +785,11 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
       for (const std::uint64_t set : {all.rsi, all.rdx, all.r10})
         if (set != 0) sets.push_back(memory(thread, set, (std::min(all.rdi, kFilesMax) + 63) / 64 * 8));
   }
+
   set(thread, once);
   if (!complete_call(thread)) return false;
   if (spare) put(thread, *spare);
+
   const Registers found = registers(thread);
   Registers back = all;
   back.rax = found.rax, back.rip = found.rip, back.rcx = found.rcx, back.r11 = found.r11, back.orig_rax = ~0ull;
@@ -764,6 +797,7 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
     thread.deadline = kForever;
     return set(thread, back), true;
   }
+
   for (const Memory& files : sets) put(thread, files);
   thread.again = back;
   thread.again.rip -= 2;  // the instruction that made the call
@@ -780,6 +814,7 @@ bool VirtualProgram::read_counter(Thread& thread) {
   get(thread, all.rip, code, sizeof code);
   const bool with_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
   if (!with_processor && (code[0] != 0x0f || code[1] != 0x31)) return false;
+
   const auto value = static_cast<std::uint64_t>(kBooted + clock_.look());
   all.rip += with_processor ? 3 : 2;
   all.rax = value & 0xffffffff;
@@ -794,6 +829,7 @@ bool VirtualProgram::read_counter(Thread& thread) {
 void VirtualProgram::rule_start(const Thread& thread) {
   if (std::error_code failed; on_program_opens_file)
     on_program_opens_file(std::filesystem::read_symlink(fmt::format("/proc/{}/exe", thread.tid), failed), false);
+
   std::uint64_t at = registers(thread).rsp, word = 0;
   get(thread, at, &word, sizeof word);
   at += 8 * (word + 2);  // skip argc, argv and its terminating null
@@ -801,6 +837,7 @@ void VirtualProgram::rule_start(const Thread& thread) {
     if (!get(thread, at, &word, sizeof word)) return;
     at += 8;
   } while (word != 0);
+
   for (;; at += 16) {
     std::uint64_t pair[2] = {};
     if (!get(thread, at, pair, sizeof pair) || pair[0] == AT_NULL) return;

@@ -1,6 +1,6 @@
-// A program in simulated time: its clocks, sleeps and timeouts are the simulator's, and so is its chance. One thread of
-// it runs at a time, until it waits for something. On Linux for x86-64, by ptrace and a filter of system calls; nothing
-// is asked of the program.
+// A program in simulated time: its clocks, sleeps, timeouts and random numbers are the simulator's. One of its threads
+// runs at a time, until it waits. This works on Linux for x86-64, through ptrace and a filter of system calls, and
+// needs no change of the program.
 #pragma once
 
 #include <sys/types.h>

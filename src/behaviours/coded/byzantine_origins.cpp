@@ -29,6 +29,7 @@ class ByzantineOrigin : public Behaviour {
     const CodedFragments* sent = send ? fragments_in(*send->body) : nullptr;
     if (!sent || send->body->as<CodedRepair>() || !sent->proofs_hold() || sent->header->id.origin != view.self)
       return out.put(wanted);
+
     // The layer sends all fragments of a broadcast in one step, so the choice is made at the first of them.
     if (std::exchange(honest_, sent->header) != sent->header)
       substitute_ = strikes(view, *send->body) ? sign_root(substitute(view, *honest_->codeword), view.crypto) : nullptr;
@@ -37,6 +38,7 @@ class ByzantineOrigin : public Behaviour {
     std::vector<AgentId> unchanged, deceived;
     each_receiver(view, wanted, [&](AgentId to) { (gets_substitute(to) ? deceived : unchanged).push_back(to); });
     if (deceived.empty()) return out.put(wanted);
+
     inject(out, "sent another root", send->body->type->name, deceived.size() == 1 ? deceived.front() : kNobody,
            deceived.size());
     std::vector<std::uint32_t> positions;
@@ -44,6 +46,7 @@ class ByzantineOrigin : public Behaviour {
     for (const WireFragment& fragment : sent->fragments) positions.push_back(fragment.position);
     RecordPtr other = send->body->as<CodedDispersal>() ? fragment_message<CodedDispersal>(substitute_, positions)
                                                        : fragment_message<CodedRelay>(substitute_, positions);
+
     if (unchanged.empty()) return out.put(with_body(wanted, std::move(other)));
     out.multicast(std::move(unchanged), send->body);
     out.multicast(std::move(deceived), std::move(other));
@@ -51,7 +54,7 @@ class ByzantineOrigin : public Behaviour {
 
  private:
   CodedRootPtr honest_;
-  CodedRootPtr substitute_;  ///< for `honest_`; null if that broadcast is left alone
+  CodedRootPtr substitute_;  ///< replaces `honest_`; null if that broadcast is left alone
 };
 
 class TwoRoots final : public ByzantineOrigin {
