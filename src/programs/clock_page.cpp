@@ -173,7 +173,10 @@ std::optional<std::uint64_t> attach(pid_t process, int id) {
 
   user_regs_struct call = before;
   call.orig_rax = ~0ull;
-  call.rax = SYS_shmat, call.rdi = static_cast<std::uint64_t>(id), call.rsi = 0, call.rdx = SHM_EXEC;
+  call.rax = SYS_shmat;
+  call.rdi = static_cast<std::uint64_t>(id);
+  call.rsi = 0;
+  call.rdx = SHM_EXEC;
   user_regs_struct after{};
   const bool done = poke(process, before.rip, kSystemCall) && ptrace(PTRACE_SETREGS, process, nullptr, &call) == 0 &&
                     to_next_call(process) && to_next_call(process) &&

@@ -69,9 +69,13 @@ Duration launch_delay(const Roster& roster, AgentId self, std::uint64_t seed) {
   const std::uint64_t own = draws.child(roster.random_key(self)).at(0);
 
   std::uint64_t programs = 0, earlier = 0;
-  for (const Group& group : roster.groups())
-    if (group.protocol == ProtocolCatalog::built_in_name("maelstrom"))
-      for (const AgentId other : group.agents) programs++, earlier += draws.child(roster.random_key(other)).at(0) < own;
+  for (const Group& group : roster.groups()) {
+    if (group.protocol != ProtocolCatalog::built_in_name("maelstrom")) continue;
+    for (const AgentId other : group.agents) {
+      programs++;
+      earlier += draws.child(roster.random_key(other)).at(0) < own;
+    }
+  }
 
   const std::uint64_t slot = std::max<std::uint64_t>(2, kMillisecond * kSlotsMax / std::max(programs, kSlotsMax));
   return Duration(

@@ -83,7 +83,8 @@ struct Pipe {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
       throw UserError(fmt::format("cannot make a pipe to a program: {}", std::strerror(errno)));
-    out = ends[0], in = ends[1];
+    out = ends[0];
+    in = ends[1];
   }
 };
 
@@ -128,8 +129,13 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
     setpgid(0, 0);
     prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
     if (getppid() != parent) _exit(127);
-    dup2(input.out, STDIN_FILENO), dup2(output.in, STDOUT_FILENO), dup2(log.in, STDERR_FILENO);
-    signal(SIGPIPE, SIG_DFL), signal(SIGINT, SIG_DFL), signal(SIGXFSZ, SIG_DFL);
+
+    dup2(input.out, STDIN_FILENO);
+    dup2(output.in, STDOUT_FILENO);
+    dup2(log.in, STDERR_FILENO);
+    signal(SIGPIPE, SIG_DFL);
+    signal(SIGINT, SIG_DFL);
+    signal(SIGXFSZ, SIG_DFL);
 
     const rlimit memory{command.memory_bytes, command.memory_bytes}, no_core{0, 0};
     if (command.memory_bytes > 0) setrlimit(RLIMIT_DATA, &memory);
@@ -143,7 +149,9 @@ void Program::start(const ProgramCommand& command, Prepare prepare) {
   }
 
   for (const int end : {input.out, output.in, log.in, failure.in}) close(end);
-  input_ = input.in, output_.fd = output.out, log_.fd = log.out;
+  input_ = input.in;
+  output_.fd = output.out;
+  log_.fd = log.out;
   for (const int end : {input_, output_.fd, log_.fd}) fcntl(end, F_SETFL, O_NONBLOCK);
 
   int problem = pid_ < 0 ? errno : 0;

@@ -103,9 +103,14 @@ constexpr Filter make_filter() {
   // clang-format on
   std::size_t at = 12;
   const auto watch = [&](const auto& calls) {
-    for (const long call : calls) filter[at++] = equals(call, 0, 1), filter[at++] = kStop;
+    for (const long call : calls) {
+      filter[at++] = equals(call, 0, 1);
+      filter[at++] = kStop;
+    }
   };
-  watch(kWatched), watch(kIdFirst), watch(kIdSecond);
+  watch(kWatched);
+  watch(kIdFirst);
+  watch(kIdSecond);
   filter[at] = kGoOn;
   return filter;
 }
@@ -140,7 +145,10 @@ class Borrowed {
     close(from);
   }
   Borrowed(Borrowed&& other) noexcept : here_(std::exchange(other.here_, -1)) {}
-  Borrowed& operator=(Borrowed&& other) noexcept { return std::swap(here_, other.here_), *this; }
+  Borrowed& operator=(Borrowed&& other) noexcept {
+    std::swap(here_, other.here_);
+    return *this;
+  }
   ~Borrowed() {
     if (here_ >= 0) close(here_);
   }
@@ -380,7 +388,8 @@ bool VirtualProgram::ask_again() {
       if (!found && thread.deadline > now_) continue;
       if (!found) answer(thread, registers(thread), 0);
       thread.events = {};
-      return wake(thread), true;
+      wake(thread);
+      return true;
     }
 
     const std::uint64_t before = changes_;
@@ -421,8 +430,16 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
     int status = 0;
     const pid_t got = waitpid(thread.tid, &status, __WALL | WNOHANG);
     if (got == thread.tid) return status;
-    if (got < 0) return thread.state = State::gone, std::nullopt;
-    looks < kSpinsMax ? sched_yield() : usleep(50);
+    if (got < 0) {
+      thread.state = State::gone;
+      return std::nullopt;
+    }
+
+    if (looks < kSpinsMax) {
+      sched_yield();
+    } else {
+      usleep(50);
+    }
 
     if (looks % 16 != 0) continue;
     const char state = thread_state(thread.tid);
@@ -448,8 +465,10 @@ void VirtualProgram::resume(Thread& thread) {
   for (;;) {
     const int signal = std::exchange(thread.signal, 0);
     if (ptrace(PTRACE_CONT, thread.tid, nullptr, static_cast<std::uintptr_t>(signal)) != 0 && errno == ESRCH &&
-        thread_state(thread.tid) == 0)
-      return void(thread.state = State::gone);
+        thread_state(thread.tid) == 0) {
+      thread.state = State::gone;
+      return;
+    }
 
     const std::optional<int> status = next_stop(thread);
     if (ended() || thread.state == State::gone) return;
@@ -461,10 +480,14 @@ void VirtualProgram::resume(Thread& thread) {
 
 /// Handles a status from waitpid. Returns true if the thread can continue immediately.
 bool VirtualProgram::go_on_after(Thread& thread, int status) {
-  if (!WIFSTOPPED(status)) return leave(thread, status), false;
+  if (!WIFSTOPPED(status)) {
+    leave(thread, status);
+    return false;
+  }
+
   switch (const int event = status >> 16) {
     case PTRACE_EVENT_SECCOMP: return call(thread);
-    case PTRACE_EVENT_EXEC: return rule_start(thread), true;
+    case PTRACE_EVENT_EXEC: rule_start(thread); return true;
     case PTRACE_EVENT_CLONE:
     case PTRACE_EVENT_FORK:
     case PTRACE_EVENT_VFORK: {
@@ -483,7 +506,8 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
 
       if (event != PTRACE_EVENT_VFORK) return true;
       ptrace(PTRACE_CONT, thread.tid, nullptr, nullptr);  // the parent blocks until the child calls exec
-      return wait(thread, State::kernel, kForever), false;
+      wait(thread, State::kernel, kForever);
+      return false;
     }
     default: break;
   }
@@ -521,11 +545,14 @@ bool VirtualProgram::call(Thread& thread) {
     case SYS_openat:
     case SYS_readlink:
     case SYS_readlinkat: return call_with_path(thread, all);
-    case SYS_sched_yield: return answer(thread, all, 0), ready_.push_back(&thread), false;
-    case SYS_getrandom: return answer_randomly(thread, all, all.rdi, all.rsi), true;
-    case SYS_getpid: return answer(thread, all, thread.simulated.process), true;
-    case SYS_gettid: return answer(thread, all, thread.simulated.thread), true;
-    case SYS_getppid: return answer(thread, all, thread.simulated.parent), true;
+    case SYS_sched_yield:
+      answer(thread, all, 0);
+      ready_.push_back(&thread);
+      return false;
+    case SYS_getrandom: answer_randomly(thread, all, all.rdi, all.rsi); return true;
+    case SYS_getpid: answer(thread, all, thread.simulated.process); return true;
+    case SYS_gettid: answer(thread, all, thread.simulated.thread); return true;
+    case SYS_getppid: answer(thread, all, thread.simulated.parent); return true;
     case SYS_fcntl:
       if (all.rsi == F_SETFL && source_of(thread, all.rdi) == Source::input) input_waits_ = (all.rdx & O_NONBLOCK) == 0;
       return true;
@@ -553,16 +580,22 @@ VirtualProgram::Source VirtualProgram::source_of(const Thread& thread, std::uint
 bool VirtualProgram::call_read(Thread& thread, const Registers& all) {
   const Source source = source_of(thread, all.rdi);
   if (source == Source::random) {
-    if (all.orig_rax == SYS_read) return answer_randomly(thread, all, all.rsi, all.rdx), true;
-    iovec first{};  // a read may be short
+    if (all.orig_rax == SYS_read) {
+      answer_randomly(thread, all, all.rsi, all.rdx);
+      return true;
+    }
+
+    iovec first{};  // a read may be short, so only the first buffer that is not empty is filled
     for (std::uint64_t i = 0; i < std::min<std::uint64_t>(all.rdx, IOV_MAX) && first.iov_len == 0; i++)
       get(thread, all.rsi + i * sizeof first, &first, sizeof first);
-    return answer_randomly(thread, all, reinterpret_cast<std::uint64_t>(first.iov_base), first.iov_len), true;
+    answer_randomly(thread, all, reinterpret_cast<std::uint64_t>(first.iov_base), first.iov_len);
+    return true;
   }
 
   if (source == Source::other || !has_heard_all()) return true;
   if (!input_waits_ && (++thread.looks <= kLooksMax || !ready_.empty())) return true;
-  return wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait), false;
+  wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait);
+  return false;
 }
 
 void VirtualProgram::answer_randomly(const Thread& thread, const Registers& all, std::uint64_t address,
@@ -578,8 +611,15 @@ bool VirtualProgram::complete_call(Thread& thread) {
   ptrace(PTRACE_SYSCALL, thread.tid, nullptr, nullptr);
   const std::optional<int> status = next_stop(thread);
   if (ended() || thread.state == State::gone) return false;
-  if (!status) return wait(thread, State::kernel, kForever), false;
-  if (!WIFSTOPPED(*status)) return leave(thread, *status), false;
+
+  if (!status) {
+    wait(thread, State::kernel, kForever);
+    return false;
+  }
+  if (!WIFSTOPPED(*status)) {
+    leave(thread, *status);
+    return false;
+  }
   return true;
 }
 
@@ -597,9 +637,12 @@ bool VirtualProgram::call_with_id(Thread& thread, const Registers& all) {
 
   set(thread, changed);
   if (!complete_call(thread)) return false;
+
   changed = registers(thread);
-  changed.rdi = all.rdi, changed.rsi = all.rsi;
-  return set(thread, changed), true;
+  changed.rdi = all.rdi;
+  changed.rsi = all.rsi;
+  set(thread, changed);
+  return true;
 }
 
 bool VirtualProgram::call_with_path(Thread& thread, const Registers& all) {
@@ -615,14 +658,19 @@ bool VirtualProgram::call_with_path(Thread& thread, const Registers& all) {
   path = path.substr(0, path.find('\0'));
 
   // The JVM locks a file there that is named after its process ID. Concurrent runs with one seed would collide.
-  if (path.starts_with("/tmp/hsperfdata_")) return answer(thread, all, -EACCES), true;
+  if (path.starts_with("/tmp/hsperfdata_")) {
+    answer(thread, all, -EACCES);
+    return true;
+  }
+
   if (all.orig_rax == SYS_open) report_open(thread, AT_FDCWD, path, all.rsi);
   if (all.orig_rax == SYS_openat) report_open(thread, static_cast<int>(all.rdi), path, all.rdx);
 
   const std::string real = path.starts_with("/proc/") ? ids_.real_path(path) : path;
   if (real == path || !put(thread, address, real.c_str(), real.size() + 1)) return true;
   if (!complete_call(thread)) return false;
-  return put(thread, address, path.c_str(), path.size() + 1), true;
+  put(thread, address, path.c_str(), path.size() + 1);
+  return true;
 }
 
 /// The path is relative to the program's open folder `folder`.
@@ -644,20 +692,23 @@ bool VirtualProgram::call_clock(Thread& thread, const Registers& all) {
   if (all.orig_rax == SYS_time) {
     const std::int64_t value = of_day / kSecond;
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
-    return answer(thread, all, value), true;
+    answer(thread, all, value);
+    return true;
   }
 
   if (all.orig_rax == SYS_gettimeofday) {
     const timeval value{of_day / kSecond, of_day % kSecond / 1000};
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
-    return answer(thread, all, 0), true;
+    answer(thread, all, 0);
+    return true;
   }
 
   const bool day = all.rdi == CLOCK_REALTIME || all.rdi == CLOCK_REALTIME_COARSE || all.rdi == CLOCK_TAI;
   const std::int64_t read = day ? of_day : kBooted + shown;
   const timespec value{read / kSecond, read % kSecond};
   put(thread, all.rsi, &value, sizeof value);
-  return answer(thread, all, 0), true;
+  answer(thread, all, 0);
+  return true;
 }
 
 bool VirtualProgram::call_sleep(Thread& thread, const Registers& all) {
@@ -671,7 +722,8 @@ bool VirtualProgram::call_sleep(Thread& thread, const Registers& all) {
   }
 
   answer(thread, all, 0);
-  return wait(thread, State::sleep, deadline), false;
+  wait(thread, State::sleep, deadline);
+  return false;
 }
 
 bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
@@ -679,7 +731,10 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
   if (operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET) {
     std::uint32_t value = 0;
     get(thread, all.rdi, &value, sizeof value);
-    if (value != static_cast<std::uint32_t>(all.rdx)) return answer(thread, all, -EAGAIN), true;
+    if (value != static_cast<std::uint32_t>(all.rdx)) {
+      answer(thread, all, -EAGAIN);
+      return true;
+    }
 
     const std::int64_t given = span(thread, all.r10);
     thread.address = all.rdi;
@@ -690,13 +745,18 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
     return false;
   }
 
-  if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET)
-    return answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx))), true;
+  if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
+    answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx)));
+    return true;
+  }
 
   // The other operations wake some waiters and requeue others. Waking all is safe, because futexes allow spurious
   // wake-ups.
   const std::int64_t woken = wake_waiters(thread, all, all.rdi, INT32_MAX);
-  if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) return answer(thread, all, woken), true;
+  if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) {
+    answer(thread, all, woken);
+    return true;
+  }
   wake_waiters(thread, all, all.r8, INT32_MAX);
   return true;
 }
@@ -753,7 +813,8 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
 
   if (!thread.events.has_something()) {
     thread.asked = changes_;
-    return wait(thread, State::poll, thread.deadline), false;
+    wait(thread, State::poll, thread.deadline);
+    return false;
   }
 
   thread.events = {};
@@ -792,10 +853,15 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
 
   const Registers found = registers(thread);
   Registers back = all;
-  back.rax = found.rax, back.rip = found.rip, back.rcx = found.rcx, back.r11 = found.r11, back.orig_rax = ~0ull;
+  back.rax = found.rax;
+  back.rip = found.rip;
+  back.rcx = found.rcx;
+  back.r11 = found.r11;
+  back.orig_rax = ~0ull;
   if (found.rax != 0 || thread.deadline <= now_) {
     thread.deadline = kForever;
-    return set(thread, back), true;
+    set(thread, back);
+    return true;
   }
 
   for (const Memory& files : sets) put(thread, files);
@@ -803,7 +869,8 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
   thread.again.rip -= 2;  // the instruction that made the call
   thread.again.rax = all.orig_rax;
   thread.asked = changes_;
-  return wait(thread, State::poll, thread.deadline), false;
+  wait(thread, State::poll, thread.deadline);
+  return false;
 }
 
 /// Emulates rdtsc and rdtscp, which programs use as a clock or a random seed. Returns false if another instruction

@@ -36,7 +36,10 @@ class ByzantineOrigin : public Behaviour {
     if (!substitute_) return out.put(wanted);
 
     std::vector<AgentId> unchanged, deceived;
-    each_receiver(view, wanted, [&](AgentId to) { (gets_substitute(to) ? deceived : unchanged).push_back(to); });
+    each_receiver(view, wanted, [&](AgentId to) {
+      std::vector<AgentId>& receivers = gets_substitute(to) ? deceived : unchanged;
+      receivers.push_back(to);
+    });
     if (deceived.empty()) return out.put(wanted);
 
     inject(out, "sent another root", send->body->type->name, deceived.size() == 1 ? deceived.front() : kNobody,
