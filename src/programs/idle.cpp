@@ -78,7 +78,7 @@ char thread_state(pid_t thread) {
   return name_ends == std::string::npos ? '\0' : stat[name_ends + 2];
 }
 
-void see_off(pid_t process) {
+void reap_killed(pid_t process) {
   for (int status = 0;;) {
     const pid_t got = waitpid(process, &status, __WALL | WNOHANG);
     if (got < 0 || (got == process && !WIFSTOPPED(status))) return;
@@ -90,7 +90,7 @@ void see_off(pid_t process) {
   }
 }
 
-std::uint64_t sleeping(pid_t root) {
+std::uint64_t idle_stamp(pid_t root) {
   std::uint64_t switches = 0, threads = 0;
   bool all = true;
   for (const pid_t pid : process_tree(root))

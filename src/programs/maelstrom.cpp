@@ -185,7 +185,7 @@ class MaelstromNode final : public Protocol {
         waiting_.push_back(std::move(*received));
     }
 
-    if (program_) go_on(view, out);
+    if (program_) run_until_idle(view, out);
   }
 
  private:
@@ -213,7 +213,7 @@ class MaelstromNode final : public Protocol {
   void launch(const View& view, Outbox& out) {
     const std::uint64_t earlier = record_->launches++;
     const Stream draws(seed_, "program");
-    const bool simulated = options_.clock == ProgramClock::simulated && can_rule_time();
+    const bool simulated = options_.clock == ProgramClock::simulated && can_simulate_time();
 
     try {
       if (!record_->folder || options_.disk == ProgramDisk::lost) record_->folder = std::make_shared<ProgramFolder>();
@@ -287,7 +287,7 @@ class MaelstromNode final : public Protocol {
     const std::string type = type_of(request);
     handshake_ = {type, client, request.value("msg_id", Json()), type == "init" ? kInitTimeout : kTopologyTimeout};
     hold_clients(view, out);
-    hear(client, view, request);
+    send_input(client, view, request);
   }
 
   void end_handshake(const View& view, Outbox& out) {
@@ -321,9 +321,9 @@ class MaelstromNode final : public Protocol {
     begin_handshake(view, setup_client_, record_->topology, out);
   }
 
-  void hear(const std::string& from, const View& view, const Json& body) {
-    const Json line{{"id", heard_++}, {"src", from}, {"dest", names_.of(view.self)}, {"body", body}};
-    program_->hear(exact_json_line(line));
+  void send_input(const std::string& from, const View& view, const Json& body) {
+    const Json line{{"id", inputs_sent_++}, {"src", from}, {"dest", names_.of(view.self)}, {"body", body}};
+    program_->write_line(exact_json_line(line));
   }
 
   /// Passes the waiting messages to the program. Those of clients wait while it is being initialised.
@@ -337,16 +337,16 @@ class MaelstromNode final : public Protocol {
         record_->topology = message.body;
         begin_handshake(view, names_.of(message.src), message.body, out);
       } else {
-        hear(names_.of(message.src), view, message.body);
+        send_input(names_.of(message.src), view, message.body);
       }
     }
   }
 
   /// Runs the program until it is idle and has read every message that can be delivered.
-  void go_on(const View& view, Outbox& out) {
+  void run_until_idle(const View& view, Outbox& out) {
     deliver(view, out);
     for (bool more = true; more;) {
-      const std::uint64_t heard = heard_;
+      const std::uint64_t sent_before = inputs_sent_;
       run_program(view);
       take_log(out);
 
@@ -357,12 +357,12 @@ class MaelstromNode final : public Protocol {
       if (over_)
         out.emit(fault(*program_->ended() + (starting ? launch_hint(options_.program) : ""), program_->last_lines()));
 
-      for (const std::string& line : output) say(view, line, out);
+      for (const std::string& line : output) handle_output(view, line, out);
       if (over_ && handshake_) harness_->abort();
       if (over_) return end_handshake(view, out);
 
       deliver(view, out);
-      more = heard_ != heard;
+      more = inputs_sent_ != sent_before;
     }
 
     const Time wakes = program_->wakes();
@@ -381,7 +381,7 @@ class MaelstromNode final : public Protocol {
   }
 
   /// Handles one line of the program's output, which becomes a message or a fault.
-  void say(const View& view, const std::string& line, Outbox& out) {
+  void handle_output(const View& view, const std::string& line, Outbox& out) {
     const OutputLine message = parse_output_line(line);
     if (!message.problem.empty()) return refuse(message.problem, line, out);
 
@@ -422,7 +422,7 @@ class MaelstromNode final : public Protocol {
   std::string setup_client_;
   std::optional<Handshake> handshake_;
   std::vector<ReceivedMessage> waiting_;
-  std::uint64_t heard_ = 0;
+  std::uint64_t inputs_sent_ = 0;
   bool over_ = false;
   std::set<std::string> refused_;
 };

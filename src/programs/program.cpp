@@ -32,7 +32,7 @@ namespace {
 constexpr int kPipeBytes = 1 << 20;
 
 /// Environment variables that make language runtimes deterministic. The user's settings take precedence.
-constexpr std::string_view kCalm[] = {"PYTHONHASHSEED=0", "GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1"};
+constexpr std::string_view kDeterministicRuntimes[] = {"PYTHONHASHSEED=0", "GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1"};
 
 constexpr Duration kBusyCheckEvery = std::chrono::milliseconds(100);
 /// Ends a step in which the program neither computes nor waits for the simulator, for example on a hung file system.
@@ -52,7 +52,7 @@ std::vector<std::string> environment_of(const ProgramCommand& command, const std
 
   add(mark);
   for (char** entry = environ; *entry; entry++) add(*entry);
-  for (const std::string_view entry : kCalm) add(entry);
+  for (const std::string_view entry : kDeterministicRuntimes) add(entry);
   return all;
 }
 
@@ -188,7 +188,7 @@ void Program::end() {
   pid_ = -1;
 }
 
-void Program::hear(std::string_view line) {
+void Program::write_line(std::string_view line) {
   if (ended_) return;
   unread_.append(line) += '\n';
   if (unread_.size() > kProgramOutputMax) return stop("it does not read what it is sent");
@@ -206,7 +206,7 @@ void Program::feed() {
   }
 }
 
-bool Program::has_heard_all() const {
+bool Program::has_read_all_input() const {
   int left = 0;
   return unread_.empty() && (ioctl(input_, FIONREAD, &left) != 0 || left == 0);
 }
@@ -312,7 +312,7 @@ class RealProgram final : public Program {
       int status = 0;
       if (waitpid(pid_, &status, WNOHANG) == pid_) return note_end(status);
 
-      const std::uint64_t seen = has_heard_all() ? sleeping(pid_) : 0;
+      const std::uint64_t seen = has_read_all_input() ? idle_stamp(pid_) : 0;
       if (drain()) {
         last = 0;
       } else if (seen != 0 && seen == last) {

@@ -53,7 +53,7 @@ class Program {
   Program& operator=(const Program&) = delete;
 
   /// Writes a line to the program's input, and appends the newline.
-  void hear(std::string_view line);
+  void write_line(std::string_view line);
   /// Runs the program at this simulated time until it is idle.
   void run(Time now);
   /// Sets how far its wall clock is ahead of its monotonic clock from the next run() on. It has no effect in real time.
@@ -91,7 +91,7 @@ class Program {
   bool drain();
   /// Writes pending input, as far as the pipe has room.
   void feed();
-  bool has_heard_all() const;
+  bool has_read_all_input() const;
   /// True if the program's input pipe was made non-blocking, so that it polls for input.
   bool reads_without_waiting() const { return reads_without_waiting_; }
   /// Whether the file is the pipe through which it gets its input.

@@ -48,7 +48,7 @@ namespace {
 constexpr std::int64_t kForever = INT64_MAX;
 /// After this many non-blocking polls in a row, a thread is made to wait for kShortWait ns. A thread that spins would
 /// otherwise stop simulated time.
-constexpr unsigned kLooksMax = 1000;
+constexpr unsigned kEmptyPollsMax = 1000;
 constexpr std::int64_t kShortWait = 5'000'000;
 constexpr std::size_t kRandomBytesMax = 1 << 20;
 constexpr unsigned long long kFilesMax = 1 << 20;  ///< the limit on descriptors in a call of select
@@ -117,7 +117,7 @@ constexpr Filter make_filter() {
 constinit Filter filter = make_filter();
 
 /// Puts the child under ptrace, traps rdtsc and installs the seccomp filter. Runs between fork and exec.
-bool submit() {
+bool enter_tracing() {
   if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) return false;
   raise(SIGSTOP);
 
@@ -192,8 +192,8 @@ struct Thread {
 class VirtualProgram final : public Program {
  public:
   explicit VirtualProgram(const ProgramCommand& command)
-      : chance_(Stream(command.seed, "program")), ids_(command.process_number) {
-    start(command, &submit);
+      : random_(Stream(command.seed, "program")), ids_(command.process_number) {
+    start(command, &enter_tracing);
     input_waits_ = !reads_without_waiting();
   }
   ~VirtualProgram() override { end(); }
@@ -286,7 +286,7 @@ class VirtualProgram final : public Program {
   std::optional<int> next_stop(Thread& thread);
   void collect_ended_threads(const Thread& thread);
   void resume(Thread& thread);
-  bool go_on_after(Thread& thread, int status);
+  bool handle_stop(Thread& thread, int status);
   void leave(Thread& thread, int status);
   bool call(Thread& thread);
   Source source_of(const Thread& thread, std::uint64_t descriptor) const;
@@ -301,18 +301,18 @@ class VirtualProgram final : public Program {
   bool call_futex(Thread& thread, const Registers& all);
   bool call_poll(Thread& thread, const Registers& all);
   std::int64_t poll_span(const Thread& thread, const Registers& all) const;
-  bool ask(Thread& thread, const Registers& all);
+  bool poll_once(Thread& thread, const Registers& all);
   std::int64_t wake_waiters(const Thread& waker, const Registers& all, std::uint64_t address, std::int64_t most);
   bool read_counter(Thread& thread);
-  void rule_start(const Thread& thread);
+  void patch_after_exec(const Thread& thread);
   void wake_due();
   void wake_reader();
-  bool ask_again();
-  bool look_into_kernel();
+  bool repeat_polls();
+  bool check_kernel_waits();
 
   std::list<Thread> threads_;  ///< in the order in which they were made
   std::deque<Thread*> ready_;
-  Random chance_;
+  Random random_;
   ProcessIds ids_;
   std::int64_t now_ = 0;
   ClockPage clock_;
@@ -338,7 +338,7 @@ void VirtualProgram::attach() {
     if (status >> 16 == PTRACE_EVENT_EXEC) break;
   }
 
-  rule_start(threads_.front());
+  patch_after_exec(threads_.front());
   ready_.push_back(&threads_.front());
 }
 
@@ -350,7 +350,7 @@ void VirtualProgram::settle(Time now) {
     feed();
     wake_due();
     wake_reader();
-    if (ready_.empty() && !look_into_kernel() && !ask_again()) {
+    if (ready_.empty() && !check_kernel_waits() && !repeat_polls()) {
       if (drain()) continue;  // a thread may have been blocked on a full output pipe
       threads_.remove_if([](const Thread& thread) { return thread.state == State::gone; });
       return;
@@ -375,11 +375,11 @@ void VirtualProgram::wake_due() {
 void VirtualProgram::wake_reader() {
   const auto reader =
       std::find_if(threads_.begin(), threads_.end(), [](const Thread& it) { return it.state == State::input; });
-  if (reader != threads_.end() && !has_heard_all()) wake(*reader);
+  if (reader != threads_.end() && !has_read_all_input()) wake(*reader);
 }
 
 /// Repeats the polls of blocked threads after any activity, or at their deadlines. Returns true if a thread progressed.
-bool VirtualProgram::ask_again() {
+bool VirtualProgram::repeat_polls() {
   for (Thread& thread : threads_) {
     if (thread.state != State::poll || (thread.asked == changes_ && thread.deadline > now_)) continue;
     if (thread.events) {
@@ -408,7 +408,7 @@ bool VirtualProgram::ask_again() {
 }
 
 /// Checks the threads that are blocked in unwatched system calls. Returns true if any has continued.
-bool VirtualProgram::look_into_kernel() {
+bool VirtualProgram::check_kernel_waits() {
   bool any = false;
   for (Thread& thread : threads_) {
     if (thread.state != State::kernel) continue;
@@ -417,7 +417,7 @@ bool VirtualProgram::look_into_kernel() {
     any = true;
     changes_++;
     thread.state = State::ready;
-    if (go_on_after(thread, *status)) ready_.push_back(&thread);
+    if (handle_stop(thread, *status)) ready_.push_back(&thread);
   }
   return any;
 }
@@ -474,12 +474,12 @@ void VirtualProgram::resume(Thread& thread) {
     if (ended() || thread.state == State::gone) return;
     changes_++;
     if (!status) return wait(thread, State::kernel, kForever);
-    if (!go_on_after(thread, *status) || stop_if_overdue()) return;
+    if (!handle_stop(thread, *status) || stop_if_overdue()) return;
   }
 }
 
 /// Handles a status from waitpid. Returns true if the thread can continue immediately.
-bool VirtualProgram::go_on_after(Thread& thread, int status) {
+bool VirtualProgram::handle_stop(Thread& thread, int status) {
   if (!WIFSTOPPED(status)) {
     leave(thread, status);
     return false;
@@ -487,7 +487,7 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
 
   switch (const int event = status >> 16) {
     case PTRACE_EVENT_SECCOMP: return call(thread);
-    case PTRACE_EVENT_EXEC: rule_start(thread); return true;
+    case PTRACE_EVENT_EXEC: patch_after_exec(thread); return true;
     case PTRACE_EVENT_CLONE:
     case PTRACE_EVENT_FORK:
     case PTRACE_EVENT_VFORK: {
@@ -592,8 +592,8 @@ bool VirtualProgram::call_read(Thread& thread, const Registers& all) {
     return true;
   }
 
-  if (source == Source::other || !has_heard_all()) return true;
-  if (!input_waits_ && (++thread.looks <= kLooksMax || !ready_.empty())) return true;
+  if (source == Source::other || !has_read_all_input()) return true;
+  if (!input_waits_ && (++thread.looks <= kEmptyPollsMax || !ready_.empty())) return true;
   wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait);
   return false;
 }
@@ -601,7 +601,7 @@ bool VirtualProgram::call_read(Thread& thread, const Registers& all) {
 void VirtualProgram::answer_randomly(const Thread& thread, const Registers& all, std::uint64_t address,
                                      std::size_t count) {
   std::string bytes(std::min(count, kRandomBytesMax), '\0');
-  for (char& byte : bytes) byte = static_cast<char>(chance_.next());
+  for (char& byte : bytes) byte = static_cast<char>(random_.next());
   answer(thread, all,
          put(thread, address, bytes.data(), bytes.size()) ? static_cast<std::int64_t>(bytes.size()) : -EFAULT);
 }
@@ -799,7 +799,7 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
   } else if (!ready_.empty()) {
     ready_.push_back(&thread);  // yield, because another thread may produce the awaited event
     return false;
-  } else if (++thread.looks <= kLooksMax) {
+  } else if (++thread.looks <= kEmptyPollsMax) {
     return true;
   } else {
     given = kShortWait;
@@ -809,7 +809,7 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
   const bool epoll = all.orig_rax != SYS_poll && all.orig_rax != SYS_ppoll && all.orig_rax != SYS_select &&
                      all.orig_rax != SYS_pselect6;
   if (epoll) thread.events = Borrowed(thread.process, static_cast<int>(all.rdi));
-  if (!thread.events) return ask(thread, all);
+  if (!thread.events) return poll_once(thread, all);
 
   if (!thread.events.has_something()) {
     thread.asked = changes_;
@@ -824,7 +824,7 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
 
 /// Executes a polling call with a timeout of 0. If it finds nothing, the thread waits in simulated time. Returns true
 /// if the thread can continue immediately.
-bool VirtualProgram::ask(Thread& thread, const Registers& all) {
+bool VirtualProgram::poll_once(Thread& thread, const Registers& all) {
   constexpr std::uint64_t kBelowStack = 256;  // beyond the red zone of the stack
   std::vector<Memory> sets;                   // copies of the descriptor sets, which select overwrites
   Registers once = all;
@@ -893,7 +893,7 @@ bool VirtualProgram::read_counter(Thread& thread) {
 
 /// Patches the auxiliary vector after an exec. It replaces the 16 bytes of AT_RANDOM, and redirects the vDSO's clocks
 /// to the ClockPage. If that fails it hides the vDSO, so that the program reads clocks with system calls.
-void VirtualProgram::rule_start(const Thread& thread) {
+void VirtualProgram::patch_after_exec(const Thread& thread) {
   if (std::error_code failed; on_program_opens_file)
     on_program_opens_file(std::filesystem::read_symlink(fmt::format("/proc/{}/exe", thread.tid), failed), false);
 
@@ -912,7 +912,7 @@ void VirtualProgram::rule_start(const Thread& thread) {
       pair[0] = AT_IGNORE;
       put(thread, at, pair, sizeof pair);
     } else if (pair[0] == AT_RANDOM) {
-      const std::uint64_t words[2] = {chance_.next(), chance_.next()};
+      const std::uint64_t words[2] = {random_.next(), random_.next()};
       put(thread, pair[1], words, sizeof words);
     }
   }
@@ -923,17 +923,17 @@ void VirtualProgram::reap() {
   for (auto thread = threads_.rbegin(); thread != threads_.rend(); ++thread) {
     if (thread->state == State::gone) continue;
     kill(thread->tid, SIGKILL);  // it may have left the process group
-    see_off(thread->tid);
+    reap_killed(thread->tid);
     thread->state = State::gone;
   }
 }
 
 }  // namespace
 
-bool can_rule_time() {
+bool can_simulate_time() {
   static const bool can = [] {
     const pid_t child = fork();
-    if (child == 0) _exit(submit() ? 0 : 1);
+    if (child == 0) _exit(enter_tracing() ? 0 : 1);
     int status = 0;
     if (child < 0 || waitpid(child, &status, __WALL) != child) return false;
     if (WIFSTOPPED(status)) {
@@ -957,7 +957,7 @@ std::unique_ptr<Program> start_virtual_program(const ProgramCommand& command) {
 
 namespace conclave {
 
-bool can_rule_time() {
+bool can_simulate_time() {
   return false;
 }
 std::unique_ptr<Program> start_virtual_program(const ProgramCommand&) {

@@ -16,9 +16,9 @@
 namespace conclave {
 
 /// Whether this machine lets a program be put into simulated time.
-bool can_rule_time();
+bool can_simulate_time();
 
-/// Starts a program in simulated time. Requires can_rule_time(). Throws UserError if it cannot be started.
+/// Starts a program in simulated time. Requires can_simulate_time(). Throws UserError if it cannot be started.
 std::unique_ptr<Program> start_virtual_program(const ProgramCommand& command);
 
 }  // namespace conclave
