@@ -51,6 +51,7 @@ class NoForward final : public WithholdingRelay {
     const auto* send = std::get_if<Send>(&wanted);
     if (!send || gossip_control(*send->body->type) != GossipControl::advertisement || !strikes(view, *send->body))
       return WithholdingRelay::on_effect(view, wanted, out);
+
     const bool filtered = dispatch<GossipIHave, GossipPoll>(
         *send->body, [&](const auto& advertisement) { advertise_own(view, wanted, advertisement, out); });
     if (!filtered) inject(out, "not advertised", *outgoing(view, wanted));
@@ -62,6 +63,7 @@ class NoForward final : public WithholdingRelay {
   void advertise_own(const View& view, const Effect& wanted, Advertisement advertisement, Outbox& out) {
     if (std::erase_if(advertisement.ids, [&](const GossipId& id) { return id.origin != view.self; }) == 0)
       return out.put(wanted);
+
     inject(out, "not advertised", *outgoing(view, wanted));
     if (!advertisement.ids.empty() || std::is_same_v<Advertisement, GossipPoll>)
       out.put(with_body(wanted, share(std::move(advertisement))));

@@ -2,7 +2,7 @@
 //
 //   {"type": "vote", "term": 3, "granted": true} ──► {"type": "vote", "term": 3}
 //
-// Whoever reads them must notice, and neither crash nor take the missing word for a yes.
+// A receiver must notice that, and must neither crash nor treat the missing member as true.
 
 #include <algorithm>
 #include <string>
@@ -43,21 +43,24 @@ class LeaveOut final : public Behaviour {
     const auto* forwarded = message ? message->body->as<ForwardedMessage>() : nullptr;
     const auto* said = message ? (forwarded ? forwarded->innermost() : *message->body).as<NodeMessage>() : nullptr;
     if (!said || !strikes(view, *said)) return out.put(wanted);
+
     Json body = said->body.parse();
     if (!without(body)) return out.put(wanted);
+
     std::vector<AgentId> told, cheated;
     each_receiver(view, wanted, [&](AgentId to) {
       const bool meant = to_.empty() || std::find(to_.begin(), to_.end(), to) != to_.end();
       (meant ? cheated : told).push_back(to);
     });
     if (cheated.empty()) return out.put(wanted);
+
     inject(out, "left out", message->body->type->name, cheated.size() == 1 ? cheated.front() : kNobody, cheated.size());
     if (!told.empty()) out.multicast(std::move(told), message->body);
     out.multicast(std::move(cheated), forwarded ? forwarded_message(forwarded->src, body) : node_message(body));
   }
 
  private:
-  /// Takes the members out; false if there are none.
+  /// Removes the members at any depth. Returns false if there are none.
   bool without(Json& value) const {
     bool any = false;
     if (value.is_object())

@@ -49,6 +49,7 @@ class CodedConsistency final : public Checker {
             fmt::format("integrity: {} {} for the root {}, which {} never signed", roster_.name(root.first.agent),
                         result_text(root.payload), digest.text(), roster_.name(root.origin)),
             {{root.first.agent}, {}, {root.first}});
+
     const std::uint64_t judged = deliveries_ + rejections_;
     if (violation_) return violation_.verdict(judged);
     if (judged == 0) return {true, "nothing was judged: no honest member decoded a broadcast", 0};
@@ -60,9 +61,9 @@ class CodedConsistency final : public Checker {
   struct Root {
     AgentId origin;
     EventPlace first;
-    std::optional<Digest> payload;  ///< of the first event; nothing for a rejection
-    VoteSet decoded{};              ///< by whom
-    bool dispersed = false;         ///< by an honest origin
+    std::optional<Digest> payload;  ///< the payload of the first event; nothing for a rejection
+    VoteSet decoded{};              ///< the members that have decoded it
+    bool dispersed = false;         ///< whether an honest origin has dispersed it
   };
 
   static std::string result_text(const std::optional<Digest>& payload) {
@@ -84,6 +85,7 @@ class CodedConsistency final : public Checker {
   void on_decoded(const Event& event, const GossipId& id, const Digest& digest, const std::optional<Digest>& payload) {
     (payload ? deliveries_ : rejections_)++;
     Root& root = compare(event, id, digest, payload);
+
     const AgentRange group = roster_.group_of(event.agent).agents;
     if (root.decoded.add(group.rank(event.agent), group.count)) return;
     const TimeWindow since{root.first.time, event.time + Duration(1)};

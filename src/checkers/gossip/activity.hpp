@@ -1,4 +1,4 @@
-// Records when each publication was last sent or advertised, and what became of its copies.
+// Records when each publication was last sent or advertised, and how many of its copies were sent and dropped.
 #pragma once
 
 #include <algorithm>
@@ -20,7 +20,7 @@ class GossipActivity {
  public:
   struct Message {
     Time last = kStartOfRun;  ///< when it was last sent, advertised or dropped
-    std::uint64_t bytes = 0;  ///< of one copy
+    std::uint64_t bytes = 0;  ///< the size of one copy
     std::uint64_t sent = 0;
     std::uint64_t dropped = 0;
     /// The senders and receivers of the copies that a partition or a link outage dropped.
@@ -40,6 +40,7 @@ class GossipActivity {
         return;
       }
       if (const GossipId* id = id_of_fragments(*part)) return note_copy(event, *id);
+
       if (gossip_control(*part->type) == GossipControl::none) continue;
       has_control_ = true;
       if (const auto* ihave = part->as<GossipIHave>())
@@ -78,6 +79,7 @@ class GossipActivity {
     const std::vector<SentEnvelope>& sent = envelopes_[index(event.peer)];
     const auto envelope = std::ranges::lower_bound(sent, event.message, {}, &SentEnvelope::number);
     if (envelope == sent.end() || envelope->number != event.message) return;
+
     Message& message = *envelope->message;
     message.last = event.time;
     message.dropped++;
@@ -87,7 +89,7 @@ class GossipActivity {
 
   std::map<GossipId, Message> messages_;
   std::vector<std::vector<SentEnvelope>> envelopes_;  ///< by sender, in ascending order
-  std::vector<Time> acquired_;                        ///< by agent: the latest time
+  std::vector<Time> acquired_;                        ///< the latest time at which each agent acquired a message
   bool has_control_ = false;
   bool sends_later_ = false;
 };

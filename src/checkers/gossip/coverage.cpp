@@ -99,6 +99,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     cuts_.observe(event);
     if (event.kind == EventKind::emitted && (event.record->as<GossipReceived>() || event.record->as<GossipPublished>()))
       activity_.note_acquired(event);
+
     if (!GossipActivity::kInterests.contains(event.kind)) return work_.observe(event);
     activity_.observe(event);
     if (event.kind == EventKind::dropped && static_cast<DropReason>(event.amount) == DropReason::loss)
@@ -111,6 +112,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     work_->each(
         end.at, [&](const Entry& entry, Time offered) { judge(entry, offered, end); },
         [&](const WorkUnit& message) { judge_unpublished(message, end.at); });
+
     tally_.add_excused(before_healing_ + lost_with_origin_);
     if (!has_copies_in_transit_) tally_.look_for_stop(end.at);
     return with_cases(worded_verdict(), tally_.cases());
@@ -125,6 +127,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
                       "`stop_at` or lower `within`",
                       too_late_, rounded(options_.within)),
           {{"cases", too_late_}});
+
     if (cuts_->limits_range() && cut_off_ > reached_)
       found.notes.push_back(
           {"mostly_excused",
@@ -143,6 +146,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
       verdict.values.emplace_back("count", failed);
       return verdict;
     }
+
     std::string detail;
     if (down_ > 0) detail += fmt::format("; {} receipts excused because the peer was down", down_);
     if (cut_off_ > 0)
@@ -151,6 +155,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (before_healing_ > 0) detail += fmt::format("; {} messages were published before `heal_at`", before_healing_);
     if (too_late_ > 0) detail += fmt::format("; {} messages were published too late to judge", too_late_);
     if (lost_with_origin_ > 0) detail += fmt::format("; {} messages were lost with their origin", lost_with_origin_);
+
     if (judged_ == 0) return {false, "no message could be judged" + detail, 0};
     if (older_ && has_queued_) detail += kQueuedWorkText;
     Verdict verdict{true, passed(kReleasedTerm) + detail, judged_};
@@ -166,7 +171,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   /// A connected set of truthful agents that missed a message, and its neighbours in the overlay.
   struct Component {
     std::vector<AgentId> members;
-    std::set<AgentId> informed;  ///< truthful, and had the message in time
+    std::set<AgentId> informed;  ///< the truthful neighbours that had the message in time
     std::set<AgentId> byzantine;
   };
 
@@ -193,6 +198,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const Time received = std::max(start, publication.receipts.empty() ? start : publication.receipts.back().time);
     const Duration expected =
         estimate_.between({id.origin, 1}, publication.audience).broadcast({.bytes = activity.bytes, .signatures = 1});
+
     const bool in_transit = activity.sent > activity.dropped + publication.receipts.size() + publication.duplicates;
     // A layer without timers is done when its last copy has arrived. One that lost a copy might have retransmitted it.
     const bool done = activity.sent > 0 && activity.dropped == 0 && !in_transit && !activity_.has_timers();
@@ -201,7 +207,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
             .in_transit = in_transit};
   }
 
-  /// The messages that have reached some peer. Each ends with its last receipt.
+  /// Visits the messages that have reached some peer. Each ends with its last receipt.
   void each_received(Time end, const WorkAccount::Visit& visit) const {
     const auto list = [&visit](const Entry& entry, Time offered) {
       if (entry.second.receipts.empty()) return;
@@ -210,13 +216,15 @@ class CoverageChecker final : public Checker, public TcpStalls {
     work_->each(end, list, [](const WorkUnit&) {});
   }
 
-  /// Only at an origin that was never down, because one that was can skip messages.
+  /// An unpublished message counts only at an origin that was never down, because one that was can skip messages.
   void judge_unpublished(const WorkUnit& message, Time end) {
     if (roster_.excuses_as_attacker(message.owner, {message.offered, message.offered})) return;
+
     Time due = work_deadline(message, options_.within, heal_at_, ledger_.timeline());
     if (older_) due = older_->deadline(message, due, options_.within, ledger_.timeline());
     const bool may_skip = work_->has_plan(message.owner) || !ledger_.timeline().downtimes(message.owner).empty();
     if (tally_.add(message, may_skip ? kNever : due, end) != Timeliness::overdue) return;
+
     judged_ += message.count;
     if (violation_) return;
     violation_.note(fmt::format("the message that was offered to {} at {:.6f} s was never published",
@@ -228,6 +236,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
   void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
     if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
+
     const Time received = entry.second.receipts.empty() ? kNever : entry.second.receipts.back().time;
     const Time turn = older_ ? older_->served_until(offered, received) : kStartOfRun;
     const AgentId origin = entry.first.origin;
@@ -235,9 +244,11 @@ class CoverageChecker final : public Checker, public TcpStalls {
     const Time start = std::max(published, heal_at_);
     const Time due = std::max(start, std::max({offered, heal_at_, turn}) + options_.within);
     has_queued_ = has_queued_ || (received <= due && received > std::max(offered, heal_at_) + options_.within);
+
     const Spreading spreading = spreading_of(entry, start);
     const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
     if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
+
     CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
     for (std::vector<AgentId>* missed : {&coverage.missed, &coverage.missed_while_down})
       std::erase_if(*missed, [&](AgentId id) { return roster_.excuses(id, {published, due}); });
@@ -250,6 +261,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
     const bool holds = coverage.reached.size() >= required(live);
     if (!holds && roster_.excuses(origin, {published, period.until})) return tally_.add_excused();
+
     // A copy to a crashed peer leaves no event, so it looks like one in transit.
     const bool stopped = spreading.last + std::max(spreading.margin, kShortestSilence) <= end.at &&
                          (!spreading.in_transit || coverage.down > 0);
@@ -258,6 +270,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
       has_copies_in_transit_ = has_copies_in_transit_ || (spreading.in_transit && coverage.down == 0);
       return tally_.add_broadcast(offered, received, due, end.at);
     }
+
     down_ += coverage.caught_up + excuses.down;
     cut_off_ += excuses.cut_off;
     if (live == 0) return tally_.add_excused();
@@ -265,8 +278,10 @@ class CoverageChecker final : public Checker, public TcpStalls {
     reached_ += coverage.reached.size();
     receivers_ += coverage.live() + coverage.down;
     if (holds) return tally_.add_broadcast(offered, received, std::nullopt, end.at);
+
     tally_.add_violated();
     if (violation_) return;
+
     std::string note =
         due > end.at
             ? fmt::format(". The run ended within the bound, but the message had stopped spreading at {:.6f} s",
@@ -301,6 +316,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
     std::set<AgentId> holders{entry.first.origin}, visited{missed.front()};
     for (const CoverageLedger::Receipt& receipt : entry.second.receipts)
       if (receipt.time < bound.until) holders.insert(receipt.agent);
+
     Component component{.members = {missed.front()}, .informed = {}, .byzantine = {}};
     for (std::size_t next = 0; next < component.members.size(); next++) {
       for (const AgentId neighbour : overlay.neighbours(component.members[next])) {
@@ -336,7 +352,8 @@ class CoverageChecker final : public Checker, public TcpStalls {
     return fmt::format("{}{}", join_text(named, ", "), others > 0 ? fmt::format(" and {} more", others) : "");
   }
 
-  /// Why the first of `missed` did not have the message in time. Adds the neighbours that it names to `values`.
+  /// Explains why the first of `missed` did not have the message in time. Adds the neighbours that it names to
+  /// `values`.
   std::string reason(const Entry& entry, TimeWindow bound, const std::vector<AgentId>& missed,
                      NamedValues& values) const {
     const AgentId id = missed.front();
@@ -344,9 +361,11 @@ class CoverageChecker final : public Checker, public TcpStalls {
     if (const auto late = std::ranges::find(receipts, id, &CoverageLedger::Receipt::agent); late != receipts.end())
       return fmt::format("received it only after {}, at hop {}", rounded(late->time - entry.second.published->time),
                          late->hops);
+
     const std::size_t lost = count_within(lost_at_, id, bound);
     const std::string loss = lost > 0 ? fmt::format("; loss dropped {} messages to it", lost) : "";
     if (!overlay_of(roster_, id)) return "never received it" + loss;
+
     const Component component = first_component(entry, bound, missed);
     const auto listed = [&](const std::set<AgentId>& agents) {
       values.emplace_back("first_neighbours", first_names({agents.begin(), agents.end()}));
@@ -370,6 +389,7 @@ class CoverageChecker final : public Checker, public TcpStalls {
                        {"missed", missed.size()},
                        {"first_missed", first_names(missed)}};
     const std::string why = reason(entry, bound, missed, values);
+
     const auto told = [&](std::string_view honest) {
       return fmt::format(
           "the message that {} published at {:.6f} s reached {} of {} live {} peers within "
@@ -394,18 +414,18 @@ class CoverageChecker final : public Checker, public TcpStalls {
   BroadcastTally tally_;
   std::optional<OlderWork> older_;
   bool has_queued_ = false;
-  bool has_copies_in_transit_ = false;  ///< of an undecided message, so the peers still serve
-  TimesByAgent lost_at_;                ///< drops by loss, at the receiver
+  bool has_copies_in_transit_ = false;  ///< whether an undecided message has some, so that the peers still serve
+  TimesByAgent lost_at_;                ///< the times of drops by loss, by receiver
   std::uint64_t judged_ = 0;
   std::uint64_t before_healing_ = 0;
   std::uint64_t too_late_ = 0;
   std::uint64_t lost_with_origin_ = 0;
-  std::uint64_t receivers_ = 0;  ///< of the judged messages, including the excused ones
-  std::uint64_t reached_ = 0;    ///< receipts
-  std::uint64_t down_ = 0;       ///< receipts
-  std::uint64_t cut_off_ = 0;    ///< receipts
+  std::uint64_t receivers_ = 0;  ///< the receivers of the judged messages, including the excused ones
+  std::uint64_t reached_ = 0;    ///< the receipts that came in time
+  std::uint64_t down_ = 0;       ///< the receipts that are excused because the peer was down
+  std::uint64_t cut_off_ = 0;    ///< the receipts that are excused because the peer was cut off
   Violation violation_;
-  std::string reworded_;  ///< its text in the manual's terms
+  std::string reworded_;  ///< the violation's text in the manual's terms
 };
 
 const bool registered = CheckerCatalog::add<CoverageChecker>(

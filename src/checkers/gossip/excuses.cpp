@@ -27,9 +27,11 @@ class FaultHorizon {
       // An isolated agent does not report the direction of a message.
       if (!faults.timeline.impairments(drop.from).empty()) reach(drop.from, drop.time);
     }
+
     for (const AgentId id : AgentRange{agent(0), roster.size()})
       for (const Downtime& down : faults.timeline.downtimes(id))
         if (down.window.overlaps(period)) reach(id, std::max(down.window.from, period.from));
+
     if (everywhere) {
       std::ranges::fill(earliest_, period.from);
     } else if (const Overlay* overlay = overlay_of(roster, origin)) {
@@ -60,7 +62,8 @@ class FaultHorizon {
     }
   }
 
-  /// All are neighbours. The first fault's time with each agent's least latency avoids quadratic time.
+  /// Without an overlay all agents are neighbours. Adding each agent's least latency to the first fault's time avoids
+  /// quadratic time.
   void spread_directly(AgentRange group) {
     if (pending_.empty()) return;
     const Time first = pending_.top().first;
@@ -81,6 +84,7 @@ Duration pause_delay(const Roster& roster, const GossipFaults& faults) {
       if (down.cause == Downtime::Cause::pause && down.window.overlaps(faults.period))
         pauses.push_back({down.began, down.window.until});
   std::ranges::sort(pauses, {}, &TimeWindow::from);
+
   Duration total{};
   Time covered = kStartOfRun;
   for (const TimeWindow& pause : pauses) {
@@ -90,7 +94,7 @@ Duration pause_delay(const Roster& roster, const GossipFaults& faults) {
   return repeated(total, kDelayPerPause);
 }
 
-/// By agent; kNever without a receipt.
+/// The time of each agent's first receipt, or kNever without one.
 std::vector<Time> first_receipts(const Roster& roster, const CoverageLedger::Publication& publication) {
   std::vector<Time> first(roster.size(), kNever);
   for (const CoverageLedger::Receipt& receipt : publication.receipts)
@@ -113,6 +117,7 @@ Excuses find_excuses(const Roster& roster, const LateMessage& message, const Gos
   losses.counts_pauses = false;
   const std::vector<AgentId> lost =
       paused > Duration::zero() ? separated_receivers(roster, message.publication, late, losses) : separated;
+
   const FaultHorizon horizon(roster, message.publication.published->agent, faults, cuts);
   const std::vector<Time> received = first_receipts(roster, message.publication);
   const auto pauses_explain = [&](AgentId id) {

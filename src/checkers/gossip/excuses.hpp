@@ -22,9 +22,9 @@ struct LateMessage {
 };
 
 struct Excuses {
-  std::uint32_t down = 0;       ///< of the receivers that did not have the message in time
-  std::uint32_t cut_off = 0;    ///< likewise
-  std::vector<AgentId> missed;  ///< the others, in ascending order
+  std::uint32_t down = 0;       ///< the late receivers that are excused because they were down
+  std::uint32_t cut_off = 0;    ///< the late receivers that are excused because faults separated them
+  std::vector<AgentId> missed;  ///< the late receivers without an excuse, in ascending order
 };
 
 Excuses find_excuses(const Roster& roster, const LateMessage& message, const GossipFaults& faults,

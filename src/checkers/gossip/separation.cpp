@@ -53,7 +53,7 @@ class UnfoundAgents {
 
   const LinkCuts* cuts_;
   Time instant_;
-  std::vector<AgentId> anywhere_;  ///< no range applies to them
+  std::vector<AgentId> anywhere_;  ///< the agents to which no range applies
   std::vector<AgentId> located_;   ///< by their numbers in the grid
   std::optional<PlaneGrid> grid_;
 };
@@ -73,6 +73,7 @@ class PathSearch {
       if (receipt.time < period.until && !roster.is_attacker(receipt.agent))
         holders.emplace_back(receipt.agent, receipt.time);
     for (const auto& [holder, since] : holders) found_[index(holder)] = true;
+
     if (!overlay_) {
       std::vector<AgentId> lacking;
       for (const AgentId id : roster.group_of(publication.published->agent).agents)
@@ -80,6 +81,7 @@ class PathSearch {
       const bool has_instant = std::max(period.from, publication.published->time) < period.until;
       remaining_.emplace(lacking, faults && has_instant ? faults->cuts : nullptr, period.until - Duration(1));
     }
+
     // The latest holder comes first. Its period is the shortest, so no other holder gets further from the same agent.
     for (auto holder = holders.rbegin(); holder != holders.rend(); ++holder)
       search_from(roster, holder->first, {std::max(holder->second, period.from), period.until});
@@ -106,6 +108,7 @@ class PathSearch {
         pending.push_back(to);
         return true;
       };
+
       if (overlay_) {
         for (const AgentId to : overlay_->neighbours(from)) visit(to);
       } else if (const std::uint32_t side = side_of(from); !searched_sides_.contains(side)) {
@@ -143,10 +146,12 @@ std::vector<AgentId> separated_receivers(const Roster& roster, const CoverageLed
                                          const std::vector<AgentId>& missed, const GossipFaults& faults) {
   std::vector<AgentId> separated;
   if (missed.empty()) return separated;
+
   const PathSearch any(roster, publication, faults.period, nullptr);
   // A range takes the place of an overlay, so it does not excuse a peer that is in reach through Byzantine ones.
   const bool by_radio = has_radio_range(roster) && !overlay_of(roster, publication.published->agent);
   const PathSearch intact(roster, publication, faults.period, &faults, by_radio);
+
   std::ranges::copy_if(missed, std::back_inserter(separated),
                        [&](AgentId id) { return any.found(id) && !intact.found(id); });
   return separated;

@@ -24,7 +24,7 @@ struct GossipFaults {
   bool counts_pauses = true;  ///< a paused agent is not up
 };
 
-/// Those of `missed` that are separated. Receipts after the period do not count. Both lists ascend.
+/// Returns the members of `missed` that are separated. Receipts after the period do not count. Both lists ascend.
 std::vector<AgentId> separated_receivers(const Roster& roster, const CoverageLedger::Publication& publication,
                                          const std::vector<AgentId>& missed, const GossipFaults& faults);
 

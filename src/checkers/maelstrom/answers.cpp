@@ -1,4 +1,4 @@
-// What single answers show: echoes that say what was said, ids that are unique.
+// Checks of single answers: each echo equals its request, and each generated id is unique.
 
 #include <set>
 
@@ -18,6 +18,7 @@ class Echoes final : public HistoryChecker {
       if (operation.function != "echo") continue;
       (operation.ok() ? echoes : excused)++;
       if (operation.ok() ? operation.answered == operation.asked : operation.excused) continue;
+
       const std::string result = operation.ok()              ? "was answered by " + exact_json_line(operation.answered)
                                  : operation.problem.empty() ? "got no answer until the end"
                                                              : "failed: " + operation.problem;
@@ -25,6 +26,7 @@ class Echoes final : public HistoryChecker {
           fmt::format("{} at {:.6f} s {}", exact_json_line(operation.asked), seconds(operation.begun), result),
           {&operation});
     }
+
     return with_cases({true, fmt::format("{} echoes, each as it was said", echoes), echoes},
                       {.held = echoes, .excused = excused});
   }
@@ -46,6 +48,7 @@ class UniqueIds final : public HistoryChecker {
                                     seconds(std::max(first->second->ended, operation.ended))),
                         {first->second, &operation});
     }
+
     return with_cases({true, fmt::format("{} ids, none twice", seen.size()), seen.size()},
                       {.held = seen.empty() ? 0 : seen.size() - 1});
   }

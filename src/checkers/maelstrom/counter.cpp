@@ -1,5 +1,5 @@
-// A counter that all agree on in the end: each last read equals the sum of all additions that succeeded, plus some of
-// those whose end nobody knows.
+// Checks that a counter converges: each final read equals the sum of all additions that succeeded, plus some of those
+// whose outcome is unknown.
 
 #include <set>
 
@@ -16,7 +16,7 @@ class Counter final : public HistoryChecker {
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     std::int64_t sum = 0;
     const HistoryOperation* last_addition = nullptr;
-    std::set<std::int64_t> possible{0};  // of the additions that may have happened
+    std::set<std::int64_t> possible{0};  // the possible sums of the additions whose outcome is unknown
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "add" || !operation.asked.is_number() || operation.end == kFail) continue;
       const auto delta = operation.asked.get<std::int64_t>();
@@ -27,6 +27,7 @@ class Counter final : public HistoryChecker {
       }
       for (const std::int64_t known : std::set<std::int64_t>(possible)) possible.insert(known + delta);
     }
+
     std::size_t reads = 0;
     for (const HistoryOperation& operation : operations) {
       if (!operation.final || !operation.ok()) continue;
@@ -34,6 +35,7 @@ class Counter final : public HistoryChecker {
       const Json& value = operation.answered;
       const bool whole = value.is_number() && value.get<double>() == static_cast<double>(value.get<std::int64_t>());
       if (whole && possible.contains(value.get<std::int64_t>() - sum)) continue;
+
       const std::string expected = possible.size() == 1
                                        ? std::to_string(sum)
                                        : fmt::format("{} to {}", sum + *possible.begin(), sum + *possible.rbegin());
@@ -41,6 +43,7 @@ class Counter final : public HistoryChecker {
                                   exact_json_line(value), expected),
                       {last_addition, &operation});
     }
+
     if (reads == 0) return unknown_verdict("no last read succeeded");
     return {true, fmt::format("{} last reads, each a sum of what was added, {}", reads, sum), reads};
   }

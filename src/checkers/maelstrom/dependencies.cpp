@@ -23,11 +23,12 @@ class Graph {
     for (std::uint32_t i = 0; i < edges.size(); i++) from_[edges[i].from].push_back(i);
   }
 
-  /// Numbers the strongly connected parts that edges of these kinds make (Tarjan, without recursion).
+  /// Numbers the strongly connected components under edges of these kinds (Tarjan's algorithm, without recursion).
   std::vector<std::uint32_t> parts(unsigned kinds) const {
     const auto n = static_cast<std::uint32_t>(from_.size());
     std::vector<std::uint32_t> part(n, kNone), order(n, kNone), low(n, 0), next(n, 0), stack, path;
     std::uint32_t count = 0, parts = 0;
+
     for (std::uint32_t root = 0; root < n; root++) {
       if (order[root] != kNone) continue;
       path.push_back(root);
@@ -43,9 +44,11 @@ class Graph {
             low[node] = std::min(low[node], order[edge.to]);
           continue;
         }
+
         path.pop_back();
         if (!path.empty()) low[path.back()] = std::min(low[path.back()], low[node]);
         if (low[node] != order[node]) continue;
+
         for (std::uint32_t member = kNone; member != node;) {
           member = stack.back();
           stack.pop_back();
@@ -67,6 +70,7 @@ class Graph {
         while (found.back() != first) found.push_back(reached_by[edges_[found.back()].from]);
         return {found.rbegin(), found.rend()};
       }
+
       for (const std::uint32_t next : from_[waiting.front()]) {
         const DependencyEdge& edge = edges_[next];
         if ((bit(edge.kind) & kinds) && part[edge.to] == part[start.from] && reached_by.emplace(edge.to, next).second)
@@ -108,6 +112,7 @@ std::vector<std::uint32_t> find_nonadjacent(std::uint32_t nodes, const std::vect
     if (!rw) split.push_back({edge.from + nodes, edge.to, edge.kind, {}});
     origins.resize(split.size(), i);
   }
+
   std::vector<std::uint32_t> found = Graph(2 * nodes, split).find(kRw, kinds);
   for (std::uint32_t& edge : found) edge = origins[edge];
   return found;
@@ -125,10 +130,12 @@ FoundCycle find_worst(std::uint32_t nodes, const std::vector<DependencyEdge>& ed
   /// Where G-nonadjacent is forbidden too, the search for G-single only chooses the name.
   constexpr std::size_t kNamingTries = 200;
   const Graph graph(nodes, edges);
+
   if (auto found = graph.find(kWritten | order, kWritten | order); !found.empty()) return {"G0", std::move(found)};
   if (forbidden == g0) return {};
   if (auto found = graph.find(kRead | order, kRead | order); !found.empty()) return {"G1c", std::move(found)};
   if (forbidden == g1c) return {};
+
   if (auto nonadjacent = find_nonadjacent(nodes, edges, kAll | order); !nonadjacent.empty()) {
     const std::size_t tries = forbidden == g_single ? std::numeric_limits<std::size_t>::max() : kNamingTries;
     if (auto found = graph.find(kRw, kRead | order, tries); !found.empty()) return {"G-single", std::move(found)};
@@ -147,6 +154,7 @@ DependencyCycle find_cycle(std::uint32_t nodes, const std::vector<DependencyEdge
     found = find_worst(nodes, edges, rules.cycles, bit(Dependency::process) | (real_time ? bit(Dependency::rt) : 0));
     found.name = real_time ? "a cycle with real time" : "a cycle with process order";
   }
+
   if (found.edges.empty()) return {};
   DependencyCycle cycle{found.name, {}};
   for (const std::uint32_t edge : found.edges) cycle.edges.push_back(edges[edge]);

@@ -1,5 +1,5 @@
-// Which transaction must have come before which, and cycles among them (Adya, "Weak Consistency", 1999; Kingsbury and
-// Alvaro, "Elle", VLDB 2020). An edge from a to b says that b depends on a:
+// The dependencies between transactions, and cycles among them (Adya, "Weak Consistency", 1999; Kingsbury and Alvaro,
+// "Elle", VLDB 2020). An edge from a to b says that b depends on a:
 //
 //   ww  b wrote what followed a's write       wr  b read what a wrote
 //   rw  b overwrote what a read               rt  b began when a had ended
@@ -29,7 +29,7 @@ struct DependencyCycle {
   std::vector<DependencyEdge> edges;
 };
 
-/// The worst cycle that the level forbids.
+/// Returns the most severe cycle that the level forbids.
 DependencyCycle find_cycle(std::uint32_t nodes, const std::vector<DependencyEdge>& edges, Isolation level);
 
 }  // namespace conclave

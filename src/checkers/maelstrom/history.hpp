@@ -21,11 +21,11 @@ struct HistoryOperation {
   std::uint64_t process = 0;
   std::string function;
   Json asked;
-  Json answered;  ///< of one that ended ok
+  Json answered;  ///< set only if the operation ended with `ok`
   std::string_view end = kInfo;
   std::string problem;
   Time begun;
-  Time ended = kNever;  ///< never if nobody knows whether it happened
+  Time ended = kNever;  ///< kNever if it is unknown whether the operation took effect
   bool final = false;
   std::vector<EventPlace> events{};  ///< its beginning and its end, as far as there is one
   AgentId client{};
@@ -46,6 +46,7 @@ class HistoryChecker : public Checker {
   void observe(const Event& event) override {
     if (faults_) faults_->observe(event);
     if (event.kind != EventKind::emitted) return;
+
     if (const auto* begun = event.record->as<OperationBegun>()) {
       const auto [place, added] = open_.try_emplace({event.agent, begun->process});
       if (!added) excuse(operations_[place->second], event.time);  // the client has lost its state
@@ -60,6 +61,7 @@ class HistoryChecker : public Checker {
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
       const auto at = open_.find({event.agent, ended->process});
       if (at == open_.end()) return;
+
       HistoryOperation& operation = operations_[at->second];
       operation.end = ended->end == kOk ? kOk : ended->end == kFail ? kFail : kInfo;
       operation.problem = ended->problem;
@@ -69,6 +71,7 @@ class HistoryChecker : public Checker {
         operation.ended = std::max(event.time, operation.begun);
         next_begin_[event.agent] = std::max(next_begin_[event.agent], operation.ended + Duration(1));
       }
+
       if (!operation.ok()) excuse(operation, event.time);
       open_.erase(at);
     }
@@ -96,7 +99,7 @@ class HistoryChecker : public Checker {
   std::map<AgentId, Time> next_begin_;
 };
 
-/// What these operations show; those that are missing are left out.
+/// The events of these operations, as the subject of a verdict. Null pointers are skipped.
 inline Subject shown_by(std::initializer_list<const HistoryOperation*> operations) {
   Subject subject;
   for (const HistoryOperation* each : operations)
@@ -108,7 +111,7 @@ inline Verdict violated(std::string story, std::initializer_list<const HistoryOp
   return {false, std::move(story), std::nullopt, shown_by(operations)};
 }
 
-/// A verdict for a history in which nothing is wrong and nothing is shown either.
+/// The verdict for a history that shows neither a violation nor that the property holds.
 inline Verdict unknown_verdict(std::string_view why) {
   return {.holds = false, .detail = fmt::format("unknown: {}", why), .kind = "undecided"};
 }

@@ -36,7 +36,7 @@ struct IsolationRules {
   bool forbids_internal = false;  ///< a read that contradicts an earlier step of its transaction
   bool forbids_lost_update = false;
 
-  /// Aborted, intermediate and future reads.
+  /// Whether aborted, intermediate and future reads are forbidden.
   bool forbids_dirty_reads() const { return cycles != Cycles::g0; }
 };
 

@@ -1,5 +1,5 @@
-// A key-value store that behaves as if there were one copy of each key: reads, writes and compare-and-sets of every key
-// are linearizable (register_search.hpp).
+// Checks that a key-value store behaves as if there were one copy of each key: the reads, writes and compare-and-sets
+// of every key are linearizable (register_search.hpp).
 
 #include <algorithm>
 
@@ -48,6 +48,7 @@ class Linearizable final : public HistoryChecker {
       const bool of_register =
           operation.function == "read" || operation.function == "write" || operation.function == "cas";
       if (operation.end == kFail || !of_register || !operation.asked.is_array()) continue;
+
       Key& key = keys[exact_json_line(operation.asked[0])];
       const Json& value = operation.ok() ? operation.answered[1] : operation.asked[1];
       RegisterOperation told{.begun = operation.begun, .ended = operation.ended};
@@ -59,24 +60,28 @@ class Linearizable final : public HistoryChecker {
         told.kind = operation.function == "write" ? RegisterOperation::Kind::write : RegisterOperation::Kind::read;
         told.value = key.number(value);
       }
+
       key.operations.push_back(told);
       key.told.push_back(&operation);
       judged++;
       cases.held += operation.ok() && told.kind != RegisterOperation::Kind::write;
       cases.undecided += !operation.ok();
     }
+
     if (judged == 0) return unknown_verdict("no operation succeeded");
     if (cases.undecided == judged) {
       Verdict untested = with_cases(unknown_verdict("no operation succeeded"), cases);
       untested.judged = 0;
       return untested;
     }
+
     const std::string* undecided = nullptr;
     for (const auto& [name, key] : keys) {
       const RegisterVerdict found = search_register(key.operations);
       if (found.gave_up && !undecided) undecided = &name;
       if (!found.linearizable && !found.gave_up) return verdict(name, key, found);
     }
+
     if (undecided)
       return unknown_verdict(fmt::format("too many operations on key {} have no end that anybody knows", *undecided));
     return with_cases({true, fmt::format("{} operations on {} keys, linearizable", judged, keys.size()), judged},
@@ -96,6 +101,7 @@ class Linearizable final : public HistoryChecker {
     for (const std::uint32_t value : found.values) possible.push_back(key.values[value]);
     std::string out = fmt::format("key {}: {} fits no order of the operations: the key held {}", name, text(last),
                                   join_text(possible, " or "));
+
     const HistoryOperation* written = nullptr;  // the last change that had ended before
     for (const HistoryOperation* each : key.told)
       if (each->function != "read" && each->ok() && each->ended < last.begun &&

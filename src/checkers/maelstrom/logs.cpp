@@ -1,5 +1,5 @@
-// Logs that keep what was sent to them: one message at each offset, in one order for all, none lost, and nobody who
-// reads on skips one or is taken back (after jepsen/tests/kafka.clj). Offsets may have holes.
+// Checks replicated logs, after jepsen/tests/kafka.clj: each offset has one message, all clients see one order, no
+// message is lost, and no consumer skips a message or goes back. Offsets may have holes.
 
 #include <algorithm>
 #include <set>
@@ -19,8 +19,8 @@ class Logs final : public HistoryChecker {
     std::map<std::int64_t, std::string> messages{};  ///< by offset
     std::map<std::string, std::int64_t> offsets{};   ///< by message
     std::map<std::string, const HistoryOperation*> sends{};
-    std::map<std::string, const HistoryOperation*> reads{};  ///< the first of each message
-    std::int64_t furthest = -1;                              ///< offset that was read
+    std::map<std::string, const HistoryOperation*> reads{};  ///< the first read of each message
+    std::int64_t furthest = -1;                              ///< the highest offset that was read
     const HistoryOperation* furthest_by = nullptr;
 
     const HistoryOperation* send(const std::string& message) const {
@@ -35,6 +35,7 @@ class Logs final : public HistoryChecker {
     for (const HistoryOperation& operation : operations)
       if (operation.function == "send")
         logs_[name(operation.asked[0])].sends[exact_json_line(operation.asked[1])] = &operation;
+
     for (const HistoryOperation& operation : operations) {
       if (!operation.ok()) continue;
       if (operation.function == "send") {
@@ -47,8 +48,10 @@ class Logs final : public HistoryChecker {
         polls++;
       }
     }
+
     if (!wrong_) follow(operations);
     if (!wrong_) look_for_lost();
+
     if (wrong_) return wrong_.verdict(std::nullopt);
     if (sent == 0 || polls == 0) return unknown_verdict("nothing was sent, or nothing read");
     return {true, fmt::format("{} messages in {} logs, all read in order", sent, logs_.size()), sent};
@@ -59,7 +62,7 @@ class Logs final : public HistoryChecker {
     std::int64_t offset = 0;
     const HistoryOperation* by = nullptr;
   };
-  /// Where each process was last in each log.
+  /// The latest position of each process in each log.
   using Followed = std::map<std::pair<std::uint64_t, std::string>, Place>;
 
   static std::string name(const Json& key) { return key.is_string() ? key.get<std::string>() : exact_json_line(key); }
@@ -87,6 +90,7 @@ class Logs final : public HistoryChecker {
         log.reads.emplace(message, &poll);
         if (each[0].get<std::int64_t>() > log.furthest)
           log.furthest = each[0].get<std::int64_t>(), log.furthest_by = &poll;
+
         const HistoryOperation* send = log.send(message);
         if (!send)
           fail("a message from nowhere", fmt::format("nobody sent {} to log {}", message, key), {&poll});
@@ -98,7 +102,7 @@ class Logs final : public HistoryChecker {
     }
   }
 
-  /// Within a poll, and from one poll of a process to its next, offsets rise and leave out nothing that is there.
+  /// Within a poll, and from one poll of a process to its next, offsets must rise and must skip no known message.
   void follow(const std::vector<HistoryOperation>& operations) {
     Followed read, sent;
     for (const HistoryOperation& operation : operations) {
@@ -131,6 +135,7 @@ class Logs final : public HistoryChecker {
     std::set<std::string> kept;
     if (!assign.final)  // the final polls start from the beginning
       for (const Json& key : assign.answered) kept.insert(name(key));
+
     auto entry = read.lower_bound({assign.process, {}});
     while (entry != read.end() && entry->first.first == assign.process)
       entry = kept.contains(entry->first.second) ? std::next(entry) : read.erase(entry);
@@ -142,6 +147,7 @@ class Logs final : public HistoryChecker {
     if (to <= from)
       return fail("nonmonotonic poll", fmt::format("{} at offset {} and then at {}", who, from, to),
                   {before.by, &poll});
+
     const Log& log = logs_[key];
     const std::map<std::int64_t, std::string>& messages = log.messages;
     if (const auto next = messages.upper_bound(from); next != messages.end() && next->first < to)

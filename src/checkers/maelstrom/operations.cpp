@@ -1,5 +1,5 @@
-// Whether the programs did their work at all: each kind of operation succeeded at least once, and if wanted a share of
-// all, or every one. An operation whose node was down or Byzantine does not count against that share.
+// Checks that the programs did their work at all: each kind of operation succeeded at least once, and optionally a
+// given share of all operations. An operation whose node was down or Byzantine does not count against that share.
 
 #include "checkers/maelstrom/history.hpp"
 #include "core/units.hpp"
@@ -39,11 +39,12 @@ class Operations final : public HistoryChecker {
  protected:
   struct Count {
     std::size_t ok = 0, all = 0;
-    const HistoryOperation* failed = nullptr;  ///< the first
+    const HistoryOperation* failed = nullptr;  ///< the first operation that did not succeed
   };
 
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
     if (operations.empty()) return unknown_verdict("nobody asked for anything");
+
     std::map<std::string, Count> counts;
     Count total, owed;
     for (const HistoryOperation& operation : operations) {
@@ -53,17 +54,20 @@ class Operations final : public HistoryChecker {
         if (!operation.ok() && !count->failed) count->failed = &operation;
       }
     }
+
     for (const auto& [function, count] : counts)
       if (count.ok == 0)
         return violated(
             fmt::format("none of {} operations `{}` succeeded; {}", count.all, function, text(*count.failed)),
             {count.failed});
+
     const double share = static_cast<double>(owed.ok) / static_cast<double>(owed.all);
     std::string story = fmt::format("{} of {} operations succeeded", total.ok, total.all);
     if (owed.all < total.all)
       story += fmt::format(" (a fault of the node or client excuses {} of the others)", total.all - owed.all);
     if (owed.failed && share + kRounding < available_.value())
       return violated(fmt::format("only {}; the first other was {}", story, text(*owed.failed)), {owed.failed});
+
     CaseCounts cases{.held = total.ok, .excused = total.all - owed.all};
     for (const HistoryOperation& operation : operations)
       cases.undecided += operation.end == kInfo && !operation.excused;
@@ -71,7 +75,7 @@ class Operations final : public HistoryChecker {
   }
 
  private:
-  /// Of Probability, so that 9 of 10 satisfies 90%.
+  /// The resolution of Probability, which is added so that 9 of 10 satisfies 90%.
   static constexpr double kRounding = 1.0 / 4294967296.0;
 
   static std::string text(const HistoryOperation& failed) {

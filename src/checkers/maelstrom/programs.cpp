@@ -1,4 +1,4 @@
-// Whether the programs behaved as programs: none ended before the run did, and none wrote what is no message.
+// Checks that no external program ended before the run did, and that none wrote a line that is not a message.
 
 #include <fmt/format.h>
 
@@ -17,6 +17,7 @@ class Programs final : public Checker {
     if (const auto* real = event.record->as<ProgramInRealTime>()) real_time_ = real->why;
     const auto* fault = event.record->as<ProgramFault>();
     if (!fault || !story_.empty()) return;
+
     subject_ = {.agents = {event.agent}, .things = {}, .events = {event}};
     story_ = fmt::format("{} at {:.6f} s: {}", roster_.name(event.agent), seconds(event.time), fault->problem);
     const std::string& lines = fault->last_lines.text;
@@ -31,6 +32,7 @@ class Programs final : public Checker {
     std::string story = story_.empty() ? "all ran to the end and wrote nothing but messages" : story_;
     if (!real_time_.empty())
       story += fmt::format("; they lived in the machine's time ({}), so this run cannot be repeated", real_time_);
+
     std::uint64_t programs = 0;
     for (const Group& group : roster_.groups())
       if (traits_of(ProtocolKind::kName, group.protocol).external) programs += group.agents.count;
@@ -42,12 +44,12 @@ class Programs final : public Checker {
   }
 
  private:
-  static constexpr std::size_t kShownMax = 500;  ///< bytes of a line
+  static constexpr std::size_t kShownMax = 500;  ///< the most bytes of a line that a verdict shows
 
   const Roster& roster_;
   std::string story_;
   Subject subject_;
-  std::string real_time_;  ///< why, if they lived in it
+  std::string real_time_;  ///< the reason why programs ran in real time; empty if none did
 };
 
 const bool registered = CheckerCatalog::add<Programs>(

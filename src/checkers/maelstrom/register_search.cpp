@@ -12,16 +12,16 @@ namespace {
 
 using Kind = RegisterOperation::Kind;
 
-/// Operations that never ended and do the same are alike: it only matters how many of them have had their effect.
+/// Equal operations that never end are interchangeable, so only the number of those that have had their effect matters.
 using Used = std::vector<std::uint16_t>;
 
 struct Configuration {
   std::uint32_t value = 0;
   std::vector<std::uint32_t> placed;  ///< operations that have had their effect and have not ended, ascending
-  Used used;                          ///< of each class of those that never end
+  Used used;                          ///< the count for each class of operations that never end
 };
 
-/// By the number of unfinished operations that they have used.
+/// The configurations to visit, by the number of unfinished operations that they have used.
 using Waiting = std::multimap<unsigned, Configuration>;
 
 /// Bounds the time for one step of the search.
@@ -31,7 +31,7 @@ constexpr std::size_t kComparisonsMax = 200'000'000;
 /// and is otherwise equal, can do everything that the other can.
 class Frontier {
  public:
-  /// False if it is dominated. Requires that all have the same number of classes.
+  /// Returns false if the configuration is dominated. Requires that all have the same number of classes.
   bool insert(const Configuration& added) {
     std::vector<Used>& kept = minimal_[{added.value, added.placed}];
     comparisons_ += kept.size();
@@ -57,7 +57,7 @@ class Frontier {
   std::size_t comparisons_ = 0;
 };
 
-/// What it leaves in a register that holds `value`; nothing if it cannot happen there.
+/// The value that the operation leaves in a register that holds `value`; nothing if it cannot happen there.
 std::optional<std::uint32_t> effect(const RegisterOperation& operation, std::uint32_t value) {
   switch (operation.kind) {
     case Kind::read: return operation.value == value ? std::optional(value) : std::nullopt;
@@ -72,14 +72,15 @@ class Search {
   explicit Search(const std::vector<RegisterOperation>& operations) : operations_(operations) {}
 
   RegisterVerdict run() {
-    /// Of equal times beginnings come first: such operations overlap.
+    /// At equal times beginnings come first, so that such operations overlap.
     std::vector<std::tuple<Time, bool, std::uint32_t>> moments;
     for (std::uint32_t i = 0; i < operations_.size(); i++) {
-      if (operations_[i].ended == kNever && operations_[i].kind == Kind::read) continue;  // says nothing
+      if (operations_[i].ended == kNever && operations_[i].kind == Kind::read) continue;  // it has no result
       moments.emplace_back(operations_[i].begun, false, i);
       if (operations_[i].ended != kNever) moments.emplace_back(operations_[i].ended, true, i);
     }
     std::sort(moments.begin(), moments.end());
+
     possible_.insert(Configuration{});
     for (const auto& [time, ends, operation] : moments) {
       if (!ends) {
@@ -106,12 +107,14 @@ class Search {
     Frontier next, seen;
     Waiting waiting;
     possible_.each([&](Configuration each) { add(std::move(each), waiting); });
+
     for (std::size_t visited = 0; !waiting.empty();) {
       Configuration at = std::move(waiting.extract(waiting.begin()).mapped());
       at.used.resize(counts_.size());
       if (!seen.insert(at)) continue;
       if (++visited > kConfigurationsMax || seen.comparisons() > kComparisonsMax)
         return verdict_ = {.linearizable = false, .gave_up = true}, false;
+
       const auto placed = std::lower_bound(at.placed.begin(), at.placed.end(), operation);
       if (placed != at.placed.end() && *placed == operation) {
         at.placed.erase(placed);
@@ -120,12 +123,14 @@ class Search {
       }
       place_another(at, waiting);
     }
+
     if (next.empty()) {
       std::set<std::uint32_t> values;
       seen.each([&](const Configuration& each) { values.insert(each.value); });
       verdict_ = {.linearizable = false, .operation = operation, .values = {values.begin(), values.end()}};
       return false;
     }
+
     open_.erase(std::find(open_.begin(), open_.end(), operation));
     possible_ = std::move(next);
     return true;
@@ -148,10 +153,11 @@ class Search {
       further.value = *value;
       add(std::move(further), waiting);
     }
+
     for (std::size_t kind = 0; kind < counts_.size(); kind++) {
       if (at.used[kind] >= counts_[kind]) continue;
       const std::optional<std::uint32_t> value = effect(operations_[examples_[kind]], at.value);
-      if (!value || *value == at.value) continue;  // to have used it for nothing helps nobody
+      if (!value || *value == at.value) continue;  // an operation without an effect need not be used
       Configuration further = at;
       further.used[kind]++;
       further.value = *value;
@@ -159,7 +165,7 @@ class Search {
     }
   }
 
-  /// An open read that fits now is placed now: that changes nothing for the others.
+  /// Places the open reads that fit now, because that changes nothing for the other operations.
   bool place_reads(const Configuration& at, Waiting& waiting) const {
     Configuration further = at;
     for (const std::uint32_t each : open_) {
@@ -173,10 +179,10 @@ class Search {
   }
 
   const std::vector<RegisterOperation>& operations_;
-  std::vector<std::uint32_t> open_;  ///< begun, to end later
+  std::vector<std::uint32_t> open_;  ///< the operations that have begun and will end later
   std::map<std::tuple<Kind, std::uint32_t, std::uint32_t>, std::size_t> classes_;
-  std::vector<std::uint16_t> counts_;    ///< begun so far, of each class
-  std::vector<std::uint32_t> examples_;  ///< one of each class
+  std::vector<std::uint16_t> counts_;    ///< the operations of each class that have begun so far
+  std::vector<std::uint32_t> examples_;  ///< one operation of each class
   Frontier possible_;
   RegisterVerdict verdict_;
 };

@@ -25,6 +25,7 @@ class SetFull final : public Checker {
  private:
   Verdict judge() {
     if (history_.reads() == 0) return unknown_verdict("no read succeeded");
+
     std::vector<const SetHistory::Element*> lost;
     for (const SetHistory::Element& element : history_.elements())
       if (element.lost_in()) lost.push_back(&element);
@@ -38,6 +39,7 @@ class SetFull final : public Checker {
                                 read.process, seconds(read.begun.time)),
           .subject = {.agents = {}, .things = {}, .events = {known.begun, known.ended, read.begun, read.ended}}};
     }
+
     const std::vector<Duration> latencies = history_.stable_latencies();
     if (latencies.empty()) return unknown_verdict("no element was read by all in the end");
     const CaseCounts cases{.held = latencies.size(), .undecided = history_.elements().size() - latencies.size()};
@@ -45,6 +47,7 @@ class SetFull final : public Checker {
       return with_cases({true, fmt::format("{} elements, none lost in the earlier reads, but no final read succeeded",
                                            latencies.size())},
                         cases);
+
     const auto at = [&](std::size_t percent) { return rounded(SetHistory::percentile(latencies, percent)); };
     std::string detail =
         fmt::format("{} elements, none lost; readable by all after {} median, {} p95, {} p99, {} worst",

@@ -1,7 +1,7 @@
-// Whether transactions kept the isolation that was promised, found from what they read and wrote alone, as Elle does
-// (Kingsbury and Alvaro, VLDB 2020). No value is written twice to one key, so a value tells its writer; a list that is
-// only appended to tells the order of the writers as well, and of registers only what a transaction has read and then
-// overwritten.
+// Checks the isolation of transactions from their reads and writes alone, as Elle does (Kingsbury and Alvaro, VLDB
+// 2020). No value is written twice to one key, so a value identifies its writer. A list that is only appended to also
+// shows the order of its writers. A register shows an order only where a transaction has read it and then overwritten
+// it.
 
 #include <algorithm>
 #include <set>
@@ -37,15 +37,15 @@ namespace {
 
 constexpr std::uint32_t kNobodyWrote = 0xffffffff;
 
-/// What is known of one key.
+/// The writes of one key, and their order as far as it is known.
 struct TransactionKey {
   struct Write {
     std::uint32_t transaction = kNobodyWrote;
-    bool last = true;  ///< of that transaction
+    bool last = true;  ///< whether it is that transaction's last write of the key
     std::size_t step = 0;
   };
   std::map<std::string, Write> writes{};  ///< by value
-  std::vector<std::string> order{};       ///< of a list: the longest that was read
+  std::vector<std::string> order{};       ///< for a list, the longest value that was read
   std::uint32_t order_read_by = kNobodyWrote;
 };
 
@@ -74,16 +74,19 @@ class Transactions final : public HistoryChecker {
       unknown += operation.end == kInfo;
     }
     if (succeeded == 0) return unknown_verdict("no transaction succeeded");
+
     note_writes();
     for (std::uint32_t i = 0; i < all_.size(); i++)
       if (all_[i]->ok()) read_orders(i);
     for (std::uint32_t i = 0; i < all_.size() && !wrong_; i++)
       if (all_[i]->ok()) judge_reads(i);
     if (wrong_) return wrong_.verdict(std::nullopt);
+
     add_orders();
     if (rules_.order != IsolationRules::Order::none) add_process_order();
     const std::uint32_t nodes =
         rules_.order == IsolationRules::Order::real_time ? add_real_time() : static_cast<std::uint32_t>(all_.size());
+
     const DependencyCycle found = find_cycle(nodes, edges_, isolation_);
     if (!found.edges.empty()) return verdict(found);
     if (lost_update_ && rules_.forbids_lost_update) return lost_update_.verdict(std::nullopt);
@@ -140,6 +143,7 @@ class Transactions final : public HistoryChecker {
       if (std::set<std::string>(read.begin(), read.end()).size() < read.size())
         fail(true, "duplicate elements", fmt::format("key {} in {}", exact_json_line(step[1]), text(transaction)),
              transaction);
+
       TransactionKey& about = keys_[exact_json_line(step[1])];
       std::vector<std::string>& order = about.order;
       if (!std::equal(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(std::min(order.size(), read.size())),
@@ -153,8 +157,8 @@ class Transactions final : public HistoryChecker {
   }
 
   void judge_reads(std::uint32_t transaction) {
-    std::map<std::string, Json> known;       // by key: what the next read must give
-    std::map<std::string, Json> appended;    // likewise, its end, where nothing was read before
+    std::map<std::string, Json> known;       // by key, the value that the next read must return
+    std::map<std::string, Json> appended;    // by key, the end of that value, if nothing was read before
     std::map<std::string, Json> first_read;  // by key, if no write came before it
     std::set<std::string> written;
     for (std::size_t place = 0; place < all_[transaction]->answered.size(); place++) {
@@ -162,6 +166,7 @@ class Transactions final : public HistoryChecker {
       const std::string key = exact_json_line(step[1]);
       if (step[0] != "r" && written.insert(key).second && first_read.contains(key))
         note_update(transaction, key, first_read[key]);
+
       if (step[0] == "r") {
         const Json read = holds_nothing(key, step[2]) ? Json() : step[2];
         judge_own(transaction, key, read, known, appended);
@@ -202,18 +207,20 @@ class Transactions final : public HistoryChecker {
     const auto end = appended.find(key);
     const auto as_list = [](const Json& value) { return value.is_null() ? Json::array() : value; };  // none is empty
     const Json given = as_list(read);
+
     bool fits = expected == known.end() || given == as_list(expected->second);
     if (expected == known.end() && end != appended.end())
       fits = given.is_array() && given.size() >= end->second.size() &&
              std::equal(end->second.begin(), end->second.end(),
                         given.end() - static_cast<std::ptrdiff_t>(end->second.size()));
+
     if (!fits)
       fail(rules_.forbids_internal, "internal",
            fmt::format("the read of key {} contradicts the transaction itself: {}", key, text(transaction)),
            transaction);
   }
 
-  /// What the writer of the latest value that was read tells, and who wrote the next.
+  /// Checks the writers of the values that were read, and adds the dependencies on the latest writer and on the next.
   void judge_read(std::uint32_t transaction, std::size_t step, const std::string& key, const Json& read) {
     const TransactionKey& about = keys_[key];
     const bool list = read.is_array();
@@ -222,6 +229,7 @@ class Transactions final : public HistoryChecker {
       for (const Json& value : read) values.push_back(exact_json_line(value));
     else if (!read.is_null())
       values.push_back(exact_json_line(read));
+
     for (const std::string& value : values) {
       const auto written = about.writes.find(value);
       if (written == about.writes.end())
@@ -238,7 +246,8 @@ class Transactions final : public HistoryChecker {
                          text(transaction)),
              transaction, written->second.transaction);
     }
-    std::size_t others = values.size();  // up to the latest of another transaction
+
+    std::size_t others = values.size();  // the number of values up to the latest of another transaction
     while (others > 0 && about.writes.at(values[others - 1]).transaction == transaction) others--;
     if (others > 0) {
       const TransactionKey::Write& latest = about.writes.at(values[others - 1]);
@@ -250,19 +259,21 @@ class Transactions final : public HistoryChecker {
       depend(latest.transaction, transaction, Dependency::wr,
              fmt::format("wrote {} to key {}, which was read by", values[others - 1], key));
     }
+
     follow(transaction, key, values, list);
   }
 
-  /// Whoever wrote what was not read yet comes after the reader.
+  /// Adds an rw edge from the reader to the writers of the values that it has not seen.
   void follow(std::uint32_t reader, const std::string& key, const std::vector<std::string>& read, bool list) {
     const TransactionKey& about = keys_[key];
-    if (!read.empty() && !list) return;  // of a register: overwrite() knows
+    if (!read.empty() && !list) return;  // overwrite() finds the next writer of a register
     if (read.size() < about.order.size())
       return depend(reader,
                     about.writes.contains(about.order[read.size()])
                         ? about.writes.at(about.order[read.size()]).transaction
                         : kNobodyWrote,
                     Dependency::rw, fmt::format("read key {} without {}, written by", key, about.order[read.size()]));
+
     const std::set<std::string> seen(about.order.begin(), about.order.end());
     for (const auto& [value, write] : about.writes)
       if (!seen.contains(value) && all_[write.transaction]->ok())
@@ -308,6 +319,7 @@ class Transactions final : public HistoryChecker {
       for (std::size_t i = 1; i < key.order.size(); i++)
         depend(key.writes.at(key.order[i - 1]).transaction, key.writes.at(key.order[i]).transaction, Dependency::ww,
                fmt::format("appended {} to key {}, followed by {} of", key.order[i - 1], name, key.order[i]));
+
     for (std::uint32_t i = 0; i < all_.size(); i++) {
       if (!all_[i]->ok()) continue;
       for (const Json& step : all_[i]->answered) {
@@ -323,18 +335,20 @@ class Transactions final : public HistoryChecker {
     overwritten_.clear();
   }
 
-  /// A chain of moments, one for each end: a transaction leads to its own, and the latest one before its beginning to
-  /// it.
+  /// Adds a chain of nodes, one for each end of a transaction. A transaction has an edge to its own node, and one from
+  /// the latest node before its beginning. Returns the number of all nodes.
   std::uint32_t add_real_time() {
     const auto first = static_cast<std::uint32_t>(all_.size());
     std::vector<std::pair<Time, std::uint32_t>> ends;
     for (std::uint32_t i = 0; i < all_.size(); i++)
       if (all_[i]->ok()) ends.emplace_back(all_[i]->ended, i);
     std::sort(ends.begin(), ends.end());
+
     for (std::uint32_t i = 0; i < ends.size(); i++) {
       depend(ends[i].second, first + i, Dependency::rt, "ended before");
       if (i > 0) depend(first + i - 1, first + i, Dependency::rt, "");
     }
+
     for (std::uint32_t i = 0; i < all_.size(); i++) {
       const auto after = std::lower_bound(ends.begin(), ends.end(), std::pair(all_[i]->begun, 0u));
       if (after != ends.begin() && all_[i]->end != kFail)
@@ -362,7 +376,7 @@ class Transactions final : public HistoryChecker {
   std::vector<const HistoryOperation*> all_;
   std::map<std::string, TransactionKey> keys_;
   std::vector<DependencyEdge> edges_;
-  /// By key and value: who has read it and then written what.
+  /// By key and value: the transactions that have read it, each with the value that it then wrote.
   std::map<std::pair<std::string, std::string>, std::vector<std::pair<std::uint32_t, std::string>>> overwritten_;
   /// By key and version: the first transaction that read it and then wrote the key.
   std::map<std::pair<std::string, std::string>, std::uint32_t> updaters_;

@@ -6,6 +6,7 @@ namespace conclave {
 
 void CoverageLedger::observe(const Event& event) {
   if (timeline_.observe(event)) return;
+
   const Record& record = *event.record;
   if (const auto* duplicate = record.as<GossipDuplicate>()) {
     Publication& publication = publications_[duplicate->id];
@@ -38,6 +39,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
   const AgentRange audience = publication.audience;
   std::vector<bool> awaited(audience.count);
   each_gossip_addressee(roster_, id.origin, audience, [&](AgentId to) { awaited[audience.rank(to)] = true; });
+
   Coverage result;
   for (const Receipt& receipt : publication.receipts) {
     if (receipt.time > deadline) break;
@@ -51,6 +53,7 @@ CoverageLedger::Coverage CoverageLedger::coverage(const Publications::value_type
       result.reached.push_back(receipt);
     }
   }
+
   for (const AgentId to : audience) {
     if (!awaited[audience.rank(to)] || roster_.excuses_as_attacker(to, live_during)) continue;
     if (timeline_.was_down(to, live_during)) {

@@ -79,7 +79,7 @@ void each_gossip_addressee(const Roster& roster, AgentId origin, AgentRange audi
       if (id != origin && audience.contains(id)) visit(id);
 }
 
-/// The same without the attackers.
+/// Like each_gossip_addressee(), but skips the attackers.
 template <class Visit>
 void each_gossip_receiver(const Roster& roster, AgentId origin, AgentRange audience, Visit&& visit) {
   each_gossip_addressee(roster, origin, audience, [&](AgentId id) {

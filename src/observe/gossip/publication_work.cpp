@@ -33,6 +33,7 @@ std::map<AgentId, std::vector<WorkUnit>> PublicationWork::due_messages(Time end)
     for (const AgentId id : group.agents) {
       std::vector<WorkUnit> due;
       offers_.each_unserved(id, {}, 1, end, [&](const WorkUnit& unit) { due.push_back(unit); });
+
       const auto first = plan->first_message(group.agents.rank(id), group.agents.count);
       for (std::uint64_t next = first ? *first : planned; next < planned;
            next += plan->publisher_count(group.agents.count))
@@ -40,6 +41,7 @@ std::map<AgentId, std::vector<WorkUnit>> PublicationWork::due_messages(Time end)
                        .number = next + 1,
                        .offered = plan->due(next),
                        .taken_up = !was_crashed(timeline(), id, plan->due(next))});
+
       std::ranges::stable_sort(due, {}, &WorkUnit::offered);
       if (!due.empty()) all.emplace(id, std::move(due));
     }
@@ -68,8 +70,10 @@ void PublicationWork::each(Time end, const std::function<void(const Entry&, Time
     }
     published(*entry, offered);
   }
+
   for (const auto& [origin, units] : due)
     for (std::size_t next = used[origin]; next < units.size(); next++) unpublished(units[next]);
+
   if (roster_.standings().empty()) return;
   for (const auto& [id, publication] : receipts_.publications())
     if (const auto& place = publication.published;

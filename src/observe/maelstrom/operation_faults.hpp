@@ -24,7 +24,7 @@ class OperationFaults {
     if (event.peer != kNobody && event.record->innermost().as<NodeMessage>()) last_receiver_[event.agent] = event.peer;
   }
 
-  /// For the client's latest operation, which was open during this period.
+  /// Whether a fault excuses the client's latest operation, which was open during this period.
   bool excuses(AgentId client, TimeWindow during) const {
     const auto is_faulty = [&](AgentId agent) {
       return roster_->excuses(agent, during) || timeline_.was_down(agent, during);

@@ -27,6 +27,7 @@ OperationWork::OperationWork(const RunFacts& facts)
 void OperationWork::observe(const Event& event) {
   faults_.observe(event);
   if (event.kind != EventKind::emitted) return;
+
   final_reads_.observe(event);
   if (const auto* begun = event.record->as<OperationBegun>()) {
     operations_.start({index(event.agent), begun->process},

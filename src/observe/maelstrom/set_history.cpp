@@ -19,9 +19,11 @@ void SetHistory::observe(const Event& event) {
       open_[{event.agent, begun->process}] = {{begun->process, begun->final, event}, reads, begun->value};
     return;
   }
+
   const auto* ended = event.record->as<OperationEnded>();
   const auto open = ended ? open_.find({event.agent, ended->process}) : open_.end();
   if (open == open_.end()) return;
+
   if (ended->end == kOk) {
     Operation& operation = succeeded_.emplace_back(open->second.operation);
     operation.ended = event;
@@ -43,8 +45,9 @@ std::size_t SetHistory::place_of(const Json& value) {
 }
 
 void SetHistory::read(const Operation& operation, const Json& values) {
-  if (!values.is_array()) return;  // of a counter
+  if (!values.is_array()) return;  // it is a read of a counter
   reads_++;
+
   std::vector<bool> present;
   for (const Json& value : values) {
     const std::size_t place = place_of(value);
@@ -52,6 +55,7 @@ void SetHistory::read(const Operation& operation, const Json& values) {
     present[place] = true;
   }
   present.resize(elements_.size());
+
   const auto keep_latest = [&operation](const Operation*& latest) {
     if (!latest || latest->begun.time <= operation.begun.time) latest = &operation;
   };

@@ -22,7 +22,7 @@ class SetHistory {
   };
   struct Element {
     std::string name;
-    const Operation* known_by = nullptr;   ///< the first to end
+    const Operation* known_by = nullptr;   ///< the first operation to end that shows the element
     const Operation* read_by = nullptr;    ///< the last read to begin that has it
     const Operation* lacked_by = nullptr;  ///< the last read to begin that lacks it
     const Operation* lacked_by_final = nullptr;
