@@ -50,7 +50,8 @@ class LeaveOut final : public Behaviour {
     std::vector<AgentId> told, cheated;
     each_receiver(view, wanted, [&](AgentId to) {
       const bool meant = to_.empty() || std::find(to_.begin(), to_.end(), to) != to_.end();
-      (meant ? cheated : told).push_back(to);
+      std::vector<AgentId>& receivers = meant ? cheated : told;
+      receivers.push_back(to);
     });
     if (cheated.empty()) return out.put(wanted);
 

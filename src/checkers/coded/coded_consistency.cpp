@@ -33,12 +33,11 @@ class CodedConsistency final : public Checker {
 
   void observe(const Event& event) override {
     if (timeline_.observe(event) || !roster_.truthful(event.agent)) return;
-    dispatch<CodedDelivered, CodedRejected, CodedDispersed>(
-        *event.record,
-        Overload{
-            [&](const CodedDelivered& said) { on_decoded(event, said.id, said.root, said.payload); },
-            [&](const CodedRejected& said) { on_decoded(event, said.id, said.root, std::nullopt); },
-            [&](const CodedDispersed& said) { compare(event, said.id, said.root, said.payload).dispersed = true; }});
+
+    dispatch_to(
+        *event.record, [&](const CodedDelivered& said) { on_decoded(event, said.id, said.root, said.payload); },
+        [&](const CodedRejected& said) { on_decoded(event, said.id, said.root, std::nullopt); },
+        [&](const CodedDispersed& said) { compare(event, said.id, said.root, said.payload).dispersed = true; });
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -83,7 +82,8 @@ class CodedConsistency final : public Checker {
   }
 
   void on_decoded(const Event& event, const GossipId& id, const Digest& digest, const std::optional<Digest>& payload) {
-    (payload ? deliveries_ : rejections_)++;
+    std::uint64_t& count = payload ? deliveries_ : rejections_;
+    count++;
     Root& root = compare(event, id, digest, payload);
 
     const AgentRange group = roster_.group_of(event.agent).agents;

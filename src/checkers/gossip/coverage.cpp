@@ -235,7 +235,10 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
   void judge(const Entry& entry, Time offered, const RunEnd& end) {
     const Time published = entry.second.published->time;
-    if (published < heal_at_ && !options_.catch_up) return void(before_healing_++);
+    if (published < heal_at_ && !options_.catch_up) {
+      before_healing_++;
+      return;
+    }
 
     const Time received = entry.second.receipts.empty() ? kNever : entry.second.receipts.back().time;
     const Time turn = older_ ? older_->served_until(offered, received) : kStartOfRun;
@@ -247,7 +250,10 @@ class CoverageChecker final : public Checker, public TcpStalls {
 
     const Spreading spreading = spreading_of(entry, start);
     const TimeWindow period{start, std::min({due, end.at, spreading.last + spreading.margin}) + Duration(1)};
-    if (ledger_.lost_with_origin(entry, {published, period.until})) return void(lost_with_origin_++);
+    if (ledger_.lost_with_origin(entry, {published, period.until})) {
+      lost_with_origin_++;
+      return;
+    }
 
     CoverageLedger::Coverage coverage = ledger_.coverage(entry, period, due);
     for (std::vector<AgentId>* missed : {&coverage.missed, &coverage.missed_while_down})

@@ -133,7 +133,13 @@ Excuses find_excuses(const Roster& roster, const LateMessage& message, const Gos
     const bool excused =
         (down && faults.timeline.lost_inputs(id, faults.period)) ||
         (horizon.reaches(id, message.due) && (std::ranges::binary_search(lost, id) || (held_up && pauses_explain(id))));
-    excused ? void((down ? excuses.down : excuses.cut_off)++) : excuses.missed.push_back(id);
+    if (!excused) {
+      excuses.missed.push_back(id);
+    } else if (down) {
+      excuses.down++;
+    } else {
+      excuses.cut_off++;
+    }
   }
   return excuses;
 }

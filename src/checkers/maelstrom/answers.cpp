@@ -16,7 +16,8 @@ class Echoes final : public HistoryChecker {
     std::size_t echoes = 0, excused = 0;
     for (const HistoryOperation& operation : operations) {
       if (operation.function != "echo") continue;
-      (operation.ok() ? echoes : excused)++;
+      std::size_t& count = operation.ok() ? echoes : excused;
+      count++;
       if (operation.ok() ? operation.answered == operation.asked : operation.excused) continue;
 
       const std::string result = operation.ok()              ? "was answered by " + exact_json_line(operation.answered)

@@ -34,7 +34,11 @@ class Graph {
       path.push_back(root);
       while (!path.empty()) {
         const std::uint32_t node = path.back();
-        if (next[node] == 0 && order[node] == kNone) order[node] = low[node] = count++, stack.push_back(node);
+        if (next[node] == 0 && order[node] == kNone) {
+          order[node] = low[node] = count++;
+          stack.push_back(node);
+        }
+
         if (next[node] < from_[node].size()) {
           const DependencyEdge& edge = edges_[from_[node][next[node]++]];
           if (!(bit(edge.kind) & kinds)) continue;

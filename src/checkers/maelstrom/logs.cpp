@@ -30,7 +30,8 @@ class Logs final : public HistoryChecker {
   };
 
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
-    logs_.clear(), wrong_ = {};
+    logs_.clear();
+    wrong_ = {};
     std::size_t sent = 0, polls = 0;
     for (const HistoryOperation& operation : operations)
       if (operation.function == "send")
@@ -88,8 +89,10 @@ class Logs final : public HistoryChecker {
         const std::string message = exact_json_line(each[1]);
         place(poll, key, each[0].get<std::int64_t>(), message);
         log.reads.emplace(message, &poll);
-        if (each[0].get<std::int64_t>() > log.furthest)
-          log.furthest = each[0].get<std::int64_t>(), log.furthest_by = &poll;
+        if (each[0].get<std::int64_t>() > log.furthest) {
+          log.furthest = each[0].get<std::int64_t>();
+          log.furthest_by = &poll;
+        }
 
         const HistoryOperation* send = log.send(message);
         if (!send)

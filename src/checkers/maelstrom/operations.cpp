@@ -50,7 +50,8 @@ class Operations final : public HistoryChecker {
     for (const HistoryOperation& operation : operations) {
       for (Count* count : {&counts[operation.function], &total, &owed}) {
         if (count == &owed && operation.excused) continue;
-        count->all++, count->ok += operation.ok();
+        count->all++;
+        count->ok += operation.ok();
         if (!operation.ok() && !count->failed) count->failed = &operation;
       }
     }

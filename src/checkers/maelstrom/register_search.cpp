@@ -95,9 +95,16 @@ class Search {
  private:
   void begin(std::uint32_t operation) {
     const RegisterOperation& begun = operations_[operation];
-    if (begun.ended != kNever) return void(open_.push_back(operation));
+    if (begun.ended != kNever) {
+      open_.push_back(operation);
+      return;
+    }
+
     const auto [place, fresh] = classes_.try_emplace({begun.kind, begun.value, begun.expected}, counts_.size());
-    if (fresh) counts_.push_back(0), examples_.push_back(operation);
+    if (fresh) {
+      counts_.push_back(0);
+      examples_.push_back(operation);
+    }
     counts_[place->second]++;
   }
 
@@ -112,8 +119,10 @@ class Search {
       Configuration at = std::move(waiting.extract(waiting.begin()).mapped());
       at.used.resize(counts_.size());
       if (!seen.insert(at)) continue;
-      if (++visited > kConfigurationsMax || seen.comparisons() > kComparisonsMax)
-        return verdict_ = {.linearizable = false, .gave_up = true}, false;
+      if (++visited > kConfigurationsMax || seen.comparisons() > kComparisonsMax) {
+        verdict_ = {.linearizable = false, .gave_up = true};
+        return false;
+      }
 
       const auto placed = std::lower_bound(at.placed.begin(), at.placed.end(), operation);
       if (placed != at.placed.end() && *placed == operation) {

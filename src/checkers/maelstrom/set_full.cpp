@@ -14,7 +14,10 @@ class SetFull final : public Checker {
  public:
   SetFull(const NoOptions&, const RunFacts&) {}
 
-  void observe(const Event& event) override { history_.observe(event), final_reads_.observe(event); }
+  void observe(const Event& event) override {
+    history_.observe(event);
+    final_reads_.observe(event);
+  }
 
   Verdict conclude(const RunEnd&) override {
     Verdict verdict = judge();

@@ -63,7 +63,12 @@ class Transactions final : public HistoryChecker {
 
  protected:
   Verdict judge(const std::vector<HistoryOperation>& operations) override {
-    all_.clear(), keys_.clear(), edges_.clear(), updaters_.clear(), wrong_ = lost_update_ = {};
+    all_.clear();
+    keys_.clear();
+    edges_.clear();
+    updaters_.clear();
+    wrong_ = lost_update_ = {};
+
     std::size_t succeeded = 0, reading = 0, unknown = 0;
     const auto is_read = [](const Json& step) { return step[0] == "r"; };
     for (const HistoryOperation& operation : operations) {
@@ -152,7 +157,10 @@ class Transactions final : public HistoryChecker {
              fmt::format("key {} was read as [{}] and in {}", exact_json_line(step[1]), join_text(order, ","),
                          text(transaction)),
              transaction, about.order_read_by);
-      if (read.size() > order.size()) order = std::move(read), about.order_read_by = transaction;
+      if (read.size() > order.size()) {
+        order = std::move(read);
+        about.order_read_by = transaction;
+      }
     }
   }
 

@@ -15,7 +15,10 @@ class FinalReads {
   /// Takes emitted events.
   void observe(const Event& event) {
     if (const auto* begun = event.record->as<OperationBegun>()) {
-      if (begun->final && begun->function == "read") begun_++, reading_.emplace(event.agent, begun->process);
+      if (begun->final && begun->function == "read") {
+        begun_++;
+        reading_.emplace(event.agent, begun->process);
+      }
     } else if (const auto* ended = event.record->as<OperationEnded>()) {
       if (reading_.erase({event.agent, ended->process}) > 0 && ended->end == kOk) succeeded_++;
     }

@@ -20,7 +20,10 @@ class OperationFaults {
   explicit OperationFaults(const Roster& roster) : roster_(&roster), timeline_(roster) {}
 
   void observe(const Event& event) {
-    if (event.kind != EventKind::sent) return void(timeline_.observe(event));
+    if (event.kind != EventKind::sent) {
+      timeline_.observe(event);
+      return;
+    }
     if (event.peer != kNobody && event.record->innermost().as<NodeMessage>()) last_receiver_[event.agent] = event.peer;
   }
 

@@ -13,7 +13,10 @@ const EventWork& operations_of_run(const RunFacts& facts) {
   return facts.work->source<OperationWork>(facts);
 }
 
-const bool registered = (event_work_kinds().push_back({.family = "maelstrom", .source = operations_of_run}), true);
+const bool registered = [] {
+  event_work_kinds().push_back({.family = "maelstrom", .source = operations_of_run});
+  return true;
+}();
 
 }  // namespace
 
