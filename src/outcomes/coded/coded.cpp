@@ -47,6 +47,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
 
   void observe(const Event& event) override {
     if (event.kind == EventKind::sent) return on_sent(event);
+
     reach_.observe(event);
     dispatch<CodedDiscarded, CodedDelivered, CodedRejected, CodedDispersed, CodedLimitReached>(
         *event.record,
@@ -62,6 +63,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
 
   OrderedJson value(const RunEnd&) const override {
     if (!in_use()) return nullptr;
+
     OrderedJson out{{"broadcasts", reach_.broadcasts().size()},
                     {"complete", complete()},
                     {"byzantine_broadcasts", byzantine_},
@@ -70,17 +72,21 @@ class CodedOutcome final : public Outcome, public CauseSource {
     for (const auto& [name, measure] : kMeasures)
       for (std::size_t mark = 0; mark < kReachMarks.size(); mark++)
         out[time_key(name, mark)] = DurationSummary(reach_.times(measure, mark)).value();
+
     const std::vector<AgentId> all = members();
     out["upload_bytes"] = {
         {"mean", mean_upload(all)}, {"max", uploads_[index(busiest(all))]}, {"max_member", roster_.name(busiest(all))}};
+
     out["dispersal"] = dispersal_.value();
     out["relay"] = relay_.value();
     out["repair"] = repair_.value();
     out["repair"]["requests"] = requests_.messages;
     out["repair"]["request_bytes"] = requests_.bytes;
     out["repair"]["deliveries"] = repaired_;
+
     out["useless_fragments"] = useless_;
     out["limits_reached"] = limits_;
+
     add_list(out, "by_member", all, [&](AgentId id) {
       return OrderedJson{{"member", roster_.name(id)}, {"upload_bytes", uploads_[index(id)]}};
     });
@@ -94,23 +100,28 @@ class CodedOutcome final : public Outcome, public CauseSource {
   SummaryFigures summary_figures(const RunEnd&) const override {
     SummaryFigures figures;
     if (!in_use()) return figures;
+
     if (reach_.broadcasts().empty() && byzantine_ == 0) {
       figures.add_key("no broadcast was coded: none went to the whole group and had the size of `coded.threshold`");
       return figures;
     }
+
     figures.add_key(fmt::format("{} of {} reached all members", complete(),
                                 counted(reach_.broadcasts().size(), "coded broadcast")));
     if (byzantine_ > 0) figures.add_key(fmt::format("{} more by Byzantine origins", byzantine_));
     if (rejections_ > 0) figures.add_key(counted(rejections_, "rejection"));
+
     const std::vector<AgentId> all = members();
     const bool staked = std::ranges::any_of(all, [&](AgentId id) { return roster_.group_of(id).stake != nullptr; });
     for (std::size_t measure = 0; measure < (staked ? 2u : 1u) && !reach_.broadcasts().empty(); measure++) {
       figures.new_line();
       figures.add_key(times_text(kMeasures[measure]));
     }
+
     figures.new_line();
     figures.add_key(fmt::format("upload per member: {} mean, {} by {}", rounded_bytes(mean_upload(all)),
                                 rounded_bytes(uploads_[index(busiest(all))]), roster_.name(busiest(all))));
+
     std::uint64_t useless = 0;
     for (const auto& [reason, count] : useless_) useless += count;
     figures.new_line();
@@ -122,6 +133,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
     else
       figures.add_key(fmt::format("{} completed {} with {}", counted(requests_.messages, "repair request"),
                                   counted(repaired_, "delivery", "deliveries"), rounded_bytes(repair_.bytes)));
+
     figures.new_line();
     if (!limits_.empty()) figures.add_key(limits_text());
     return figures;
@@ -135,6 +147,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
       found.push_back(
           {fmt::format("{} coded broadcasts reached no quorum of their group (`needed`, `repair`)", short_of_quorum),
            RunCause::symptom});
+
     if (!limits_.empty()) found.push_back({limits_text()});
     return found;
   }
@@ -159,6 +172,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
                                  : part->as<CodedDispersal>() ? dispersal_
                                  : part->as<CodedRelay>()     ? relay_
                                                               : repair_;
+
       traffic.messages += copies;
       traffic.fragments += carried ? copies * carried->fragments.size() : 0;
       traffic.bytes += copies * event.amount;
@@ -171,25 +185,31 @@ class CodedOutcome final : public Outcome, public CauseSource {
     return std::ranges::any_of(stack_layers(estimate_, group),
                                [](const ComponentInfo* layer) { return layer->family == "coded"; });
   }
-  /// Of all groups that have the layer; all agents if the estimate does not know the stacks.
+
+  /// The agents of all groups that have the layer, or all agents if the estimate does not know the stacks.
   std::vector<AgentId> members() const {
     std::vector<AgentId> all;
     for (const Group& group : roster_.groups())
       if (has_layer(group)) all.insert(all.end(), group.agents.begin(), group.agents.end());
+
     const AgentRange everybody{AgentId{}, roster_.size()};
     if (all.empty()) all.assign(everybody.begin(), everybody.end());
     return all;
   }
+
   bool in_use() const {
     const auto is_coded = [this](const Group& group) { return has_layer(group); };
     return !reach_.broadcasts().empty() || byzantine_ > 0 || std::ranges::any_of(roster_.groups(), is_coded);
   }
+
   std::uint64_t mean_upload(const std::vector<AgentId>& all) const {
     return (dispersal_.bytes + relay_.bytes + repair_.bytes + requests_.bytes) / all.size();
   }
+
   AgentId busiest(const std::vector<AgentId>& all) const {
     return std::ranges::max(all, {}, [&](AgentId id) { return uploads_[index(id)]; });
   }
+
   std::uint64_t complete() const {
     return static_cast<std::uint64_t>(std::ranges::count(reach_.broadcasts(), true, &BroadcastReach::complete));
   }
@@ -205,6 +225,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
       if (!times.empty() && times.size() < reach_.broadcasts().size())
         parts.back() += fmt::format(" ({})", times.size());
     }
+
     return fmt::format("median time to {} {} (faulty ones included)", measure.name, join_text(parts, ", "));
   }
 
@@ -231,6 +252,7 @@ class CodedOutcome final : public Outcome, public CauseSource {
                     {"payload_bytes", facts.payload_bytes},
                     {"slices", facts.slices},
                     {"reached", broadcast.reached.voters().count()}};
+
     for (const auto& [name, measure] : kMeasures)
       for (std::size_t mark = 0; mark < kReachMarks.size(); mark++) {
         const std::optional<Duration>& time = (broadcast.*measure)[mark];

@@ -18,6 +18,7 @@ void note_marks(TimesToReach& times, std::uint64_t part, std::uint64_t whole, Du
 
 void CodedReach::observe(const Event& event) {
   if (std::exchange(early_at_, event.time) != event.time) early_.clear();
+
   if (const auto* delivered = event.record->as<CodedDelivered>()) {
     const auto found = spreading_.find(delivered->root);
     if (found == spreading_.end()) return void(early_.emplace(delivered->root, event.agent));
@@ -36,9 +37,11 @@ void CodedReach::reach(BroadcastReach& broadcast, AgentId member, Time at) {
   const Group& group = roster_.group_of(member);
   const Stake stake(group);
   if (!broadcast.reached.add(group.agents.rank(member), stake)) return;
+
   const std::uint32_t members = broadcast.reached.voters().count();
   note_marks(broadcast.members, members, group.agents.count, at - broadcast.at);
   note_marks(broadcast.stake, broadcast.reached.weight(), stake.total(), at - broadcast.at);
+
   broadcast.complete = members == group.agents.count;
   if (broadcast.complete) spreading_.erase(broadcast.facts().root);
 }

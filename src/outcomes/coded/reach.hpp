@@ -21,7 +21,7 @@ inline constexpr std::array<std::uint32_t, 4> kReachMarks{50, 67, 90, 100};
 /// The position of the mark that stands for a quorum: more than two thirds, which can be less than 67%.
 inline constexpr std::size_t kQuorumMark = 1;
 
-/// By position in kReachMarks; nothing for a share that was never reached.
+/// The times by position in kReachMarks. A share that was never reached has none.
 using TimesToReach = std::array<std::optional<Duration>, kReachMarks.size()>;
 
 struct BroadcastReach {
@@ -43,9 +43,9 @@ class CodedReach {
   /// Requires an emitted event.
   void observe(const Event& event);
 
-  /// In the order of their dispersal.
+  /// The broadcasts are in the order of their dispersal.
   const std::deque<BroadcastReach>& broadcasts() const { return broadcasts_; }
-  /// Of the broadcasts that reached the share at this position of kReachMarks.
+  /// The times of the broadcasts that reached the share at this position of kReachMarks.
   std::vector<Duration> times(TimesToReach BroadcastReach::*measure, std::size_t mark) const;
 
  private:
@@ -54,7 +54,8 @@ class CodedReach {
   const Roster& roster_;
   std::deque<BroadcastReach> broadcasts_;
   std::map<Digest, BroadcastReach*> spreading_;  ///< by root
-  /// Deliveries of the current instant whose dispersal is still to come, as it can if messages take no time.
+  /// Deliveries of the current instant whose dispersal has not been observed yet. That is possible if messages take no
+  /// time.
   std::multimap<Digest, AgentId> early_;
   Time early_at_{};
 };

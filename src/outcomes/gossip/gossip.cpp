@@ -49,6 +49,7 @@ OrderedJson duration_statistics(std::vector<Duration> values) {
 OrderedJson coverage_over_time(const GossipSpread& spread) {
   OrderedJson steps = OrderedJson::array();
   if (spread.latencies.empty()) return steps;
+
   const Duration last = spread.latencies.back(), step = last / kCoverageSteps + Duration(1);
   for (Duration after{}; after < last + step; after += step) {
     const auto reached = std::ranges::upper_bound(spread.latencies, after) - spread.latencies.begin();
@@ -84,9 +85,11 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
   void observe(const Event& event) override {
     source_.observe(event);
     if (event.kind == EventKind::requested) return;
+
     spread_.reset();
     observed_ = true;
     if (event.kind == EventKind::sent) return traffic_.observe(event);
+
     if (event.kind != EventKind::emitted) return;
     const Record& record = *event.record;
     receipts_ += record.as<GossipReceived>() != nullptr;
@@ -99,6 +102,7 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
   OrderedJson value(const RunEnd& end) const override {
     const GossipSpread& all = spread(end);
     if (is_idle(end)) return nullptr;
+
     OrderedJson out{{"messages", all.messages.size()},
                     {"complete", all.complete()},
                     {"coverage", ratio_or_null(all.latencies.size(), all.live)},
@@ -106,19 +110,23 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
     if (all.live > 0) out["coverage_least"] = std::ranges::min(all.messages, {}, &MessageSpread::coverage).coverage();
     out["receivers"] = {
         {"live", all.live}, {"reached", all.latencies.size()}, {"down", all.down}, {"caught_up", all.caught_up}};
+
     for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++)
       out[fmt::format("time_to_{}_ns", kCoverageMarks[mark])] = duration_statistics(all.times_to(mark));
     out["latency_ns"] = duration_statistics(all.latencies);
     out["hops"] = {{"mean", all.latencies.empty() ? OrderedJson() : OrderedJson(all.hops_mean())},
                    {"most", all.by_hops.size()},
                    {"receipts", all.by_hops}};
+
     add_traffic(out);
     out["coverage_over_time"] = coverage_over_time(all);
+
     OrderedJson listed = OrderedJson::array();
     const std::size_t most = result_detail().entries_most("by_message", kMessagesListedMax);
     for (std::size_t i = 0; i < std::min(all.messages.size(), most); i++)
       listed.push_back(message_value(all.messages[i]));
     put_list(out, "by_message", std::move(listed), all.messages.size());
+
     out["definitions"] = {{"latency_ns",
                            "of single receipts, from the offer of their message; "
                            "`work_timing.gossip_messages` runs to the last receipt"}};
@@ -135,19 +143,23 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
       figures.add_key("no gossip message was published");
       return figures;
     }
+
     figures.add(
         fmt::format("{} of {} reached all live peers", all.complete(), counted(all.messages.size(), "gossip message")));
     figures.add_key("coverage " + coverage_text(all.coverage()));
     if (all.latencies.empty()) return figures;
     figures.add_key(fmt::format("hops {:.1f} mean, {} at most", all.hops_mean(), all.by_hops.size()));
+
     figures.new_line();
     const DurationSummary latency(all.latencies);
     figures.add_key(fmt::format("receipts after {} mean, {} p99", rounded(latency.mean), rounded(latency.p99)));
     figures.new_line();
     figures.add_key(times_text(all));
     add_wait(figures, end.at);
+
     figures.new_line();
     if (!limits_.empty()) figures.add_key(limits_text());
+
     figures.new_line();
     figures.add_key(fmt::format("{:.2f} duplicates per receipt",
                                 static_cast<double>(duplicates_) / static_cast<double>(receipts_)));
@@ -163,10 +175,12 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
       found.push_back({fmt::format("{} gossip messages were not published, because their origin was down", skipped)});
     if (const std::uint64_t lost = lost_with_origin(all); lost > 0)
       found.push_back({fmt::format("{} gossip messages reached nobody before their origin went down", lost)});
+
     if (all.first_missed != kNobody)
       found.push_back({fmt::format("{} of {} receipts by live peers are missing, the first at {} ({})",
                                    all.live - all.latencies.size(), all.live, roster_.name(all.first_missed), settings),
                        RunCause::symptom});
+
     if (evicted_ > 0)
       found.push_back({fmt::format("peers evicted {} messages from full buffers (`buffer`)", evicted_)});
     if (rejected_ > 0) found.push_back({fmt::format("peers rejected {} malformed or forged transmissions", rejected_)});
@@ -199,6 +213,7 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
       if (!times.empty() && times.size() < all.messages.size())
         parts.back() += fmt::format(" ({} of {})", times.size(), all.messages.size());
     }
+
     return fmt::format("median time to {} (live honest peers)", join_text(parts, ", "));
   }
 
@@ -220,10 +235,12 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
     out["rejected"] = rejected_;
     out["evicted"] = evicted_;
     out["limits_reached"] = limits_;
+
     out["payload_copies"] = traffic_.payload.messages;
     out["payload_bytes"] = traffic_.payload.bytes;
     out["control_messages"] = traffic_.control.messages;
     out["control_bytes"] = traffic_.control.bytes;
+
     OrderedJson by_kind = OrderedJson::object();
     for (const auto& [kind, volume] : traffic_.control_by_kind)
       by_kind[std::string(kind)] = {{"messages", volume.messages}, {"bytes", volume.bytes}};
@@ -239,9 +256,11 @@ class GossipOutcome final : public Outcome, public TimeDemand, public CauseSourc
                     {"live", message.live},
                     {"reached", message.reached},
                     {"coverage", message.coverage()}};
+
     for (std::size_t mark = 0; mark < kCoverageMarks.size(); mark++)
       out[fmt::format("time_to_{}_ns", kCoverageMarks[mark])] = nanoseconds_or_null(message.time_to[mark]);
     out["last_receipt_ns"] = nanoseconds_or_null(message.last_receipt);
+
     out["hops_most"] = message.hops_most;
     out["duplicates"] = publication.duplicates;
     out["redundancy"] = redundancy_or_null(payload.messages, publication.receipts.size());

@@ -27,6 +27,7 @@ struct GossipTraffic {
   void observe(const Event& event) {
     const std::uint64_t copies = std::uint64_t{event.copy} + 1;
     const GossipVolume sent{copies, copies * event.amount};
+
     for (const Record* part = event.record.get(); part; part = part->enclosed()) {
       if (const auto* envelope = part->as<GossipEnvelope>()) {
         payload += sent;

@@ -43,11 +43,13 @@ WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
   const GossipId& id = message.entry->first;
   const Time published = message.spreading.from;
   WorkUnit unit{.owner = id.origin, .number = id.sequence, .offered = message.offered, .started = published};
+
   const Duration spreading = message.last_receipt.value_or(Duration::zero());
   if (message.complete()) {
     unit.end(published + spreading, true);
     return unit;
   }
+
   Time failed = published + spreading + std::max(spreading, kStalledAfter);
   if (message.lost_with_origin)
     for (const Downtime& downtime : ledger_.timeline().downtimes(id.origin))
@@ -57,7 +59,7 @@ WorkUnit GossipWork::unit_of(const MessageSpread& message, Time end) const {
   return unit;
 }
 
-// The spread lists the same publications in the same order.
+// GossipSpread::messages lists the same publications as the source, in the same order.
 void GossipWork::list_messages(Time end, const WorkAccount::Visit& visit) const {
   auto message = spread_at_(end).messages.begin();
   const auto published = [&](const PublicationWork::Entry&, Time) { visit(unit_of(*message++, end)); };
@@ -68,6 +70,7 @@ void GossipWork::list_receipts(Time end, const WorkAccount::Visit& visit) const 
   for (const MessageSpread& message : spread_at_(end).messages) {
     const CoverageLedger::Coverage found = ledger_.coverage(*message.entry, message.spreading, kNever);
     WorkUnit unit = unit_of(message, end);
+
     for (const AgentId missed : found.missed) {
       unit.peer = missed;
       visit(unit);

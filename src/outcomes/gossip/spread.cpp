@@ -37,6 +37,7 @@ void GossipSpread::add(const CoverageLedger& ledger, const PublicationWork::Entr
                         .live = found.live(),
                         .reached = found.reached.size(),
                         .lost_with_origin = ledger.lost_with_origin(entry, spreading)};
+
   const auto longest_path = static_cast<std::uint32_t>(entry.second.receipts.size());
   for (const CoverageLedger::Receipt& receipt : found.reached) {
     const std::uint32_t hops = std::clamp(receipt.hops, 1u, longest_path);  // a relay can falsify the count
@@ -46,9 +47,11 @@ void GossipSpread::add(const CoverageLedger& ledger, const PublicationWork::Entr
     latencies.push_back(receipt.time - offered);
     message.last_receipt = receipt.time - published;
   }
+
   for (std::size_t mark = 0; mark < kCoverageMarks.size() && message.live > 0; mark++)
     if (const std::size_t position = nearest_rank(message.live, kCoverageMarks[mark]); position < message.reached)
       message.time_to[mark] = found.reached[position].time - offered;
+
   if (first_missed == kNobody && !found.missed.empty()) first_missed = found.missed.front();
   live += message.live;
   down += found.down;

@@ -16,12 +16,12 @@ inline constexpr std::array<std::uint32_t, 4> kCoverageMarks{50, 90, 99, 100};
 struct MessageSpread {
   const CoverageLedger::Publications::value_type* entry = nullptr;
   Time offered{};
-  TimeWindow spreading{};  ///< a receiver that lacks it is live if it was up for all of this time
+  TimeWindow spreading{};  ///< A receiver that lacks the message is live if it was up for all of this time.
   std::uint64_t live = 0;
   std::uint64_t reached = 0;
   std::uint32_t hops_most = 0;
   bool lost_with_origin = false;
-  /// From the offer, by position in kCoverageMarks; nothing for a coverage that was never reached.
+  /// The times from the offer, by position in kCoverageMarks. A coverage that was never reached has none.
   std::array<std::optional<Duration>, kCoverageMarks.size()> time_to{};
   std::optional<Duration> last_receipt{};  ///< from the publication
 
@@ -36,7 +36,7 @@ struct GossipSpread {
   double coverage() const { return live == 0 ? 1 : static_cast<double>(latencies.size()) / static_cast<double>(live); }
   std::uint64_t complete() const;
   double hops_mean() const;
-  /// Of the messages that reached the coverage at this position of kCoverageMarks, in ascending order.
+  /// The times of the messages that reached the coverage at this position of kCoverageMarks, in ascending order.
   std::vector<Duration> times_to(std::size_t mark) const;
 
   std::vector<MessageSpread> messages;  ///< in the order of publication

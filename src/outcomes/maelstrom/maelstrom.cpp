@@ -31,6 +31,7 @@ class MaelstromOutcome final : public Outcome {
     faults_.observe(event);
     work_.observe(event);
     if (event.kind == EventKind::sent) count_message(event);
+
     if (event.kind != EventKind::emitted) return;
     sets_.observe(event);
     if (event.record->as<OperationBegun>()) {
@@ -43,6 +44,7 @@ class MaelstromOutcome final : public Outcome {
 
   nlohmann::ordered_json value(const RunEnd&) const override {
     if (begun_ == 0) return {};
+
     nlohmann::ordered_json all{{"operations", begun_},
                                {"ok", ok_},
                                {"fail", failed_},
@@ -51,12 +53,14 @@ class MaelstromOutcome final : public Outcome {
                                {"between_servers", between_servers_},
                                {"between_servers_per_operation", per_operation(between_servers_)},
                                {"messages_per_operation", per_operation(messages_)}};
+
     if (const FinalReads& reads = work_->final_reads(); reads.begun() > 0)
       all["final_reads"] = {{"started", reads.begun()}, {"ok", reads.succeeded()}};
     if (const std::vector<Duration> latencies = sets_.stable_latencies(); !latencies.empty()) {
       const auto at = [&](std::size_t percent) { return nanoseconds(SetHistory::percentile(latencies, percent)); };
       all["stable_latency_ns"] = {{"min", at(0)}, {"p50", at(50)}, {"p95", at(95)}, {"p99", at(99)}, {"max", at(100)}};
     }
+
     all["definitions"] = {{"fail",
                            "as in Maelstrom, it includes regular answers such as a `cas` that found another value, "
                            "which `work.operations` counts as completed"}};
@@ -81,10 +85,12 @@ class MaelstromOutcome final : public Outcome {
     std::vector<std::pair<std::string, Failures>> sorted(failures_.begin(), failures_.end());
     std::stable_sort(sorted.begin(), sorted.end(),
                      [](const auto& a, const auto& b) { return a.second.count > b.second.count; });
+
     std::vector<std::string> all;
     for (const auto& [reason, failures] : sorted)
       if (all.size() < kCausesMax)
         all.push_back(fmt::format("{} of {} operations {}{}", failures.count, begun_, reason, failures.example));
+
     if (const std::uint64_t unknown = ended_ - ok_ - failed_; unknown > 0)
       all.push_back(fmt::format(
           "the result of {} of the failed operations is unknown, so they count as `info`, not as `fail`", unknown));
@@ -111,6 +117,7 @@ class MaelstromOutcome final : public Outcome {
   void count_end(const Event& event, const OperationEnded& ended) {
     ended_++, ok_ += ended.end == kOk, failed_ += ended.end == kFail;
     if (is_completed(ended)) return;
+
     const std::size_t colon = ended.problem.find(": ");
     std::string reason = "got a malformed reply";
     if (ended.problem.starts_with("error")) reason = "ended with " + ended.problem.substr(0, colon);
@@ -119,6 +126,7 @@ class MaelstromOutcome final : public Outcome {
       reason = excused ? "got no reply because their node or client was down or Byzantine (`faults`, `outages`)"
                        : "got no reply within `timeout`";
     }
+
     Failures& failures = failures_[reason];
     if (failures.count++ == 0 && colon != std::string::npos && !ended.problem.ends_with(": \"\""))
       failures.example = ", such as " + ended.problem.substr(colon + 2, kExampleBytesMax);

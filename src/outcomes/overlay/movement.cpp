@@ -64,7 +64,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
 
  private:
   static constexpr std::size_t kAgentsListed = 1000;
-  /// There are fewer samples if all of them together would have more agents and links than the second number.
+  /// There are fewer than kSamplesMax samples if together they would have more than kSampledItemsMax agents and links.
   static constexpr double kSamplesMax = 100, kSampledItemsMax = 2e7;
 
   struct RadioConnectivity {
@@ -74,6 +74,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
 
   const OrderedJson& results(Time end) const {
     if (!results_.is_null()) return results_;
+
     std::vector<AgentId> placed;
     OrderedJson listed = OrderedJson::array();
     double total = 0, longest = 0;
@@ -86,6 +87,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
       if (listed.size() < result_detail().entries_most("agents", kAgentsListed))
         listed.push_back({{"agent", roster_.name(id)}, {"distance", distance}});
     }
+
     results_ = {
         {"period_ns", nanoseconds(end)},
         {"distance", {{"total", total}, {"mean", total / static_cast<double>(placed.size())}, {"max", longest}}},
@@ -101,6 +103,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
   void add_connectivity(const std::vector<AgentId>& placed, Time end, bool moving) const {
     const double items = static_cast<double>(placed.size()) * (1 + connectivity(placed, kStartOfRun).degree);
     const int count = moving ? static_cast<int>(std::clamp(kSampledItemsMax / items, 1.0, kSamplesMax)) : 1;
+
     OrderedJson samples;
     RadioConnectivity sum;
     for (int i = 0; i < count; i++) {
@@ -110,6 +113,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
           {{"time_ns", nanoseconds(time)}, {"degree", now.degree}, {"connected_pairs", now.connected_pairs}});
       sum = {sum.degree + now.degree, sum.connected_pairs + now.connected_pairs};
     }
+
     results_["degree"] = sum.degree / count;
     results_["connected_pairs"] = sum.connected_pairs / count;
     results_["samples"] = std::move(samples);
@@ -128,6 +132,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
       while (nodes[node].parent != node) node = nodes[node].parent = nodes[nodes[node].parent].parent;
       return node;
     };
+
     PlaneGrid grid(placed.size(), roster_.geography()->range);
     double links = 0, pairs = 0;
     for (std::uint32_t i = 0; i < placed.size(); i++) {
@@ -145,6 +150,7 @@ class MovementOutcome final : public Outcome, public MovementReader {
       });
       grid.put(i, added.place);
     }
+
     const auto n = static_cast<double>(placed.size());
     return {2 * links / n, 2 * pairs / (n * (n - 1))};
   }

@@ -23,6 +23,7 @@ class OverlayOutcome final : public Outcome {
   OrderedJson value(const RunEnd&) const override {
     OrderedJson all;
     if (!overlays_) return all;
+
     for (const std::shared_ptr<const Overlay>& overlay : overlays_->all()) {
       const OverlayStatistics& graph = overlay->statistics();
       all[overlay->name()] = {
@@ -41,6 +42,7 @@ class OverlayOutcome final : public Outcome {
   SummaryFigures summary_figures(const RunEnd&) const override {
     SummaryFigures figures;
     if (!overlays_) return figures;
+
     for (const std::shared_ptr<const Overlay>& overlay : overlays_->all()) {
       const OverlayStatistics& graph = overlay->statistics();
       const std::string degree =
