@@ -49,16 +49,15 @@ class CodedOutcome final : public Outcome, public CauseSource {
     if (event.kind == EventKind::sent) return on_sent(event);
 
     reach_.observe(event);
-    dispatch<CodedDiscarded, CodedDelivered, CodedRejected, CodedDispersed, CodedLimitReached>(
-        *event.record,
-        Overload{[&](const CodedDiscarded& discarded) { useless_[discarded.reason] += discarded.fragments; },
-                 [&](const CodedDelivered& delivered) {
-                   deliveries_++;
-                   repaired_ += delivered.repaired;
-                 },
-                 [&](const CodedRejected&) { rejections_++; },
-                 [&](const CodedDispersed&) { byzantine_ += roster_.is_attacker(event.agent); },
-                 [&](const CodedLimitReached& reached) { limits_[reached.limit]++; }});
+    dispatch_to(
+        *event.record, [&](const CodedDiscarded& discarded) { useless_[discarded.reason] += discarded.fragments; },
+        [&](const CodedDelivered& delivered) {
+          deliveries_++;
+          repaired_ += delivered.repaired;
+        },
+        [&](const CodedRejected&) { rejections_++; },
+        [&](const CodedDispersed&) { byzantine_ += roster_.is_attacker(event.agent); },
+        [&](const CodedLimitReached& reached) { limits_[reached.limit]++; });
   }
 
   OrderedJson value(const RunEnd&) const override {

@@ -21,7 +21,10 @@ void CodedReach::observe(const Event& event) {
 
   if (const auto* delivered = event.record->as<CodedDelivered>()) {
     const auto found = spreading_.find(delivered->root);
-    if (found == spreading_.end()) return void(early_.emplace(delivered->root, event.agent));
+    if (found == spreading_.end()) {
+      early_.emplace(delivered->root, event.agent);
+      return;
+    }
     reach(*found->second, event.agent, event.time);
   } else if (const auto* dispersed = event.record->as<CodedDispersed>();
              dispersed && !roster_.is_attacker(event.agent)) {

@@ -115,7 +115,9 @@ class MaelstromOutcome final : public Outcome {
   }
 
   void count_end(const Event& event, const OperationEnded& ended) {
-    ended_++, ok_ += ended.end == kOk, failed_ += ended.end == kFail;
+    ended_++;
+    ok_ += ended.end == kOk;
+    failed_ += ended.end == kFail;
     if (is_completed(ended)) return;
 
     const std::size_t colon = ended.problem.find(": ");
