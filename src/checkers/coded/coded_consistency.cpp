@@ -14,6 +14,7 @@
 #include "checkers/violation.hpp"
 #include "core/checker.hpp"
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/quorum.hpp"
 #include "observe/fault_timeline.hpp"
 #include "words/coded/events.hpp"

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/estimate.hpp"
 #include "core/outcome.hpp"
 #include "core/results/result_detail.hpp"

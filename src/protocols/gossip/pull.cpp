@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
 #include "protocols/gossip/open_requests.hpp"
 #include "protocols/gossip/round_layer.hpp"

@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
 #include "protocols/gossipsub/mesh.hpp"
