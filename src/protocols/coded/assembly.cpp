@@ -17,6 +17,7 @@ bool Assembly::add(const FragmentData& fragment) {
   std::uint32_t& count = counts_[layout_.slice_of(fragment.position)];
   if (count == layout_.needed) return false;
   if (!held_.add(fragment.position, layout_.positions())) return false;
+
   fragments_.push_back(fragment);
   short_slices_ -= ++count == layout_.needed;
   return true;
@@ -26,6 +27,7 @@ std::optional<DecodedPayload> Assembly::decode() {
   CONCLAVE_ASSERT(open_ && short_slices_ == 0);
   DecodedPayload payload = root_->codeword->decode(fragments_);
   close();
+
   // The proofs show only that the origin committed to each fragment. Encoding again shows that any other k fragments
   // give the same payload (Cachin and Tessaro, "Asynchronous Verifiable Information Dispersal", 2005).
   if (root_of_encoding(root_->id, payload.digest) == root_->root) return payload;
@@ -53,8 +55,10 @@ std::vector<std::uint32_t> Assembly::missing_from(const CodedRequest& request) c
   const auto requester_has = [&](std::uint32_t position) {
     return position / 64 < request.held.size() && (request.held[position / 64] >> position % 64 & 1) != 0;
   };
+
   std::vector<std::uint32_t> positions;
   if (!root_) return positions;
+
   for (std::uint32_t first = 0; first < layout_.positions(); first += layout_.fragments) {
     const std::uint32_t end = first + layout_.fragments;
     std::uint32_t count = 0;

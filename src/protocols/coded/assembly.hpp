@@ -15,20 +15,21 @@ class Assembly {
   /// Requires a root that sign_root() has made.
   explicit Assembly(CodedRootPtr root);
 
-  /// Null after release(), and after the payload was rejected.
+  /// Returns null after release(), and after the payload was rejected.
   const CodedRootPtr& root() const { return root_; }
   bool is_open() const { return open_; }
-  /// Every slice has k fragments.
+  /// Returns true if every slice has k fragments.
   bool is_complete() const { return open_ && short_slices_ == 0; }
 
-  /// Keeps a fragment whose proof holds. False if it is of no use.
+  /// Keeps a fragment whose proof holds. Returns false if the fragment is of no use.
   bool add(const FragmentData& fragment);
-  /// False if the member has relayed this fragment before.
+  /// Returns false if the member has relayed this fragment before.
   bool note_relayed(std::uint32_t position) { return relayed_.add(position, layout_.positions()); }
 
-  /// Decodes the payload and closes the assembly. Nothing if the fragments are no codeword. Requires is_complete().
+  /// Decodes the payload and closes the assembly. Returns nothing if the fragments are no codeword. Requires
+  /// is_complete().
   std::optional<DecodedPayload> decode();
-  /// The member has the payload, so it can make any fragment.
+  /// Drops the fragments once the member has the payload, from which it can make any fragment.
   void close();
   /// Frees the payload. Requires !is_open().
   void release() { root_.reset(); }

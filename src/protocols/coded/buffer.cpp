@@ -23,6 +23,7 @@ BufferedBroadcast& CodedBuffer::insert(const CodedKey& key, const CodedRootPtr& 
 std::optional<std::pair<CodedKey, BufferedBroadcast>> CodedBuffer::evict(AgentId origin) {
   Origin& own = origins_[origin];
   if (own.broadcasts.size() <= per_origin_) return std::nullopt;
+
   auto oldest = own.broadcasts.extract(own.broadcasts.begin());
   own.evicted = std::max(own.evicted.value_or(0), oldest.key().id.sequence);
   return std::pair(oldest.key(), std::move(oldest.mapped()));

@@ -29,21 +29,21 @@ struct BufferedBroadcast {
   Time served_until{};                 ///< after this time, nobody is expected to request its fragments
   Time last_useful{};                  ///< when the latest useful fragment arrived
   std::uint64_t repair_timer = 0;      ///< the id of its timer; 0 if it has none
-  std::uint32_t requests = 0;          ///< that this member has sent
-  std::uint64_t concurrent_bytes = 0;  ///< of all open broadcasts, when its timer first expired
+  std::uint32_t requests = 0;          ///< The requests that this member has sent.
+  std::uint64_t concurrent_bytes = 0;  ///< The size of all open broadcasts when this one's timer first expired.
   bool repaired = false;
-  std::map<AgentId, std::uint32_t> answers;  ///< that this member has given, by requester
+  std::map<AgentId, std::uint32_t> answers;  ///< The answers that this member has given, by requester.
 };
 
 class CodedBuffer {
  public:
   explicit CodedBuffer(std::uint32_t per_origin) : per_origin_(per_origin) {}
 
-  /// Null if it is not in the buffer.
+  /// Returns null if the broadcast is not in the buffer.
   BufferedBroadcast* find(const CodedKey& key);
   /// True if a broadcast with this id, or a later one of its origin, has left the buffer.
   bool is_stale(const GossipId& id) const;
-  /// Requires that it is not in the buffer.
+  /// Requires that the broadcast is not in the buffer.
   BufferedBroadcast& insert(const CodedKey& key, const CodedRootPtr& root);
   /// Removes and returns the oldest broadcast of the origin, if that has too many.
   std::optional<std::pair<CodedKey, BufferedBroadcast>> evict(AgentId origin);

@@ -9,7 +9,8 @@
 //
 //   member ── coded_request ──► the origin and a random member, in turn ── coded_repair ──► member
 //
-// Only broadcasts to the whole group are coded. All other messages pass unchanged in both directions.
+// Only broadcasts to the whole group are coded. All other messages pass unchanged in both directions. The layer does
+// not derive from Dissemination, which would send the whole payload on each hop.
 
 #include <algorithm>
 #include <map>
@@ -84,7 +85,10 @@ class Coded final : public Layer {
     if (!send || !addresses_group(view, send->to)) return out.put(wanted);
     const Encoding encoding = send->body->encode();
     if (!plan_.is_coded(encoding.wire_bytes())) return out.put(wanted);
+
     disperse(view, send->body, encoding, out);
+
+    // The receivers outside the group get a direct copy.
     if (send->to.count(view.self) == members_.count - 1) return;
     std::vector<AgentId> others;
     send->to.each(view.self, [&](AgentId to, std::uint32_t) {
@@ -110,14 +114,17 @@ class Coded final : public Layer {
     if (found == repair_timers_.end()) return;
     const CodedKey key = found->second;
     BufferedBroadcast& broadcast = *buffer_.find(key);
+
     // Concurrent broadcasts share the links. Later ones do not count, or a steady load would prevent all repair.
     if (broadcast.concurrent_bytes == 0) broadcast.concurrent_bytes = repairing_bytes_;
     const Time due = broadcast.last_useful + repair_wait(broadcast);
     if (view.now < due) return out.set_timer_after_send(fired, due - view.now);
+
     if (broadcast.requests == plan_.options().repair_attempts) {
       stop_repair(broadcast, out);
       return note_limit(key.id, "repair_attempts", out);
     }
+
     out.send(broadcast.requests % 2 == 0 ? key.id.origin : random_member(view), share(broadcast.assembly.request()));
     broadcast.requests++;
     set_repair_timer(broadcast, out);
@@ -138,8 +145,10 @@ class Coded final : public Layer {
     const auto now = static_cast<std::uint64_t>(std::max<std::int64_t>(0, nanoseconds(true_time(view))));
     const GossipId id{view.self, std::max(next_sequence_, now)};
     next_sequence_ = id.sequence + 1;
+
     const CodedLayout layout = plan_.layout(encoding.wire_bytes());
     const CodedRootPtr root = sign_root(Codeword(id, layout, body, Digest::of(encoding.bytes)), view.crypto);
+
     out.spend(plan_.encoding_time(layout.payload_bytes));
     note_dispersed(*root->codeword, out);
     admit(view, root).assembly.close();
@@ -150,6 +159,7 @@ class Coded final : public Layer {
       const std::uint32_t rank = members_.rank(plan_.relay_of(id, position));
       by_distance[(rank + members_.count - members_.rank(view.self)) % members_.count].push_back(position);
     }
+
     const Positions own = std::exchange(by_distance[0], {});
     for (const auto& [distance, positions] : by_distance) {
       const AgentId relay = members_[(members_.rank(view.self) + distance) % members_.count];
@@ -174,6 +184,7 @@ class Coded final : public Layer {
     for (const AgentId id : members_)
       if (id != view.self && id != root->id.origin) (id > view.self ? after : before).push_back(id);
     const Recipients turns[] = {Recipients::list(std::move(after)), Recipients::list(std::move(before))};
+
     pack<CodedRelay>(root, positions, [&](const RecordPtr& message) {
       for (const Recipients& to : turns)
         if (!to.as_list()->empty()) out.put(Send{to, message});
@@ -184,6 +195,7 @@ class Coded final : public Layer {
     BufferedBroadcast* broadcast = verify(view, message, received, out);
     if (!broadcast) return;
     const GossipId id = received.header->id;
+
     const bool dispersed = message.body->as<CodedDispersal>() != nullptr;
     Positions to_relay;
     std::size_t useful = 0;
@@ -195,9 +207,11 @@ class Coded final : public Layer {
     }
     relay(view, received.header, to_relay, out);
     note_surplus(received.fragments.size() - useful, out);
+
     if (useful == 0) return;
     broadcast->last_useful = view.now;
     broadcast->repaired = broadcast->repaired || message.body->as<CodedRepair>();
+
     if (broadcast->assembly.is_complete()) {
       decode(view, *broadcast, message.from, out);
     } else if (plan_.options().repair && broadcast->repair_timer == 0 && broadcast->requests == 0) {
@@ -208,7 +222,7 @@ class Coded final : public Layer {
     }
   }
 
-  /// The broadcast to which the fragments belong; null if they are discarded.
+  /// Returns the broadcast to which the fragments belong, or null if they are discarded.
   BufferedBroadcast* verify(const View& view, const Message& message, const CodedFragments& received, Outbox& out) {
     const auto discard = [&](std::string_view reason) {
       out.put(Emit{discard_event(reason, received.fragments.size())});
@@ -220,10 +234,12 @@ class Coded final : public Layer {
     if (!members_.contains(message.from) || !members_.contains(origin) ||
         (message.body->as<CodedDispersal>() && message.from != origin))
       return discard(CodedDiscarded::kInvalid);
+
     if (BufferedBroadcast* known = buffer_.find(key_of(header))) return known;
     // An own broadcast that is unknown was made before a restart, and a broadcast never reaches its sender.
     if (origin == view.self || buffer_.is_stale(header.id)) return discard(CodedDiscarded::kStale);
     if (!view.crypto.verify(header, origin)) return discard(CodedDiscarded::kInvalid);
+
     admit(view, received.header);
     make_room(view, origin, out);
     BufferedBroadcast* admitted = buffer_.find(key_of(header));
@@ -251,6 +267,7 @@ class Coded final : public Layer {
     const CodedRootPtr root = broadcast.assembly.root();
     stop_repair(broadcast, out);
     out.spend(plan_.decoding_time(broadcast.payload_bytes));
+
     const std::optional<DecodedPayload> payload = broadcast.assembly.decode();
     if (!payload) {
       CodedRejected rejected;
@@ -258,6 +275,7 @@ class Coded final : public Layer {
       rejected.root = root->root;
       return out.emit(std::move(rejected));
     }
+
     note_delivered(*root, payload->digest, broadcast.repaired, last_hop, out);
     if (payload->body) forward(view, Message{root->id.origin, payload->body}, out);
   }
@@ -265,6 +283,7 @@ class Coded final : public Layer {
   void on_request(AgentId from, const CodedRequest& request, Outbox& out) {
     BufferedBroadcast* broadcast = buffer_.find({request.id, request.root});
     if (!plan_.options().repair || !broadcast || !members_.contains(from)) return;
+
     const Positions missing = broadcast->assembly.missing_from(request);
     // An honest member asks no more often, so a Byzantine one cannot make this one upload without limit.
     if (missing.empty() || broadcast->answers[from]++ >= plan_.options().repair_attempts) return;
@@ -303,6 +322,7 @@ class Coded final : public Layer {
     dispersed.payload_bytes = codeword.layout().payload_bytes;
     dispersed.slices = codeword.layout().slices;
     out.emit(dispersed);
+
     if (!reports_gossip_) return;
     GossipPublished published;
     published.id = dispersed.id;
@@ -319,6 +339,7 @@ class Coded final : public Layer {
     delivered.payload = payload;
     delivered.repaired = repaired;
     out.emit(std::move(delivered));
+
     if (!reports_gossip_) return;
     GossipReceived received;
     received.id = root.id;

@@ -37,12 +37,13 @@ std::uint32_t most_faulty_members(const Stake& stake) {
   std::vector<std::uint64_t> weights(stake.members());
   for (std::uint32_t rank = 0; rank < stake.members(); rank++) weights[rank] = stake.weight(rank);
   std::ranges::sort(weights);
+
   std::uint32_t count = 0;
   for (std::uint64_t sum = weights.front(); sum <= stake.most_faulty(); sum += weights[count]) count++;
   return count;
 }
 
-/// With one fragment per member: f + 1, unless fewer relays than that are sure to be honest.
+/// With one fragment per member, k is f + 1, unless fewer relays than that are sure to be honest.
 std::uint32_t default_needed(const CodedOptions& options, const Stake& stake) {
   if (options.relays == RelayChoice::by_stake) return (options.fragments + 1) / 2;
   const std::uint32_t honest_relays = stake.members() - 1 - most_faulty_members(stake);
@@ -53,6 +54,7 @@ void check_needed(const CodedOptions& options, const Group& group, const Value& 
   const bool sampled = options.relays == RelayChoice::by_stake;
   const std::uint32_t most = sampled ? options.fragments : std::max(group.agents.count - 1, 1U);
   if (!options.needed || *options.needed <= most) return;
+
   const Value* given = written.find("needed");
   found.error(given ? given->at : written.at,
               fmt::format("`needed` is {}, but a receiver gets only {} fragments", *options.needed, most),
@@ -122,14 +124,17 @@ void CodingPlan::check(const CodedOptions& options, const Deployment& deployment
                        Diagnostics& found) {
   const Group& group = deployment.group;
   check_needed(options, group, written, found);
+
   if (options.relays == RelayChoice::each_member && group.agents.count > kRelayingMembersMax)
     found.error(written.at,
                 fmt::format("with one fragment per member, each broadcast among {} agents crosses all pairs",
                             group.agents.count),
                 fmt::format("expected at most {} agents, or `relays: by_stake`", kRelayingMembersMax));
+
   if (overlay_of(deployment.roster, group.agents.first))
     found.error(written.at, fmt::format("`coded` sends between all pairs of `{}`, which has an overlay", group.name),
                 "expected a group without `overlay`, or a gossip layer such as `gossipsub`");
+
   if (options.threshold && options.threshold->bytes > 0 && only_publishes(group))
     found.error(written.find("threshold") ? written.find("threshold")->at : written.at,
                 fmt::format("`{}` cannot send a message directly, so `threshold` does not apply", group.protocol),
@@ -139,6 +144,7 @@ void CodingPlan::check(const CodedOptions& options, const Deployment& deployment
 void CodingPlan::derive(CodedOptions& options, const Deployment& deployment, Derivation& derivation) {
   const CodingPlan plan(options, deployment);
   options.threshold = ByteCount{plan.threshold_bytes_};
+
   const std::uint32_t members = plan.members_.count, unweighted = default_needed(options, Stake(members));
   if (!options.needed && plan.needed_ < unweighted)
     derivation.note("stake_raises_redundancy", "needed",
@@ -149,6 +155,7 @@ void CodingPlan::derive(CodedOptions& options, const Deployment& deployment, Der
                                 plan.needed_, unweighted, most_faulty_members(plan.stake_), members,
                                 static_cast<double>(members) / plan.needed_, static_cast<double>(members) / unweighted),
                     {{"needed", plan.needed_}, {"without_stake", unweighted}});
+
   options.needed = plan.needed_;
   if (options.repair) derivation.at_least("repair_after", options.repair_after, plan.hop_.round_trip());
 }
@@ -157,6 +164,7 @@ RelayProfile CodingPlan::relay_profile(const Value& options, const Deployment& d
   CodedOptions read;
   Diagnostics reported_at_load;
   CodedOptions::params().read(options, &read, reported_at_load);
+
   const CodingPlan plan(read, deployment);
   const std::uint64_t largest = deployment.estimate.of(everyone(deployment)).payload_bytes;
   const std::uint64_t bytes = std::max<std::uint64_t>({largest, plan.threshold_bytes_, 1});

@@ -27,6 +27,7 @@ struct CodedOptions {
   std::optional<std::uint32_t> needed;
   std::uint32_t fragments = 64;
   ByteCount slice{32'768};
+  /// Merging is an option, because the layer cannot know whether the scenario loses messages.
   bool merge = true;
   Duration encode_per_mb{};
   Duration decode_per_mb{};
@@ -48,6 +49,11 @@ class CodingPlan {
   static void check(const CodedOptions& options, const Deployment& deployment, const Value& written,
                     Diagnostics& found);
   static void derive(CodedOptions& options, const Deployment& deployment, Derivation& derivation);
+  /// The estimate has two hops for all messages within the group, so the protocol's timers grow even in a run in which
+  /// nothing is coded. A broadcast costs the origin's upload, a relay's upload and the coding. With `each_member`, both
+  /// hops take about 6 transmissions of the payload instead of n - 1, and the derived `batch_bytes` of a single leader
+  /// grows accordingly. If all replicas propose, coding multiplies the traffic on every link by about `fragments` /
+  /// `needed`, so `batch_bytes` stays at the direct size.
   static RelayProfile relay_profile(const Value& options, const Deployment& deployment);
 
   const CodedOptions& options() const { return options_; }

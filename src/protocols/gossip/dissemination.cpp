@@ -75,13 +75,16 @@ void Dissemination::on_envelope(const View& view, AgentId from, const GossipEnve
   if (!publication || !publication->body) return reject_envelope(from, "malformed", out);
   const GossipId& id = publication->id;
   if (!peers_.is_member(from) || !peers_.is_member(id.origin)) return reject_envelope(from, "not a member", out);
+
   if (seen_.contains(id)) {
     out.put(Emit{duplicate_event(id)});
     return on_duplicate(view, from, id, out);
   }
+
   if (!admit(from, id, out)) return;
   // A forgery must not be marked as seen, or it would suppress the genuine publication.
   if (sign_ && !view.crypto.verify(*publication, id.origin)) return reject_envelope(from, "invalid signature", out);
+
   seen_.insert(id, view.now);
   on_first_copy(view, from, envelope_around(envelope.body, envelope.hops + 1), out);
 }
@@ -93,6 +96,7 @@ void Dissemination::accept(const View& view, AgentId from, const GossipCopy& cop
   received.from = from;
   received.hops = copy->hops - 1;
   out.emit(std::move(received));
+
   spread(view, from, copy, out);
   // An origin that has lost its state can receive its own publication. A broadcast never reaches its sender.
   if (publication.id.origin != view.self && publication.audience.range().contains(view.self))
@@ -121,6 +125,7 @@ void Dissemination::send_to_non_members(AgentRange audience, const RecordPtr& bo
   const auto send_up_to = [&](std::uint32_t limit) {
     if (next < limit) out.broadcast({agent(next), limit - next}, body);
   };
+
   for (const AgentRange group : peers_.groups()) {
     send_up_to(std::min(index(group.first), end));
     next = std::max(next, index(group.first) + group.count);
@@ -142,6 +147,7 @@ void Dissemination::publish(const View& view, AgentRange audience, const RecordP
   published.audience = publication.audience;
   published.kind = body->type->name;
   out.emit(std::move(published));
+
   RecordPtr shared = sign_ ? view.crypto.sign(std::move(publication)) : share(std::move(publication));
   spread(view, view.self, envelope_around(std::move(shared), 1), out);
 }

@@ -3,7 +3,7 @@
 // On a connected overlay with n members and E edges, a message therefore costs exactly 2E - (n - 1) copies, and
 // reaches each member along the fastest path.
 //
-// Under a radio range and without an overlay, it sends one broadcast, which the previous hop hears too.
+// Under a radio range and without an overlay, a peer sends one broadcast, which the previous hop hears too.
 
 #include <fmt/format.h>
 

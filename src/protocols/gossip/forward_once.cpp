@@ -35,6 +35,7 @@ class ForwardOnce final : public Dissemination {
         options_from<Options>(options).fanout.value_or(sizing.contacts_from(sizing.degree_mean));
     if (fanout >= sizing.degree_mean)
       return {.hops = sizing.diameter, .copies = sizing.degree_mean, .origin_copies = sizing.degree_max};
+
     std::uint32_t hops = 1;  // one for the stragglers
     for (std::uint64_t reached = 1; reached < sizing.members; reached *= std::max(fanout, 2u)) hops++;
     return {.hops = std::max(hops, sizing.diameter), .copies = fanout, .origin_copies = fanout};

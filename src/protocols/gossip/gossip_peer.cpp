@@ -64,6 +64,7 @@ class GossipPeer final : public Protocol {
       audience.first = overlay->groups().front().first;
       audience.count = index(last.first) + last.count - index(audience.first);
     }
+
     GossipItem item;
     item.payload = {bytes};
     out.broadcast(audience, share(std::move(item)));

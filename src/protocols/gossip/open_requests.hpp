@@ -22,17 +22,18 @@ class OpenRequests {
     if (round == round_) return;
     round_ = round;
     std::erase_if(closes_in_, [round](const auto& request) { return request.second <= round; });
+
     if (wait_ == 1 || round - changed_in_ < kQuietRounds) return;
     wait_--;
     changed_in_ = round;
   }
 
-  /// Returns false if the request is open already. It leaves the peer's own link after `backlog` whole rounds.
+  /// Returns false if the request is open already. The request leaves the peer's own link after `backlog` whole rounds.
   bool open(const GossipId& id, std::int64_t backlog) {
     return closes_in_.emplace(id, round_ + backlog + wait_).second;
   }
 
-  /// Counts once in each round.
+  /// Doubles the wait, at most once in each round.
   void on_duplicate(std::int64_t round) {
     if (round == duplicate_in_) return;
     wait_ = std::min(2 * wait_, wait_max_);

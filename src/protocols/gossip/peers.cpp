@@ -22,6 +22,7 @@ std::uint32_t GossipPeers::position(AgentId id) const {
 
 Recipients GossipPeers::all_except(AgentId excluded) const {
   if (!overlay_ && position(excluded) == size()) return Recipients::range(group_);
+
   std::vector<AgentId> peers;
   peers.reserve(size());
   for (std::uint32_t i = 0; i < size(); i++)
@@ -29,11 +30,12 @@ Recipients GossipPeers::all_except(AgentId excluded) const {
   return Recipients::list(std::move(peers));
 }
 
-// Floyd's algorithm: `count` random numbers, however many peers there are.
+// Floyd's algorithm draws `count` random numbers, however many peers there are.
 std::vector<AgentId> GossipPeers::sample(std::uint32_t count, Random& random, AgentId excluded) const {
   const std::uint32_t skipped = position(excluded);
   const std::uint32_t candidates = size() - (skipped < size() ? 1 : 0);
   const auto candidate = [&](std::uint64_t rank) { return (*this)[rank + (rank >= skipped ? 1 : 0)]; };
+
   std::vector<AgentId> chosen;
   chosen.reserve(std::min(count, candidates));
   for (std::uint32_t last = candidates - std::min(count, candidates); last < candidates; last++) {

@@ -17,7 +17,7 @@ class GossipPeers {
  public:
   explicit GossipPeers(const Deployment& deployment);
 
-  /// Null if the group has none.
+  /// Returns null if the group has no overlay.
   const Overlay* overlay() const { return overlay_; }
   /// The groups of the members, in ascending order.
   std::span<const AgentRange> groups() const { return overlay_ ? overlay_->groups() : std::span(&group_, 1); }
@@ -35,8 +35,8 @@ class GossipPeers {
 
   /// All peers except `excluded`, which may be kNobody.
   Recipients all_except(AgentId excluded) const;
-  /// `count` distinct peers other than `excluded`, sampled uniformly, in ascending order. All of them if there are
-  /// fewer.
+  /// Returns `count` distinct peers other than `excluded`, sampled uniformly, in ascending order. Returns all of them
+  /// if there are fewer.
   std::vector<AgentId> sample(std::uint32_t count, Random& random, AgentId excluded = kNobody) const;
 
  private:

@@ -54,6 +54,7 @@ class Polling final : public RoundLayer {
     const GossipSizing sizing(deployment);
     if (!options.rounds)
       options.rounds = std::max(default_rounds(sizing), rounds_under_load(deployment, options.round));
+
     const std::optional<Time> last = last_planned_publication(deployment);
     if (options.until || !last) return;
     const Duration spreading = repeated(options.round, std::uint64_t{*options.rounds} + sizing.rounds_to_cover());
@@ -100,16 +101,19 @@ class Polling final : public RoundLayer {
     return kMode == PollMode::pull ? sizing.contacts_from(sizing.degree_max) : 2 * sizing.contacts();
   }
 
-  /// Busy peers skip rounds and fall behind, so their neighbours must offer messages for longer. 0 at a light load.
+  /// Busy peers skip rounds and fall behind, so their neighbours must offer messages for longer. Returns 0 at a light
+  /// load.
   static std::uint32_t rounds_under_load(const Deployment& deployment, Duration round) {
     constexpr std::int64_t kLightPercent = 25, kPercentMax = 90;
     constexpr std::uint64_t kPayloadPerRound = 160;  // offering an id costs at most 10% of this
+
     const GossipSizing sizing(deployment);
     const std::uint32_t idle = sizing.contacts_from(sizing.degree_max);
     const Duration window = repeated(round, idle);
     const GossipLoad load = gossip_load(deployment, window);
     const std::int64_t percent = std::min(kPercentMax, load.busy / std::max(window / 100, Duration(1)));
     if (percent <= kLightPercent) return 0;
+
     const std::uint64_t wanted = std::uint64_t{idle} * 100 / static_cast<std::uint64_t>(100 - percent);
     return static_cast<std::uint32_t>(std::min(wanted, load.mean_payload_bytes / kPayloadPerRound));
   }
@@ -119,7 +123,7 @@ class Polling final : public RoundLayer {
     return hop.round_trip() + hop.round_trip({}, gossip_envelope_estimate(deployment));
   }
 
-  /// Oldest first.
+  /// Returns the ids that the peer offers in this round, oldest first.
   std::vector<GossipId> offered(const View& view) {
     std::vector<GossipId> ids;
     for (const auto& [id, message] : active())

@@ -46,16 +46,18 @@ void RoundLayer::on_start(const View& view, Outbox& out) {
 }
 
 void RoundLayer::spread(const View& view, AgentId, const GossipCopy& copy, Outbox& out) {
-  // True time stands for an age that each hop adds to, which no clock fault would distort for long.
+  // True time models an age field that each hop would add to, and that no clock fault would distort for long.
   const auto published_after =
       static_cast<std::uint64_t>(std::max<std::int64_t>(0, nanoseconds(true_time(view) - age_max_)));
   if (peers().size() == 0 || id_of(copy).sequence < published_after) return;
+
   if (active_.size() == buffer_) {
     GossipEvicted evicted;
     evicted.id = active_.begin()->first;
     out.emit(std::move(evicted));
     active_.erase(active_.begin());
   }
+
   active_.emplace(id_of(copy), Active{.copy = copy, .arrived = round_of(view), .rounds_left = rounds_});
   await_round(view, out);
 }

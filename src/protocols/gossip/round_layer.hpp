@@ -35,7 +35,8 @@ Params<Options> round_params(const char* rounds_meaning) {
 /// Raises the default length of a round, or warns about a given one, for an exchange that takes this long.
 void derive_round(RoundOptions& options, Duration exchange, Derivation& derivation);
 
-/// For a layer whose exchange takes this long, and whose members each send `copies` copies of a message.
+/// Returns the profile of a layer whose exchange takes this long, and whose members each send `copies` copies of a
+/// message.
 /// `directions` is 2 if an exchange passes messages both ways, which halves the rounds.
 RelayProfile round_relay_profile(const RoundOptions& options, const Deployment& deployment, Duration exchange,
                                  std::uint32_t copies, std::uint32_t directions = 1);
@@ -45,10 +46,11 @@ class RoundLayer : public Dissemination {
   /// A message that the agent is spreading.
   struct Active {
     GossipCopy copy;
-    std::int64_t arrived = 0;       ///< the round
-    std::uint32_t rounds_left = 0;  ///< in which the agent takes part; it is kept until the end of the last one
-    std::uint32_t useless = 0;      ///< rumour mongering: consecutive contacts that count towards stopping
-    std::uint32_t unanswered = 0;   ///< rumour mongering: contacts without feedback so far
+    std::int64_t arrived = 0;  ///< the round
+    /// The rounds in which the agent still passes it on. It is kept until the end of the last one.
+    std::uint32_t rounds_left = 0;
+    std::uint32_t useless = 0;     ///< rumour mongering: consecutive contacts that count towards stopping
+    std::uint32_t unanswered = 0;  ///< rumour mongering: contacts without feedback so far
   };
   struct OldestFirst {
     bool operator()(const GossipId& a, const GossipId& b) const {
@@ -61,14 +63,14 @@ class RoundLayer : public Dissemination {
   /// The number of rounds for which a message stays active.
   void set_rounds(std::uint32_t rounds) { rounds_ = rounds; }
 
-  /// A round begins. Requires a peer. Not called while the agent's link has a backlog of more than a round.
+  /// Called when a round begins, if the agent has a peer and its link has a backlog of at most one round.
   virtual void on_round(const View& view, Outbox& out) = 0;
   /// Whether the agent takes part in the next round although it has no active message.
   virtual bool polls(const View& /*view*/) const { return false; }
 
   ActiveMessages& active() { return active_; }
   std::int64_t round_of(const View& view) const { return nanoseconds(view.now) / round_.count(); }
-  /// False in the round in which the message arrived.
+  /// Returns false in the round in which the message arrived.
   bool passes_on(const View& view, const Active& message) const { return message.arrived != round_of(view); }
   bool congested(const View& view) const { return view.backlog() > round_; }
   /// The whole rounds for which a message would wait for the agent's link.

@@ -93,6 +93,7 @@ class Rumour final : public RoundLayer {
     const AgentId peer = contact_ = random_peer();
     contact_in_ = round_of(view);
     const bool late = contact_in_ < late_until_;
+
     for (auto entry = active().begin(); entry != active().end();) {
       Active& message = entry->second;
       bool stops = false;
@@ -108,7 +109,9 @@ class Rumour final : public RoundLayer {
   void on_control(const View& view, AgentId from, const Record& control, Outbox&) override {
     const auto* feedback = control.as<GossipFeedback>();
     if (!feedback || !feedback_) return;
+
     if (from != contact_ || round_of(view) != contact_in_) late_until_ = round_of(view) + 2 * std::int64_t{k_};
+
     const auto entry = active().find(feedback->id);
     if (entry == active().end() || entry->second.unanswered == 0) return;
     Active& message = entry->second;
@@ -125,7 +128,7 @@ class Rumour final : public RoundLayer {
     return gossip_hop(deployment).round_trip(gossip_envelope_estimate(deployment));
   }
 
-  /// Counts one contact.
+  /// Counts one contact, and returns true if the peer stops spreading the message.
   bool loses_interest(Active& message) {
     return stop_ == RumourStop::counter ? ++message.useless >= k_ : random().below(k_) == 0;
   }
@@ -141,8 +144,8 @@ class Rumour final : public RoundLayer {
   const RumourStop stop_;
   const bool feedback_;
   std::uint32_t k_ = 1;
-  AgentId contact_ = kNobody;    ///< the last one
-  std::int64_t contact_in_ = 0;  ///< its round
+  AgentId contact_ = kNobody;    ///< the peer that was contacted last
+  std::int64_t contact_in_ = 0;  ///< the round of that contact
   std::int64_t late_until_ = 0;  ///< the round from which feedback counts as timely again
 };
 

@@ -20,6 +20,7 @@ void SeenIds::Generation::insert(const GossipId& id) {
     for (const GossipId& kept : std::exchange(slots, std::vector<GossipId>(capacity)))
       if (kept.origin != kNobody) slots[position(kept)] = kept;
   }
+
   slots[position(id)] = id;
   size++;
 }
@@ -38,6 +39,7 @@ void SeenIds::insert(const GossipId& id, Time now) {
     }
     previous_ = std::exchange(current_, {});
   }
+
   if (current_.size == 0) current_since_ = now;
   current_.insert(id);
 }

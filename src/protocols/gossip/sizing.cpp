@@ -26,6 +26,7 @@ GossipSizing::GossipSizing(const Deployment& deployment) {
   const GossipPeers peers(deployment);
   members = std::max(peers.members(), 1u);
   degree_min = degree_mean = degree_max = std::max(members - 1, 1u);
+
   if (!peers.overlay()) return;
   const OverlayStatistics& graph = peers.overlay()->estimate();
   degree_min = std::max(graph.degree_min, 1u);
@@ -84,6 +85,7 @@ GossipLoad gossip_load(const Deployment& deployment, Duration window) {
     messages += count;
     bytes += Wide{count} * payload;
   };
+
   const GossipPeers peers(deployment);
   for (const AgentRange group : peers.groups()) {
     if (const auto plan = PublishingPlan::of(deployment.roster.group_of(group.first), deployment.estimate))
@@ -91,6 +93,7 @@ GossipLoad gossip_load(const Deployment& deployment, Duration window) {
     if (const OfferedLoad* load = offered_load(deployment.estimate, group))
       add(load->most_within(window), load->mean_payload_bytes());
   }
+
   if (messages == 0) return {};
   const auto mean = static_cast<std::uint64_t>(bytes / messages);
   const MessageEstimate envelope{.bytes = mean + kEnvelopeBytes, .signatures = 1};

@@ -19,7 +19,7 @@ struct GossipSizing {
   std::uint32_t contacts_from(std::uint32_t degree) const;
   /// An upper estimate of the rounds until all members have a message, if each contacts one peer per round.
   std::uint32_t rounds_to_cover() const;
-  /// The same without the spare contacts: few messages take longer.
+  /// Like rounds_to_cover(), but without the spare contacts. Few messages take longer.
   std::uint32_t usual_rounds() const;
 
   std::uint32_t members = 1;
@@ -42,7 +42,7 @@ struct GossipLoad {
 };
 GossipLoad gossip_load(const Deployment& deployment, Duration window);
 
-/// When the last message is due. Nothing if a member runs a protocol other than `gossip_peer`.
+/// Returns when the last message is due, or nothing if a member runs a protocol other than `gossip_peer`.
 std::optional<Time> last_planned_publication(const Deployment& deployment);
 
 /// Reads the options that a RelayProfiler receives.

@@ -61,6 +61,7 @@ class GossipSub final : public Dissemination {
   void on_start(const View& view, Outbox& out) override {
     const std::uint64_t phase = random().below(static_cast<std::uint64_t>(options_.heartbeat.count())) + 1;
     out.set_timer(timer(kHeartbeat), Duration(static_cast<std::int64_t>(phase)));
+
     // The rest matters only after a restart with state, which has lost the timers.
     mesh_.reconnect(context(view, out));
     for (const auto& [number, message] : delays_.all()) out.set_timer(timer(kDelay, number), delay(view, message.from));
@@ -161,6 +162,7 @@ class GossipSub final : public Dissemination {
     // A message that comes before the first heartbeat must not find an empty mesh.
     if (!std::exchange(joined_, true)) mesh_.fill(context(view, out));
     cache_.put(copy);
+
     const GossipId& id = id_of(copy);
     const bool floods = from == view.self && options_.flood_publish;
     const std::uint32_t flooded = floods ? flood_fanout(copy) : 0;
@@ -172,6 +174,7 @@ class GossipSub final : public Dissemination {
     for (const GossipSubMesh::Link& link : mesh_.links())
       if (link.peer != from && link.peer != id.origin) receivers.push_back(link.peer);
     holders_.exclude(id, receivers);
+
     send_copies(view, copy, std::move(receivers), out);
     if (floods) send_copies(view, copy, sample_outside_mesh(flooded), out);
   }
@@ -188,8 +191,10 @@ class GossipSub final : public Dissemination {
   void send_copies(const View& view, const GossipCopy& copy, std::vector<AgentId> receivers, Outbox& out) {
     if (bounds_outbound()) std::erase_if(receivers, [&](AgentId peer) { return !enqueue(view, copy, peer, out); });
     if (receivers.empty()) return;
+
     const bool at_once = !is_large(copy) || (view.has_connections() && !withdraws());
     if (at_once || queue_.has_room(view, copy, receivers.size())) return out.multicast(std::move(receivers), copy);
+
     shuffle_front(std::span(receivers), receivers.size(), random());
     if (queue_.empty()) wait_for_link(out);
     if (queue_.full()) limits_.reached(GossipSubLimit::send_queue, out);
@@ -215,14 +220,16 @@ class GossipSub final : public Dissemination {
 
   // IDONTWANT.
 
-  /// To the mesh, and to the peers that were asked for the message.
+  /// Sends IDONTWANT to the mesh and to `receivers`, the peers that were asked for the message.
   void send_idontwant(const GossipId& id, AgentId from, std::vector<AgentId> receivers, Outbox& out) const {
     std::erase_if(receivers, [&](AgentId peer) { return mesh_.contains(peer); });
     receivers.reserve(receivers.size() + mesh_.links().size());
     for (const GossipSubMesh::Link& link : mesh_.links()) receivers.push_back(link.peer);
+
     std::erase(receivers, from);
     if (receivers.empty()) return;
     std::ranges::sort(receivers);
+
     GossipSubIDontWant idontwant;
     idontwant.id = id;
     out.multicast(std::move(receivers), share(std::move(idontwant)));
@@ -261,11 +268,14 @@ class GossipSub final : public Dissemination {
     joined_ = true;
     limits_.on_heartbeat();
     mesh_.maintain(context(view, out));
+
     if (std::vector<GossipId> ids = cache_.recent_ids(options_.mcache_gossip, limits_, out); !ids.empty())
       advertise(std::move(ids), sample_outside_mesh(gossip_fanout()), out);
+
     cache_.shift(options_.mcache_len);
     holders_.on_heartbeat();
     outbound_.on_heartbeat(view);
+
     out.set_timer(timer(kHeartbeat), options_.heartbeat);
   }
 
@@ -278,11 +288,12 @@ class GossipSub final : public Dissemination {
     return std::min(outside_mesh(), std::max(options_.d_lazy, share_of_peers));
   }
 
-  /// A uniform sample in ascending order: Knuth's selection sampling. Requires count <= outside_mesh().
+  /// Returns a uniform sample in ascending order, by Knuth's selection sampling. Requires count <= outside_mesh().
   std::vector<AgentId> sample_outside_mesh(std::uint32_t count) {
     CONCLAVE_ASSERT(count <= outside_mesh());
     std::vector<AgentId> chosen;
     chosen.reserve(count);
+
     const std::span<const GossipSubMesh::Link> links = mesh_.links();
     auto link = links.begin();
     for (std::uint32_t position = 0, left = outside_mesh(); chosen.size() < count; position++) {
@@ -322,6 +333,7 @@ class GossipSub final : public Dissemination {
         case too_many_advertisers: limits_.reached(GossipSubLimit::advertisers, out); break;
       }
     }
+
     if (wanted.empty()) return;
     request(from, std::move(wanted), out);
     if (!timer_is_set) out.set_timer(timer(kIWantTimeout), view.backlog() + options_.iwant_timeout);

@@ -16,7 +16,7 @@ constexpr Duration kRemoteBackoffMax = std::chrono::hours(1);
 /// Keeps the sum of two such counts within Link::silent.
 constexpr std::int64_t kHeartbeatsMax = 1 << 29;
 
-/// Rounded up.
+/// Returns the number of heartbeats that `duration` takes, rounded up.
 std::uint32_t in_heartbeats(Duration duration, const GossipSubOptions& options) {
   return static_cast<std::uint32_t>(std::min((duration - Duration(1)) / options.heartbeat + 1, kHeartbeatsMax));
 }
@@ -58,8 +58,10 @@ void GossipSubMesh::fill(const Context& context) {
   const GossipSubOptions& options = context.options;
   std::vector<AgentId> grafted;
   if (links_.size() < std::min(options.d_low, options.d)) graft(context, options.d - links_.size(), false, grafted);
+
   const auto outbound = static_cast<std::size_t>(std::ranges::count(links_, true, &Link::outbound));
   if (outbound < options.d_out) graft(context, options.d_out - outbound, true, grafted);
+
   std::ranges::sort(grafted);
   send_graft(std::move(grafted), context.out);
 }
@@ -69,6 +71,7 @@ void GossipSubMesh::maintain(const Context& context) {
   if (context.view.backlog() < context.options.heartbeat) probe(context);
   if (links_.size() > std::max(context.options.d_high, context.options.d)) prune_excess(context);
   fill(context);
+
   if (std::exchange(changed_, false)) {
     GossipSubMeshChanged event;
     event.peers.reserve(links_.size());
@@ -91,6 +94,7 @@ void GossipSubMesh::probe(const Context& context) {
   const GossipSubOptions& options = context.options;
   const std::uint32_t idle = in_heartbeats(options.keep_alive, options);
   const std::uint32_t dead = idle + in_heartbeats(options.keep_alive_timeout, options);
+
   std::vector<AgentId> probed;
   for (Link& link : links_) {
     link.silent++;
@@ -101,11 +105,14 @@ void GossipSubMesh::probe(const Context& context) {
     }
   }
   std::erase_if(links_, [dead](const Link& link) { return link.silent > dead; });
+
+  // Lost peers are redialled every `keep_alive`, and at each heartbeat while the mesh is too small.
   if (!lost_.empty() && (++since_redial_ >= idle || links_.size() < options.d_low)) {
     since_redial_ = 0;
     probed.insert(probed.end(), lost_.begin(), lost_.end());
     std::ranges::sort(probed);
   }
+
   send_graft(std::move(probed), context.out);
 }
 
@@ -113,6 +120,7 @@ void GossipSubMesh::lose(const Context& context, AgentId peer) {
   if (!lost_.empty() && lost_.size() >= context.options.d_high) lost_.erase(lost_.begin());
   lost_.push_back(peer);
   changed_ = true;
+
   GossipSubPeerLost event;
   event.peer = peer;
   context.out.emit(std::move(event));
@@ -125,11 +133,13 @@ void GossipSubMesh::prune_excess(const Context& context) {
   auto quota_end = links_.begin();
   for (auto link = links_.begin(); link != links_.end() && quota_end - links_.begin() < options.d_out; ++link)
     if (link->outbound) std::rotate(quota_end++, link, link + 1);
+
   std::vector<AgentId> pruned;
   for (const Link& link : std::span(links_).subspan(options.d)) pruned.push_back(link.peer);
   links_.resize(options.d);
   std::ranges::sort(links_, {}, &Link::peer);
   std::ranges::sort(pruned);
+
   changed_ = true;
   send_prune(context, std::move(pruned));
 }
@@ -167,6 +177,7 @@ void GossipSubMesh::graft(const Context& context, std::size_t count, bool outbou
     if (contains(peer) || backs_off(peer, with_slack) || std::ranges::find(lost_, peer) != lost_.end()) continue;
     if (!outbound_only || is_outbound(context, peer)) candidates.push_back(peer);
   }
+
   count = std::min(count, candidates.size());
   shuffle_front(std::span(candidates), count, context.random);
   // A new link counts as silent, so its GRAFT is repeated until it is answered.

@@ -35,7 +35,7 @@ class GossipSubMesh {
   std::span<const Link> links() const { return links_; }
   bool contains(AgentId peer) const;
 
-  /// The peer has sent a message that only mesh peers get. Does nothing if it is not in the mesh.
+  /// Notes that the peer has sent a message that only mesh peers get. Does nothing if the peer is not in the mesh.
   void heard(AgentId peer) {
     for (Link& link : links_)
       if (link.peer == peer) link.silent = 0;
@@ -46,9 +46,9 @@ class GossipSubMesh {
 
   /// Grafts peers if the mesh is too small or has too few outbound links.
   void fill(const Context& context);
-  /// The heartbeat: probes silent links, prunes an oversized mesh, and calls fill().
+  /// Runs at each heartbeat. It probes silent links, prunes an oversized mesh, and calls fill().
   void maintain(const Context& context);
-  /// After a restart with state: probes all links at once, because their peers may have removed them.
+  /// Probes all links at once after a restart with state, because their peers may have removed them.
   void reconnect(const Context& context);
 
  private:

@@ -11,6 +11,7 @@ std::vector<GossipId> GossipSubCache::recent_ids(std::uint32_t windows, GossipSu
     limits.reached(GossipSubLimit::ihave_ids, out);
     break;
   }
+
   std::vector<GossipId> ids;
   ids.reserve(entries_.size() - first);
   for (; first < entries_.size(); first++) ids.push_back(entries_[first].id);

@@ -25,7 +25,7 @@ struct GossipSubGraftAck : RecordOf<GossipSubGraftAck> {
 /// Ends a mesh link, or rejects a GRAFT.
 struct GossipSubPrune : RecordOf<GossipSubPrune> {
   static constexpr std::string_view kName = "gossipsub_prune";
-  Duration backoff{};  ///< for which the receiver must not graft the sender
+  Duration backoff{};  ///< The time for which the receiver must not graft the sender.
   static void fields(auto& self, auto& field) { field("backoff", self.backoff); }
 };
 

@@ -26,11 +26,13 @@ void fit_degrees(GossipSubOptions& options, const Derivation& derivation) {
     if (derivation.given("d_low")) options.d = std::max(options.d, options.d_low);
     if (derivation.given("d_high")) options.d = std::min(options.d, options.d_high);
   }
+
   if (!derivation.given("d_high")) options.d_high = std::max(options.d_high, options.d + options.d / 2);
   if (!derivation.given("d_low")) {
     options.d_low = std::min(options.d_low, options.d - options.d / 3);
     if (derivation.given("d_out") && options.d_out > 0) options.d_low = std::max(options.d_low, options.d_out + 1);
   }
+
   if (!derivation.given("d_out"))
     options.d_out = std::min({options.d_out, options.d / 2, std::max(options.d_low, 1u) - 1});
   if (!derivation.given("d_lazy")) options.d_lazy = std::max(options.d, 1u);
@@ -137,6 +139,7 @@ void check_gossipsub(const GossipSubOptions& options, const Value& written, Diag
                       fmt::format("`{}` is {}, which is too large for `{}: {}`", name, value, other, other_value),
                       fmt::format("expected at most {}", limit));
   };
+
   const bool has_d = is_given(written, "d");
   at_most("d_low", options.d_low, "d", options.d, options.d);
   at_most("d", options.d, "d_high", options.d_high, options.d_high);
@@ -150,15 +153,18 @@ void check_gossipsub(const GossipSubOptions& options, const Value& written, Diag
 void derive_gossipsub(GossipSubOptions& options, const Deployment& deployment, Derivation& derivation) {
   fit_degrees(options, derivation);
   fit_cache(options, derivation);
+
   const PathEstimate path = path_among_members(deployment);
   if (path.initial_window > 0) {  // the transport is TCP
     if (!options.outbound_queue) options.outbound_queue = kLibp2pOutboundQueue;
     if (!options.validation_queue && options.validation_delay > Duration::zero())
       options.validation_queue = kLibp2pValidations;
   }
+
   const MessageEstimate copy{.bytes = largest_payload(deployment) + kGossipSubEnvelopeBytes, .signatures = 1};
   const Duration serve = path.message() + path.broadcast(copy, options.d + 1);
   const Duration round_trip = path.round_trip();
+
   // A message is cached for at least this many heartbeats after it was first advertised.
   const std::uint32_t kept = std::max(options.mcache_len, 2u) - 1;
   derivation.at_least("heartbeat", options.heartbeat, serve,
@@ -177,11 +183,13 @@ RelayProfile gossipsub_profile(const Value& resolved, const Deployment& deployme
   const std::uint32_t others = peers.members() - 1;
   const std::uint32_t degree = peers.overlay() ? peers.overlay()->estimate().degree_max : others;
   const std::uint32_t diameter = peers.overlay() ? peers.overlay()->estimate().diameter : 1;
+
   RelayProfile profile{.hop_delay = options.validation_delay, .origin_delay = options.publish_delay};
   // Grafts of other peers raise the mean mesh degree above `d`.
   profile.copies = std::min(degree, options.d + options.d / 2);
   profile.origin_copies = options.flood_publish ? degree : profile.copies;
   if (diameter <= 1 && options.flood_publish && !options.flood_bandwidth) return profile;
+
   // The last members are reached one hop after a tree would reach them, because the mesh has cycles.
   profile.hops = std::min(others, std::max(diameter, tree_depth(peers.members(), std::max(options.d, 1u) - 1)) + 1);
   // Without a mesh, each hop waits for an IHAVE and an IWANT.
