@@ -181,8 +181,11 @@ class Coded final : public Layer {
   void relay(const View& view, const CodedRootPtr& root, const Positions& positions, Outbox& out) const {
     if (positions.empty()) return;
     std::vector<AgentId> after, before;
-    for (const AgentId id : members_)
-      if (id != view.self && id != root->id.origin) (id > view.self ? after : before).push_back(id);
+    for (const AgentId id : members_) {
+      if (id == view.self || id == root->id.origin) continue;
+      std::vector<AgentId>& turn = id > view.self ? after : before;
+      turn.push_back(id);
+    }
     const Recipients turns[] = {Recipients::list(std::move(after)), Recipients::list(std::move(before))};
 
     pack<CodedRelay>(root, positions, [&](const RecordPtr& message) {

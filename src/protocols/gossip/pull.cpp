@@ -76,13 +76,14 @@ class Polling final : public RoundLayer {
   }
 
   void on_control(const View& view, AgentId from, const Record& message, Outbox& out) override {
-    dispatch<GossipPoll, GossipIHave, GossipIWant>(
-        message, Overload{[&](const GossipPoll& poll) {
-                            request(view, from, poll.ids, out);
-                            advertise(view, from, poll.ids, out);
-                          },
-                          [&](const GossipIHave& offer) { request(view, from, offer.ids, out); },
-                          [&](const GossipIWant& wanted) { serve(from, wanted.ids, out); }});
+    dispatch_to(
+        message,
+        [&](const GossipPoll& poll) {
+          request(view, from, poll.ids, out);
+          advertise(view, from, poll.ids, out);
+        },
+        [&](const GossipIHave& offer) { request(view, from, offer.ids, out); },
+        [&](const GossipIWant& wanted) { serve(from, wanted.ids, out); });
   }
 
   void on_duplicate(const View& view, AgentId, const GossipId&, Outbox&) override {

@@ -81,12 +81,18 @@ class GossipSub final : public Dissemination {
     if (from != id.origin) mesh_.heard(from);
     std::vector<AgentId> asked = requests_.complete(id);
     if (options_.idontwant && is_large(copy)) send_idontwant(id, from, std::move(asked), out);
-    options_.validation_delay > Duration::zero() ? hold(view, from, copy, out) : accept(view, from, copy, out);
+
+    if (options_.validation_delay > Duration::zero())
+      hold(view, from, copy, out);
+    else
+      accept(view, from, copy, out);
   }
 
   void spread(const View& view, AgentId from, const GossipCopy& copy, Outbox& out) override {
-    const bool delayed = from == view.self && options_.publish_delay > Duration::zero();
-    delayed ? hold(view, from, copy, out) : route(view, from, copy, out);
+    if (from == view.self && options_.publish_delay > Duration::zero())
+      hold(view, from, copy, out);
+    else
+      route(view, from, copy, out);
   }
 
   void on_duplicate(const View&, AgentId from, const GossipId& id, Outbox& out) override {
@@ -96,15 +102,15 @@ class GossipSub final : public Dissemination {
   }
 
   void on_control(const View& view, AgentId from, const Record& message, Outbox& out) override {
-    dispatch<GossipIHave, GossipSubIDontWant, GossipIWant, GossipSubGraft, GossipSubGraftAck, GossipSubPrune>(
-        message, Overload{[&](const GossipIHave& ihave) { on_ihave(view, from, ihave, out); },
-                          [&](const GossipSubIDontWant& idontwant) { on_idontwant(from, idontwant.id, out); },
-                          [&](const GossipIWant& iwant) { on_iwant(view, from, iwant, out); },
-                          [&](const GossipSubGraft&) { on_graft(view, from, out); },
-                          [&](const GossipSubGraftAck&) { on_graft_ack(view, from, out); },
-                          [&](const GossipSubPrune& prune) {
-                            if (is_neighbour(from)) mesh_.on_prune(context(view, out), from, prune.backoff);
-                          }});
+    dispatch_to(
+        message, [&](const GossipIHave& ihave) { on_ihave(view, from, ihave, out); },
+        [&](const GossipSubIDontWant& idontwant) { on_idontwant(from, idontwant.id, out); },
+        [&](const GossipIWant& iwant) { on_iwant(view, from, iwant, out); },
+        [&](const GossipSubGraft&) { on_graft(view, from, out); },
+        [&](const GossipSubGraftAck&) { on_graft_ack(view, from, out); },
+        [&](const GossipSubPrune& prune) {
+          if (is_neighbour(from)) mesh_.on_prune(context(view, out), from, prune.backoff);
+        });
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
@@ -153,7 +159,10 @@ class GossipSub final : public Dissemination {
   void end_delay(const View& view, std::uint64_t number, Outbox& out) {
     const auto message = delays_.take(number);
     if (!message) return;
-    message->own ? route(view, message->from, message->copy, out) : accept(view, message->from, message->copy, out);
+    if (message->own)
+      route(view, message->from, message->copy, out);
+    else
+      accept(view, message->from, message->copy, out);
   }
 
   // Forwarding.
@@ -238,7 +247,10 @@ class GossipSub final : public Dissemination {
   void on_idontwant(AgentId from, const GossipId& id, Outbox& out) {
     mesh_.heard(from);
     if (!options_.idontwant) return;
-    !seen(id) || delays_.contains(id) ? note_holder(id, from, out) : withdraw(id, from);
+    if (!seen(id) || delays_.contains(id))
+      note_holder(id, from, out);
+    else
+      withdraw(id, from);
   }
 
   void withdraw(const GossipId& id, AgentId peer) {

@@ -39,10 +39,18 @@ bool GossipSubMesh::contains(AgentId peer) const {
 }
 
 bool GossipSubMesh::admit(const Context& context, AgentId peer) {
-  if (contains(peer)) return heard(peer), true;
+  if (contains(peer)) {
+    heard(peer);
+    return true;
+  }
+
   std::erase(lost_, peer);
   const bool full = links_.size() >= context.options.d_high && !is_outbound(context, peer);
-  if (full || backs_off(peer, context.view.now)) return send_prune(context, {peer}), false;
+  if (full || backs_off(peer, context.view.now)) {
+    send_prune(context, {peer});
+    return false;
+  }
+
   add(context, peer, 0);
   return true;
 }
