@@ -21,6 +21,7 @@ std::optional<GossipSubLimit> GossipSubOutboundQueues::admit(const View& view, A
   const Time starts = std::max(link_free_, view.now + view.backlog());
   if (timeout_ && std::max(starts - view.now, view.backlog_to(peer)) > *timeout_)
     return GossipSubLimit::outbound_timeout;
+
   const Time leaves = starts + transmission(bytes);
   if (capacity_) {
     Backlog& backlog = backlogs_[peer];
@@ -28,6 +29,7 @@ std::optional<GossipSubLimit> GossipSubOutboundQueues::admit(const View& view, A
     if (backlog.queued(view.now - 2 * round_trip_) >= *capacity_) return GossipSubLimit::outbound_queue;
     backlog.push(bytes, leaves);
   }
+
   link_free_ = leaves;
   return std::nullopt;
 }
@@ -66,8 +68,11 @@ std::size_t GossipSubOutboundQueues::Backlog::first_pending(std::size_t front, T
 void GossipSubOutboundQueues::Backlog::update(const View& view, AgentId peer) {
   // The view does not show the copies of the current step, so it is read only before the first of them.
   if (std::exchange(updated_, view.now) == view.now || empty()) return;
+
   first_ = first_pending(first_, view.now, view.unacknowledged_bytes(peer));
   unsent_ = first_pending(std::max(unsent_, first_), view.now, view.unsent_bytes(peer));
+
+  // Acknowledged entries are erased once they are the majority, so that each entry costs constant time.
   if (2 * first_ <= copies_.size()) return;
   copies_.erase(copies_.begin(), copies_.begin() + static_cast<std::ptrdiff_t>(first_));
   unsent_ -= std::exchange(first_, 0);

@@ -31,11 +31,11 @@ class GossipSubOutboundQueues {
 
   /// Queues a copy of this size for the peer, or returns the limit that forbids it.
   std::optional<GossipSubLimit> admit(const View& view, AgentId peer, std::uint64_t bytes);
-  /// The layer holds no copy back, so the view shows all that earlier steps have admitted.
+  /// Discards the prediction of earlier steps. The layer holds no copy back, so the view shows all that they admitted.
   void forget_prediction(const View& view) {
     if (std::exchange(predicted_at_, view.now) != view.now) link_free_ = {};
   }
-  /// Admitted copies of this total size will not use the link after all.
+  /// Notes that admitted copies of this total size will not use the link after all.
   void withdrawn(std::uint64_t bytes) { link_free_ -= transmission(bytes); }
   /// Frees the memory of the queues that are empty.
   void on_heartbeat(const View& view);

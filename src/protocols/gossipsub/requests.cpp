@@ -12,6 +12,7 @@ GossipSubRequests::Reaction GossipSubRequests::advertised(const GossipId& id, Ag
     known.push_back({peer, 0});
     return Reaction::wait;
   }
+
   std::uint32_t& started = started_[peer];
   if (started == kPerAdvertiserMax) return Reaction::too_many_requests;
   started++;
@@ -23,6 +24,7 @@ std::vector<AgentId> GossipSubRequests::complete(const GossipId& id) {
   std::vector<AgentId> asked;
   const auto request = requests_.find(id);
   if (request == requests_.end()) return asked;
+
   for (const Advertiser& advertiser : request->second.advertisers)
     if (advertiser.asked > 0) asked.push_back(advertiser.peer);
   end(request);
@@ -37,6 +39,7 @@ std::map<AgentId, std::vector<GossipId>> GossipSubRequests::retry(Time now, Time
       ++entry;
       continue;
     }
+
     std::ranges::stable_sort(request.advertisers, {}, &Advertiser::asked);
     std::uint32_t asked = 0;
     for (Advertiser& advertiser : request.advertisers) {
@@ -45,6 +48,7 @@ std::map<AgentId, std::vector<GossipId>> GossipSubRequests::retry(Time now, Time
       advertiser.asked++;
       wanted[advertiser.peer].push_back(entry->first);
     }
+
     request.fanout = std::min<std::uint32_t>(2 * request.fanout, kAdvertisersMax);
     request.deadline = deadline;
     entry = asked > 0 ? std::next(entry) : end(entry);

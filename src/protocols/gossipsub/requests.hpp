@@ -26,8 +26,8 @@ class GossipSubRequests {
   Reaction advertised(const GossipId& id, AgentId peer, Time deadline);
   /// Ends the request for a message that has arrived. Returns the peers that were asked for it.
   std::vector<AgentId> complete(const GossipId& id);
-  /// The ids to ask each peer for, of the requests whose deadline has come. They get `deadline` as their next one. A
-  /// request ends when each of its advertisers has been asked `attempts` times.
+  /// Returns the ids to ask each peer for, from the requests whose deadline has come. These requests get `deadline` as
+  /// their next one. A request ends when each of its advertisers has been asked `attempts` times.
   std::map<AgentId, std::vector<GossipId>> retry(Time now, Time deadline, std::uint32_t attempts);
   /// Requires !empty().
   Time next_deadline() const;

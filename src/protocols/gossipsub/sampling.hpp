@@ -10,7 +10,7 @@
 
 namespace conclave {
 
-/// Moves a uniform sample of `count` items, in random order, to the front. Fisher and Yates's shuffle.
+/// Moves a uniform sample of `count` items, in random order, to the front, by Fisher and Yates's shuffle.
 template <class Item>
 void shuffle_front(std::span<Item> items, std::size_t count, Random& random) {
   for (std::size_t i = 0; i < count && i + 1 < items.size(); i++)

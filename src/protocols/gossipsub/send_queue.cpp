@@ -47,6 +47,7 @@ void GossipSubSendQueue::push(const GossipCopy& copy, std::vector<AgentId> recei
     out.multicast(std::move(oldest.receivers), oldest.copy);
     waiting_.erase(waiting_.begin());
   }
+
   std::ranges::reverse(receivers);
   waiting_.push_back({id_of(copy), copy, std::move(receivers)});
 }

@@ -22,7 +22,7 @@ class GossipSubDelays {
     bool own;
   };
 
-  /// By number, which is the order of arrival.
+  /// The messages by their number, which is the order of arrival.
   const std::map<std::uint64_t, Delayed>& all() const { return delayed_; }
   bool contains(const GossipId& id) const { return ids_.contains(id); }
   std::size_t validating() const { return validating_; }

@@ -1,10 +1,10 @@
-// Client of programs: does what its workload says, one operation at a time, and tells the checkers what it asked and
-// how it ended.
+// The client that tests programs. It runs its workload's operations one at a time, and emits the start and the end of
+// each for the checkers.
 //
 //   all nodes initialised ──► topology ──► all nodes set up ──► operations for `time_limit` ── `calm` ──► final reads
 //
-// An operation ends `ok` with its answer, `fail` when it has not happened and will not, and `info` when nobody knows.
-// Then its process is over, and the client goes on as another one, as Jepsen's clients do (Kingsbury, jepsen.io).
+// An operation ends as `ok` with its answer, as `fail` if it has not happened and will not, and as `info` if that is
+// unknown. After `info` the client continues as a new process, as Jepsen's clients do (Kingsbury, jepsen.io).
 
 #include <fmt/format.h>
 
@@ -70,14 +70,17 @@ class MaelstromClient final : public Protocol {
 
   static void check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& found) {
     const auto at = [&written](const char* key) { return written.find(key) ? written.find(key)->at : written.at; };
+
     std::vector<std::string> known;
     for (const auto& [name, make] : workloads()) known.push_back(name);
     if (!workloads().contains(options.workload))
       found.error(at("workload"), fmt::format("unknown workload `{}`", options.workload),
                   suggestion(options.workload, known));
+
     const Group* nodes = deployment.roster.find(options.nodes);
     if (!nodes || nodes->agents.count == 0)
       found.error(at("nodes"), fmt::format("there is no group `{}`", options.nodes), "expected a group of programs");
+
     std::vector<std::string> topologies(std::begin(kTopologies), std::end(kTopologies));
     topologies.emplace_back("overlay");
     if (options.topology == "overlay" && nodes && !overlay_of(deployment.roster, nodes->agents.first))
@@ -86,6 +89,7 @@ class MaelstromClient final : public Protocol {
     if (std::find(topologies.begin(), topologies.end(), options.topology) == topologies.end())
       found.error(at("topology"), fmt::format("unknown topology `{}`", options.topology),
                   suggestion(options.topology, topologies));
+
     if (const std::string problem = nodes ? problem_with_names(deployment.roster, *nodes, options.names) : "";
         !problem.empty())
       found.error(at("names"), problem, "expected a distinct name for each node");
@@ -94,6 +98,7 @@ class MaelstromClient final : public Protocol {
   void step(const View& view, const Input& input, Outbox& out) override {
     if (std::holds_alternative<Start>(input)) return start(view, out);
     if (!harness_) return;
+
     harness_->note_step(view.now);
     match(
         input,
@@ -129,6 +134,7 @@ class MaelstromClient final : public Protocol {
     harness_ = Harness::join(roster_, view.now);
     harness_->add_clients(view.peers, nodes_.agents);
     group_ = &harness_->objects().get<GroupState>(roster_.group_of(view.self).name);
+
     place_ = {.client = view.peers.rank(view.self),
               .clients = view.peers.count,
               .nodes = {},
@@ -139,6 +145,7 @@ class MaelstromClient final : public Protocol {
     for (const AgentId node : nodes_.agents) place_.nodes.push_back(names.of(node));
     if (options_.topology == "overlay")
       place_.overlay = overlay_topology(*overlay_of(roster_, nodes_.agents.first), nodes_.agents, place_.nodes);
+
     process_ = place_.client;
     workload_ = workloads().find(options_.workload)->second(place_);
     wait_for_setup(view, out);
@@ -164,6 +171,7 @@ class MaelstromClient final : public Protocol {
     if (!group_->initialised && harness_->aborted()) return finish(view);
     group_->initialised = group_->initialised || !harness_->is_held(view.now);
     if (!group_->initialised) return wait_for_setup(view, out);
+
     phase_ = Phase::awaiting_setup;
     std::optional<Json> request = workload_->preparation();
     for (std::uint32_t node = place_.client; request && node < nodes_.agents.count; node += place_.clients) {
@@ -171,6 +179,7 @@ class MaelstromClient final : public Protocol {
       preparing_.insert(asked_);
       out.send(nodes_.agents[node], node_message(*request));
     }
+
     if (preparing_.empty()) return wait_for_setup(view, out);
     harness_->hold(view.self, view.now + kPreparationHold);
     out.set_timer({kNext}, options_.timeout);
@@ -182,13 +191,14 @@ class MaelstromClient final : public Protocol {
       if (harness_->is_held(view.now)) return wait_for_setup(view, out);
       group_->begun = std::max(view.now, Time(options_.start.value_or(Duration::zero())));
     }
+
     phase_ = Phase::operations;
     end_ = (options_.start ? *group_->begun : kStartOfRun) + options_.time_limit;
     due_ = options_.rate.millionths == 0 ? end_ : std::max(view.now, *group_->begun) + gap(view);
     schedule(view, out);
   }
 
-  /// Uniform between zero and twice the mean.
+  /// Draws the time to the next operation, uniformly between zero and twice the mean.
   Duration gap(const View& view) const {
     const double mean_ns = std::min(1e9 * place_.clients / options_.rate.value(), 1e15);
     return Duration(static_cast<std::int64_t>(view.random.below(static_cast<std::uint64_t>(2 * mean_ns) + 1)));
@@ -206,6 +216,7 @@ class MaelstromClient final : public Protocol {
       due_ += gap(view);
       return begin(view, workload_->next(view.random, view.now), out);
     }
+
     if (!workload_->has_final_operations()) return finish(view);
     phase_ = Phase::final_operations;
     next_final_operation(view, out);
@@ -224,12 +235,14 @@ class MaelstromClient final : public Protocol {
 
   void begin(const View& view, NodeOperation operation, Outbox& out) {
     if (operation.new_process) process_ += place_.clients;
+
     OperationBegun begun;
     begun.process = process_;
     begun.function = operation.function;
     begun.value = JsonText(operation.value);
     begun.final = phase_ == Phase::final_operations;
     out.emit(std::move(begun));
+
     open_ = operation;
     operation.request.is_null() ? end(view, kOk, operation.value, {}, out) : ask(std::move(operation.request), out);
   }
@@ -244,11 +257,13 @@ class MaelstromClient final : public Protocol {
   void hear(const View& view, const Json& answer, Outbox& out) {
     const Json id = answer.value("in_reply_to", Json());
     if (!id.is_number_integer()) return;
+
     if (preparing_.erase(id.get<std::uint64_t>()) > 0 && preparing_.empty()) {
       harness_->release(view.self);
       return wait_for_setup(view, out);
     }
-    if (!open_ || id != asked_) return;  // too late
+
+    if (!open_ || id != asked_) return;  // the reply is too late
     if (type_of(answer) == "error") {
       const Json code = answer.value("code", Json());
       const bool definite = code.is_number_integer() && code == code.get<int>() && is_definite(code.get<int>());
@@ -256,6 +271,7 @@ class MaelstromClient final : public Protocol {
                  fmt::format("error {}: {}", exact_json_line(code), exact_json_line(answer.value("text", Json("")))),
                  out);
     }
+
     AnswerMeaning meaning = workload_->answered(*open_, answer);
     std::visit(Overload{[&](OperationResult& result) { end(view, kOk, result.value, {}, out); },
                         [&](FurtherRequest& further) {
@@ -272,6 +288,7 @@ class MaelstromClient final : public Protocol {
     open_.reset();
     if (how != kOk) workload_->gave_up(operation);
     if (how == kInfo && operation.harmless) how = kFail;
+
     OperationEnded ended;
     ended.process = process_;
     ended.function = operation.function;
@@ -279,6 +296,7 @@ class MaelstromClient final : public Protocol {
     ended.value = JsonText(how == kOk ? value : operation.value);
     ended.problem = std::move(problem);
     out.emit(std::move(ended));
+
     if (how == kInfo) process_ += place_.clients, workload_->process_ended();
     schedule(view, out);
   }
@@ -287,7 +305,7 @@ class MaelstromClient final : public Protocol {
   const Roster& roster_;
   const Group& nodes_;
   std::shared_ptr<Harness> harness_;  ///< null before Start
-  GroupState* group_ = nullptr;       ///< in the harness
+  GroupState* group_ = nullptr;       ///< owned by the harness
   WorkloadPlace place_;
   std::shared_ptr<Workload> workload_;
   Phase phase_ = Phase::awaiting_init;
@@ -295,8 +313,8 @@ class MaelstromClient final : public Protocol {
   std::uint64_t process_ = 0;
   std::uint64_t asked_ = 0;  ///< number of the latest message
   std::optional<NodeOperation> open_;
-  Time due_;  ///< of the next operation, if the client is free then
-  Time end_;  ///< of the period in which operations start
+  Time due_;  ///< when the next operation starts, if the client is free then
+  Time end_;  ///< the end of the period in which operations start
 };
 
 const bool registered = ProtocolCatalog::add<MaelstromClient>(

@@ -11,7 +11,7 @@
 
 namespace conclave {
 
-/// For clients that share one object (WorkloadPlace::shared).
+/// The keys of clients that share one object (WorkloadPlace::shared).
 class ActiveKeys {
  public:
   /// The values of a key are 1, 2, 3, …
@@ -20,7 +20,7 @@ class ActiveKeys {
     std::uint64_t value = 0;
   };
 
-  /// Requires that both are positive.
+  /// Requires that both arguments are positive.
   ActiveKeys(std::uint32_t keys, std::uint32_t writes_per_key) : writes_per_key_(writes_per_key) {
     while (next_key_ < keys) last_writes_.push_back({next_key_++, 0});
   }
@@ -46,7 +46,7 @@ class ActiveKeys {
   std::vector<Write> last_writes_;
 };
 
-/// For clients that share nothing. Keys are replaced by time, so the number of writes per key is only an average.
+/// The keys of clients that share nothing. Keys are replaced by time, so the writes per key are only an average.
 class KeyPool {
  public:
   /// All clients together write `rate` times a second.
@@ -56,6 +56,7 @@ class KeyPool {
   std::uint64_t draw(Random& draws, Time now) const {
     std::uint32_t rank = 0;  // 0 for the likeliest
     while (rank + 1 < keys_ && draws.below(2) == 0) rank++;
+
     const double life = std::min(life_ns_ * static_cast<double>(std::uint64_t{1} << std::min(rank, 40u)), 1e18);
     const auto generation = static_cast<std::uint64_t>(static_cast<double>(nanoseconds(now)) / std::max(life, 1.0));
     return keys_ - 1 - rank + generation * keys_;
@@ -63,7 +64,7 @@ class KeyPool {
 
  private:
   std::uint32_t keys_;
-  double life_ns_;  ///< of the likeliest, which takes half of all writes
+  double life_ns_;  ///< the lifetime of the likeliest key, which takes half of all writes
 };
 
 }  // namespace conclave

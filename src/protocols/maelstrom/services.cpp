@@ -4,7 +4,7 @@
 //   linearizable      one state, and every request sees the latest
 //   sequential        each client sees the states in order, but perhaps late: a request that changes nothing may be
 //                     answered from one of the last states that is not older than what this client has seen
-//   last_write_wins   two replicas, either of which answers; of two writes the one with the higher time stays
+// \ \ last_write_wins
 
 #include <deque>
 #include <map>
@@ -30,13 +30,13 @@ struct Choices<Consistency> {
 
 namespace {
 
-/// What a request asks of the value of its key, and what then is there.
+/// The answer to a request, and the value that the request writes to its key, if any.
 struct Change {
   Json answer;
   std::optional<Json> written;
 };
 
-/// `now` is null when there is no such key.
+/// `now` is the key's current value, or null if there is no such key.
 Change apply(const Json& request, const Json* now, bool may_create) {
   const std::string type = type_of(request);
   if (type == "read") {
@@ -45,6 +45,7 @@ Change apply(const Json& request, const Json* now, bool may_create) {
   }
   if (type == "write") return {reply_to(request, "write_ok"), request.value("value", Json())};
   if (type != "cas") return {error_to(request, NodeError::not_supported, "expected read, write or cas"), {}};
+
   if (!now && may_create && request.value("create_if_not_exists", Json()) == true)
     return {reply_to(request, "cas_ok"), request.value("to", Json())};
   if (!now) return {error_to(request, NodeError::key_does_not_exist, "key does not exist"), {}};
@@ -83,7 +84,7 @@ class KeyValueService final : public Protocol {
   static constexpr std::uint64_t kStatesKept = 32;
 
   struct Written {
-    std::uint64_t state;  ///< from this one on
+    std::uint64_t state;  ///< the first state that has this value
     Json value;
   };
 
@@ -99,6 +100,7 @@ class KeyValueService final : public Protocol {
       // An operation that leaves the old state as it is can be ordered there, even if it is a write or a cas.
       if (!change.written || (old && *old == *change.written)) return seen = tried, change.answer;
     }
+
     Change change = apply(request, value_in(values, state_), true);
     if (change.written) {
       values.push_back({++state_, std::move(*change.written)});
@@ -127,6 +129,7 @@ class KeyValueService final : public Protocol {
   Json answer_from_replica(const View& view, const Json& request) {
     const std::uint64_t source = view.random.below(2);
     merge(replicas_[source], replicas_[1 - source]);
+
     Replica& replica = replicas_[view.random.below(2)];
     const std::string key = exact_json_line(request.value("key", Json()));
     const auto found = replica.values.find(key);
@@ -138,7 +141,7 @@ class KeyValueService final : public Protocol {
     return change.answer;
   }
 
-  /// Only keys that were written since can differ.
+  /// Only keys that were written since they were last merged can differ.
   void merge(const Replica& from, Replica& to) {
     to.time = std::max(to.time, from.time);
     for (auto key = differing_.begin(); key != differing_.end();) {

@@ -10,6 +10,8 @@ bool are_neighbours(const std::string& kind, std::size_t a, std::size_t b, std::
   if (kind == "line") return b == a + 1;
   if (kind == "tree") return (b - 1) / 2 == a;
   if (kind.starts_with("tree")) return (b - 1) / static_cast<std::size_t>(kind[4] - '0') == a;
+
+  // The remaining kind is the grid.
   std::size_t side = 1;
   while (side * side < n) side++;
   return b == a + side || (b == a + 1 && b % side != 0);

@@ -1,4 +1,5 @@
-// Who is told to be whose neighbour: names of nodes to the names of their neighbours, as a JSON object.
+// The topologies that the broadcast workload announces. Each is a JSON object that maps the name of a node to the names
+// of its neighbours.
 #pragma once
 
 #include <string>

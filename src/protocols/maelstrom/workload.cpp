@@ -16,6 +16,7 @@ std::string misfit(const Json& answer, std::string_view type, std::initializer_l
   if (given == answer.end() || *given != type)
     return fmt::format("an answer of type {} where `{}` was expected",
                        given == answer.end() ? "none" : exact_json_line(*given), type);
+
   for (const std::string_view member : members)
     if (!answer.contains(member)) return fmt::format("`{}` without `{}`", type, member);
   for (const auto& [key, value] : answer.items())

@@ -1,4 +1,5 @@
-// What a client of programs asks, and what it makes of the answers. One workload a file; each registers itself.
+// The interface of a workload, which makes a client's requests and interprets the answers. Each workload registers
+// itself in its own file.
 #pragma once
 
 #include <functional>
@@ -18,18 +19,18 @@
 namespace conclave {
 
 struct WorkloadOptions {
-  std::uint32_t keys = 10;            ///< in use at a time, of transactions and logs
-  std::uint32_t operations_most = 4;  ///< of a transaction
-  std::uint32_t writes_per_key = 16;  ///< then another key takes its place
+  std::uint32_t keys = 10;            ///< the keys of transactions and logs that are in use at once
+  std::uint32_t operations_most = 4;  ///< the most operations in a transaction
+  std::uint32_t writes_per_key = 16;  ///< the writes after which a key is replaced
   std::string topology = "grid";
 };
 
-/// Where a client stands among all of them.
+/// A client's position among the clients of its group, and the settings that they share.
 struct WorkloadPlace {
   std::uint32_t client = 0;
   std::uint32_t clients = 1;
   std::vector<std::string> nodes;  ///< by name
-  double rate = 1;                 ///< operations a second, of all clients
+  double rate = 1;                 ///< operations per second, of all clients together
   WorkloadOptions options;
   Json overlay{};  ///< with `topology: overlay`, the names of each node's neighbours
   /// Generator state that all clients of the group share.
@@ -40,19 +41,19 @@ struct NodeOperation {
   std::string function;
   Json value;
   Json request;                    ///< the body of the first message; null if the operation succeeds without one
-  bool harmless = false;           ///< one that ends without an answer has changed nothing
+  bool harmless = false;           ///< if it ends without an answer, it has changed nothing
   bool always_indefinite = false;  ///< no error code shows that it did not happen
   bool new_process = false;        ///< the client crashes before it, and continues as another process
 };
 
-/// What an answer means: the operation has ended, or the next message is due.
+/// An answer either ends the operation with a result, or requires a further request.
 struct OperationResult {
   Json value;
 };
 struct FurtherRequest {
   Json request;
 };
-/// An answer that is not as it must be.
+/// An answer that violates the workload's schema.
 struct BadAnswer {
   std::string problem;
 };
@@ -61,20 +62,20 @@ using AnswerMeaning = std::variant<OperationResult, FurtherRequest, BadAnswer>;
 class Workload {
  public:
   virtual ~Workload() = default;
-  /// A message to send before all else; nothing if there is none.
+  /// Returns the message that each node gets before the first operation, if there is one.
   virtual std::optional<Json> preparation() const { return std::nullopt; }
   virtual NodeOperation next(Random& draws, Time now) = 0;
-  /// Requires an answer to the operation's latest message which is no error.
+  /// Interprets an answer. Requires that it answers the operation's latest message and is not an error.
   virtual AnswerMeaning answered(const NodeOperation& operation, const Json& answer) = 0;
-  /// The operation has ended otherwise.
+  /// Called when the operation has ended without a result.
   virtual void gave_up(const NodeOperation& operation) { static_cast<void>(operation); }
-  /// The client continues as a new process after an operation with an unknown result.
+  /// Called when the client continues as a new process, after an operation with an unknown result.
   virtual void process_ended() {}
   /// Whether last() returns any operation. If not, the test ends without a recovery period.
   virtual bool has_final_operations() const { return true; }
   /// The time to wait after a final operation.
   virtual Duration final_pause(Random&) const { return {}; }
-  /// When all is calm; nothing when nothing more is to be asked.
+  /// Returns the next final operation, which runs after the recovery period, or nothing if there is no further one.
   virtual std::optional<NodeOperation> last(Time now) { return static_cast<void>(now), std::nullopt; }
 };
 
@@ -87,8 +88,8 @@ bool register_workload(std::string name) {
       .second;
 }
 
-/// What is wrong with an answer that must be of this type and have these members, and no others; empty if nothing is.
-/// Solutions are written against harnesses that are as strict.
+/// Returns what is wrong with an answer that must have this type and exactly these members, or an empty string.
+/// Solutions are written against harnesses that are equally strict.
 std::string misfit(const Json& answer, std::string_view type, std::initializer_list<std::string_view> members = {});
 
 }  // namespace conclave

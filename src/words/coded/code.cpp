@@ -58,6 +58,7 @@ DecodedPayload Codeword::decode(std::span<const FragmentData> fragments) const {
     used[each.position] = true;
     distinct[layout_.slice_of(each.position)]++;
   }
+
   if (sound && std::ranges::min(distinct) >= layout_.needed) return payload_;
   return {digest_with(root_, mixture, 1), nullptr};
 }

@@ -1,6 +1,13 @@
 // The model of an erasure code with a Merkle commitment. It has the sizes of a Reed-Solomon code and its one property:
 // any k distinct fragments of a slice restore that slice. No field arithmetic is done. Instead, each fragment names
 // the data that it was cut from, and decoding gives garbage unless all its fragments name the same.
+//
+// A real code would spend most of a run's time on bytes that nobody reads, because payloads are mostly filler. A wrong
+// decoder still gives a wrong result in this model, so no checker has to read the layer's state.
+//
+// One root covers all slices, so an origin cannot combine slices of different payloads, and a receiver verifies one
+// signature. The proofs therefore grow with the logarithm of the number of slices. A root for each slice, as in Rotor,
+// would need a second commitment to the order of the slices.
 #pragma once
 
 #include <cstdint>
@@ -42,7 +49,7 @@ class Codeword {
   /// `digest` identifies the bytes of `body`.
   Codeword(const GossipId& id, const CodedLayout& layout, RecordPtr body, const Digest& digest);
 
-  /// The same with other data in every second fragment, so that the fragments are no codeword.
+  /// Returns a copy with other data in every second fragment, so that the fragments are no codeword.
   Codeword spoiled() const;
 
   const GossipId& id() const { return id_; }
@@ -51,8 +58,8 @@ class Codeword {
   const Digest& root() const { return root_; }
   FragmentData fragment(std::uint32_t position) const;
 
-  /// The payload, if each slice has k distinct fragments and all were cut from it. Otherwise garbage that depends on
-  /// the fragments.
+  /// Returns the payload, if each slice has k distinct fragments and all were cut from it. Otherwise it returns garbage
+  /// that depends on the fragments.
   DecodedPayload decode(std::span<const FragmentData> fragments) const;
 
  private:

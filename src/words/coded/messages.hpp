@@ -1,5 +1,8 @@
 // The messages of the layer `coded`. Their fields have the sizes that real fragments have on the wire. The payload
 // itself is attached beside the fields, so it adds no bytes, and a message that was rebuilt from bytes lacks it.
+//
+// A behaviour that alters fields is placed inside the layer (the traits `alters_fields` and `opaque`), because outside
+// it could only invalidate proofs.
 #pragma once
 
 #include <cstdint>
@@ -74,7 +77,7 @@ struct CodedRepair : RecordOf<CodedRepair>, CodedFragments {
   static constexpr std::string_view kName = "coded_repair";
 };
 
-/// Null if the message is of another kind.
+/// Returns null if the message is of another kind.
 const CodedFragments* fragments_in(const Record& message);
 
 template <class Kind>

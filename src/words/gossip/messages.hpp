@@ -60,7 +60,7 @@ struct GossipEnvelope : RecordOf<GossipEnvelope> {
     field("hops", self.hops);
     field("body", self.body);
   }
-  /// Null if the envelope is malformed.
+  /// Returns null if the envelope is malformed.
   const GossipPublication* publication() const { return body ? body->as<GossipPublication>() : nullptr; }
 };
 

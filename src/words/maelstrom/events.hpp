@@ -1,5 +1,5 @@
-// What is told of programs and of the clients that test them. Checkers judge the history of operations: who asked for
-// what, and how that ended.
+// The events of programs and of the clients that test them. Checkers judge the history of operations, which says what
+// each process requested and how that ended.
 #pragma once
 
 #include "words/maelstrom/json_text.hpp"
@@ -11,13 +11,13 @@ inline constexpr std::string_view kOk = "ok";      ///< it has happened
 inline constexpr std::string_view kFail = "fail";  ///< it has not happened and will not
 inline constexpr std::string_view kInfo = "info";  ///< it may happen at any time from its beginning on, or never
 
-/// A process does one operation at a time. One whose operation ended with kInfo does no more.
+/// A process runs one operation at a time, and runs no further one after an operation that ended with kInfo.
 struct OperationBegun : RecordOf<OperationBegun> {
   static constexpr std::string_view kName = "operation_begun";
   std::uint64_t process = 0;
   std::string function;  ///< read, add, txn…
   JsonText value;        ///< what was asked
-  bool final = false;    ///< one of the last reads, when all is calm
+  bool final = false;    ///< one of the final reads, after the recovery period
   static void fields(auto& self, auto& field) {
     field("process", self.process);
     field("function", self.function);
@@ -52,7 +52,7 @@ inline bool is_completed(const OperationEnded& ended) {
          (regular_error && (ended.function == "cas" || (ended.function == "read" && ended.value.text != "null")));
 }
 
-/// What counts in no fingerprint: a log may name times of the machine, or addresses.
+/// Text that is not part of any fingerprint, because a log may contain the machine's times or addresses.
 struct LogText {
   std::string text;
   bool operator==(const LogText&) const = default;
@@ -71,7 +71,7 @@ struct ProgramLog : RecordOf<ProgramLog> {
   static void fields(auto& self, auto& field) { field("line", self.line); }
 };
 
-/// A program has done what none should: it ended, or wrote what is no message.
+/// A program has failed: it exited, or wrote a line that is not a message.
 struct ProgramFault : RecordOf<ProgramFault> {
   static constexpr std::string_view kName = "program_fault";
   std::string problem;
@@ -82,7 +82,7 @@ struct ProgramFault : RecordOf<ProgramFault> {
   }
 };
 
-/// A program lives in the time of the machine, so the run is not repeatable.
+/// A program runs on the machine's clock, so the run is not repeatable.
 struct ProgramInRealTime : RecordOf<ProgramInRealTime> {
   static constexpr std::string_view kName = "program_in_real_time";
   std::string why;

@@ -86,6 +86,7 @@ nlohmann::json parse_exact_json(std::string_view text) {
   const JsonScan scan = scan_json(text);
   if (scan.too_deep) return nlohmann::json::value_t::discarded;
   if (scan.wide_integers.empty()) return parse_json<nlohmann::json>(text, BadJson::discarded);
+
   std::string marked;
   const char* copied = text.data();
   for (const std::string_view digits : scan.wide_integers) {
@@ -93,6 +94,7 @@ nlohmann::json parse_exact_json(std::string_view text) {
     copied = digits.data() + digits.size();
   }
   marked.append(copied, text.data() + text.size());
+
   nlohmann::json value = parse_json<nlohmann::json>(marked, BadJson::discarded);
   restore_wide_integers(value);
   return value;

@@ -13,7 +13,7 @@ inline constexpr int kJsonDepthMax = 1000;
 
 /// The result `is_discarded()` if the text is not JSON or is nested too deeply.
 nlohmann::json parse_exact_json(std::string_view text);
-/// One line of JSON. Use it instead of json_line() for values from parse_exact_json().
+/// Returns one line of JSON. Use it instead of json_line() for values from parse_exact_json().
 std::string exact_json_line(const nlohmann::json& value);
 
 }  // namespace conclave

@@ -26,6 +26,7 @@ std::shared_ptr<Harness> Harness::find(const Roster& roster) {
 std::shared_ptr<Harness> Harness::join(const Roster& roster, Time now) {
   std::shared_ptr<Harness> harness = find(roster);
   if (harness && !(harness->started_ && now == kStartOfRun)) return harness;
+
   std::erase_if(harnesses(), [&](const auto& entry) { return entry.first == &roster || entry.second.expired(); });
   harness = std::make_shared<Harness>();
   harnesses().emplace_back(&roster, harness);

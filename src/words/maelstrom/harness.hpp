@@ -33,9 +33,10 @@ class SharedObjects {
 
 class Harness {
  public:
-  /// For an agent's Start: the harness of the run with this roster. It exists as long as an agent refers to it.
+  /// Returns the harness of the run with this roster, for an agent's Start. It exists as long as an agent refers to it.
   static std::shared_ptr<Harness> join(const Roster& roster, Time now);
-  /// The same, but null if there is none. An instance that replaces a crashed one calls it in its constructor.
+  /// Like join(), but returns null if there is no harness. An instance that replaces a crashed one calls it in its
+  /// constructor.
   static std::shared_ptr<Harness> find(const Roster& roster);
 
   /// Must be called in each step, so that join() can tell a new run from the previous one.
@@ -46,7 +47,7 @@ class Harness {
   void release(AgentId agent) { holds_.erase(agent); }
   bool is_held(Time now);
 
-  /// The setup of a node has failed, so the workload must not start.
+  /// Notes that the setup of a node has failed, so the workload must not start.
   void abort() { aborted_ = true; }
   bool aborted() const { return aborted_; }
 

@@ -10,7 +10,7 @@ namespace conclave {
 std::string_view JsonText::member(std::string_view name) const {
   const std::string_view all = text;
   int depth = 0;
-  std::string_view last;  // text that has ended at depth 1: a name, if a colon follows
+  std::string_view last;  // the last string at depth 1, which is a name if a colon follows
   for (std::size_t at = 0; at < all.size(); at++) {
     const char c = all[at];
     if (c == '"') {
@@ -33,10 +33,10 @@ namespace conclave::codec {
 
 namespace {
 
-/// The envelope of a message, by which it is answered. A message that is wrong there is lost, and no lie.
+/// The members by which a message is answered. They are not edited: a change there would only lose the message.
 constexpr std::array<std::string_view, 3> kEnvelope{"type", "msg_id", "in_reply_to"};
 
-/// Shows all leaves; returns whether one was changed.
+/// Shows all leaves to the editor, and returns true if it changed one.
 bool show_leaves(Editing& editing, std::string_view name, Json& value) {
   const Json before = value.is_structured() ? Json() : value;
   bool changed = false;
@@ -50,6 +50,7 @@ bool show_leaves(Editing& editing, std::string_view name, Json& value) {
     for (Json& element : value) changed = show_leaves(editing, name, element) || changed;
     return changed;
   }
+
   if (value.is_string()) {
     editing.show(name, value.get_ref<std::string&>());
   } else if (value.is_boolean()) {

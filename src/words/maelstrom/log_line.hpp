@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-/// Null for a record of another kind. Borrows from the record.
+/// Returns the line, which it borrows from the record, or null for a record of another kind.
 const std::string* program_log_line(const Record& record);
 
 }  // namespace conclave

@@ -17,6 +17,7 @@ std::optional<std::uint64_t> NodeMessage::number(std::initializer_list<std::stri
 std::optional<ReceivedMessage> received_message(AgentId sender, const Record& record, const Roster& roster) {
   const auto* forwarded = record.as<ForwardedMessage>();
   if (forwarded && (!forwarded->body || index(forwarded->src) >= roster.size())) return std::nullopt;
+
   const auto* message = (forwarded ? *forwarded->body : record).as<NodeMessage>();
   Json body = message ? message->body.parse() : Json();
   if (!body.is_object()) return std::nullopt;

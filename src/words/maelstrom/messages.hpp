@@ -1,6 +1,6 @@
-// What programs, their clients and the services that they use write to each other: one JSON object, the body of a
-// message of Maelstrom's protocol (github.com/jepsen-io/maelstrom, doc/protocol.md). The sender is known to the
-// network, unless the message is forwarded.
+// The messages between programs, their clients and their services. Each holds one JSON object, the body of a message of
+// Maelstrom's protocol (github.com/jepsen-io/maelstrom, doc/protocol.md). The network supplies the sender, unless the
+// message is forwarded.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,8 @@ namespace conclave {
 struct NodeMessage : RecordOf<NodeMessage> {
   static constexpr std::string_view kName = "node_message";
   JsonText body;
-  /// Its `type` is its phase, and what programs call a view and a slot most often is that: so faults find their moment.
+  /// Lets faults select the message. Its `type` is the phase, and the view and the slot are read from the members that
+  /// programs most often use for them.
   Meaning meaning() const {
     return {MessageRole::none, body.member("type"), number({"term", "view", "round", "epoch"}),
             number({"index", "slot", "sequence", "height"})};
@@ -26,7 +27,7 @@ struct NodeMessage : RecordOf<NodeMessage> {
   static void fields(auto& self, auto& field) { field("body", self.body); }
 
  private:
-  /// The first of these members that is a number from 0 on.
+  /// Returns the first of these members that is a non-negative integer.
   std::optional<std::uint64_t> number(std::initializer_list<std::string_view> names) const;
 };
 
@@ -59,10 +60,10 @@ struct ReceivedMessage {
   AgentId src = kNobody;
   Json body;  ///< an object
 };
-/// Empty if the record is not a valid message of this protocol.
+/// Returns nothing if the record is not a valid message of this protocol.
 std::optional<ReceivedMessage> received_message(AgentId sender, const Record& record, const Roster& roster);
 
-/// Codes of errors, and whether they say that the operation did not and will not happen.
+/// Maelstrom's error codes. A definite one says that the operation has not happened and will not.
 enum class NodeError : int {
   timeout = 0,
   node_not_found = 1,
@@ -80,7 +81,7 @@ constexpr bool is_definite(int code) {
   return code == 1 || (code >= 10 && code <= 12) || code == 14 || (code >= 20 && code <= 22) || code == 30;
 }
 
-/// What a message is; empty if it does not say.
+/// Returns the message's `type`, or an empty string if it has none.
 inline std::string type_of(const Json& body) {
   const auto type = body.find("type");
   return type != body.end() && type->is_string() ? type->get<std::string>() : std::string();

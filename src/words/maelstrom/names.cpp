@@ -32,6 +32,7 @@ std::string NodeNames::of(AgentId id) const {
 std::optional<AgentId> NodeNames::agent(std::string_view name) const {
   if (const auto own = std::find(names_.begin(), names_.end(), name); own != names_.end())
     return named_[static_cast<std::uint32_t>(own - names_.begin())];
+
   for (const Group& group : roster_->groups()) {
     if (!name.starts_with(group.name) || named_.contains(group.agents.first)) continue;
     const std::string_view rest = name.substr(group.name.size());
@@ -39,6 +40,7 @@ std::optional<AgentId> NodeNames::agent(std::string_view name) const {
       if (rest.empty()) return group.agents.first;
       continue;
     }
+
     if (rest.empty() || (rest.size() > 1 && rest[0] == '0')) continue;
     std::uint32_t number = 0;
     const auto [end, problem] = std::from_chars(rest.data(), rest.data() + rest.size(), number);
@@ -52,6 +54,7 @@ std::optional<AgentId> NodeNames::agent(std::string_view name) const {
 std::string problem_with_names(const Roster& roster, const Group& group, const std::vector<std::string>& names) {
   if (!names.empty() && names.size() != group.agents.count)
     return fmt::format("there are {} names for {} nodes", names.size(), group.agents.count);
+
   std::set<std::string_view> seen;
   for (const std::string& name : names) {
     if (name.empty() || name.size() > 200 || name.find_first_of(std::string_view("/\0", 2)) != name.npos)

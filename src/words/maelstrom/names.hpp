@@ -1,5 +1,5 @@
-// How programs call the agents of a run. The agents of group `n` are n0, n1, …; a group of one whose protocol is a
-// service is called by the group's name, as `lin-kv` is.
+// The names by which programs know the agents of a run. The agents of group `n` are n0, n1, and so on. A service, which
+// is a group of one, has the name of its group, such as `lin-kv`.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ class NodeNames {
  public:
   /// Programs are numbered from `first`, all others from 0.
   NodeNames(const Roster& roster, std::uint32_t first) : roster_(&roster), first_(first) {}
-  /// The same, but the agents of `group` have these names if there is one for each.
+  /// In addition, the agents of `group` have these names if there is one for each.
   NodeNames(const Roster& roster, std::uint32_t first, const Group& group, std::vector<std::string> names)
       : roster_(&roster), first_(first) {
     if (names.size() == group.agents.count) named_ = group.agents, names_ = std::move(names);
@@ -35,7 +35,7 @@ class NodeNames {
   std::vector<std::string> names_;
 };
 
-/// Why these cannot be the names of the group's agents; empty if they can, or if there are none.
+/// Returns why these cannot be the names of the group's agents, or an empty string if they can or there are none.
 std::string problem_with_names(const Roster& roster, const Group& group, const std::vector<std::string>& names);
 
 }  // namespace conclave

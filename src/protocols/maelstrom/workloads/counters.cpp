@@ -1,5 +1,5 @@
-// Counters: half of the operations add something, half read the sum, and at the end everybody reads once more. A
-// grow-only counter is never given less than 0.
+// The counter workloads. Half of the operations add a number, half read the sum, and at the end each client reads once
+// more. A grow-only counter never gets a negative number.
 
 #include "protocols/maelstrom/workload.hpp"
 
@@ -16,6 +16,7 @@ class CounterWorkload : public Workload {
     return {
         .function = "add", .value = delta, .request = {{"type", "add"}, {"delta", delta}}, .always_indefinite = true};
   }
+
   AnswerMeaning answered(const NodeOperation& operation, const Json& answer) override {
     const bool reads = operation.function == "read";
     std::string wrong = reads ? misfit(answer, "read_ok", {"value"}) : misfit(answer, "add_ok");
@@ -24,6 +25,7 @@ class CounterWorkload : public Workload {
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
     return OperationResult{reads ? answer["value"] : operation.value};
   }
+
   std::optional<NodeOperation> last(Time) override {
     return std::exchange(done_, true) ? std::nullopt : std::optional(read());
   }

@@ -1,4 +1,4 @@
-// Echo: the answer says what was said.
+// The echo workload: the answer must repeat the text of the request.
 
 #include <fmt/format.h>
 

@@ -36,6 +36,7 @@ class LogWorkload final : public Workload {
     const bool crashes = crash_at_ && now >= *crash_at_;
     if (crashes) process_ended();
     if (crashes || !crash_at_) crash_at_ = now + up_to(2 * kCrashEvery, draws);
+
     NodeOperation operation = draws.below(kAssignOneIn) == 0 ? assign(draws)
                               : draws.below(2) == 0          ? poll()
                                                              : send(draws);
@@ -59,7 +60,9 @@ class LogWorkload final : public Workload {
     const bool first = !final_until_;
     if (first) final_until_ = now + kFinalPollsFor, targets_ = known_.highest;
     if (targets_.empty() || now >= *final_until_) return std::nullopt;
+
     if (!positions_.empty() && !first) return poll();
+
     positions_.clear();
     Json keys = Json::array();
     for (const auto& [key, offset] : targets_) keys.push_back(key), positions_[key] = 0;
@@ -88,7 +91,7 @@ class LogWorkload final : public Workload {
             .request = {{"type", "send"}, {"key", key}, {"msg", write.value}}};
   }
 
-  /// One active log, and in a third of the cases also every log with messages that no client has polled.
+  /// Assigns one active log, and in a third of the cases also every log with messages that no client has polled.
   NodeOperation assign(Random& draws) const {
     const std::string active = std::to_string(keys_.key_to_read(draws));
     Json keys = Json::array({active});
@@ -102,6 +105,7 @@ class LogWorkload final : public Workload {
             .request = {{"type", "list_committed_offsets"}, {"keys", keys}},
             .harmless = true};
   }
+
   NodeOperation poll() const {
     return {.function = "poll", .value = nullptr, .request = {{"type", "poll"}, {"offsets", positions_}}};
   }
@@ -110,15 +114,17 @@ class LogWorkload final : public Workload {
     std::string wrong = misfit(answer, "send_ok", {"offset"});
     if (wrong.empty() && !answer["offset"].is_number_integer()) wrong = "`send_ok` whose `offset` is no integer";
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
+
     KnownOffsets::raise(known_.highest, operation.value[0].get<std::string>(), answer["offset"].get<std::int64_t>());
     return OperationResult{{operation.value[0], operation.value[1], answer["offset"]}};
   }
 
-  /// A log that it has had before goes on where it was, another at what was committed, or at its beginning.
+  /// A log that was already assigned keeps its position. Any other starts at its committed offset, or at 0.
   AnswerMeaning assigned(const NodeOperation& operation, const Json& answer) {
     std::string wrong = misfit(answer, "list_committed_offsets_ok", {"offsets"});
     if (wrong.empty() && !answer["offsets"].is_object()) wrong = "`offsets` is no object";
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
+
     std::map<std::string, std::int64_t> positions;
     for (const Json& key : operation.value) {
       const auto name = key.get<std::string>();
@@ -141,11 +147,13 @@ class LogWorkload final : public Workload {
           if (!messages.is_array() || !each.is_array() || each.size() != 2 || !each[0].is_number_integer())
             wrong = "`msgs` holds what is no list of [offset, message]";
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
+
     read_ = answer["msgs"];
     Json highest = Json::object();
     for (const auto& [key, messages] : read_.items())
       for (const Json& each : messages)
         if (!highest.contains(key) || highest[key] < each[0]) highest[key] = each[0];
+
     if (highest.empty()) return finish_poll();
     return FurtherRequest{{{"type", "commit_offsets"}, {"offsets", highest}}};
   }
@@ -167,10 +175,10 @@ class LogWorkload final : public Workload {
   ActiveKeys& keys_;
   KnownOffsets& known_;
   LogOffsets positions_;  ///< of the assigned logs
-  Json read_;             ///< by the poll that is being committed
+  Json read_;             ///< the messages of the poll that is being committed
   std::optional<Time> crash_at_;
   std::optional<Time> final_until_;
-  LogOffsets targets_;  ///< that the final polls have not reached
+  LogOffsets targets_;  ///< the offsets that the final polls have not reached
 };
 
 const bool registered = register_workload<LogWorkload>("kafka");

@@ -15,6 +15,7 @@ class LinearizableStoreWorkload final : public Workload {
     const auto together = std::min<std::uint32_t>(place.clients, 2 * static_cast<std::uint32_t>(place.nodes.size()));
     group_ = place.client / together;
     groups_ = (place.clients + together - 1) / together;
+
     const std::uint32_t rank = place.client % together;
     only_reads_ = together > 1 && rank < together / 2;
     ended_processes_max_ = together < kProcessesPerKey ? kProcessesPerKey - together : 0;
@@ -26,6 +27,7 @@ class LinearizableStoreWorkload final : public Workload {
     if (only_reads_)
       return {
           .function = "read", .value = {key, nullptr}, .request = {{"type", "read"}, {"key", key}}, .harmless = true};
+
     const std::uint64_t value = draws.below(kValues);
     if (draws.below(3) == 0)
       return {

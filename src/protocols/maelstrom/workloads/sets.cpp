@@ -1,5 +1,6 @@
-// Broadcast and grow-only set: half of the operations add an element that nobody else adds, half read them all, and at
-// the end everybody reads once more. They differ in words, and in that broadcast names a topology first.
+// The workloads `broadcast` and `g-set`. Half of the operations add a unique element, half read the set, and at the end
+// each client reads once more. The two differ in the names in their messages, and `broadcast` first announces a
+// topology.
 
 #include "protocols/maelstrom/topology.hpp"
 #include "protocols/maelstrom/workload.hpp"
@@ -7,7 +8,7 @@
 namespace conclave {
 namespace {
 
-/// How one of the two calls things.
+/// The names that one of the two workloads uses in its messages.
 struct SetWords {
   const char* add;         ///< the request; its answer ends in _ok
   const char* element;     ///< in a request
@@ -29,15 +30,18 @@ class SetWorkload : public Workload {
             .request = {{"type", words_.add}, {words_.element, element}},
             .always_indefinite = !words_.classifies_errors};
   }
+
   AnswerMeaning answered(const NodeOperation& operation, const Json& answer) override {
     const bool reads = operation.function == "read";
     std::string wrong = reads ? misfit(answer, "read_ok", {words_.all}) : misfit(answer, operation.function + "_ok");
     if (wrong.empty() && reads && !answer[words_.all].is_array() && !answer[words_.all].is_null())
       wrong = std::string("`read_ok` whose `") + words_.all + "` is no list";
     if (!wrong.empty()) return BadAnswer{std::move(wrong)};
+
     if (!reads) return OperationResult{operation.value};
     return OperationResult{answer[words_.all].is_null() ? Json::array() : answer[words_.all]};
   }
+
   std::optional<NodeOperation> last(Time) override {
     return std::exchange(done_, true) ? std::nullopt : std::optional(read());
   }

@@ -1,5 +1,5 @@
-// Transactions over lists that are appended to, or over registers. Each reads and writes a few keys; no two writes of a
-// key write the same, so every value tells who has written it.
+// Transactions over lists that are appended to, or over registers. Each reads and writes a few keys. No two writes of a
+// key have the same value, so a value identifies its writer.
 
 #include "protocols/maelstrom/key_pool.hpp"
 #include "protocols/maelstrom/workload.hpp"
@@ -30,6 +30,7 @@ class TransactionWorkload : public Workload {
 
   AnswerMeaning answered(const NodeOperation& operation, const Json& answer) override {
     if (std::string wrong = misfit(answer, "txn_ok", {"txn"}); !wrong.empty()) return BadAnswer{std::move(wrong)};
+
     const Json& done = answer["txn"];
     bool same = done.is_array() && done.size() == operation.value.size();
     for (std::size_t i = 0; same && i < done.size(); i++) {
@@ -40,10 +41,11 @@ class TransactionWorkload : public Workload {
     if (!same) return BadAnswer{"`txn_ok` with other operations than were asked: " + exact_json_line(done)};
     return OperationResult{done};
   }
+
   bool has_final_operations() const override { return false; }
 
  protected:
-  /// Whether a read can give this.
+  /// Returns true if a read can return this value.
   virtual bool fits(const Json& value) const = 0;
 
  private:

@@ -1,4 +1,4 @@
-// Unique ids: each answer holds an id that no other holds. Any JSON value is one.
+// The workload `unique-ids`: each answer must hold an id that no other answer holds. Any JSON value can be an id.
 
 #include "protocols/maelstrom/workload.hpp"
 
