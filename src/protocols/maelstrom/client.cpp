@@ -104,15 +104,22 @@ class MaelstromClient final : public Protocol {
         input,
         [&](const Restarted&) {  // its timers are gone
           preparing_.clear();
-          open_ ? end(view, kInfo, nullptr, "the client restarted", out) : next(view, out);
+          if (open_)
+            end(view, kInfo, nullptr, "the client restarted", out);
+          else
+            next(view, out);
         },
         [&](const TimerFired& fired) {
-          if (fired.key.name == kNext) preparing_.clear(), next(view, out);
+          if (fired.key.name == kNext) {
+            preparing_.clear();
+            next(view, out);
+          }
           if (fired.key.name == kTimeout && open_ && asked_ == fired.key.id)
             end(view, kInfo, nullptr, "no answer in time", out);
         },
         [&](const Message& message) {
-          if (const auto reply = received_message(message.from, *message.body, roster_)) hear(view, reply->body, out);
+          if (const auto reply = received_message(message.from, *message.body, roster_))
+            on_reply(view, reply->body, out);
         });
   }
 
@@ -225,7 +232,10 @@ class MaelstromClient final : public Protocol {
   void next_final_operation(const View& view, Outbox& out) {
     if (view.now < end_ + options_.calm) return out.set_timer({kNext}, end_ + options_.calm - view.now);
     std::optional<NodeOperation> operation = workload_->last(view.now);
-    operation ? begin(view, std::move(*operation), out) : finish(view);
+    if (operation)
+      begin(view, std::move(*operation), out);
+    else
+      finish(view);
   }
 
   void finish(const View& view) {
@@ -244,7 +254,10 @@ class MaelstromClient final : public Protocol {
     out.emit(std::move(begun));
 
     open_ = operation;
-    operation.request.is_null() ? end(view, kOk, operation.value, {}, out) : ask(std::move(operation.request), out);
+    if (operation.request.is_null())
+      end(view, kOk, operation.value, {}, out);
+    else
+      ask(std::move(operation.request), out);
   }
 
   void ask(Json request, Outbox& out) {
@@ -254,7 +267,7 @@ class MaelstromClient final : public Protocol {
   }
 
   /// A reply counts from any sender.
-  void hear(const View& view, const Json& answer, Outbox& out) {
+  void on_reply(const View& view, const Json& answer, Outbox& out) {
     const Json id = answer.value("in_reply_to", Json());
     if (!id.is_number_integer()) return;
 
@@ -297,7 +310,10 @@ class MaelstromClient final : public Protocol {
     ended.problem = std::move(problem);
     out.emit(std::move(ended));
 
-    if (how == kInfo) process_ += place_.clients, workload_->process_ended();
+    if (how == kInfo) {
+      process_ += place_.clients;
+      workload_->process_ended();
+    }
     schedule(view, out);
   }
 

@@ -98,7 +98,10 @@ class KeyValueService final : public Protocol {
       const Json* old = value_in(values, tried);
       const Change change = apply(request, old, true);
       // An operation that leaves the old state as it is can be ordered there, even if it is a write or a cas.
-      if (!change.written || (old && *old == *change.written)) return seen = tried, change.answer;
+      if (!change.written || (old && *old == *change.written)) {
+        seen = tried;
+        return change.answer;
+      }
     }
 
     Change change = apply(request, value_in(values, state_), true);

@@ -76,7 +76,7 @@ class Workload {
   /// The time to wait after a final operation.
   virtual Duration final_pause(Random&) const { return {}; }
   /// Returns the next final operation, which runs after the recovery period, or nothing if there is no further one.
-  virtual std::optional<NodeOperation> last(Time now) { return static_cast<void>(now), std::nullopt; }
+  virtual std::optional<NodeOperation> last(Time /*now*/) { return std::nullopt; }
 };
 
 using MakeWorkload = std::function<std::unique_ptr<Workload>(const WorkloadPlace&)>;

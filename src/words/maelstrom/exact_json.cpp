@@ -69,8 +69,15 @@ bool has_wide_integer(const nlohmann::json& value) {
 }
 
 void append_exact(const nlohmann::json& value, std::string& out) {
-  if (value.is_binary()) return void(out.append(value.get_binary().begin(), value.get_binary().end()));
-  if (!value.is_structured()) return void(out += json_line(value));
+  if (value.is_binary()) {
+    out.append(value.get_binary().begin(), value.get_binary().end());
+    return;
+  }
+  if (!value.is_structured()) {
+    out += json_line(value);
+    return;
+  }
+
   out += value.is_object() ? '{' : '[';
   for (auto element = value.begin(); element != value.end(); ++element) {
     if (element != value.begin()) out += ',';

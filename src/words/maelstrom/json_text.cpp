@@ -67,7 +67,10 @@ bool show_leaves(Editing& editing, std::string_view name, Json& value) {
 
 template <>
 void Printer::put(const JsonText& value) {
-  is_json(value.text) ? void(out_ += value.text) : put(value.text);
+  if (is_json(value.text))
+    out_ += value.text;
+  else
+    put(value.text);
 }
 
 template <>

@@ -20,7 +20,9 @@ class NodeNames {
   /// In addition, the agents of `group` have these names if there is one for each.
   NodeNames(const Roster& roster, std::uint32_t first, const Group& group, std::vector<std::string> names)
       : roster_(&roster), first_(first) {
-    if (names.size() == group.agents.count) named_ = group.agents, names_ = std::move(names);
+    if (names.size() != group.agents.count) return;
+    named_ = group.agents;
+    names_ = std::move(names);
   }
 
   std::string of(AgentId id) const;

@@ -58,14 +58,20 @@ class LogWorkload final : public Workload {
 
   std::optional<NodeOperation> last(Time now) override {
     const bool first = !final_until_;
-    if (first) final_until_ = now + kFinalPollsFor, targets_ = known_.highest;
+    if (first) {
+      final_until_ = now + kFinalPollsFor;
+      targets_ = known_.highest;
+    }
     if (targets_.empty() || now >= *final_until_) return std::nullopt;
 
     if (!positions_.empty() && !first) return poll();
 
     positions_.clear();
     Json keys = Json::array();
-    for (const auto& [key, offset] : targets_) keys.push_back(key), positions_[key] = 0;
+    for (const auto& [key, offset] : targets_) {
+      keys.push_back(key);
+      positions_[key] = 0;
+    }
     return NodeOperation{.function = "assign", .value = std::move(keys), .request = nullptr, .new_process = true};
   }
 
