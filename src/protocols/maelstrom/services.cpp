@@ -4,7 +4,7 @@
 //   linearizable      one state, and every request sees the latest
 //   sequential        each client sees the states in order, but perhaps late: a request that changes nothing may be
 //                     answered from one of the last states that is not older than what this client has seen
-// \ \ last_write_wins
+//   last_write_wins   two replicas, either of which answers; of two writes the one with the higher time stays
 
 #include <deque>
 #include <map>
