@@ -18,7 +18,7 @@ from sustained_systems import Conditions, System, duration_of, poisson
 
 DURATION = 40
 EVERY = 0.05  # seconds between two requests of all clients together
-CODED_TRANSMISSIONS = 6  # of a payload, one after the other (coded-rules.md)
+CODED_TRANSMISSIONS = 6  # of a payload, one after the other (src/protocols/coded/options.hpp)
 BYZANTINE = ("silent", "twins", "two_faced", "equivocate", "withhold_votes")
 
 

@@ -384,9 +384,9 @@ class Transactions final : public HistoryChecker {
   std::vector<const HistoryOperation*> all_;
   std::map<std::string, TransactionKey> keys_;
   std::vector<DependencyEdge> edges_;
-  /// By key and value: the transactions that have read it, each with the value that it then wrote.
+  /// The transactions that have read each key and value, each with the value that it then wrote.
   std::map<std::pair<std::string, std::string>, std::vector<std::pair<std::uint32_t, std::string>>> overwritten_;
-  /// By key and version: the first transaction that read it and then wrote the key.
+  /// The first transaction that read each version of a key and then wrote that key.
   std::map<std::pair<std::string, std::string>, std::uint32_t> updaters_;
   Violation wrong_;
   Violation lost_update_;

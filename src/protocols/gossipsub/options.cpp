@@ -188,6 +188,7 @@ RelayProfile gossipsub_profile(const Value& resolved, const Deployment& deployme
   // Grafts of other peers raise the mean mesh degree above `d`.
   profile.copies = std::min(degree, options.d + options.d / 2);
   profile.origin_copies = options.flood_publish ? degree : profile.copies;
+  // An origin that floods a complete graph reaches all members in one hop.
   if (diameter <= 1 && options.flood_publish && !options.flood_bandwidth) return profile;
 
   // The last members are reached one hop after a tree would reach them, because the mesh has cycles.

@@ -163,7 +163,6 @@ class _Relay:
             self._exchange.respond(json_response(200, routed))
             return
 
-
         self._call = routed
         if self._streams:
             self._gateway._conclave_calls.streams[self._number] = self._send_chunk

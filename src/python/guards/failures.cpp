@@ -95,7 +95,7 @@ class ExceptionCheck final : public Checker {
   }
   ExceptionCheck(const ExceptionCheck&) = delete;
   ExceptionCheck& operator=(const ExceptionCheck&) = delete;
-  /// By now the checkers and the outcomes have concluded.
+  /// The checkers and the outcomes have concluded when the check is destroyed.
   ~ExceptionCheck() override {
     exception_checks--;
     try {

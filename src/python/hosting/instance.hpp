@@ -120,6 +120,7 @@ void declare_hosted(Component& component) {
     const auto chosen =
         std::make_shared<const Configuration>(Configuration{component, component.options.values(written, diagnostics)});
     const auto given = std::make_shared<const Value>(written);
+
     return typename Catalog::Chosen{.name = component.name,
                                     .options = chosen->options.resolved,
                                     .window = chosen->options.selection.window(),

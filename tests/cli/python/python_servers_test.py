@@ -165,6 +165,7 @@ class Searches(ApplicationTest):
 
     @only_in_full
     def test_a_swarm_finds_that_pysyncobj_forgets_its_term(self):
+        # PySyncObj 0.3 replaces a committed entry after restarts: https://github.com/bakwc/PySyncObj/pull/202
         self.replicas(SWARM)
         batches = (self.conclave("swarm", "run.yaml", "--first", first, "--seeds", 3, "--jobs", 1) for first in range(12, 250, 3))
         found = self.expect(CHECK_FAILED, next(done for done in batches if done.returncode != OK)).stdout

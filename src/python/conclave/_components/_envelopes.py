@@ -1,4 +1,7 @@
-"""A behaviour sees messages without their envelopes. This takes the envelopes off, and puts them back on what it passes on."""
+"""A behaviour sees messages without their envelopes. This takes the envelopes off, and puts them back on what it passes on.
+
+That also holds if the behaviour keeps a message, and later sends one of the same kind to the same receiver.
+"""
 
 import collections
 import importlib

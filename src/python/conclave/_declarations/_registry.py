@@ -1,4 +1,7 @@
-"""The kinds and components that the decorators have declared. The simulator collects them after it has executed a scenario's files."""
+"""The kinds and components that the decorators have declared.
+
+The simulator collects them after it has executed a scenario's files.
+"""
 
 import functools
 import re

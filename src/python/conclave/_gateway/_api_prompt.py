@@ -1,4 +1,8 @@
-"""The length of a prompt, and the prefixes of it that a provider can cache."""
+"""The length of a prompt, and the prefixes of it that a provider can cache.
+
+The prompt includes the JSON of `tools`, of tool calls and of the output's schema, and every text within its messages and items,
+such as documents and search results.
+"""
 
 import collections
 import hashlib

@@ -1,4 +1,12 @@
-"""Describes the tasks that still wait at the end of a run in which nothing is scheduled any more."""
+"""Describes the tasks that still wait at the end of a run in which nothing is scheduled any more.
+
+A wait can be intended, as that of a worker for its queue, so it is only a note unless it is a recognised deadlock. Tasks in
+receive() or serve_forever() merely wait for input, and are left out unless an `on_request` needs them. Agents that are down or
+Byzantine are left out too.
+
+A correct protocol can also wait for ever, if the answer depends on a message that a fault has lost. A fault therefore explains a
+waiting `ask` or `on_request` if a message was dropped, or if an agent has crashed, is still paused, or is Byzantine.
+"""
 
 import asyncio
 import collections
