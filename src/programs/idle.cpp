@@ -19,6 +19,7 @@ namespace {
 std::string read_small(const char* path) {
   const int fd = open(path, O_RDONLY | O_CLOEXEC);
   if (fd < 0) return {};
+
   std::string text(4096, '\0');
   const ssize_t got = read(fd, text.data(), text.size());
   close(fd);
@@ -77,10 +78,11 @@ char thread_state(pid_t thread) {
   return name_ends == std::string::npos ? '\0' : stat[name_ends + 2];
 }
 
-void see_off(pid_t process) {
+void reap_killed(pid_t process) {
   for (int status = 0;;) {
     const pid_t got = waitpid(process, &status, __WALL | WNOHANG);
     if (got < 0 || (got == process && !WIFSTOPPED(status))) return;
+
     each_thread(process, [process](pid_t thread) {
       if (thread != process) waitpid(thread, nullptr, __WALL | WNOHANG);
     });
@@ -88,7 +90,7 @@ void see_off(pid_t process) {
   }
 }
 
-std::uint64_t sleeping(pid_t root) {
+std::uint64_t idle_stamp(pid_t root) {
   std::uint64_t switches = 0, threads = 0;
   bool all = true;
   for (const pid_t pid : process_tree(root))
@@ -102,6 +104,7 @@ std::uint64_t sleeping(pid_t root) {
           number_after(status, "\nvoluntary_ctxt_switches:") + number_after(status, "\nnonvoluntary_ctxt_switches:");
       threads++;
     });
+
   return all ? switches * 1024 + threads + 1 : 0;
 }
 

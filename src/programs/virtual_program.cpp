@@ -48,7 +48,7 @@ namespace {
 constexpr std::int64_t kForever = INT64_MAX;
 /// After this many non-blocking polls in a row, a thread is made to wait for kShortWait ns. A thread that spins would
 /// otherwise stop simulated time.
-constexpr unsigned kLooksMax = 1000;
+constexpr unsigned kEmptyPollsMax = 1000;
 constexpr std::int64_t kShortWait = 5'000'000;
 constexpr std::size_t kRandomBytesMax = 1 << 20;
 constexpr unsigned long long kFilesMax = 1 << 20;  ///< the limit on descriptors in a call of select
@@ -94,6 +94,7 @@ constexpr Filter make_filter() {
   const auto equals = [](long value, std::uint8_t skip_if, std::uint8_t skip_if_not) {
     return sock_filter{BPF_JMP | BPF_JEQ | BPF_K, skip_if, skip_if_not, static_cast<std::uint32_t>(value)};
   };
+
   const sock_filter descriptor = load(offsetof(seccomp_data, args));
   // clang-format off
   Filter filter{load(offsetof(seccomp_data, nr)),
@@ -102,18 +103,24 @@ constexpr Filter make_filter() {
   // clang-format on
   std::size_t at = 12;
   const auto watch = [&](const auto& calls) {
-    for (const long call : calls) filter[at++] = equals(call, 0, 1), filter[at++] = kStop;
+    for (const long call : calls) {
+      filter[at++] = equals(call, 0, 1);
+      filter[at++] = kStop;
+    }
   };
-  watch(kWatched), watch(kIdFirst), watch(kIdSecond);
+  watch(kWatched);
+  watch(kIdFirst);
+  watch(kIdSecond);
   filter[at] = kGoOn;
   return filter;
 }
 constinit Filter filter = make_filter();
 
 /// Puts the child under ptrace, traps rdtsc and installs the seccomp filter. Runs between fork and exec.
-bool submit() {
+bool enter_tracing() {
   if (ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) != 0) return false;
   raise(SIGSTOP);
+
   prctl(PR_SET_TSC, PR_TSC_SIGSEGV, 0, 0, 0);
   prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
   if (fcntl(STDIN_FILENO, F_GETFL) & O_NONBLOCK) filter[kUnwatchedReads].k = STDIN_FILENO;  // its reads never wait
@@ -138,7 +145,10 @@ class Borrowed {
     close(from);
   }
   Borrowed(Borrowed&& other) noexcept : here_(std::exchange(other.here_, -1)) {}
-  Borrowed& operator=(Borrowed&& other) noexcept { return std::swap(here_, other.here_), *this; }
+  Borrowed& operator=(Borrowed&& other) noexcept {
+    std::swap(here_, other.here_);
+    return *this;
+  }
   ~Borrowed() {
     if (here_ >= 0) close(here_);
   }
@@ -170,7 +180,7 @@ struct Thread {
   State state = State::ready;
   std::int64_t deadline = kForever;
   bool follows_wall = false;   ///< the deadline is a time of the wall clock, so it moves when that clock is set
-  std::uint64_t address = 0;   ///< of a futex
+  std::uint64_t address = 0;   ///< the futex on which it waits
   std::uint32_t expected = 0;  ///< its value when the thread began to wait
   Registers again{};           ///< the registers that repeat its polling call
   Borrowed events{};           ///< its epoll descriptor, if the simulator can poll that without repeating the call
@@ -182,8 +192,8 @@ struct Thread {
 class VirtualProgram final : public Program {
  public:
   explicit VirtualProgram(const ProgramCommand& command)
-      : chance_(Stream(command.seed, "program")), ids_(command.process_number) {
-    start(command, &submit);
+      : random_(Stream(command.seed, "program")), ids_(command.process_number) {
+    start(command, &enter_tracing);
     input_waits_ = !reads_without_waiting();
   }
   ~VirtualProgram() override { end(); }
@@ -209,7 +219,7 @@ class VirtualProgram final : public Program {
 
  private:
   using State = Thread::State;
-  /// What a descriptor reads from.
+  /// The source from which a descriptor reads.
   enum class Source { input, random, other };
 
   /// Converts an address in the traced process to the pointer that the kernel expects. It is never dereferenced here.
@@ -276,7 +286,7 @@ class VirtualProgram final : public Program {
   std::optional<int> next_stop(Thread& thread);
   void collect_ended_threads(const Thread& thread);
   void resume(Thread& thread);
-  bool go_on_after(Thread& thread, int status);
+  bool handle_stop(Thread& thread, int status);
   void leave(Thread& thread, int status);
   bool call(Thread& thread);
   Source source_of(const Thread& thread, std::uint64_t descriptor) const;
@@ -291,18 +301,18 @@ class VirtualProgram final : public Program {
   bool call_futex(Thread& thread, const Registers& all);
   bool call_poll(Thread& thread, const Registers& all);
   std::int64_t poll_span(const Thread& thread, const Registers& all) const;
-  bool ask(Thread& thread, const Registers& all);
+  bool poll_once(Thread& thread, const Registers& all);
   std::int64_t wake_waiters(const Thread& waker, const Registers& all, std::uint64_t address, std::int64_t most);
   bool read_counter(Thread& thread);
-  void rule_start(const Thread& thread);
+  void patch_after_exec(const Thread& thread);
   void wake_due();
   void wake_reader();
-  bool ask_again();
-  bool look_into_kernel();
+  bool repeat_polls();
+  bool check_kernel_waits();
 
   std::list<Thread> threads_;  ///< in the order in which they were made
   std::deque<Thread*> ready_;
-  Random chance_;
+  Random random_;
   ProcessIds ids_;
   std::int64_t now_ = 0;
   ClockPage clock_;
@@ -314,9 +324,11 @@ class VirtualProgram final : public Program {
 void VirtualProgram::attach() {
   int status = 0;
   waitpid(pid_, &status, __WALL);
+
   const pid_t id = ids_.add(pid_);
   threads_.push_back({.tid = pid_, .process = pid_, .simulated = {id, id, ProcessIds::kSimulator}});
   if (!WIFSTOPPED(status)) return leave(threads_.front(), status);
+
   ptrace(PTRACE_SETOPTIONS, pid_, nullptr,
          PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC |
              PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL);
@@ -325,7 +337,8 @@ void VirtualProgram::attach() {
     if (waitpid(pid_, &status, __WALL) != pid_ || !WIFSTOPPED(status)) return leave(threads_.front(), status);
     if (status >> 16 == PTRACE_EVENT_EXEC) break;
   }
-  rule_start(threads_.front());
+
+  patch_after_exec(threads_.front());
   ready_.push_back(&threads_.front());
 }
 
@@ -337,11 +350,12 @@ void VirtualProgram::settle(Time now) {
     feed();
     wake_due();
     wake_reader();
-    if (ready_.empty() && !look_into_kernel() && !ask_again()) {
+    if (ready_.empty() && !check_kernel_waits() && !repeat_polls()) {
       if (drain()) continue;  // a thread may have been blocked on a full output pipe
       threads_.remove_if([](const Thread& thread) { return thread.state == State::gone; });
       return;
     }
+
     if (ready_.empty()) continue;
     Thread& next = *ready_.front();
     ready_.pop_front();
@@ -361,11 +375,11 @@ void VirtualProgram::wake_due() {
 void VirtualProgram::wake_reader() {
   const auto reader =
       std::find_if(threads_.begin(), threads_.end(), [](const Thread& it) { return it.state == State::input; });
-  if (reader != threads_.end() && !has_heard_all()) wake(*reader);
+  if (reader != threads_.end() && !has_read_all_input()) wake(*reader);
 }
 
 /// Repeats the polls of blocked threads after any activity, or at their deadlines. Returns true if a thread progressed.
-bool VirtualProgram::ask_again() {
+bool VirtualProgram::repeat_polls() {
   for (Thread& thread : threads_) {
     if (thread.state != State::poll || (thread.asked == changes_ && thread.deadline > now_)) continue;
     if (thread.events) {
@@ -374,14 +388,17 @@ bool VirtualProgram::ask_again() {
       if (!found && thread.deadline > now_) continue;
       if (!found) answer(thread, registers(thread), 0);
       thread.events = {};
-      return wake(thread), true;
+      wake(thread);
+      return true;
     }
+
     const std::uint64_t before = changes_;
     const std::int64_t deadline = thread.deadline;
     set(thread, thread.again);
     thread.state = State::ready;
     thread.deadline = deadline;
     resume(thread);
+
     // A poll that finds nothing causes one stop. More stops mean that the thread has worked, even if it now waits
     // again.
     if (changes_ != before + 1 || thread.state != State::poll || thread.deadline != deadline) return true;
@@ -391,7 +408,7 @@ bool VirtualProgram::ask_again() {
 }
 
 /// Checks the threads that are blocked in unwatched system calls. Returns true if any has continued.
-bool VirtualProgram::look_into_kernel() {
+bool VirtualProgram::check_kernel_waits() {
   bool any = false;
   for (Thread& thread : threads_) {
     if (thread.state != State::kernel) continue;
@@ -400,7 +417,7 @@ bool VirtualProgram::look_into_kernel() {
     any = true;
     changes_++;
     thread.state = State::ready;
-    if (go_on_after(thread, *status)) ready_.push_back(&thread);
+    if (handle_stop(thread, *status)) ready_.push_back(&thread);
   }
   return any;
 }
@@ -413,8 +430,17 @@ std::optional<int> VirtualProgram::next_stop(Thread& thread) {
     int status = 0;
     const pid_t got = waitpid(thread.tid, &status, __WALL | WNOHANG);
     if (got == thread.tid) return status;
-    if (got < 0) return thread.state = State::gone, std::nullopt;
-    looks < kSpinsMax ? sched_yield() : usleep(50);
+    if (got < 0) {
+      thread.state = State::gone;
+      return std::nullopt;
+    }
+
+    if (looks < kSpinsMax) {
+      sched_yield();
+    } else {
+      usleep(50);
+    }
+
     if (looks % 16 != 0) continue;
     const char state = thread_state(thread.tid);
     asleep = state == 'S' ? asleep + 1 : 0;
@@ -439,22 +465,29 @@ void VirtualProgram::resume(Thread& thread) {
   for (;;) {
     const int signal = std::exchange(thread.signal, 0);
     if (ptrace(PTRACE_CONT, thread.tid, nullptr, static_cast<std::uintptr_t>(signal)) != 0 && errno == ESRCH &&
-        thread_state(thread.tid) == 0)
-      return void(thread.state = State::gone);
+        thread_state(thread.tid) == 0) {
+      thread.state = State::gone;
+      return;
+    }
+
     const std::optional<int> status = next_stop(thread);
     if (ended() || thread.state == State::gone) return;
     changes_++;
     if (!status) return wait(thread, State::kernel, kForever);
-    if (!go_on_after(thread, *status) || stop_if_overdue()) return;
+    if (!handle_stop(thread, *status) || stop_if_overdue()) return;
   }
 }
 
 /// Handles a status from waitpid. Returns true if the thread can continue immediately.
-bool VirtualProgram::go_on_after(Thread& thread, int status) {
-  if (!WIFSTOPPED(status)) return leave(thread, status), false;
+bool VirtualProgram::handle_stop(Thread& thread, int status) {
+  if (!WIFSTOPPED(status)) {
+    leave(thread, status);
+    return false;
+  }
+
   switch (const int event = status >> 16) {
     case PTRACE_EVENT_SECCOMP: return call(thread);
-    case PTRACE_EVENT_EXEC: return rule_start(thread), true;
+    case PTRACE_EVENT_EXEC: patch_after_exec(thread); return true;
     case PTRACE_EVENT_CLONE:
     case PTRACE_EVENT_FORK:
     case PTRACE_EVENT_VFORK: {
@@ -464,17 +497,21 @@ bool VirtualProgram::go_on_after(Thread& thread, int status) {
       waitpid(static_cast<pid_t>(child), &first, __WALL);
       const auto id = static_cast<pid_t>(child);
       const pid_t simulated = ids_.add(id);
+
       if (event == PTRACE_EVENT_CLONE)
         threads_.push_back({id, thread.process, {simulated, thread.simulated.process, thread.simulated.parent}});
       else
         threads_.push_back({id, id, {simulated, simulated, thread.simulated.process}});
       ready_.push_back(&threads_.back());
+
       if (event != PTRACE_EVENT_VFORK) return true;
       ptrace(PTRACE_CONT, thread.tid, nullptr, nullptr);  // the parent blocks until the child calls exec
-      return wait(thread, State::kernel, kForever), false;
+      wait(thread, State::kernel, kForever);
+      return false;
     }
     default: break;
   }
+
   const int signal = WSTOPSIG(status);
   if (signal == SIGSEGV && read_counter(thread)) return true;
   if (signal != SIGTRAP && signal != (SIGTRAP | 0x80) && status >> 16 == 0) thread.signal = signal;
@@ -486,6 +523,7 @@ void VirtualProgram::leave(Thread& thread, int status) {
   thread.deadline = kForever;
   ids_.remove(thread.simulated.thread);
   if (thread.tid == pid_) return note_end(status);
+
   for (Thread& other : threads_) {  // the kernel signals a thread's exit by changing a futex
     std::uint32_t value = 0;
     if (other.state == State::futex && get(other, other.address, &value, sizeof value) && value != other.expected)
@@ -507,11 +545,14 @@ bool VirtualProgram::call(Thread& thread) {
     case SYS_openat:
     case SYS_readlink:
     case SYS_readlinkat: return call_with_path(thread, all);
-    case SYS_sched_yield: return answer(thread, all, 0), ready_.push_back(&thread), false;
-    case SYS_getrandom: return answer_randomly(thread, all, all.rdi, all.rsi), true;
-    case SYS_getpid: return answer(thread, all, thread.simulated.process), true;
-    case SYS_gettid: return answer(thread, all, thread.simulated.thread), true;
-    case SYS_getppid: return answer(thread, all, thread.simulated.parent), true;
+    case SYS_sched_yield:
+      answer(thread, all, 0);
+      ready_.push_back(&thread);
+      return false;
+    case SYS_getrandom: answer_randomly(thread, all, all.rdi, all.rsi); return true;
+    case SYS_getpid: answer(thread, all, thread.simulated.process); return true;
+    case SYS_gettid: answer(thread, all, thread.simulated.thread); return true;
+    case SYS_getppid: answer(thread, all, thread.simulated.parent); return true;
     case SYS_fcntl:
       if (all.rsi == F_SETFL && source_of(thread, all.rdi) == Source::input) input_waits_ = (all.rdx & O_NONBLOCK) == 0;
       return true;
@@ -539,32 +580,46 @@ VirtualProgram::Source VirtualProgram::source_of(const Thread& thread, std::uint
 bool VirtualProgram::call_read(Thread& thread, const Registers& all) {
   const Source source = source_of(thread, all.rdi);
   if (source == Source::random) {
-    if (all.orig_rax == SYS_read) return answer_randomly(thread, all, all.rsi, all.rdx), true;
-    iovec first{};  // a read may be short
+    if (all.orig_rax == SYS_read) {
+      answer_randomly(thread, all, all.rsi, all.rdx);
+      return true;
+    }
+
+    iovec first{};  // a read may be short, so only the first buffer that is not empty is filled
     for (std::uint64_t i = 0; i < std::min<std::uint64_t>(all.rdx, IOV_MAX) && first.iov_len == 0; i++)
       get(thread, all.rsi + i * sizeof first, &first, sizeof first);
-    return answer_randomly(thread, all, reinterpret_cast<std::uint64_t>(first.iov_base), first.iov_len), true;
+    answer_randomly(thread, all, reinterpret_cast<std::uint64_t>(first.iov_base), first.iov_len);
+    return true;
   }
-  if (source == Source::other || !has_heard_all()) return true;
-  if (!input_waits_ && (++thread.looks <= kLooksMax || !ready_.empty())) return true;
-  return wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait), false;
+
+  if (source == Source::other || !has_read_all_input()) return true;
+  if (!input_waits_ && (++thread.looks <= kEmptyPollsMax || !ready_.empty())) return true;
+  wait(thread, State::input, input_waits_ ? kForever : now_ + kShortWait);
+  return false;
 }
 
 void VirtualProgram::answer_randomly(const Thread& thread, const Registers& all, std::uint64_t address,
                                      std::size_t count) {
   std::string bytes(std::min(count, kRandomBytesMax), '\0');
-  for (char& byte : bytes) byte = static_cast<char>(chance_.next());
+  for (char& byte : bytes) byte = static_cast<char>(random_.next());
   answer(thread, all,
          put(thread, address, bytes.data(), bytes.size()) ? static_cast<std::int64_t>(bytes.size()) : -EFAULT);
 }
 
-/// Lets the system call run to its end. False if the thread has ended or blocks in it.
+/// Lets the system call run to its end. Returns false if the thread has ended or blocks in it.
 bool VirtualProgram::complete_call(Thread& thread) {
   ptrace(PTRACE_SYSCALL, thread.tid, nullptr, nullptr);
   const std::optional<int> status = next_stop(thread);
   if (ended() || thread.state == State::gone) return false;
-  if (!status) return wait(thread, State::kernel, kForever), false;
-  if (!WIFSTOPPED(*status)) return leave(thread, *status), false;
+
+  if (!status) {
+    wait(thread, State::kernel, kForever);
+    return false;
+  }
+  if (!WIFSTOPPED(*status)) {
+    leave(thread, *status);
+    return false;
+  }
   return true;
 }
 
@@ -575,34 +630,47 @@ bool VirtualProgram::call_with_id(Thread& thread, const Registers& all) {
     const auto id = static_cast<pid_t>(argument);
     if (ids_.real(id) != id) argument = static_cast<std::uint64_t>(ids_.real(id));
   };
+
   if (is_among(kIdFirst, all)) translate(changed.rdi);
   if (is_among(kIdSecond, all)) translate(changed.rsi);
   if (changed.rdi == all.rdi && changed.rsi == all.rsi) return true;
+
   set(thread, changed);
   if (!complete_call(thread)) return false;
+
   changed = registers(thread);
-  changed.rdi = all.rdi, changed.rsi = all.rsi;
-  return set(thread, changed), true;
+  changed.rdi = all.rdi;
+  changed.rsi = all.rsi;
+  set(thread, changed);
+  return true;
 }
 
 bool VirtualProgram::call_with_path(Thread& thread, const Registers& all) {
   constexpr std::size_t kPageBytes = 4096;
   const bool relative_to_folder = all.orig_rax == SYS_openat || all.orig_rax == SYS_readlinkat;
   const std::uint64_t address = relative_to_folder ? all.rsi : all.rdi;
+
   std::string path;
   while (path.find('\0') == std::string::npos && path.size() < PATH_MAX) {  // the next page may not be mapped
     const std::uint64_t from = address + path.size();
     path += memory(thread, from, kPageBytes - from % kPageBytes).bytes;
   }
   path = path.substr(0, path.find('\0'));
+
   // The JVM locks a file there that is named after its process ID. Concurrent runs with one seed would collide.
-  if (path.starts_with("/tmp/hsperfdata_")) return answer(thread, all, -EACCES), true;
+  if (path.starts_with("/tmp/hsperfdata_")) {
+    answer(thread, all, -EACCES);
+    return true;
+  }
+
   if (all.orig_rax == SYS_open) report_open(thread, AT_FDCWD, path, all.rsi);
   if (all.orig_rax == SYS_openat) report_open(thread, static_cast<int>(all.rdi), path, all.rdx);
+
   const std::string real = path.starts_with("/proc/") ? ids_.real_path(path) : path;
   if (real == path || !put(thread, address, real.c_str(), real.size() + 1)) return true;
   if (!complete_call(thread)) return false;
-  return put(thread, address, path.c_str(), path.size() + 1), true;
+  put(thread, address, path.c_str(), path.size() + 1);
+  return true;
 }
 
 /// The path is relative to the program's open folder `folder`.
@@ -620,21 +688,27 @@ void VirtualProgram::report_open(const Thread& thread, int folder, std::filesyst
 bool VirtualProgram::call_clock(Thread& thread, const Registers& all) {
   const std::int64_t shown = clock_.look();
   const std::int64_t of_day = clock_.epoch() + shown;
+
   if (all.orig_rax == SYS_time) {
     const std::int64_t value = of_day / kSecond;
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
-    return answer(thread, all, value), true;
+    answer(thread, all, value);
+    return true;
   }
+
   if (all.orig_rax == SYS_gettimeofday) {
     const timeval value{of_day / kSecond, of_day % kSecond / 1000};
     if (all.rdi != 0) put(thread, all.rdi, &value, sizeof value);
-    return answer(thread, all, 0), true;
+    answer(thread, all, 0);
+    return true;
   }
+
   const bool day = all.rdi == CLOCK_REALTIME || all.rdi == CLOCK_REALTIME_COARSE || all.rdi == CLOCK_TAI;
   const std::int64_t read = day ? of_day : kBooted + shown;
   const timespec value{read / kSecond, read % kSecond};
   put(thread, all.rsi, &value, sizeof value);
-  return answer(thread, all, 0), true;
+  answer(thread, all, 0);
+  return true;
 }
 
 bool VirtualProgram::call_sleep(Thread& thread, const Registers& all) {
@@ -646,8 +720,10 @@ bool VirtualProgram::call_sleep(Thread& thread, const Registers& all) {
     thread.follows_wall = (all.rsi & TIMER_ABSTIME) != 0 && all.rdi == CLOCK_REALTIME;
     deadline = all.rsi & TIMER_ABSTIME ? until(given, thread.follows_wall) : after(given);
   }
+
   answer(thread, all, 0);
-  return wait(thread, State::sleep, deadline), false;
+  wait(thread, State::sleep, deadline);
+  return false;
 }
 
 bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
@@ -655,7 +731,11 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
   if (operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET) {
     std::uint32_t value = 0;
     get(thread, all.rdi, &value, sizeof value);
-    if (value != static_cast<std::uint32_t>(all.rdx)) return answer(thread, all, -EAGAIN), true;
+    if (value != static_cast<std::uint32_t>(all.rdx)) {
+      answer(thread, all, -EAGAIN);
+      return true;
+    }
+
     const std::int64_t given = span(thread, all.r10);
     thread.address = all.rdi;
     thread.expected = value;
@@ -664,12 +744,19 @@ bool VirtualProgram::call_futex(Thread& thread, const Registers& all) {
     wait(thread, State::futex, operation == FUTEX_WAIT ? after(given) : until(given, all.rsi & FUTEX_CLOCK_REALTIME));
     return false;
   }
-  if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET)
-    return answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx))), true;
+
+  if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
+    answer(thread, all, wake_waiters(thread, all, all.rdi, static_cast<std::int32_t>(all.rdx)));
+    return true;
+  }
+
   // The other operations wake some waiters and requeue others. Waking all is safe, because futexes allow spurious
   // wake-ups.
   const std::int64_t woken = wake_waiters(thread, all, all.rdi, INT32_MAX);
-  if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) return answer(thread, all, woken), true;
+  if (operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE) {
+    answer(thread, all, woken);
+    return true;
+  }
   wake_waiters(thread, all, all.r8, INT32_MAX);
   return true;
 }
@@ -712,20 +799,24 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
   } else if (!ready_.empty()) {
     ready_.push_back(&thread);  // yield, because another thread may produce the awaited event
     return false;
-  } else if (++thread.looks <= kLooksMax) {
+  } else if (++thread.looks <= kEmptyPollsMax) {
     return true;
   } else {
     given = kShortWait;
   }
+
   if (thread.deadline == kForever) thread.deadline = after(given);
   const bool epoll = all.orig_rax != SYS_poll && all.orig_rax != SYS_ppoll && all.orig_rax != SYS_select &&
                      all.orig_rax != SYS_pselect6;
   if (epoll) thread.events = Borrowed(thread.process, static_cast<int>(all.rdi));
-  if (!thread.events) return ask(thread, all);
+  if (!thread.events) return poll_once(thread, all);
+
   if (!thread.events.has_something()) {
     thread.asked = changes_;
-    return wait(thread, State::poll, thread.deadline), false;
+    wait(thread, State::poll, thread.deadline);
+    return false;
   }
+
   thread.events = {};
   thread.deadline = kForever;
   return true;
@@ -733,7 +824,7 @@ bool VirtualProgram::call_poll(Thread& thread, const Registers& all) {
 
 /// Executes a polling call with a timeout of 0. If it finds nothing, the thread waits in simulated time. Returns true
 /// if the thread can continue immediately.
-bool VirtualProgram::ask(Thread& thread, const Registers& all) {
+bool VirtualProgram::poll_once(Thread& thread, const Registers& all) {
   constexpr std::uint64_t kBelowStack = 256;  // beyond the red zone of the stack
   std::vector<Memory> sets;                   // copies of the descriptor sets, which select overwrites
   Registers once = all;
@@ -743,6 +834,7 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
     argument = spare->address;
     put(thread, {spare->address, std::string(sizeof(timespec), '\0')});
   };
+
   switch (static_cast<long>(all.orig_rax)) {
     case SYS_poll: once.rdx = 0; break;
     case SYS_epoll_wait:
@@ -754,22 +846,31 @@ bool VirtualProgram::ask(Thread& thread, const Registers& all) {
       for (const std::uint64_t set : {all.rsi, all.rdx, all.r10})
         if (set != 0) sets.push_back(memory(thread, set, (std::min(all.rdi, kFilesMax) + 63) / 64 * 8));
   }
+
   set(thread, once);
   if (!complete_call(thread)) return false;
   if (spare) put(thread, *spare);
+
   const Registers found = registers(thread);
   Registers back = all;
-  back.rax = found.rax, back.rip = found.rip, back.rcx = found.rcx, back.r11 = found.r11, back.orig_rax = ~0ull;
+  back.rax = found.rax;
+  back.rip = found.rip;
+  back.rcx = found.rcx;
+  back.r11 = found.r11;
+  back.orig_rax = ~0ull;
   if (found.rax != 0 || thread.deadline <= now_) {
     thread.deadline = kForever;
-    return set(thread, back), true;
+    set(thread, back);
+    return true;
   }
+
   for (const Memory& files : sets) put(thread, files);
   thread.again = back;
   thread.again.rip -= 2;  // the instruction that made the call
   thread.again.rax = all.orig_rax;
   thread.asked = changes_;
-  return wait(thread, State::poll, thread.deadline), false;
+  wait(thread, State::poll, thread.deadline);
+  return false;
 }
 
 /// Emulates rdtsc and rdtscp, which programs use as a clock or a random seed. Returns false if another instruction
@@ -780,6 +881,7 @@ bool VirtualProgram::read_counter(Thread& thread) {
   get(thread, all.rip, code, sizeof code);
   const bool with_processor = code[0] == 0x0f && code[1] == 0x01 && code[2] == 0xf9;
   if (!with_processor && (code[0] != 0x0f || code[1] != 0x31)) return false;
+
   const auto value = static_cast<std::uint64_t>(kBooted + clock_.look());
   all.rip += with_processor ? 3 : 2;
   all.rax = value & 0xffffffff;
@@ -791,9 +893,10 @@ bool VirtualProgram::read_counter(Thread& thread) {
 
 /// Patches the auxiliary vector after an exec. It replaces the 16 bytes of AT_RANDOM, and redirects the vDSO's clocks
 /// to the ClockPage. If that fails it hides the vDSO, so that the program reads clocks with system calls.
-void VirtualProgram::rule_start(const Thread& thread) {
+void VirtualProgram::patch_after_exec(const Thread& thread) {
   if (std::error_code failed; on_program_opens_file)
     on_program_opens_file(std::filesystem::read_symlink(fmt::format("/proc/{}/exe", thread.tid), failed), false);
+
   std::uint64_t at = registers(thread).rsp, word = 0;
   get(thread, at, &word, sizeof word);
   at += 8 * (word + 2);  // skip argc, argv and its terminating null
@@ -801,6 +904,7 @@ void VirtualProgram::rule_start(const Thread& thread) {
     if (!get(thread, at, &word, sizeof word)) return;
     at += 8;
   } while (word != 0);
+
   for (;; at += 16) {
     std::uint64_t pair[2] = {};
     if (!get(thread, at, pair, sizeof pair) || pair[0] == AT_NULL) return;
@@ -808,7 +912,7 @@ void VirtualProgram::rule_start(const Thread& thread) {
       pair[0] = AT_IGNORE;
       put(thread, at, pair, sizeof pair);
     } else if (pair[0] == AT_RANDOM) {
-      const std::uint64_t words[2] = {chance_.next(), chance_.next()};
+      const std::uint64_t words[2] = {random_.next(), random_.next()};
       put(thread, pair[1], words, sizeof words);
     }
   }
@@ -819,17 +923,17 @@ void VirtualProgram::reap() {
   for (auto thread = threads_.rbegin(); thread != threads_.rend(); ++thread) {
     if (thread->state == State::gone) continue;
     kill(thread->tid, SIGKILL);  // it may have left the process group
-    see_off(thread->tid);
+    reap_killed(thread->tid);
     thread->state = State::gone;
   }
 }
 
 }  // namespace
 
-bool can_rule_time() {
+bool can_simulate_time() {
   static const bool can = [] {
     const pid_t child = fork();
-    if (child == 0) _exit(submit() ? 0 : 1);
+    if (child == 0) _exit(enter_tracing() ? 0 : 1);
     int status = 0;
     if (child < 0 || waitpid(child, &status, __WALL) != child) return false;
     if (WIFSTOPPED(status)) {
@@ -853,7 +957,7 @@ std::unique_ptr<Program> start_virtual_program(const ProgramCommand& command) {
 
 namespace conclave {
 
-bool can_rule_time() {
+bool can_simulate_time() {
   return false;
 }
 std::unique_ptr<Program> start_virtual_program(const ProgramCommand&) {

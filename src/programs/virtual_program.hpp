@@ -1,6 +1,6 @@
-// A program in simulated time: its clocks, sleeps and timeouts are the simulator's, and so is its chance. One thread of
-// it runs at a time, until it waits for something. On Linux for x86-64, by ptrace and a filter of system calls; nothing
-// is asked of the program.
+// A program in simulated time: its clocks, sleeps, timeouts and random numbers are the simulator's. One of its threads
+// runs at a time, until it waits. This works on Linux for x86-64, through ptrace and a filter of system calls, and
+// needs no change of the program.
 #pragma once
 
 #include <sys/types.h>
@@ -16,9 +16,9 @@
 namespace conclave {
 
 /// Whether this machine lets a program be put into simulated time.
-bool can_rule_time();
+bool can_simulate_time();
 
-/// Starts a program in simulated time. Requires can_rule_time(). Throws UserError if it cannot be started.
+/// Starts a program in simulated time. Requires can_simulate_time(). Throws UserError if it cannot be started.
 std::unique_ptr<Program> start_virtual_program(const ProgramCommand& command);
 
 }  // namespace conclave

@@ -20,11 +20,14 @@ class OperationFaults {
   explicit OperationFaults(const Roster& roster) : roster_(&roster), timeline_(roster) {}
 
   void observe(const Event& event) {
-    if (event.kind != EventKind::sent) return void(timeline_.observe(event));
+    if (event.kind != EventKind::sent) {
+      timeline_.observe(event);
+      return;
+    }
     if (event.peer != kNobody && event.record->innermost().as<NodeMessage>()) last_receiver_[event.agent] = event.peer;
   }
 
-  /// For the client's latest operation, which was open during this period.
+  /// Whether a fault excuses the client's latest operation, which was open during this period.
   bool excuses(AgentId client, TimeWindow during) const {
     const auto is_faulty = [&](AgentId agent) {
       return roster_->excuses(agent, during) || timeline_.was_down(agent, during);

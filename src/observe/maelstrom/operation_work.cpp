@@ -13,7 +13,10 @@ const EventWork& operations_of_run(const RunFacts& facts) {
   return facts.work->source<OperationWork>(facts);
 }
 
-const bool registered = (event_work_kinds().push_back({.family = "maelstrom", .source = operations_of_run}), true);
+const bool registered = [] {
+  event_work_kinds().push_back({.family = "maelstrom", .source = operations_of_run});
+  return true;
+}();
 
 }  // namespace
 
@@ -27,6 +30,7 @@ OperationWork::OperationWork(const RunFacts& facts)
 void OperationWork::observe(const Event& event) {
   faults_.observe(event);
   if (event.kind != EventKind::emitted) return;
+
   final_reads_.observe(event);
   if (const auto* begun = event.record->as<OperationBegun>()) {
     operations_.start({index(event.agent), begun->process},

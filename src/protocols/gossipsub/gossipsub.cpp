@@ -27,6 +27,7 @@
 #include <vector>
 
 #include "core/assert.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/promises.hpp"
 #include "core/reporting.hpp"
 #include "protocols/gossipsub/mesh.hpp"
@@ -60,6 +61,7 @@ class GossipSub final : public Dissemination {
   void on_start(const View& view, Outbox& out) override {
     const std::uint64_t phase = random().below(static_cast<std::uint64_t>(options_.heartbeat.count())) + 1;
     out.set_timer(timer(kHeartbeat), Duration(static_cast<std::int64_t>(phase)));
+
     // The rest matters only after a restart with state, which has lost the timers.
     mesh_.reconnect(context(view, out));
     for (const auto& [number, message] : delays_.all()) out.set_timer(timer(kDelay, number), delay(view, message.from));
@@ -79,12 +81,18 @@ class GossipSub final : public Dissemination {
     if (from != id.origin) mesh_.heard(from);
     std::vector<AgentId> asked = requests_.complete(id);
     if (options_.idontwant && is_large(copy)) send_idontwant(id, from, std::move(asked), out);
-    options_.validation_delay > Duration::zero() ? hold(view, from, copy, out) : accept(view, from, copy, out);
+
+    if (options_.validation_delay > Duration::zero())
+      hold(view, from, copy, out);
+    else
+      accept(view, from, copy, out);
   }
 
   void spread(const View& view, AgentId from, const GossipCopy& copy, Outbox& out) override {
-    const bool delayed = from == view.self && options_.publish_delay > Duration::zero();
-    delayed ? hold(view, from, copy, out) : route(view, from, copy, out);
+    if (from == view.self && options_.publish_delay > Duration::zero())
+      hold(view, from, copy, out);
+    else
+      route(view, from, copy, out);
   }
 
   void on_duplicate(const View&, AgentId from, const GossipId& id, Outbox& out) override {
@@ -94,15 +102,15 @@ class GossipSub final : public Dissemination {
   }
 
   void on_control(const View& view, AgentId from, const Record& message, Outbox& out) override {
-    dispatch<GossipIHave, GossipSubIDontWant, GossipIWant, GossipSubGraft, GossipSubGraftAck, GossipSubPrune>(
-        message, Overload{[&](const GossipIHave& ihave) { on_ihave(view, from, ihave, out); },
-                          [&](const GossipSubIDontWant& idontwant) { on_idontwant(from, idontwant.id, out); },
-                          [&](const GossipIWant& iwant) { on_iwant(view, from, iwant, out); },
-                          [&](const GossipSubGraft&) { on_graft(view, from, out); },
-                          [&](const GossipSubGraftAck&) { on_graft_ack(view, from, out); },
-                          [&](const GossipSubPrune& prune) {
-                            if (is_neighbour(from)) mesh_.on_prune(context(view, out), from, prune.backoff);
-                          }});
+    dispatch_to(
+        message, [&](const GossipIHave& ihave) { on_ihave(view, from, ihave, out); },
+        [&](const GossipSubIDontWant& idontwant) { on_idontwant(from, idontwant.id, out); },
+        [&](const GossipIWant& iwant) { on_iwant(view, from, iwant, out); },
+        [&](const GossipSubGraft&) { on_graft(view, from, out); },
+        [&](const GossipSubGraftAck&) { on_graft_ack(view, from, out); },
+        [&](const GossipSubPrune& prune) {
+          if (is_neighbour(from)) mesh_.on_prune(context(view, out), from, prune.backoff);
+        });
   }
 
   void on_timer(const View& view, TimerKey key, Outbox& out) override {
@@ -151,7 +159,10 @@ class GossipSub final : public Dissemination {
   void end_delay(const View& view, std::uint64_t number, Outbox& out) {
     const auto message = delays_.take(number);
     if (!message) return;
-    message->own ? route(view, message->from, message->copy, out) : accept(view, message->from, message->copy, out);
+    if (message->own)
+      route(view, message->from, message->copy, out);
+    else
+      accept(view, message->from, message->copy, out);
   }
 
   // Forwarding.
@@ -160,6 +171,7 @@ class GossipSub final : public Dissemination {
     // A message that comes before the first heartbeat must not find an empty mesh.
     if (!std::exchange(joined_, true)) mesh_.fill(context(view, out));
     cache_.put(copy);
+
     const GossipId& id = id_of(copy);
     const bool floods = from == view.self && options_.flood_publish;
     const std::uint32_t flooded = floods ? flood_fanout(copy) : 0;
@@ -171,6 +183,7 @@ class GossipSub final : public Dissemination {
     for (const GossipSubMesh::Link& link : mesh_.links())
       if (link.peer != from && link.peer != id.origin) receivers.push_back(link.peer);
     holders_.exclude(id, receivers);
+
     send_copies(view, copy, std::move(receivers), out);
     if (floods) send_copies(view, copy, sample_outside_mesh(flooded), out);
   }
@@ -187,8 +200,10 @@ class GossipSub final : public Dissemination {
   void send_copies(const View& view, const GossipCopy& copy, std::vector<AgentId> receivers, Outbox& out) {
     if (bounds_outbound()) std::erase_if(receivers, [&](AgentId peer) { return !enqueue(view, copy, peer, out); });
     if (receivers.empty()) return;
+
     const bool at_once = !is_large(copy) || (view.has_connections() && !withdraws());
     if (at_once || queue_.has_room(view, copy, receivers.size())) return out.multicast(std::move(receivers), copy);
+
     shuffle_front(std::span(receivers), receivers.size(), random());
     if (queue_.empty()) wait_for_link(out);
     if (queue_.full()) limits_.reached(GossipSubLimit::send_queue, out);
@@ -214,14 +229,16 @@ class GossipSub final : public Dissemination {
 
   // IDONTWANT.
 
-  /// To the mesh, and to the peers that were asked for the message.
+  /// Sends IDONTWANT to the mesh and to `receivers`, the peers that were asked for the message.
   void send_idontwant(const GossipId& id, AgentId from, std::vector<AgentId> receivers, Outbox& out) const {
     std::erase_if(receivers, [&](AgentId peer) { return mesh_.contains(peer); });
     receivers.reserve(receivers.size() + mesh_.links().size());
     for (const GossipSubMesh::Link& link : mesh_.links()) receivers.push_back(link.peer);
+
     std::erase(receivers, from);
     if (receivers.empty()) return;
     std::ranges::sort(receivers);
+
     GossipSubIDontWant idontwant;
     idontwant.id = id;
     out.multicast(std::move(receivers), share(std::move(idontwant)));
@@ -230,7 +247,10 @@ class GossipSub final : public Dissemination {
   void on_idontwant(AgentId from, const GossipId& id, Outbox& out) {
     mesh_.heard(from);
     if (!options_.idontwant) return;
-    !seen(id) || delays_.contains(id) ? note_holder(id, from, out) : withdraw(id, from);
+    if (!seen(id) || delays_.contains(id))
+      note_holder(id, from, out);
+    else
+      withdraw(id, from);
   }
 
   void withdraw(const GossipId& id, AgentId peer) {
@@ -260,11 +280,14 @@ class GossipSub final : public Dissemination {
     joined_ = true;
     limits_.on_heartbeat();
     mesh_.maintain(context(view, out));
+
     if (std::vector<GossipId> ids = cache_.recent_ids(options_.mcache_gossip, limits_, out); !ids.empty())
       advertise(std::move(ids), sample_outside_mesh(gossip_fanout()), out);
+
     cache_.shift(options_.mcache_len);
     holders_.on_heartbeat();
     outbound_.on_heartbeat(view);
+
     out.set_timer(timer(kHeartbeat), options_.heartbeat);
   }
 
@@ -277,11 +300,12 @@ class GossipSub final : public Dissemination {
     return std::min(outside_mesh(), std::max(options_.d_lazy, share_of_peers));
   }
 
-  /// A uniform sample in ascending order: Knuth's selection sampling. Requires count <= outside_mesh().
+  /// Returns a uniform sample in ascending order, by Knuth's selection sampling. Requires count <= outside_mesh().
   std::vector<AgentId> sample_outside_mesh(std::uint32_t count) {
     CONCLAVE_ASSERT(count <= outside_mesh());
     std::vector<AgentId> chosen;
     chosen.reserve(count);
+
     const std::span<const GossipSubMesh::Link> links = mesh_.links();
     auto link = links.begin();
     for (std::uint32_t position = 0, left = outside_mesh(); chosen.size() < count; position++) {
@@ -321,6 +345,7 @@ class GossipSub final : public Dissemination {
         case too_many_advertisers: limits_.reached(GossipSubLimit::advertisers, out); break;
       }
     }
+
     if (wanted.empty()) return;
     request(from, std::move(wanted), out);
     if (!timer_is_set) out.set_timer(timer(kIWantTimeout), view.backlog() + options_.iwant_timeout);

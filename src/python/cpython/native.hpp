@@ -25,7 +25,7 @@ struct Call {
   std::span<const Py> positional;
   Py keywords;  ///< null, or a tuple of names, whose values follow the positional ones
 
-  /// Calls use(name, value) for each.
+  /// Calls use(name, value) for each keyword.
   template <class Use>
   void for_keywords(const Use& use) const {
     const Py* values = positional.data() + positional.size();
@@ -40,7 +40,8 @@ template <class Work>
 Py result_for_python(const Work& work) {
   try {
     if constexpr (std::is_void_v<decltype(work())>) {
-      return work(), none().release();
+      work();
+      return none().release();
     } else {
       return Object(to_python(work())).release();
     }

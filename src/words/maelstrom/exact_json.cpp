@@ -69,8 +69,15 @@ bool has_wide_integer(const nlohmann::json& value) {
 }
 
 void append_exact(const nlohmann::json& value, std::string& out) {
-  if (value.is_binary()) return void(out.append(value.get_binary().begin(), value.get_binary().end()));
-  if (!value.is_structured()) return void(out += json_line(value));
+  if (value.is_binary()) {
+    out.append(value.get_binary().begin(), value.get_binary().end());
+    return;
+  }
+  if (!value.is_structured()) {
+    out += json_line(value);
+    return;
+  }
+
   out += value.is_object() ? '{' : '[';
   for (auto element = value.begin(); element != value.end(); ++element) {
     if (element != value.begin()) out += ',';
@@ -86,6 +93,7 @@ nlohmann::json parse_exact_json(std::string_view text) {
   const JsonScan scan = scan_json(text);
   if (scan.too_deep) return nlohmann::json::value_t::discarded;
   if (scan.wide_integers.empty()) return parse_json<nlohmann::json>(text, BadJson::discarded);
+
   std::string marked;
   const char* copied = text.data();
   for (const std::string_view digits : scan.wide_integers) {
@@ -93,6 +101,7 @@ nlohmann::json parse_exact_json(std::string_view text) {
     copied = digits.data() + digits.size();
   }
   marked.append(copied, text.data() + text.size());
+
   nlohmann::json value = parse_json<nlohmann::json>(marked, BadJson::discarded);
   restore_wide_integers(value);
   return value;

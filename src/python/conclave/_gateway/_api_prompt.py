@@ -1,4 +1,8 @@
-"""The length of a prompt, and the prefixes of it that a provider can cache."""
+"""The length of a prompt, and the prefixes of it that a provider can cache.
+
+The prompt includes the JSON of `tools`, of tool calls and of the output's schema, and every text within its messages and items,
+such as documents and search results.
+"""
 
 import collections
 import hashlib
@@ -7,7 +11,7 @@ from typing import Any, Iterator, NamedTuple
 
 from ._api_request import Json, compact
 
-BILLED_REPLIES_MAX = 100_000  # of one gateway
+BILLED_REPLIES_MAX = 100_000  # that one gateway remembers
 CACHE_STEP_TOKENS = 128
 LOOKBACK_BLOCKS = 20
 MARKER = "cache_control"
@@ -21,7 +25,7 @@ Prefix = tuple[int, int]  # a hash, and the number of characters
 
 
 class Block(NamedTuple):
-    context: object  # distinguishes it besides its text, and takes no tokens
+    context: object  # also distinguishes the block, but takes no tokens
     text: str
     marked: bool
 
@@ -41,7 +45,9 @@ def _texts_below(value: Any) -> str:
     if isinstance(value, dict):
         value = [] if value.get("type") in OPAQUE_PARTS else [
             each for name, each in value.items() if name not in _FREE_FIELDS and not name.endswith("_id")]
-    return value if isinstance(value, str) else "".join(map(_texts_below, value)) if isinstance(value, list) else ""
+    if isinstance(value, str):
+        return value
+    return "".join(map(_texts_below, value)) if isinstance(value, list) else ""
 
 
 def _part_text(part: Json) -> str:
@@ -109,7 +115,7 @@ def characters_of(message: Json) -> int:
 
 
 def all_prefixes(blocks: list[Block], step: int | None = None) -> Iterator[Prefix]:
-    """One ends with each block, and one at each multiple of `step` characters."""
+    """Yields a prefix that ends with each block, and one at each multiple of `step` characters."""
     hashed, before = hashlib.blake2b(digest_size=6), 0
     for block in blocks:
         hashed.update(json.dumps(block.context, sort_keys=True).encode())
@@ -121,7 +127,7 @@ def all_prefixes(blocks: list[Block], step: int | None = None) -> Iterator[Prefi
 
 
 def marked_prefixes(blocks: list[Block]) -> tuple[list[Prefix], list[Prefix]]:
-    """Those that a call only reads, because they end shortly before a marker, and those that it also writes."""
+    """The prefixes that a call only reads, because they end shortly before a marker, and those that it also writes."""
     prefixes, marked = list(all_prefixes(blocks)), [at for at, block in enumerate(blocks) if block.marked]
     read = {at for marker in marked for at in range(max(0, marker - LOOKBACK_BLOCKS + 1), marker)}
     return [prefixes[at] for at in sorted(read)], [prefixes[at] for at in marked]

@@ -23,9 +23,11 @@ def unsimulated(body: Json, counts_prompt: bool) -> Iterator[str]:
     for owner, name in (("output_config", "effort"), ("text", "verbosity")):
         if isinstance(body.get(owner), dict) and body[owner].get(name):
             yield f"the parameter `{owner}.{name}`"
+
     for tool in body.get("tools") or ():
         if tool.get("type", "function") != "function" and "input_schema" not in tool:
             yield f"calls of tools of the type `{_shown(tool['type'])}`"
+
     if counts_prompt:
         markers = [{MARKER: each.get(MARKER)} for each in (body, *(body.get("tools") or ()))]
         yield from _in_prompt([markers, *map(body.get, ("system", "messages", "input"))])
@@ -40,8 +42,10 @@ def _in_prompt(value: Any) -> Iterator[str]:
         if isinstance(marker := value.get(MARKER), dict) and marker.get("ttl") not in (None, "5m"):
             yield f"`ttl: {_shown(marker['ttl'])}` of `{MARKER}`"
         value = list(value.values())
-    for each in value if isinstance(value, list) else ():
-        yield from _in_prompt(each)
+
+    if isinstance(value, list):
+        for each in value:
+            yield from _in_prompt(each)
 
 
 def _shown(name: object) -> str:

@@ -67,7 +67,9 @@ class Workers:
             if not self._most:
                 remark("default_thread_pool", f"functions have waited for one of the {DEFAULT_WORKERS} threads of a default pool, "
                        "whose real size depends on the machine: give a ThreadPoolExecutor `max_workers`")
-            return self._queued.append((functools.partial(_threads.copy_context().run, job), future))
+            self._queued.append((functools.partial(_threads.copy_context().run, job), future))
+            return
+
         is_new = not self._idle
         thread = (self._loop and _threads.Thread(self._loop)) if is_new else self._idle.pop()
         if thread and is_new and self._name_prefix:
@@ -85,7 +87,11 @@ class Workers:
                 self._busy -= 1
             self._idle.append(thread)
             self._finished.notify()
-        return thread.run(work) if thread else work()
+
+        if thread:
+            thread.run(work)
+        else:
+            work()
 
     def shut_down(self, wait: bool, cancel: bool) -> None:
         while cancel and self._queued:
@@ -95,7 +101,7 @@ class Workers:
 
 
 def workers_of(pool: Any) -> Workers:
-    """Those of the running agent."""
+    """The running agent's workers in this pool."""
     loop = _threads.agent_loop()
     state = loop.library_state.setdefault(pool, {}) if loop else vars(pool)
     if "_conclave_workers" not in state:
@@ -115,6 +121,7 @@ def _initialiser(pool: Any) -> Job:
 def _submit(pool: Any, function: Callable[..., Any], /, *arguments: Any, **options: Any) -> _Result:
     if pool._shutdown:
         raise RuntimeError("the executor is shut down, and takes no more functions")
+
     workers = workers_of(pool)
     workers.submitted += 1
     result = _Result(workers.submitted)
@@ -125,6 +132,7 @@ def _submit(pool: Any, function: Callable[..., Any], /, *arguments: Any, **optio
                 result.set_result(function(*arguments, **options))
             except (Exception, SystemExit) as error:
                 result.fail(error)
+
     workers.submit(job, result)
     return result
 
@@ -142,6 +150,7 @@ def patch_thread_pool(cls: Any) -> None:
         construct(pool, DEFAULT_WORKERS if max_workers is None else max_workers, *arguments, **options)
         pool._conclave_most = max_workers
         pool._conclave_name_prefix = arguments[0] if arguments else options.get("thread_name_prefix", "")
+
     cls.__init__, cls.submit, cls.shutdown = initialise, _submit, _shutdown
 
 
@@ -154,5 +163,6 @@ def patch_multiprocessing_pool(module: Any) -> None:
 
     def wait_for_updates(sentinels: Any, notifier: Any, timeout: float | None = None) -> Any:
         return notifier.get() if isinstance(notifier, module.queue.SimpleQueue) else wait(sentinels, notifier, timeout)
+
     module.ThreadPool.__init__, module.ThreadPool._get_sentinels = initialise, staticmethod(list)
     module.Pool._wait_for_updates = staticmethod(wait_for_updates)

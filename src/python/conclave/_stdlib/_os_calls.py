@@ -91,7 +91,9 @@ def dup(descriptor: int) -> int:
 
 def close(descriptor: int) -> None:
     if descriptor >= FIRST_DESCRIPTOR:
-        return socket.socket(fileno=descriptor).close()
+        socket.socket(fileno=descriptor).close()
+        return
+
     _states().pop(descriptor).changed.notify()
     posix.close(descriptor)
 
@@ -100,6 +102,7 @@ def read(descriptor: int, size: int) -> bytes:
     if descriptor >= FIRST_DESCRIPTOR:
         with _socket_at(descriptor) as borrowed:
             return borrowed.recv(size)
+
     end = _states()[descriptor]
     if posix.get_blocking(descriptor):
         _threads.wait_until(end.is_readable, [end.changed], None, "os.read()")
@@ -111,6 +114,7 @@ def write(descriptor: int, data: Any) -> int:
     if descriptor >= FIRST_DESCRIPTOR:
         with _socket_at(descriptor) as borrowed:
             return borrowed.send(data)
+
     end = _states()[descriptor]
     unwritten = content = memoryview(data).cast("B")
     while posix.get_blocking(descriptor) and unwritten:
