@@ -17,8 +17,8 @@ enum class DeviationAct : std::uint8_t {
   lose,      ///< copies to `others` never arrive
   delay,     ///< they arrive later by `by`
   part,      ///< nothing passes between `others` and their far_side()
-  restart,   ///< the agent is off for a time, and keeps what it knew
-  miss,      ///< a Byzantine agent's twin does not hear what `others` say
+  restart,   ///< the agent is off for a time, and keeps its state
+  miss,      ///< a Byzantine agent's twin does not receive the messages of `others`
   tell,      ///< it sends `others` the messages of its twin
   alter,     ///< it changes one field in its messages to `others`
   withhold,  ///< it sends `others` nothing
@@ -45,7 +45,8 @@ enum class DeviationAct : std::uint8_t {
   imitate,        ///< it signs the messages that it receives as its own, and sends them to `others`
 };
 
-/// What an act affects. This decides which fields of a Deviation it uses, and how a scenario writes it.
+/// The part of a run that an act affects. It decides which fields of a Deviation the act uses, and how a scenario
+/// writes the act.
 enum class ActScope : std::uint8_t {
   link,        ///< selected messages from `agent` to `others`
   connection,  ///< the streams of `agent`, at the instant `at`
@@ -70,7 +71,7 @@ struct ActTraits {
   unsigned flags = 0;
 };
 
-/// Indexed by DeviationAct.
+/// The traits of each act, indexed by DeviationAct.
 inline constexpr auto kActTraits = std::to_array<ActTraits>({
     {DeviationAct::lose, ActScope::link, SearchedFault::losses, "slow", ActTraits::kLoses},
     {DeviationAct::delay, ActScope::link, SearchedFault::delays, "slow"},

@@ -53,8 +53,10 @@ std::uint32_t tolerated_by(const GroupSection& group) {
 bool is_transient(const BehaviourCatalog::Chosen& behaviour, Time heal_at) {
   if (fault_class_of(behaviour.name) != FaultClass::benign) return false;
   if (const Value* state = behaviour.options.find("state"); state && state->text == "lost") return false;
+
   const BenignFault kind = traits_of(BehaviourKind::kName, behaviour.name).fault.kind;
   if (kind == BenignFault::slowness || kind == BenignFault::segments) return true;
+
   const Value* when = behaviour.options.find("when");
   const Value* lasts = behaviour.options.find("lasts");
   const Value* write = behaviour.options.find("after_write");
@@ -94,19 +96,22 @@ std::uint64_t heaviest_weight(const Adversary& adversary, std::uint32_t count) {
 void limit_stake(const AdversaryOptions& options, Adversary& adversary) {
   const Group& group = adversary.group;
   StakeBudget& budget = *adversary.stake;
+
   adversary.f = most_within(group, {group.agents.begin(), group.agents.end()}, budget.tolerated);
   if (options.byzantine) return void(budget.byzantine = heaviest_weight(adversary, adversary.byzantine));
+
   if (!tolerates_only_crashes(group)) budget.byzantine = budget.tolerated - std::min(budget.tolerated, budget.faulty);
   std::erase_if(adversary.candidates,
                 [&](AgentId id) { return group.stake->weight(group.agents.rank(id)) > budget.byzantine; });
   adversary.byzantine = most_within(group, adversary.candidates, budget.byzantine);
 }
 
-/// The same for a group with a plan.
+/// Limits the Byzantine agents by what the group's plan tolerates, unless the user gives their number.
 void limit_to_plan(const AdversaryOptions& options, Adversary& adversary) {
   const AgentSet members = set_of(adversary.group.agents);
   adversary.f = PlanBudget{adversary.group}.most_of(members);
   if (options.byzantine) return adversary.plan.reset();
+
   const PlanBudget& budget = *adversary.plan;
   std::erase_if(adversary.candidates, [&](AgentId id) { return !budget.tolerates(only(id)); });
   adversary.byzantine = tolerates_only_crashes(adversary.group) ? 0 : budget.most_of(members & ~budget.faulty);
@@ -129,11 +134,14 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
   }
   for (const OutageSection& outage : scenario.outages)
     if (outage.link && (!outage.until || Time(*outage.until) > adversary.heal_at)) unknown++;
+
   adversary.faulty = static_cast<std::uint32_t>(std::popcount(known)) + unknown;
   for (const AgentId id : adversary.group.agents)
     if ((known & only(id)) == 0) adversary.candidates.push_back(id);
+
   if (adversary.group.plan) return void(adversary.plan = {adversary.group, known, unknown});
   if (!adversary.group.stake) return;
+
   const std::uint64_t weight = weight_where(adversary.group, [&](AgentId id) { return (known & only(id)) != 0; });
   adversary.stake = {.tolerated = tolerated_stake(adversary.group),
                      .faulty = weight + heaviest_weight(adversary, unknown)};
@@ -165,7 +173,8 @@ LinkAssumption assumed_links(const Scenario& scenario) {
   return links;
 }
 
-/// No check applies to a Byzantine agent, so it is not worth stopping.
+/// The agents that the scenario does not make Byzantine. No check applies to the others, so they are not worth
+/// stopping.
 AgentSet truthful_agents(const Roster& roster) {
   AgentSet agents = 0;
   for (const AgentId id : AgentRange{agent(0), roster.size()})
@@ -183,7 +192,7 @@ AgentSet sound_relays_of(const Scenario& scenario) {
   return agents;
 }
 
-/// The agents that a crash can still take away.
+/// The agents that a search may still crash.
 AgentSet crash_candidates(const Scenario& scenario) {
   AgentSet agents = truthful_agents(scenario.roster);
   for (const BehaviourFault& fault : scenario.faults)
@@ -227,12 +236,14 @@ std::map<std::string, std::uint32_t> stated_crashes(const Scenario& scenario, co
     if (!count)
       throw UserError(fmt::format("--crashes: found `{}`, expected a group and a number, such as `{}=1`", given,
                                   attacked_group(scenario, "").name));
+
     const GroupSection& group = named_group(scenario, given.substr(0, sign), "--crashes");
     if (*count > group.count)
       throw UserError(
           fmt::format("--crashes: found `{}`, but the group has {}", given, counted(group.count, "member")));
     stated[group.name] = *count;
   }
+
   if (!stated.empty() && options.leaves_out(SearchedFault::permanent_crashes))
     throw UserError("--crashes and --without permanent_crashes exclude each other");
   return stated;
@@ -245,6 +256,7 @@ std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const Adversary
     const Group& group = *scenario.roster.find(section.name);
     CrashBudget budget{group, set_of(group.agents) & crash_candidates(scenario) & ~hosts_down};
     budget.candidates &= ~correct_agents(scenario, options);
+
     if (const auto count = stated.find(group.name); count != stated.end()) {
       budget.members = count->second;
     } else if (declares_quorum(section) && group.plan) {
@@ -259,16 +271,18 @@ std::vector<CrashBudget> crash_budgets(const Scenario& scenario, const Adversary
       budget.weight = left;
       budget.members = own.stake ? most_within(group, own.candidates, left) : static_cast<std::uint32_t>(left);
     }
+
     budget.members = std::min(budget.members, static_cast<std::uint32_t>(std::popcount(budget.candidates)));
     if (budget.members > 0) budgets.push_back(std::move(budget));
   }
   return budgets;
 }
 
-/// By the trait or by `--lost-state`.
+/// The agents whose restarts lose their memory, because of their protocol's trait or `--lost-state`.
 AgentSet agents_without_memory(const Scenario& scenario, const AdversaryOptions& options) {
   if (!options.lost_state.empty() && options.leaves_out(SearchedFault::lost_state))
     throw UserError("--lost-state and --without lost_state exclude each other");
+
   AgentSet agents = 0;
   for (const std::string& name : options.lost_state)
     agents |= set_of(scenario.roster.find(named_group(scenario, name, "--lost-state").name)->agents);
@@ -277,18 +291,21 @@ AgentSet agents_without_memory(const Scenario& scenario, const AdversaryOptions&
   return agents;
 }
 
-/// Shortens a link fault, with its delay, to the time that is left, and subtracts it from that.
+/// Shortens a link fault, with its delay, to the time that is left, and subtracts its length from `left`. Returns false
+/// if no time is left for it.
 bool fit_link_fault(Deviation& fault, Time heal_at, Duration& left) {
   if (fault.act == Deviation::Act::duplicate) return true;
   if (left / 2 == Duration::zero()) return false;
+
   fault.by = std::min(fault.by, left / 2);
   fault.until = std::min({fault.until, heal_at, fault.at + left - fault.by});
   left -= fault.until - fault.at + fault.by;
   return true;
 }
 
-/// Whether a group that the family's instances do not tell from the first may still be an instance of its own. Replicas
-/// have their own log and fault bound in any case, and a user's protocol need not say which groups it joins.
+/// Whether a group that the family's instances do not distinguish from the first may still be an instance of its own.
+/// Replicas have their own log and fault bound in any case, and a user's protocol need not declare which groups it
+/// joins.
 bool may_stand_alone(const GroupSection& group, const GroupSection& first, const AdversaryOptions& options) {
   const ComponentInfo& protocol = protocol_info(group);
   if (group.count == 0 || protocol.traits.client || protocol.family != protocol_info(first).family) return false;
@@ -298,7 +315,7 @@ bool may_stand_alone(const GroupSection& group, const GroupSection& first, const
 }
 
 struct AttackedInstance {
-  const GroupSection* group;  ///< the leading one
+  const GroupSection* group;  ///< the instance's leading group
   AgentSet agents;
 };
 
@@ -308,6 +325,7 @@ std::vector<AttackedInstance> attacked_instances(const Scenario& scenario, const
   const GroupSection& first = attacked_group(scenario, options.group);
   std::vector<AttackedInstance> all{{&first, agents_of(first)}};
   if (!options.group.empty()) return all;
+
   const auto is_first = [&](std::size_t group) { return &scenario.groups[group] == &first; };
   const auto precedence = [&](std::size_t group) { return attack_precedence(scenario.groups[group]); };
   const FamilyInstances instances = InstanceFinder(scenario).of(protocol_info(first).family);
@@ -318,6 +336,7 @@ std::vector<AttackedInstance> attacked_instances(const Scenario& scenario, const
     for (const std::size_t group : instance.groups)
       (has_first ? all.front() : all.back()).agents |= agents_of(scenario.groups[group]);
   }
+
   for (const GroupSection& group : scenario.groups) {
     if (std::ranges::count(all, &group, &AttackedInstance::group) > 0 || !may_stand_alone(group, first, options))
       continue;
@@ -327,7 +346,7 @@ std::vector<AttackedInstance> attacked_instances(const Scenario& scenario, const
   return all;
 }
 
-/// Sets the members that describe one group.
+/// Returns an adversary in which only the members that describe one group are set.
 Adversary bounds_of(const Scenario& scenario, const GroupSection& group, const AdversaryOptions& options,
                     AgentSet hosts_down) {
   Adversary adversary;
@@ -335,12 +354,14 @@ Adversary bounds_of(const Scenario& scenario, const GroupSection& group, const A
   if (is_consensus(group)) adversary.f = tolerated_by(group);
   adversary.heal_at = Time(scenario.heal_at);
   adversary.layered = !group.layers.empty();
+
   count_faulty(scenario, hosts_down, adversary);
   const AgentSet correct = correct_agents(scenario, options);
   std::erase_if(adversary.candidates, [correct](AgentId id) { return (correct & only(id)) != 0; });
   const std::uint32_t tolerated = protocol_info(group).crash_faults_only ? 0 : adversary.f.value_or(0);
   adversary.byzantine = std::min(options.byzantine.value_or(tolerated - std::min(tolerated, adversary.faulty)),
                                  static_cast<std::uint32_t>(adversary.candidates.size()));
+
   if (adversary.stake) limit_stake(options, adversary);
   if (adversary.plan) limit_to_plan(options, adversary);
   return adversary;
@@ -353,19 +374,23 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
     for (const SearchedFault fault : faults)
       if (applies && adversary.allows(fault)) adversary.excluded[index(fault)] = reason;
   };
+
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     exclude({static_cast<SearchedFault>(i)}, options.leaves_out(static_cast<SearchedFault>(i)), "--without");
   exclude({kills_at_writes}, options.leaves_out(process_kills), "--without");
+
   const bool timely = adversary.links == LinkAssumption::timely;
   exclude({disk_faults}, agents_with_disks(scenario) == 0, "no group has a `disk`");
   exclude({losses, duplicates, partitions, one_way_partitions, restarts, disk_faults, process_kills, connection_resets,
            kills_at_writes},
           adversary.links != LinkAssumption::lossy, timely ? "timely links" : "reliable links");
+
   AgentSet with_clock = 0;
   for (const GroupSection& group : scenario.groups)
     if (group.clock) with_clock |= set_of(scenario.roster.find(group.name)->agents);
   exclude({clock_faults}, with_clock == 0, "no group has a `clock`");
   if (adversary.allows(clock_faults)) adversary.with_clock = with_clock;
+
   exclude({pauses, long_outages}, timely, "timely links");
   exclude({permanent_crashes}, adversary.crashes.empty(),
           !options.crashes.empty()   ? "--crashes allows none of the agents that are left"
@@ -374,13 +399,16 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
               ? "f leaves no room; remove lasting faults, or see --crashes GROUP=N"
               : "no group declares a quorum; allow them with --crashes GROUP=N");
   if (!adversary.allows(permanent_crashes)) adversary.crashes.clear();
+
   exclude({duplicates}, scenario.network.tcp(), "TCP discards them");
   exclude({restarts, pauses, process_kills}, adversary.restartable == 0, "every agent is Byzantine");
+
   const AgentSet without_memory = agents_without_memory(scenario, options);
   exclude({lost_state}, without_memory == 0, "ask for restarts that lose the memory with --lost-state GROUP");
   exclude({lost_state}, (without_memory & adversary.restartable) == 0, "every such agent is Byzantine");
   if (adversary.allows(lost_state)) adversary.loses_memory = without_memory;
   exclude({restarts}, (adversary.restartable & ~adversary.loses_memory) == 0, "every restart loses the memory");
+
   exclude({byzantine}, adversary.candidates.empty() && !options.correct.empty(), "--correct leaves no agent");
   exclude({byzantine},
           adversary.byzantine == 0 && !options.byzantine && adversary.faulty > 0 && adversary.f > 0U &&
@@ -388,12 +416,14 @@ void exclude_faults(const Scenario& scenario, const AdversaryOptions& options, A
           "the scenario's faults use up f; remove one, or enlarge the group");
   exclude({byzantine}, adversary.byzantine == 0,
           adversary.stake && !options.byzantine ? "no member is within the tolerated stake" : "--byzantine is 0");
+
   const auto apply_exclusion = [&](Adversary& target) {
     if (!adversary.allows(byzantine)) target.byzantine = 0;
     if (target.stake && target.byzantine == 0) target.stake->byzantine = 0;
   };
   apply_exclusion(adversary);
   std::ranges::for_each(adversary.others, apply_exclusion);
+
   adversary.with_disk = adversary.allows(disk_faults) ? agents_with_disks(scenario) : 0;
 }
 
@@ -435,6 +465,7 @@ std::optional<std::string> needs_timely_gossip(const Scenario& scenario) {
   const auto publishes = [](const GroupSection& group) {
     return protocol_info(group).traits.stack.needs_dissemination;
   };
+
   if (std::ranges::none_of(scenario.groups, publishes)) return std::nullopt;
   for (const CheckerCatalog::Chosen& check : scenario.checks) {
     if (links_needed_by(CheckerKind::kName, check) != LinkAssumption::timely) continue;
@@ -497,6 +528,7 @@ bool Adversary::disconnects(AgentSet down) const {
         if ((reached & relaying & only(agent(i))) != 0) reached |= relays[i];
     return reached;
   };
+
   const AgentSet sound = sound_relays & ~down;
   for (std::uint32_t i = 0; i < relays.size(); i++) {
     const AgentSet self = only(agent(i));
@@ -528,6 +560,7 @@ Adversary Adversary::in(const Scenario& variant) const {
 
 bool Adversary::confine_link_fault(Deviation& deviation, Duration hop) const {
   if (deviation.at >= heal_at || deviation.others == 0) return false;
+
   const bool doubles = deviation.act == Deviation::Act::duplicate;
   Time end = heal_at;
   if (links == LinkAssumption::timely) {
@@ -540,18 +573,20 @@ bool Adversary::confine_link_fault(Deviation& deviation, Duration hop) const {
     if (deviation.by == Duration::zero()) return false;
     end -= deviation.by * gaps;
   }
+
   deviation.until = std::min(deviation.until, end);
   if (deviation.by == Duration::zero() && deviation.until == heal_at)
-    deviation.until = kNever;  // it goes without saying
+    deviation.until = kNever;  // `heal_at` ends the fault anyway
   return deviation.until > deviation.at;
 }
 
-/// Overlapping stops of one agent would only act as one.
+/// Rejects a stop that overlaps an earlier stop of its agent, because the two would act as one.
 bool Adversary::confine_timed_fault(Deviation& deviation, const Schedule& earlier) const {
   if (deviation.at >= heal_at) return false;
   const bool for_good = deviation.act == Deviation::Act::crash;
   deviation.by = std::min(for_good ? kLongestDuration : deviation.by, heal_at - deviation.at);
   if (deviation.of_disk()) return (deviation.others &= with_disk) != 0;
+
   const auto overlaps = [&](const Deviation& other) {
     return other.timed() && other.agent == deviation.agent && other.at <= deviation.at + deviation.by &&
            deviation.at <= other.at + other.by;
@@ -563,9 +598,11 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
   AgentSet chosen = 0, colluders = 0, crashed = 0, down = 0;
   std::optional<Duration> link_time = link_faults_most;
   Schedule kept;
+
   for (Deviation deviation : schedule) {
     if (deviation.act == Deviation::Act::restart && (loses_memory & only(deviation.agent)) != 0)
       deviation.act = Deviation::Act::amnesia;
+
     if (deviation.byzantine()) {
       const AgentSet with = chosen | only(deviation.agent);
       if (!is_candidate(deviation.agent) || !admits(with)) continue;
@@ -575,20 +612,24 @@ void Adversary::confine(Schedule& schedule, Duration hop) const {
       if (colludes) colluders |= only(deviation.agent);
       chosen = with;
     }
+
     const AgentSet subjects = deviation.agent == kNobody ? deviation.others : only(deviation.agent);
     if (deviation.needs_streams() && (deviation.at >= heal_at || (with_streams & subjects) == 0)) continue;
     if (deviation.timed() && !confine_timed_fault(deviation, kept)) continue;
     if (deviation.of_link() && !confine_link_fault(deviation, hop)) continue;
     if (deviation.of_link() && link_time && !fit_link_fault(deviation, heal_at, *link_time)) continue;
+
     if (deviation.timed() && link_time) {  // peers would suspect the agents behind a relay that is down
       const AgentSet with = down | (deviation.of_disk() ? deviation.others : only(deviation.agent));
       if (disconnects(with)) continue;
       down = with;
     }
+
     if (deviation.act == Deviation::Act::crash) {
       if (!admits_crashes(crashed | only(deviation.agent), byzantine_agents(schedule))) continue;
       crashed |= only(deviation.agent);
     }
+
     const std::optional<SearchedFault> fault = fault_of(deviation);
     if ((!fault || allows(*fault)) && kept.size() < kDeviationsMax) kept.push_back(deviation);
   }
@@ -606,10 +647,12 @@ std::optional<std::string> plan_may_stall(const Scenario& scenario, const Advers
   for (const Group& group : scenario.roster.groups()) {
     if (!group.plan) continue;
     const PlanBudget budget = plan_budget(scenario, group, hosts_down);
+
     const auto leads = [&](const AttackedInstance& instance) { return instance.group->name == group.name; };
     const bool attacked = std::ranges::any_of(attacked_instances(scenario, options), leads) &&
                           !options.leaves_out(SearchedFault::byzantine);
     const std::uint32_t stated = std::max(crashes[group.name], attacked ? options.byzantine.value_or(0) : 0);
+
     if (!budget.tolerates(0, stated))
       return fmt::format("the lasting faults can exceed the bound of a configuration of `{}`", group.name);
     if ((budget.awaited() & (stated > 0 ? ~AgentSet{0} : budget.faulty)) != 0)
@@ -625,23 +668,28 @@ Adversary adversary_of(const Scenario& scenario, const AdversaryOptions& options
     Adversary& target = targets.emplace_back(bounds_of(scenario, *group, options, hosts_down));
     for (const AttackedInstance& other : instances) target.foreign |= other.agents & ~agents;
   }
-  // The search is planned for the first, so that must admit Byzantine agents if any does.
+
+  // The search is planned for the first target, so that target must admit Byzantine agents if any does.
   std::stable_partition(targets.begin(), targets.end(), [](const Adversary& target) { return target.byzantine > 0; });
   Adversary adversary = targets.front();
   adversary.others.assign(targets.begin() + 1, targets.end());
   adversary.layered = std::ranges::any_of(targets, &Adversary::layered);
+
   adversary.links = options.links.value_or(assumed_links(scenario));
   adversary.restartable = truthful_agents(scenario.roster);
   adversary.sound_relays = sound_relays_of(scenario);
+
   std::uint32_t clients = 0;
   for (const GroupSection& group : scenario.groups) clients += group.workload ? group.count : 0;
   adversary.has_one_client = clients == 1;
   adversary.without_generators = options.without_generators;
+
   // Overlays and sizes are sampled once for all executions. Over timely links, another seed would only test luck.
   const auto sampled_once = [](const GroupSection& each) {
     return each.overlay || (each.workload && each.workload->sizes);
   };
   adversary.reseeds = adversary.links != LinkAssumption::timely && std::ranges::none_of(scenario.groups, sampled_once);
+
   adversary.crashes = crash_budgets(scenario, options, hosts_down);
   exclude_faults(scenario, options, adversary);
   return adversary;

@@ -25,6 +25,7 @@ struct AdversaryOptions {
   std::vector<std::string> crashes;       ///< each is `GROUP=N`
   std::vector<std::string> lost_state{};  ///< groups whose restarts lose their memory
   std::vector<std::string> correct{};     ///< agents that are never Byzantine and never crash for good
+
   bool leaves_out(SearchedFault fault) const;
 };
 
@@ -39,20 +40,20 @@ struct StakeBudget {
 struct CrashBudget {
   Group group;
   AgentSet candidates = 0;
-  std::uint32_t members = 0;  ///< at most
-  /// Of the crashed and the Byzantine members together; without stake each weighs 1. Nothing if the user gave
-  /// `members`; no member is Byzantine in a schedule with crashes then.
+  std::uint32_t members = 0;  ///< the most members that may crash
+  /// The most weight of the crashed and the Byzantine members together; without stake each weighs 1. It is empty if the
+  /// user gave `members`, and then no member is Byzantine in a schedule with crashes.
   std::optional<std::uint64_t> weight;
-  std::optional<PlanBudget> plan{};  ///< in place of `weight`, if the group has a plan
+  std::optional<PlanBudget> plan{};  ///< replaces `weight` if the group has a plan
 };
 
 /// A time in the scenario that ordinary faults seldom or never outlast.
 struct LongDuration {
   Duration length{};
-  std::string option;  ///< such as `agents.store.store.keep`; empty for a timer
+  std::string option;  ///< the option that sets it, such as `agents.store.store.keep`; empty for a timer
 };
 
-/// Who sends to whom, in the groups whose members relay for each other. Other agents have no neighbours.
+/// The receivers of each agent, in the groups whose members relay for each other. Other agents have no neighbours.
 using RelayGraph = std::array<AgentSet, kExploredAgentsMax>;
 
 struct Adversary {
@@ -63,8 +64,9 @@ struct Adversary {
   std::vector<AgentId> candidates;  ///< the agents that may become Byzantine
   /// Set if the group has stake. `f` is then the largest number of members within the tolerated stake.
   std::optional<StakeBudget> stake;
-  /// Set instead if the group has a plan, unless the user gave the number of Byzantine agents.
+  /// Replaces `stake` if the group has a plan, unless the user gave the number of Byzantine agents.
   std::optional<PlanBudget> plan;
+
   AgentSet restartable = 0;
   AgentSet with_disk = 0;     ///< the agents that may lose power, in any number
   AgentSet with_clock = 0;    ///< the agents whose clocks may be put at their declared bounds
@@ -81,17 +83,18 @@ struct Adversary {
   std::vector<LongDuration> long_durations;  ///< ascending
   RelayGraph relays{};
   AgentSet sound_relays = 0;    ///< the agents that no fault of the scenario keeps from relaying
-  bool has_one_client = false;  ///< so no requests of different agents compete
-  /// For all link faults of a schedule together, if a protocol must not suspect a running peer.
+  bool has_one_client = false;  ///< if so, no requests of different agents compete
+  /// The most time that all link faults of a schedule may last together, if a protocol must not suspect a running peer.
   std::optional<Duration> link_faults_most;
-  AgentSet loses_memory = 0;  ///< the agents of which confine() makes each restart one without memory
+  AgentSet loses_memory = 0;  ///< the agents whose restarts confine() turns into restarts without memory
 
   AgentSet foreign = 0;  ///< the agents of the other attacked instances
 
   /// The leading groups of the other instances. Only `foreign` and their members from `group` to `plan` are set.
   std::vector<Adversary> others;
 
-  /// The same faults, aimed at each instance in turn and within its own bounds. The first is aimed at `group`.
+  /// Returns an adversary for each instance, with the same faults and that instance's bounds. The first is aimed at
+  /// `group`.
   std::vector<Adversary> by_instance() const;
   bool allows(SearchedFault fault) const { return excluded[index(fault)].empty(); }
   /// Sets `with_streams`. Without any, the acts that need streams are not searched.
@@ -107,7 +110,7 @@ struct Adversary {
   bool admits_crashes(AgentSet crashed, AgentSet byzantine_agents) const;
   /// False if a longer fault could be outside the fault model, although it ends by `heal_at`.
   bool may_lengthen() const { return links != LinkAssumption::timely && !link_faults_most; }
-  /// The same faults, in a variant with another `heal_at`.
+  /// Returns a copy with the `heal_at` of the variant.
   Adversary in(const Scenario& variant) const;
   /// Shortens or removes the deviations that are outside the fault model. `hop` is the longest latency.
   void confine(Schedule& schedule, Duration hop) const;
@@ -121,19 +124,19 @@ struct Adversary {
 
 AgentSet agents_with_disks(const Scenario& scenario);
 
-/// Set, with the reason, if a checker demands complete delivery of a group whose layers cannot notice the loss of its
-/// last message, such as those that repair by negative acknowledgements alone.
+/// Returns a reason if a checker demands complete delivery of a group whose layers cannot notice the loss of its last
+/// message, such as those that repair by negative acknowledgements alone.
 std::optional<std::string> needs_reliable_links(const Scenario& scenario);
 
-/// Set, with the reason why losses cannot be searched, if a checker demands that published gossip arrives. A
-/// dissemination layer repeats a message only for a limited time, so the check holds only over timely links.
+/// Returns the reason why losses cannot be searched, if a checker demands that published gossip arrives. A
+/// dissemination layer retransmits a message only for a limited time, so the check holds only over timely links.
 std::optional<std::string> needs_timely_gossip(const Scenario& scenario);
 
 /// The group with that name. Without a name: servers before clients, consensus before other families, then the largest.
 /// Throws UserError if there is no such group.
 const GroupSection& attacked_group(const Scenario& scenario, const std::string& name);
 
-/// Set, with the reason, if a correct protocol may stall because the lasting faults exceed what a plan tolerates.
+/// Returns a reason if a correct protocol may stall because the lasting faults exceed what a plan tolerates.
 std::optional<std::string> plan_may_stall(const Scenario& scenario, const AdversaryOptions& options,
                                           AgentSet hosts_down);
 

@@ -17,7 +17,7 @@ namespace conclave {
 
 namespace {
 
-/// Single agents by name, as behaviours want them.
+/// Lists the agents by their single names, which is the form that the options of behaviours need.
 Value names(AgentSet agents, const Roster& roster) {
   Value list = Value::list();
   for (std::uint32_t i = 0; i < roster.size(); i++)
@@ -29,9 +29,10 @@ Value built_in_behaviour(std::string_view name) {
   return Value::scalar(std::string(BehaviourCatalog::built_in_name(name)));
 }
 
-/// The keys `kinds` and `when`.
+/// Sets the entry's keys `kinds` and `when`, which select messages.
 void name_messages(const Deviation& deviation, Value& entry) {
   if (deviation.kind) entry.set("kinds", Value::list({Value::scalar(selecting_name(*deviation.kind))}));
+
   Value when = Value::map();
   const std::uint64_t first = deviation.view.number, further = deviation.further_views;
   if (!deviation.view.any())
@@ -50,6 +51,7 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
   entry.set("link", Value::scalar(std::string(rule)));
   for (const Value::Entry& option : options.entries) entry.set(option.key, option.value);
   if (deviation.percent < 100) entry.set("probability", Value::scalar(fmt::format("{}%", deviation.percent)));
+
   if (deviation.act == Deviation::Act::part) {
     const AgentSet rest = far_side(deviation, roster);
     entry.set("between", Value::list({selection_of(deviation.others, roster), selection_of(rest, roster)}));
@@ -57,6 +59,7 @@ Value link_fault(const Deviation& deviation, const Roster& roster) {
     if (deviation.agent != kNobody) entry.set("senders", selection_of(only(deviation.agent), roster));
     if (deviation.others != everybody(roster)) entry.set("receivers", selection_of(deviation.others, roster));
   }
+
   name_messages(deviation, entry);
   if (deviation.at != kStartOfRun) entry.set("from", Value::scalar(text(deviation.at - kStartOfRun)));
   if (deviation.until != kNever) entry.set("until", Value::scalar(text(deviation.until - kStartOfRun)));
@@ -68,14 +71,17 @@ Value timed_fault(const Deviation& deviation, const Scenario& scenario) {
   Value entry = Value::map();
   entry.set("behaviour", built_in_behaviour(deviation.traits().written_as));
   entry.set("agents", selection_of(deviation.of_disk() ? deviation.others : only(deviation.agent), roster));
+
   if (deviation.act == Deviation::Act::kill_at_write) {
     entry.set("after_write", Value::scalar(std::to_string(deviation.nth.number)));
     entry.set("lasts", Value::scalar(text(deviation.by)));
     return entry;
   }
+
   entry.set(deviation.act == Deviation::Act::pause ? "from" : "at", Value::scalar(text(deviation.at - kStartOfRun)));
   if (deviation.act == Deviation::Act::crash) return entry;
   entry.set("until", Value::scalar(text(deviation.at + deviation.by - kStartOfRun)));
+
   if (deviation.act == Deviation::Act::restart) entry.set("state", Value::scalar("kept"));
   if (deviation.act == Deviation::Act::amnesia)
     entry.set("state", Value::scalar((agents_with_disks(scenario) & only(deviation.agent)) != 0 ? "disk" : "lost"));
@@ -136,12 +142,14 @@ void add_to_twin(const Deviation& deviation, const Roster& roster, bool layered,
     twin.set("agents", selection_of(only(deviation.agent), roster));
     if (layered) twin.set("wraps", Value::scalar("protocol"));
   }
+
   const std::string_view key = deviation.traits().written_as;
   if (deviation.act == Deviation::Act::split) {
     twin.set("first_side", names(deviation.opposite, roster));
     twin.set(std::string(key), names(deviation.others, roster));
     return;
   }
+
   if (!twin.find(key)) twin.set(std::string(key), Value::list());
   twin.find(key)->items.push_back(part(deviation, roster));
 }
@@ -166,6 +174,7 @@ Value selection_of(AgentSet agents, const Roster& roster) {
         return rank < group.agents.count && (agents & only(group.agents[rank])) != 0;
       };
       if (!in(first)) continue;
+
       std::uint32_t last = first;
       while (in(last + 1)) last++;
       const bool all = first == 0 && last + 1 == group.agents.count;
@@ -188,6 +197,7 @@ AgentSet far_side(const Deviation& partition, const Roster& roster) {
 std::optional<SearchedFault> fault_of(const Deviation& deviation) {
   const std::optional<SearchedFault> listed = deviation.traits().fault;
   if (!deviation.of_link() || listed == SearchedFault::duplicates) return listed;
+
   if (deviation.by > Duration::zero()) return SearchedFault::delays;
   if (listed == SearchedFault::partitions) return listed;
   const bool complete = !deviation.kind && deviation.slot.any() && deviation.nth.any() && deviation.percent == 100;
@@ -216,6 +226,7 @@ std::pair<std::string_view, Value> link_rule_of(const Deviation& deviation) {
   if (deviation.of_connections()) return {rule, options};
   if (deviation.by == Duration::zero())
     return {LinkCatalog::built_in_name(deviation.percent < 100 ? "loss" : "partition"), options};
+
   const auto with = [&](const char* key) {
     options.set(key, Value::scalar(text(deviation.by)));
     return std::pair(rule, options);
@@ -247,6 +258,7 @@ Value as_faults(const Schedule& schedule, const Scenario& scenario, bool layered
         }
     }
   }
+
   for (auto& [id, entry] : twins) faults.items.push_back(std::move(entry));
   return faults;
 }

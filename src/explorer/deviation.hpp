@@ -39,10 +39,10 @@ struct NumberFilter {
   auto operator<=>(const NumberFilter&) const = default;
 };
 
-/// What an altered field can say instead, as `second_self` has it.
+/// The values that an altered field can have, by their names in `second_self`.
 inline constexpr std::array<std::string_view, 5> kFalseWords{"nothing", "one", "earlier", "next", "invented"};
 
-/// A field of a message, or of records inside it, as in `proposals.digest`. It holds its text.
+/// A field of a message, or of records inside it, as in `proposals.digest`. It stores its text without heap memory.
 class FieldPath {
  public:
   static constexpr std::size_t kLengthMax = 95;
@@ -59,26 +59,27 @@ class FieldPath {
   std::array<char, kLengthMax + 1> text_{};
 };
 
-/// Trivially copyable, so that processes of one program can hand each other schedules.
+/// One fault of a schedule. It is trivially copyable, so that processes of one program can exchange schedules.
 struct Deviation {
   using Act = DeviationAct;
   Act act{};
   AgentId agent = kNobody;           ///< the sender, or kNobody for all; for `part` see far_side()
-  AgentSet others = 0;               ///< at the other end
-  const RecordType* kind = nullptr;  ///< of the messages; nullptr for all
+  AgentSet others = 0;               ///< the agents at the other end
+  const RecordType* kind = nullptr;  ///< the kind of the selected messages; nullptr for all
   NumberFilter view;
-  std::uint64_t further_views = 0;  ///< the same for so many that follow, or all of them
+  std::uint64_t further_views = 0;  ///< the number of following views that are selected too, or kAllFurther
   static constexpr std::uint64_t kAllFurther = ~std::uint64_t{0} >> 1;
   NumberFilter slot;
-  NumberFilter nth;   ///< of such messages of a sender; not of `tell`
-  Time at{};          ///< when it begins; not of Byzantine behaviour
-  Duration by{};      ///< of those how long it is off; of `delay`; of `lose` and `part` after what time it arrives
-                      ///< after all, if not zero
-  FieldPath field{};  ///< of `alter`
-  std::string_view says{};     ///< of `alter`: one of kFalseWords
-  Time until = kNever;         ///< of a link fault; `heal_at` ends it at the latest
-  std::uint8_t percent = 100;  ///< of the selected messages, at random
-  AgentSet opposite = 0;       ///< of `split` and `part`: the side that faces `others`
+  NumberFilter nth;  ///< the ordinal among the sender's selected messages; `tell` does not use it
+  Time at{};         ///< when it begins; Byzantine behaviour does not use it
+  /// The length of a stop, or the delay of messages. If it is not zero for `lose` or `part`, the messages arrive after
+  /// this delay instead of being lost.
+  Duration by{};
+  FieldPath field{};           ///< the field that `alter` changes
+  std::string_view says{};     ///< the value that `alter` gives it: one of kFalseWords
+  Time until = kNever;         ///< the end of a link fault; `heal_at` ends it at the latest
+  std::uint8_t percent = 100;  ///< the probability that a selected message is affected
+  AgentSet opposite = 0;       ///< for `split` and `part`: the side that faces `others`
 
   const ActTraits& traits() const { return kActTraits.at(static_cast<std::size_t>(act)); }
   bool loses() const { return (traits().flags & ActTraits::kLoses) != 0; }
@@ -94,11 +95,11 @@ struct Deviation {
 
 using Schedule = std::vector<Deviation>;
 
-/// Deviations of a schedule at most.
+/// The most deviations that a schedule can have.
 inline constexpr std::size_t kDeviationsMax = 12;
 
 AgentSet everybody(const Roster& roster);
-/// `replica[1..3]` and the like; a list if it takes several.
+/// Returns a selection such as `replica[1..3]`, or a list of them if one is not enough.
 Value selection_of(AgentSet agents, const Roster& roster);
 
 /// The agents that a `part` separates from its `others`: its `opposite`, if it has one. Otherwise, without an
@@ -109,12 +110,12 @@ AgentSet far_side(const Deviation& partition, const Roster& roster);
 /// The kind under which a search counts the deviation. A change of the seed has none.
 std::optional<SearchedFault> fault_of(const Deviation& deviation);
 
-/// The agents that are Byzantine in it.
+/// The agents that the schedule makes Byzantine.
 AgentSet byzantine_agents(const Schedule& schedule);
 
-/// The seed that it gives the run, if any.
+/// The seed that the schedule gives the run, if any.
 std::optional<std::uint64_t> seed_of(const Schedule& schedule);
-/// Its deviations without a change of the seed.
+/// The number of the schedule's deviations, not counting a change of the seed.
 std::size_t count_faults(const Schedule& schedule);
 
 /// The name of a link fault's rule, and the rule's options.

@@ -29,8 +29,8 @@ namespace conclave {
 
 namespace {
 
-/// Link faults last this many times less than the time after which a protocol suspects a peer. The rest is for its
-/// heartbeats, for news to cross the group, and for pauses that the paused agent does not notice.
+/// The link faults of a schedule last at most 1 / kSuspicionMargin of the time after which a protocol suspects a peer.
+/// The rest is for its heartbeats, for news to cross the group, and for pauses that the paused agent does not notice.
 constexpr std::int64_t kSuspicionMargin = 4;
 
 SearchName name_of_search(const ExplorationOptions& request, const Scenario& scenario, const Adversary& adversary) {
@@ -47,11 +47,12 @@ SearchName name_of_search(const ExplorationOptions& request, const Scenario& sce
   return {CONCLAVE_VERSION, adversary.byzantine, request.seed, hash_for(groups), hash_for(adversary.group.name)};
 }
 
-/// A state of another version is copied first, because the search will replace it.
+/// Reads the state to resume from, if any. A state of another version is copied, because the search will replace it.
 std::optional<SearchState> saved_state(const ExplorationOptions& request, const SearchName& search,
                                        const Scenario& scenario) {
   namespace fs = std::filesystem;
   if (request.state.empty() || !fs::exists(request.state)) return std::nullopt;
+
   try {
     SavedSearch saved = read_state(*read_input(request.state).text, search, scenario.roster.size());
     if (!saved.verified) {
@@ -91,6 +92,7 @@ void check_outputs(const ExplorationOptions& request, const Scenario& scenario, 
       throw UserError(out + " would hold both the counterexample and the saved state: change --out or --state");
   }
   check_output_of(scenario, inputs, request.state, OutputKind::search_state, "--state");
+
   prepare_output(request.out);
   if (!request.state.empty()) prepare_output(request.state);
 }
@@ -103,6 +105,7 @@ ExplorationOptions with_strict_checks(ExplorationOptions request) {
     return request;
   if (std::ranges::count(loaded.scenario->checks, kPythonWarningCheck, &CheckerCatalog::Chosen::name) > 0)
     return request;
+
   const Value document = own_document(request.file, request.set);
   const Value* own = document.find("checks");
   Value checks = Value::list(own ? own->items : std::vector<Value>());
@@ -125,11 +128,12 @@ void add_unreached_note(const ReachedTally& reached, SeenAdvisories& advisories)
   for (const ReachedTally::Entry& entry : reached.all)
     if (entry.count == 0) names.push_back(entry.is_counter ? fmt::format("the counter `{}`", entry.name) : entry.name);
   if (names.empty()) return;
+
   const std::string kind(kUnreachedCode);
   advisories.all.push_back({{AdvisoryLevel::note, kind, "no execution reached " + join_text(names, ", "), kind}});
 }
 
-/// Its stages return nothing after an interrupt.
+/// The stages of one exploration. Each returns nothing after an interrupt.
 class Exploration {
  public:
   Exploration(const ExplorationOptions& request, const ExplorationMonitor& monitor)
@@ -141,6 +145,7 @@ class Exploration {
     check_outputs(request_, first.concurrent.quick, inputs_);
     const Adversary planned = adversary_of(first.concurrent.quick, request_.faults, 0);
     control_.limit_steps(request_.step_seconds, first.written.roster);
+
     hear_interrupts();
     const std::optional<WrittenRun> written = check_as_written(first.written);
     if (!written) return std::nullopt;
@@ -150,10 +155,12 @@ class Exploration {
     if (interrupt_asked) return std::nullopt;
     if (!timers)
       throw UserError(request_.file + ": one execution takes longer than --seconds allows for the whole search");
+
     // Over timely links no fault outlasts a timer anyway.
     if (planned.links != LinkAssumption::timely) loading.least_heal_at = timers->heal_at;
     loading.paced = !request_.faults.leaves_out(SearchedFault::late_requests);
     SearchScenario searched = load_for_search(request_.file, loading);
+
     const std::vector<LongDuration> durations =
         long_durations(first.written, searched.concurrent.quick.heal_at, timers->timeouts);
     const OutagePlan outages = plan_outages(first.written, durations, *timers);
@@ -161,6 +168,7 @@ class Exploration {
       loading.long_outage = outages.time;
       searched = load_for_search(request_.file, loading);
     }
+
     std::optional<Survey> survey = observe(searched.concurrent, *written);
     if (!survey) return std::nullopt;
     if (const auto reason = plan_may_stall(searched.concurrent.quick, request_.faults, survey->hosts_down)) {
@@ -168,6 +176,7 @@ class Exploration {
       searched = load_for_search(request_.file, loading);
       survey->warnings.push_back("only safety was checked, because " + *reason);
     }
+
     if (searched.tests_recovery && observe(*searched.paced, *written).value_or(Survey()).fails) {
       loading.recovery = false;
       searched = load_for_search(request_.file, loading);
@@ -186,6 +195,7 @@ class Exploration {
     adversary.set_writers(survey->with_writes);
     if (survey->suspects_after && !loading.lossy && adversary.may_lengthen())
       adversary.link_faults_most = *survey->suspects_after / kSuspicionMargin;
+
     return search_and_shrink({searched, adversary, control_}, *written, *survey, outages.events);
   }
 
@@ -206,6 +216,7 @@ class Exploration {
     Schedule deaf;
     if (crash.cut_off != 0) deaf.push_back({.act = Deviation::Act::lose, .others = crash.cut_off});
     const Duration stop_at = std::clamp(2 * (crash.at - kStartOfRun), variant.quick.stop_at, kLongestDuration);
+
     Value document = document_of(variant, deaf, stop_at);
     // Losses end at `heal_at`, and those of the survey never do.
     if (crash.cut_off != 0 && crash.at >= Time(variant.quick.heal_at)) remove_key(document, "heal_at");
@@ -225,6 +236,7 @@ class Exploration {
     ExplorationResult result{adversary, {}, searched.relaxed, {}, control_.elapsed_s()};
     result.checks = distinct_check_names(searched.written);
     result.warnings = search_warnings(searched.written, {.warnings = written.warnings}, adversary, {Counterexample()});
+
     ShrinkOptions options{request_.file, {.set = request_.set}, written.violated, request_.jobs};
     options.out = request_.out;
     const ShrinkResult small = shrink_failure(searched.written, inputs_, options, control_);
@@ -234,7 +246,7 @@ class Exploration {
     return result;
   }
 
-  /// For a failure whose first repetition has passed, or has no result.
+  /// Returns the finding for a failure whose first repetition has passed, or has no result.
   Finding unshrunk(const Scenario& scenario, const WrittenRun& written) const {
     const CheckVerdict& failure = *written.verdict.violation_of(written.violated);
     Finding found{{own_document(request_.file, request_.set), failure.name, failure.detail, failure.reworded, false}};
@@ -247,6 +259,7 @@ class Exploration {
     for (SeenAdvisory& each : seen.all)
       each.command = SearchedDocuments{request_, inputs_, context.scenario.of(each.workload)}.command(
           each.schedule, context.adversary.layered);
+
     std::string command = fmt::format("{} run {}", program_name(), shell_word(request_.file));
     for (const std::string& change : request_.set) command += " --set " + shell_word(change);
     for (const RunAdvisory& advisory : written.verdict.advisories)
@@ -267,9 +280,11 @@ class Exploration {
       throw UserError(
           fmt::format("--method {} has nothing to try: {}", request_.method, adversary.excluded[index(*needed)]));
     if (request_.schedules > 0) options.schedules = request_.schedules;
+
     const SearchName name = name_of_search(request_, scenario, adversary);
     const std::optional<SearchState> known = saved_state(request_, name, scenario);
     if (known) options.known = &*known;
+
     std::string unsaved;  // an error here must not cost a counterexample
     if (!request_.state.empty())
       options.remember = [&](const SearchState& state) {
@@ -289,6 +304,7 @@ class Exploration {
       report_crash(crash->cause, crash->endless,
                    document_of(variant, *crash->schedule, variant.extended_stop, adversary.layered), when);
     }
+
     ExplorationResult result{adversary, outcome.state, searched.relaxed,
                              scenario_changes(searched, outcome.state.largest_workload), control.elapsed_s()};
     result.checks = distinct_check_names(searched.concurrent.quick);
@@ -297,11 +313,13 @@ class Exploration {
       result.found->budget = outcome.budget;
       outcome.found = result.found->origin;
     }
+
     result.tried_nothing = outcome.tried_nothing;
     result.warnings = search_warnings(scenario, survey, adversary, outcome);
     if (searched.losses_removed) result.warnings.push_back(removed_losses_warning(searched));
     if (!unsaved.empty()) result.warnings.push_back(unsaved);
     if (result.found) publish(*result.found, result.warnings);
+
     result.missed_expectations = written.verdict.missed_expectations();
     result.advisories = with_commands(std::move(outcome.advisories), context, written);
     if (!result.found) add_unreached_note(result.state.reached, result.advisories);
@@ -312,6 +330,7 @@ class Exploration {
     const std::string& out = request_.out;
     write(out, request_.regression ? expect_pass(found.document) : found.document);
     if (found.good && !request_.as_test) write(good_file(out), *found.good);
+
     const std::string advice = fmt::format("; continue with `{} shrink {}`", program_name(), shell_word(out));
     if (!found.repeats)
       warnings.emplace_back(kNotDeterministic);

@@ -18,9 +18,9 @@ namespace conclave {
 struct ExplorationOptions {
   std::string file;
   std::uint64_t schedules = 0;      ///< 0 for the default of SearchOptions
-  std::uint64_t seconds = 0;        ///< of wall-clock time; 0 for no limit
-  std::uint64_t step_seconds = 20;  ///< of CPU time, after which a step counts as endless
-  std::uint64_t requests = 2;       ///< per client in the concurrent workload, at most
+  std::uint64_t seconds = 0;        ///< the limit of wall-clock time; 0 for none
+  std::uint64_t step_seconds = 20;  ///< the CPU time after which a step counts as endless
+  std::uint64_t requests = 2;       ///< the most requests per client in the concurrent workload
   AdversaryOptions faults;
   std::uint64_t seed = 1;
   unsigned jobs = 1;
@@ -30,7 +30,8 @@ struct ExplorationOptions {
   std::string out = "found.yaml";
   bool regression = false;  ///< see expect_pass()
   bool strict = false;      ///< a warning that no fault excuses is a violation
-  /// For `conclave test`: it shrinks only the first finding, writes only `out`, and throws SavedCrash.
+  /// Set by `conclave test`. The exploration then shrinks only the first finding, writes only `out`, and throws
+  /// SavedCrash.
   bool as_test = false;
 };
 
@@ -47,13 +48,13 @@ struct Finding : FailingScenario {
   std::optional<Counterexample> origin;      ///< as the search found it; nothing if the scenario fails as written
   std::optional<ExactCounterexample> exact;  ///< nothing if the faults are still those of `origin`
   std::size_t deviations = 0;                ///< the faults that the search has added, after shrinking
-  std::optional<std::uint64_t> seed;         ///< unless it is the scenario's
-  bool confirmed = true;                     ///< by a timed run
+  std::optional<std::uint64_t> seed;         ///< the run's seed, unless it is the scenario's
+  bool confirmed = true;                     ///< a timed run has confirmed the failure
   std::vector<std::string> at_no_return;     ///< the events at the point of no return
   std::optional<Value> good;                 ///< the closest scenario that passes
-  std::uint64_t further_searches = 0;        ///< that it took to replace the first finding
+  std::uint64_t further_searches = 0;        ///< the searches that it took to replace the first finding
   std::string doubt{};                       ///< why it is not confirmed, unless a limit was the reason
-  std::optional<std::uint64_t> budget{};     ///< of the first finding; see SearchResult
+  std::optional<std::uint64_t> budget{};     ///< the budget of the first finding; see SearchResult
 };
 
 struct ExplorationResult {
@@ -63,10 +64,10 @@ struct ExplorationResult {
   double search_s = 0;
   std::vector<std::string> warnings{};
   std::optional<Finding> found{};
-  SeenAdvisories advisories{};  ///< those of the executions, and the notes of the scenario as written
-  std::vector<ExpectationResult> missed_expectations{};  ///< by the scenario as written
+  SeenAdvisories advisories{};  ///< the executions' advisories, and the notes of the scenario as written
+  std::vector<ExpectationResult> missed_expectations{};  ///< missed by the scenario as written
   bool tried_nothing = false;                            ///< see SearchResult
-  std::vector<std::string> checks{};                     ///< the names of those that the search applies, each once
+  std::vector<std::string> checks{};                     ///< the distinct names of the checks that the search applies
 };
 
 /// The file for Finding::good.

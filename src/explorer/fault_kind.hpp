@@ -23,15 +23,15 @@ enum class SearchedFault : std::uint8_t {
   clock_faults,
   permanent_crashes,
   long_outages,   ///< see LongDuration
-  process_kills,  ///< of agents with streams
+  process_kills,  ///< kills of agents with streams
   connection_resets,
   lost_state,       ///< restarts without memory
-  kills_at_writes,  ///< between two changes that an application makes to its files
+  kills_at_writes,  ///< kills between two changes that an application makes to its files
   short_reads,      ///< streams arrive in small segments
 };
 static_assert(kSearchedFaults.size() == static_cast<std::size_t>(SearchedFault::short_reads) + 1);
 
-/// Indexed by SearchedFault.
+/// An array that is indexed by SearchedFault.
 template <class T>
 using BySearchedFault = std::array<T, kSearchedFaults.size()>;
 

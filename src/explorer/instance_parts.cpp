@@ -20,7 +20,7 @@ Execution without_agents(Execution execution, AgentSet agents) {
   return execution;
 }
 
-/// True if a link fault of one sender strikes only one of these receivers, or spares only one of them.
+/// True if a link fault of one sender affects only one of these receivers, or spares only one of them.
 bool singles_out(const Deviation& deviation, AgentSet receivers, const Roster& roster) {
   if (!deviation.of_link() || deviation.agent == kNobody) return false;
   const AgentSet spared = everybody(roster) & ~deviation.others & ~only(deviation.agent);
@@ -59,6 +59,7 @@ std::vector<Deviation> singles_in_turn(const Execution& execution, const Roster&
     listed |= ~target.foreign;
     longest = std::max(longest, own.size());
   }
+
   std::vector<Deviation> all;
   for (std::size_t turn = 0; turn < longest; turn++)
     for (const std::vector<Deviation>& list : lists)

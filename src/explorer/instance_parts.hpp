@@ -14,7 +14,7 @@ namespace conclave {
 /// instance. It stays whole if that instance has done nothing.
 Execution part_of(Execution execution, const Adversary& target);
 
-/// The position of the only target to which the agent is not foreign, if there is exactly one.
+/// The position of the target to which the agent is not foreign, if there is exactly one.
 std::optional<std::size_t> instance_of(AgentId id, std::span<const Adversary> targets);
 
 /// The single deviations of all targets, one of each in turn. Those that single out a receiver in another instance

@@ -49,7 +49,7 @@ constexpr std::uint64_t kPatientEvery = 3;
 /// methods have few distinct schedules.
 struct DirectedJob {
   SearchMethod method;
-  std::ptrdiff_t position;  ///< among the jobs that are planned before it
+  std::ptrdiff_t position;  ///< its position among the jobs that are planned before it
   std::uint64_t schedules;
 };
 constexpr std::array<DirectedJob, 3> kDirectedJobs{
@@ -61,7 +61,7 @@ constexpr std::size_t kLastJobs = 3;
 constexpr std::uint64_t kRepeatSchedules = 24, kFirstSustainedSchedules = 12, kAttackSchedules = 48;
 constexpr std::size_t kJobsMax = kJobs + kWalkRoundsMax * kWalkJobs + kLastingJobs + kDirectedJobs.size() + kLastJobs;
 
-/// Which of each 8 jobs try single deviations, while any remain.
+/// Marks the jobs, in each run of 8, that try single deviations while any remain.
 constexpr std::array kSingleJobs{true, false, false, true, false, false, true, false};
 
 /// The methods of the jobs, repeated to fill a generation. While single deviations remain, they take the jobs of
@@ -110,8 +110,10 @@ class Search {
     begin();
     control_.schedules() = state_.schedules;
     const std::uint64_t before = state_.schedules;
+
     while (!over()) run_generation();
     if (!cut_short_) remember();
+
     result_.tried_nothing = state_.schedules == before && !finished();
     if (result_.found && !options_.known) result_.budget = std::min(budget_needed_, options_.schedules);
     result_.state = std::move(state_);
@@ -127,9 +129,11 @@ class Search {
       cut_short_ = true;  // nothing was executed, so there is nothing new to save
       return;
     }
+
     singles_ = results.front().singles;
     state_.attacks = results.front().attacks;
     state_.all_single = state_.next_single >= singles_;
+
     if (state_.schedules == 0) return merge_result(job, std::move(results.front()));
     result_.found = std::move(results.front().failing);
   }
@@ -162,14 +166,17 @@ class Search {
     std::vector<SearchJob> jobs = whole;
     fit_budget(jobs);
     std::vector<SearchJobResult> results = execute_jobs(jobs);
+
     // The state is saved without an incomplete generation, so that it does not depend on when the search stopped.
     // If no generation completed, that would lose all progress.
     // A resumed search must also meet a crash again.
     if (result_.crash || (ran_generation_ && std::ranges::any_of(results, &SearchJobResult::stopped))) cut_short();
+
     ran_generation_ = true;
     state_.generation++;
     for (const SearchJob& job : jobs)
       for (const std::size_t parent : job.parents) state_.entries[parent].chosen += feeds_corpus(job.method);
+
     std::uint64_t needed = schedules_of(whole);
     for (std::size_t i = 0; i < results.size() && !result_.found; i++) {
       if (results[i].failing) needed = budget_to_reach(whole, i, results[i].executions, turn_size());
@@ -188,12 +195,14 @@ class Search {
         portfolio(early, options_.has_views, context_.adversary.byzantine > 0);
     if (chosen == SearchMethod::attacks) return {attack_job()};
     if (is_directed(chosen)) return {directed_job(chosen, parents * kChildren, draws)};
+
     std::vector<SearchJob> jobs;
     std::uint64_t next_single = state_.next_single;
     std::size_t others = 0;
     // Variations by view find most Byzantine attacks, and their results serve only the concurrent workload.
     const std::uint64_t paced_every = context_.adversary.byzantine > 0 ? 4 : 2;
-    std::array<std::uint64_t, 2> turns{state_.generation, state_.generation + 1};  // of timed and of random jobs
+    // the turns of timed and of random jobs
+    std::array<std::uint64_t, 2> turns{state_.generation, state_.generation + 1};
     for (std::size_t i = 0; i < kJobs; i++) {
       SearchJob job{.schedules = parents * kChildren, .first_single = next_single, .draws = draws.child(i)};
       if (next_single < singles_ &&
@@ -217,6 +226,7 @@ class Search {
       }
       jobs.push_back(std::move(job));
     }
+
     if (chosen == SearchMethod::all) add_further_jobs(jobs, parents, draws);
     return jobs;
   }
@@ -228,10 +238,12 @@ class Search {
                                    : std::min(context_.adversary.byzantine > 0 ? kWalkRoundsMax : 1,
                                               1 + state_.generation / kGenerationsPerWalkRound);
     for (std::size_t i = 0; i < rounds * kWalkJobs; i++) jobs.push_back(walk_job(i, parents, draws.child(kJobs + i)));
+
     for (const SearchMethod method : {SearchMethod::crashes, SearchMethod::outages})
       if (can_use(method))
         jobs.insert(jobs.begin() + (method == SearchMethod::crashes ? kCrashJobPosition : kOutageJobPosition),
                     lasting_job(method, state_.generation, parents, draws.child(jobs.size())));
+
     for (const auto& [method, position, schedules] : kDirectedJobs) {
       if (!can_use(method)) continue;
       // Most repeats are splits too, so later generations give both one budget, and do not delay the other methods.
@@ -239,6 +251,7 @@ class Search {
       const std::uint64_t own = schedules - (is_shared ? kRepeatSchedules : 0);
       jobs.insert(jobs.begin() + position, directed_job(method, own * state_.instances, draws.child(jobs.size())));
     }
+
     if (can_use(SearchMethod::repeats))
       jobs.push_back(
           directed_job(SearchMethod::repeats, kRepeatSchedules * state_.instances, draws.child(jobs.size())));
@@ -281,6 +294,7 @@ class Search {
       if (turn / 2 % 2 == 1) job.parents = corpus_.choose_by_feature(job.workload, parents, random);
       return job;
     }
+
     job.workload =
         turn % 2 == 1 && context_.scenario.long_paced ? SearchWorkload::long_paced : SearchWorkload::long_concurrent;
     job.events = parents * kOutageJobEvents;
@@ -301,23 +315,26 @@ class Search {
     return job;
   }
 
-  /// Shortens all jobs, so that even a small budget has every method. Each executes a prefix of its schedules, and a
-  /// larger budget only lengthens those prefixes. The jobs that remain keep their positions.
+  /// Shortens all jobs to fit the remaining budget, so that even a small budget has every method. Each job executes a
+  /// prefix of its schedules, and a larger budget only lengthens those prefixes. The jobs that remain keep their
+  /// positions.
   void fit_budget(std::vector<SearchJob>& jobs) {
     std::uint64_t left = options_.schedules - state_.schedules;
     if (schedules_of(jobs) <= left) return;
     cut_short();
+
     std::vector<std::uint64_t> shares(jobs.size());
     for (std::size_t i = 0; left > 0; i = (i + 1) % jobs.size()) {
       const std::uint64_t more = std::min({turn_size(), left, jobs[i].schedules - shares[i]});
       shares[i] += more;
       left -= more;
     }
+
     for (std::size_t i = 0; i < jobs.size(); i++) jobs[i].schedules = shares[i];
     std::erase_if(jobs, [](const SearchJob& job) { return job.schedules == 0; });
   }
 
-  /// Runs in the process of the job.
+  /// Runs the job and returns its serialised result. It is called in the job's process.
   std::string result_of(const SearchJob& job, RunningSchedule& running, const StepWatch& watch) const {
     watch.attach();
     hear_interrupts();
@@ -341,9 +358,11 @@ class Search {
         stopped_s = control_.elapsed_s();
         workers.interrupt();
       }
+
       for (; next < jobs && !control_.should_stop() && !workers.full(); next++)
         workers.start(next, [&, &watch = watches[next]] { return result_of(planned[next], (*running)[next], watch); });
       if (watches.empty()) break;
+
       for (const JobResult& ended : workers.wait()) {
         const std::size_t job = ended.tag;
         if (job >= jobs) continue;
@@ -351,16 +370,19 @@ class Search {
         const std::string crash = endless.value_or(crash_of(ended));
         if (crash.empty()) results[job] = from_transferred<SearchJobResult>(ended.output);
         if (crash.empty() ? !results[job].failing : stopped_s && !endless) continue;
+
         jobs = job + 1;
         result_.crash.reset();
         if (crash.empty()) continue;
         result_.crash = {crash, (*running)[job].get(), planned[job].workload, endless.has_value()};
         results[job].executions = (*running)[job].begun();
       }
+
       watches.erase(watches.lower_bound(jobs), watches.end());
       for (auto& [job, watch] : watches) watch.check(control_.elapsed_s(), control_.step_limit_s());
       control_.show_progress(control_.schedules());
     }
+
     results.resize(jobs);
     return results;
   }
@@ -375,14 +397,16 @@ class Search {
     }
     if (job.method == SearchMethod::attacks) state_.next_attack += seen.executions;
     if (seen.executions > 0) state_.note_workload(job.workload);
-    // No method varies schedules of the sustained workload, so these would only take features from schedules that it
-    // varies.
+
+    // No method varies schedules of the sustained workload, so they would only take features from the schedules that
+    // are varied.
     const bool first_sustained = job.method == SearchMethod::random && job.workload == SearchWorkload::sustained;
     if (options_.method == SearchMethod::all && (is_directed(job.method) || first_sustained) && !seen.failing) {
       state_.directed += seen.executions;
     } else {
       for (std::size_t i = 0; i < kSituations; i++) state_.situations[i] += seen.situations[i];
     }
+
     for (std::size_t i = 0; i < seen.tried.size(); i++) state_.tried[i] += seen.tried[i];
     state_.longest_outage = std::max(state_.longest_outage, seen.longest_outage);
     result_.cut += seen.cut;
@@ -390,6 +414,7 @@ class Search {
     for (const SeenAdvisory& advisory : seen.advisories.all) result_.advisories.merge(advisory);
     result_.examined.insert(seen.examined.begin(), seen.examined.end());
     result_.found = std::move(seen.failing);
+
     if (options_.method == SearchMethod::all && (!feeds_corpus(job.method) || first_sustained)) return;
     for (const auto& [feature, hits] : seen.hits) state_.hits[feature] += hits;
     for (SearchState::Entry& entry : seen.novel) corpus_.offer(std::move(entry), keeps_kinds(job.method));

@@ -44,8 +44,8 @@ struct SearchResult {
   std::set<std::uint32_t> examined;  ///< the checks that were not vacuous in some execution
   std::uint64_t cut = 0;             ///< executions of this call that reached kExecutionEventsMax
   std::optional<SearchCrash> crash;
-  SeenAdvisories advisories;  ///< of the executions of this call
-  /// It was stopped with work left, before this call had completed a schedule with faults.
+  SeenAdvisories advisories;  ///< the advisories of this call's executions
+  /// True if the search was stopped with work left, before this call had completed a schedule with faults.
   bool tried_nothing = false;
   /// With this limit of schedules, a new search still reaches `found`. It can exceed the number of executed schedules,
   /// because the jobs of the last generation share a limit. Nothing for a resumed search.

@@ -28,6 +28,7 @@ bool SearchControl::should_stop(double grace_s) const {
 std::optional<std::string> SearchControl::output_of(const Workers::Job& job, double grace_s,
                                                     Duration time_limit) const {
   if (should_stop(grace_s)) return std::nullopt;
+
   const bool watched = step_limit_s_ > 0;
   StepWatch watch;
   Workers child(1, time_limit);
@@ -35,6 +36,7 @@ std::optional<std::string> SearchControl::output_of(const Workers::Job& job, dou
     if (watched) watch.attach();
     return job();
   });
+
   for (; !should_stop(grace_s) || (watched && !watch.has_moved_on()); monitor_.progress(*schedules_)) {
     for (Workers::Ended& ended : child.wait()) {
       if (const std::optional<std::string> endless = watch.report(roster_)) throw EndlessExecution(*endless);

@@ -17,7 +17,7 @@
 namespace conclave {
 
 struct ExplorationMonitor {
-  std::function<double()> elapsed_s;            ///< since the command began; also called in child processes
+  std::function<double()> elapsed_s;            ///< the time since the command began; also called in child processes
   std::function<void(std::uint64_t)> progress;  ///< called several times per second with the number of schedules
 };
 
@@ -26,7 +26,7 @@ std::string crash_of(const Workers::Ended& ended);
 
 class SearchControl {
  public:
-  /// A limit of 0 is none. Borrows the monitor.
+  /// A limit of 0 means no limit. Borrows the monitor.
   SearchControl(const ExplorationMonitor& monitor, std::uint64_t limit_s);
 
   /// From now on, a child is ended once one step has used this much CPU time. The roster names its agents.
@@ -34,23 +34,23 @@ class SearchControl {
   double step_limit_s() const { return step_limit_s_; }
 
   double elapsed_s() const { return monitor_.elapsed_s(); }
-  /// True from `grace_s` after the time limit or an interrupt on.
+  /// True once `grace_s` has passed since the time limit or an interrupt.
   bool should_stop(double grace_s = 0) const;
-  /// 0 for none.
+  /// The time limit, or 0 if there is none.
   double limit_s() const { return limit_s_; }
   void show_progress(std::uint64_t count) const { monitor_.progress(count); }
-  /// Executed so far, in any process.
+  /// The number of schedules that all processes have executed so far.
   std::atomic<std::uint64_t>& schedules() const { return *schedules_; }
 
-  /// Returns the job's result from a child process. Kills that if it outlasts should_stop() or `time_limit`, and then
-  /// returns nothing. Throws std::runtime_error if it crashes or throws. After limit_steps(), should_stop() lets a
-  /// running step finish, and one that does not gives EndlessExecution.
+  /// Returns the job's result from a child process. Kills the child if it outlasts should_stop() or `time_limit`, and
+  /// then returns nothing. Throws std::runtime_error if it crashes or throws. After limit_steps(), should_stop() lets a
+  /// running step finish, and a step that never finishes gives EndlessExecution.
   template <class Job, class Result = std::invoke_result_t<Job>>
   std::optional<Result> in_child(const Job& job, double grace_s, Duration time_limit = kNoTimeLimit) const {
     const std::optional<std::string> bytes = output_of([&] { return to_transferred(job()); }, grace_s, time_limit);
     return bytes ? std::optional<Result>(from_transferred<Result>(*bytes)) : std::nullopt;
   }
-  /// The same for a job that returns an optional value. A crash gives nothing too.
+  /// Like in_child(), for a job that returns an optional value. It also returns nothing after a crash.
   template <class Job>
   std::invoke_result_t<Job> try_in_child(const Job& job, double grace_s, Duration time_limit) const try {
     return in_child(job, grace_s, time_limit).value_or(std::nullopt);

@@ -18,7 +18,7 @@ namespace conclave {
 
 namespace {
 
-// The chances of `clock_skew`.
+// The chance that `clock_skew` adds no skew to a schedule.
 constexpr Chance kLeavesClocks = 50;
 /// With several instances, some schedules take their faults from all, because a client or a bug may span them.
 constexpr Chance kSpansInstances = 20;
@@ -63,7 +63,7 @@ class JobRun {
   }
 
  private:
-  /// Of the job's stream; parents have the numbers from 0 on.
+  /// The index of the child of the job's stream that samples clock faults. Parents use the indices from 0 on.
   static constexpr std::uint64_t kClockDraws = std::uint64_t{1} << 32;
 
   bool done() const {
@@ -78,7 +78,8 @@ class JobRun {
     return nullptr;
   }
 
-  /// A schedule goes on against the instance of its Byzantine agents, or else that of its first faulty agent, or any.
+  /// Chooses the instance that a child attacks: that of the parent's Byzantine agents, or else that of its first faulty
+  /// agent, or else a random one.
   const Adversary& choose_target(const Schedule& parent) {
     if (const Adversary* begun = target_of(parent)) return *begun;
     for (const Deviation& deviation : parent)
@@ -110,6 +111,7 @@ class JobRun {
     result_.singles = all.size();
     if (job_.schedules == 0) result_.attacks = attacks_on(baseline).size();
     if (job_.schedules == 0) return note({}, baseline.failure ? runner_.run({}) : baseline, {});
+
     for (std::uint64_t i = job_.first_single; i < all.size() && !done(); i++) {
       Generated single{{all[i]}, {}};
       try_out(single);
@@ -137,6 +139,7 @@ class JobRun {
       const Schedule& parent = job_.parents.empty() ? empty : state_.entries[job_.parents[i]].schedule;
       const Execution execution = run_parent(parent);
       Random random(job_.draws.child(i));
+
       for (std::size_t child = 0; (child < kChildren || job_.parents.empty()) && !done(); child++) {
         const Adversary& target = choose_target(parent);
         std::optional<Execution> part;
@@ -151,7 +154,8 @@ class JobRun {
     }
   }
 
-  /// The writes of a recovery exist only in an execution with a kill, and the corpus may keep none of those.
+  /// Tries a second kill during the recovery from the first. The writes of a recovery exist only in an execution with a
+  /// kill, and the corpus may keep none of those.
   void try_second_kill(const Generated& first, const Execution& execution, const Adversary& target) {
     if (first.generator.empty()) return;
     const GeneratorInput input{first.schedule, execution, variant_.quick.roster, target, runner_.hop(), restart_draws_};
@@ -186,6 +190,7 @@ class JobRun {
     for (std::size_t i = 0; i < targets_.size(); i++)
       walks.emplace_back(part_of(baseline, targets_[i]), state_, variant_.quick.roster, targets_[i], runner_.hop(),
                          i == 0 ? job_.draws : job_.draws.child(i));
+
     for (std::size_t turn = 0; !done(); turn = (turn + 1) % walks.size()) {
       Generated next = with_clocks(walks[turn].next());
       Execution execution = try_out(next);
@@ -197,20 +202,23 @@ class JobRun {
   Generated with_clocks(Generated generated) {
     const bool skewed = std::ranges::count(generated.schedule, Deviation::Act::skew, &Deviation::act) > 0;
     if (adversary_.with_clock == 0 || skewed || Sampler(clock_draws_).chance(kLeavesClocks)) return generated;
+
     const Execution none;
     const GeneratorInput input{generated.schedule, none,          variant_.quick.roster,
                                adversary_,         runner_.hop(), clock_draws_};
     return {generate(Mix::clocks, input).schedule, generated.generator};
   }
 
-  /// Confines the schedule to the fault model first.
+  /// Confines the schedule to the fault model, executes it, and records the result.
   Execution try_out(Generated& generated) {
     Schedule& schedule = generated.schedule;
     const Adversary* target = target_of(schedule);
     (target ? *target : adversary_).confine(schedule, runner_.hop());
+
     running_.set(schedule);
     Execution execution = runner_.run(schedule);
     running_.reset();
+
     context_.control.schedules()++;
     for (std::size_t i = 0; i < kSituations; i++) result_.situations[i] += execution.situations >> i & 1u;
     note(schedule, execution, generated.generator);
@@ -220,6 +228,7 @@ class JobRun {
   void note(Schedule schedule, const Execution& execution, std::string_view generator) {
     result_.executions++;
     events_ += execution.events;
+
     BySearchedFault<bool> tried{};
     if (job_.method != SearchMethod::outages) {
       result_.cut += execution.cut_at.has_value();
@@ -232,15 +241,18 @@ class JobRun {
     for (const Deviation& deviation : schedule)
       if (const auto fault = fault_of(deviation)) tried[index(*fault)] = true;
     for (std::size_t i = 0; i < tried.size(); i++) result_.tried[i] += tried[i];
+
     for (std::uint32_t check = 0; check < variant_.quick.checks.size(); check++)
       if (std::ranges::find(execution.vacuous, check) == execution.vacuous.end()) examined_.insert(check);
     result_.reached.add_execution(execution.reached);
     result_.advisories.add_execution(execution.advisories, schedule, job_.workload);
+
     if (const auto& failure = execution.failure) {
       result_.failing = {std::move(schedule), failure->check, failure->verdict.detail, execution.cut_at,
                          execution.stop_at,   job_.workload,  std::string(generator)};
       return;
     }
+
     SearchState::Entry entry{.schedule = std::move(schedule),
                              .kind = execution.coverage_hash,
                              .fitness = execution.fitness(),
@@ -266,7 +278,7 @@ class JobRun {
   Random target_draws_;
   Random restart_draws_;
   std::uint64_t events_ = 0;
-  std::set<std::uint64_t> kinds_;  ///< that this job has found
+  std::set<std::uint64_t> kinds_;  ///< the new coverage hashes that this job has found
   std::set<std::uint32_t> examined_;
   std::map<StateFeature, std::uint64_t> hits_;
   SearchJobResult result_;

@@ -84,7 +84,7 @@ class RunningSchedule {
     set_parent(schedule);
     begun_++;
   }
-  /// The same for a schedule that is executed only to derive others, and is not counted.
+  /// Sets a schedule that is executed only to derive others, and does not count it.
   void set_parent(const Schedule& schedule) {
     std::ranges::copy(schedule, deviations_.begin());
     size_ = schedule.size();

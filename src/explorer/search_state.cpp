@@ -35,7 +35,7 @@ StateJson written(const Deviation& deviation) {
           deviation.opposite};
 }
 
-/// The same words with a life as long as the program's: a schedule borrows them.
+/// Returns the word from kFalseWords. Deviations borrow it, so it must live as long as the program.
 std::string_view lasting_word(const std::string& word) {
   const auto found = std::find(kFalseWords.begin(), kFalseWords.end(), word);
   if (found == kFalseWords.end()) throw std::runtime_error("unknown word `" + word + "`");
@@ -52,16 +52,19 @@ Deviation read_deviation(const StateJson& json) {
                       .nth = {json.at(7)},
                       .at = kStartOfRun + Duration(json.at(9).get<Duration::rep>()),
                       .by = Duration(json.at(8).get<Duration::rep>())};
+
   const std::string kind = json.at(3), field = json.at(10), says = json.at(11);
   if (!kind.empty()) deviation.kind = find_record_type(kind);
   if (!kind.empty() && !deviation.kind) throw std::runtime_error("unknown kind of message `" + kind + "`");
   deviation.field = FieldPath(field);
   if (!says.empty()) deviation.says = lasting_word(says);
+
   if (json.size() > 12) {  // from format 2 on
     deviation.until = Time(Duration(json.at(12).get<Duration::rep>()));
     deviation.percent = json.at(13);
   }
   if (json.size() > 14) deviation.opposite = json.at(14);  // from format 6 on
+
   if (static_cast<std::size_t>(deviation.act) >= kActTraits.size() || deviation.percent > 100)
     throw std::runtime_error("unknown deviation");
   return deviation;
@@ -71,10 +74,11 @@ SearchState::Entry read_entry(const StateJson& json, std::uint32_t agents) {
   SearchState::Entry entry{.schedule = {}, .kind = json.at(0), .fitness = json.at(1), .chosen = json.at(2)};
   for (const StateJson& deviation : json.at(3)) entry.schedule.push_back(read_deviation(deviation));
   if (json.size() > 4) {                                                  // from format 2 on
-    entry.workload = static_cast<SearchWorkload>(json.at(4).get<int>());  // it also converts a flag
+    entry.workload = static_cast<SearchWorkload>(json.at(4).get<int>());  // this also converts a boolean
     entry.conflict = json.at(5);
     json.at(6).get_to(entry.features);
   }
+
   const auto outside = [agents](const Deviation& each) { return each.agent != kNobody && index(each.agent) >= agents; };
   if (std::max(entry.fitness, entry.conflict) > kFitnessMax || index(entry.workload) >= kSearchWorkloads ||
       std::ranges::any_of(entry.schedule, outside) ||
@@ -102,9 +106,11 @@ std::string write_state(const SearchState& state, const SearchName& search) {
     entries.push_back({entry.kind, entry.fitness, entry.chosen, std::move(schedule), index(entry.workload),
                        entry.conflict, entry.features});
   }
+
   StateJson reached = StateJson::array();
   for (const auto& [name, executions, count, is_counter] : state.reached.all)
     reached.push_back(StateJson::array({name, executions, count, is_counter}));
+
   return json_line(StateJson{{"conclave_search", kStateFormat},
                              {"search", full_name(search, search.hash)},
                              {"instances", state.instances},
@@ -129,11 +135,13 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
   const int format = json.at("conclave_search");
   if (format > kStateFormat)
     throw std::runtime_error(fmt::format("it has format {}, and this version reads up to {}", format, kStateFormat));
+
   const std::string name = json.at("search"), version = name.substr(0, name.find(' '));
   const bool comparable = version == search.version && format == kStateFormat;
   if (comparable ? name != full_name(search, search.hash) && name != full_name(search, search.first_hash)
                  : name.find(fmt::format(" liars, seed {}, ", search.seed)) == std::string::npos)
     throw std::runtime_error("it belongs to another search");
+
   SearchState state{.schedules = json.at("schedules"),
                     .single = json.at("single"),
                     .generation = json.at("generation"),
@@ -147,12 +155,15 @@ SavedSearch read_state(const std::string& text, const SearchName& search, std::u
     for (std::size_t i = 0; i < std::min(tried.size(), state.tried.size()); i++) state.tried[i] = tried[i];
     json.at("hits").get_to(state.hits);
   }
+
   state.instances = json.value("instances", std::uint64_t{1});
   state.directed = json.value("directed", std::uint64_t{0});
   state.next_attack = json.value("next_attack", std::uint64_t{0});
+
   // A state without this key shows its workloads only in its corpus.
   state.note_workload(static_cast<SearchWorkload>(json.value("largest_workload", std::uint8_t{0})));
   for (const SearchState::Entry& entry : state.entries) state.note_workload(entry.workload);
+
   state.longest_outage = Duration(json.value("longest_outage_ns", Duration::rep{0}));
   for (const StateJson& entry : json.value("reached", StateJson::array()))
     state.reached.merge({entry.at(0).get<std::string>(), entry.at(1).get<std::uint64_t>(),

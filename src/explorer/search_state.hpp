@@ -42,7 +42,7 @@ struct SearchState {
   std::uint64_t directed = 0;     ///< schedules of the directed methods, which `situations` and `hits` leave out
   std::uint64_t attacks = 0;      ///< the length of the list of simple attacks; each call counts it again
   std::uint64_t next_attack = 0;  ///< the next position in that list
-  /// Of the workloads that have run, the one with the most requests: `concurrent`, `paced` or `sustained`.
+  /// The workload with the most requests among those that have run: `concurrent`, `paced` or `sustained`.
   SearchWorkload largest_workload = SearchWorkload::concurrent;
 
   void note_workload(SearchWorkload workload);
@@ -50,10 +50,10 @@ struct SearchState {
 
 /// Identifies the search that a saved state belongs to.
 struct SearchName {
-  std::string version;  ///< of Conclave
+  std::string version;  ///< the version of Conclave
   std::uint32_t byzantine = 0;
   std::uint64_t seed = 0;
-  std::string hash;          ///< of the resolved scenario and the method; comparable only within one version
+  std::string hash;          ///< hashes the resolved scenario and the method; comparable only within one version
   std::string first_hash{};  ///< the hash of a search of only the first instance, which this search can resume
 };
 

@@ -13,7 +13,7 @@ class SharedMemory {
   static_assert(std::is_trivially_destructible_v<T>, "the value must own no memory of a single process");
 
  public:
-  /// Value-initialises it. Throws std::bad_alloc.
+  /// Value-initialises the shared value. Throws std::bad_alloc.
   SharedMemory() {
     void* memory = ::mmap(nullptr, sizeof(T), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) throw std::bad_alloc();

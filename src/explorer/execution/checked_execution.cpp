@@ -23,7 +23,7 @@ constexpr int kOutlastingsMax = 6;
 /// A timer is long if it lasts at least 1 / kLongTimerFits of the time from `heal_at` to the verdict.
 constexpr std::int64_t kLongTimerFits = 16;
 /// A pending timer is not awaited if its agent has already had kChances timers since `heal_at`, each at least 1 /
-/// kChanceShare as long. That excludes periodic timers and exponential backoff, which would never end.
+/// kChanceShare as long. That excludes heartbeats and exponential backoff, which would never end.
 constexpr std::int64_t kChances = 3, kChanceShare = 8;
 
 /// The time until which an execution must run so that the long timers pending near the verdict can take effect. Returns
@@ -35,6 +35,7 @@ std::optional<Time> awaited_deadline(const std::vector<TimerSetting>& timers, Ti
     // The work that a timer begins needs time too.
     if (timer.ended != timer.deadline || timer.deadline + long_timer <= judged_at || timer.length() < long_timer)
       continue;
+
     const auto was_chance = [&](const TimerSetting& earlier) {
       return earlier.agent == timer.agent && earlier.at >= heal_at && earlier.ended <= timer.at &&
              earlier.length() >= timer.length() / kChanceShare;
@@ -83,10 +84,12 @@ CheckedExecution::CheckedExecution(const Run& run, Scenario& variant, const Scen
 Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCondition& stop,
                                 std::optional<std::uint32_t> wanted) {
   if (stop()) throw ExecutionStopped();
+
   RunOptions options{.observers = std::move(observers)};
   FaultRecorder recorder(scope_.roster());
   options.observers.insert(options.observers.begin(), &recorder);
   scope_.subscribe(options.observers);
+
   const RunFacts facts{
       scope_.roster(), variant_.seed, Time(variant_.heal_at), Time(variant_.stop_at), variant_.crypto.signatures,
       run_.estimate(), &recorder};
@@ -94,6 +97,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
   checkers.subscribe(options.observers);
   std::optional<WarningSources> sources;
   if (advises_) sources.emplace(timed_, options.observers);
+
   std::optional<SettledEnd> settled;
   if (quiet_ && IdleDeclarations(timed_).all_idle()) {
     settled.emplace(
@@ -101,6 +105,7 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
     options.observers.push_back(&*settled);
     options.end_rule = &*settled;
   }
+
   std::uint64_t polls = 0;
   bool stopped = false;
   options.poll = [&](Time) {
@@ -109,16 +114,19 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
     stopped = stop();
     return stopped || polls * kEventsPerPoll > events_most_;
   };
+
   StepWatch::begin_execution();
   RunEnd end = run_.rehearse(variant_, options);
   if (stopped) throw ExecutionStopped();
   scope_.finish(end.at);
+
   Judgement judgement;
   judgement.stop_at = variant_.stop_at;
   if (end.interrupted) judgement.cut_at = end.at;
   judgement.events = polls * kEventsPerPoll;
   end.interrupted = end.interrupted || ends_early_;
   std::vector<CheckResult> results = checkers.conclude(end);
+
   if (sources) {
     std::vector<Advisory> warnings, notes;
     sources->advise(facts, warnings, notes);
@@ -126,11 +134,13 @@ Judgement CheckedExecution::run(std::vector<Observer*> observers, const StopCond
     judgement.advisories = listed_advisories(warnings, notes);
     judgement.reached = sources->reached();
   }
+
   for (std::uint32_t i = 0; i < results.size(); i++) {
     // Faults can leave a history on which a checker cannot decide. That counts as vacuous, not as a violation.
     const bool undecided = results[i].verdict.kind == "undecided" && failure_is_final(timed_, i);
     if (undecided || results[i].state() == CheckState::vacuous || results[i].vacuity == Vacuity::family_absent)
       judgement.vacuous.push_back(i);
+
     // An exception in a user's module takes precedence, because it causes the other failures.
     if (!undecided && results[i].violated() &&
         (wanted ? i == *wanted : !judgement.failure || results[i].name == kExceptionCheck))
@@ -155,6 +165,7 @@ Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant&
     if (!judgement.failure || judgement.cut_at || failure_is_final(timed, judgement.failure->check) ||
         round == kOutlastingsMax || stop_at == kLongestDuration)
       return judgement;
+
     // The probe is a layer, which changes the random numbers of behaviours. So it gets an execution of its own.
     const Time judged_at = searched.judged_at(stop_at);
     Scenario probed = variant;
@@ -163,6 +174,7 @@ Judgement judge_extended(const Run& run, Scenario& variant, const SearchVariant&
     CheckedExecution(run, probed, timed).run({}, stop);
     const std::optional<Time> deadline = awaited_deadline(probe.take(), heal_at, judged_at);
     if (!deadline) return judgement;
+
     // Each distinct length loads the scenario again, and doubling keeps their number small.
     while (searched.judged_at(stop_at) < *deadline && stop_at < kLongestDuration)
       stop_at = std::min(2 * stop_at, kLongestDuration);

@@ -37,7 +37,7 @@ struct Failure {
 
 struct Judgement {
   std::optional<Failure> failure;
-  std::vector<std::uint32_t> vacuous;   ///< checks that examined nothing, by index
+  std::vector<std::uint32_t> vacuous;   ///< the indices of the checks that examined nothing
   Duration stop_at{};                   ///< the length of the execution that gave this judgement
   std::optional<Time> cut_at;           ///< when the event limit stopped the execution, if it did
   std::uint64_t events = 0;             ///< rounded down to a multiple of kEventsPerPoll

@@ -22,11 +22,14 @@ void SeenAdvisories::add_execution(const std::vector<RunAdvisory>& advisories, c
 }
 
 void SeenAdvisories::merge(const SeenAdvisory& seen) {
-  // Another execution may reach that code, and a failure that the search does not confirm needs no explanation.
+  // Another execution may reach the unreached code, and a failure that the search does not confirm needs no
+  // explanation.
   if (seen.example.kind == kUnreachedCode || seen.example.kind == kStateChanges) return;
+
   const auto known =
       std::ranges::find_if(all, [&](const SeenAdvisory& each) { return is_same_kind(each.example, seen.example); });
   if (known == all.end()) return all.push_back(seen);
+
   const std::uint64_t executions = known->executions + seen.executions;
   if (seen.schedule.size() < known->schedule.size()) *known = seen;
   known->executions = executions;

@@ -15,7 +15,7 @@ namespace conclave {
 struct SeenAdvisory {
   RunAdvisory example;
   std::uint64_t executions = 0;  ///< 0 if only the scenario as written has it
-  Schedule schedule{};           ///< of the example: the first of the shortest
+  Schedule schedule{};           ///< the example's schedule, which is the first of the shortest
   SearchWorkload workload = SearchWorkload::concurrent;
   std::string command{};  ///< reproduces the example; set after the search
   auto members() { return std::tie(example, executions, schedule, workload, command); }

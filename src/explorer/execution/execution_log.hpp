@@ -19,7 +19,7 @@ using CopyKey = std::pair<std::uint64_t, AgentId>;
 
 struct LinkEffects {
   bool random = false;            ///< another seed would give other fates
-  std::map<CopyKey, Fate> fates;  ///< by this fault alone
+  std::map<CopyKey, Fate> fates;  ///< the fates that this fault alone gives
 };
 
 class ExecutionLog final : public Observer, private LinkWatcher {
@@ -37,7 +37,7 @@ class ExecutionLog final : public Observer, private LinkWatcher {
   std::optional<std::size_t> sending(std::uint64_t identity) const;
   /// The identities of all messages from one agent to another, ascending.
   std::vector<std::uint64_t> on_link(AgentId from, AgentId to) const;
-  /// Of the entry of `faults` at this position; nullptr if it affected no message.
+  /// Returns the effects of the entry of `faults` at this position; nullptr if it affected no message.
   const LinkEffects* effects_of(std::size_t entry) const;
 
  private:
