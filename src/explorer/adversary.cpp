@@ -98,7 +98,10 @@ void limit_stake(const AdversaryOptions& options, Adversary& adversary) {
   StakeBudget& budget = *adversary.stake;
 
   adversary.f = most_within(group, {group.agents.begin(), group.agents.end()}, budget.tolerated);
-  if (options.byzantine) return void(budget.byzantine = heaviest_weight(adversary, adversary.byzantine));
+  if (options.byzantine) {
+    budget.byzantine = heaviest_weight(adversary, adversary.byzantine);
+    return;
+  }
 
   if (!tolerates_only_crashes(group)) budget.byzantine = budget.tolerated - std::min(budget.tolerated, budget.faulty);
   std::erase_if(adversary.candidates,
@@ -139,7 +142,10 @@ void count_faulty(const Scenario& scenario, AgentSet hosts_down, Adversary& adve
   for (const AgentId id : adversary.group.agents)
     if ((known & only(id)) == 0) adversary.candidates.push_back(id);
 
-  if (adversary.group.plan) return void(adversary.plan = {adversary.group, known, unknown});
+  if (adversary.group.plan) {
+    adversary.plan = {adversary.group, known, unknown};
+    return;
+  }
   if (!adversary.group.stake) return;
 
   const std::uint64_t weight = weight_where(adversary.group, [&](AgentId id) { return (known & only(id)) != 0; });

@@ -54,7 +54,8 @@ std::vector<Deviation> singles_in_turn(const Execution& execution, const Roster&
     for (const Deviation& deviation : single_deviations(part, roster, target, hop)) {
       if (deviation.act == Deviation::Act::skew && lists.size() > 1) continue;  // they are the same for each target
       const bool crosses = singles_out(deviation, target.foreign, roster) && instance_of(deviation.agent, targets);
-      (crosses ? across : own).push_back(deviation);
+      std::vector<Deviation>& list = crosses ? across : own;
+      list.push_back(deviation);
     }
     listed |= ~target.foreign;
     longest = std::max(longest, own.size());

@@ -58,7 +58,10 @@ class CheckedExecution {
   /// components have the trait `idle_when_silent`.
   void end_when_quiet(Duration quiet) { quiet_ = quiet; }
   /// Interrupts the execution at this time, so the checks do not judge liveness.
-  void end_at(Duration end) { variant_.stop_at = end, ends_early_ = true; }
+  void end_at(Duration end) {
+    variant_.stop_at = end;
+    ends_early_ = true;
+  }
   void limit_events(std::uint64_t most) { events_most_ = most; }
   /// Also asks the checkers and the warning sources for their warnings and notes.
   void collect_advisories() { advises_ = true; }
