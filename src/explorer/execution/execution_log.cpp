@@ -27,6 +27,7 @@ std::optional<std::size_t> ExecutionLog::sending(std::uint64_t identity) const {
 std::vector<std::uint64_t> ExecutionLog::on_link(AgentId from, AgentId to) const {
   const auto found = links_.find({from, to});
   if (found == links_.end()) return {};
+
   std::vector<std::uint64_t> identities = found->second;  // a rule can be asked twice
   std::ranges::sort(identities);
   identities.erase(std::unique(identities.begin(), identities.end()), identities.end());

@@ -1,4 +1,5 @@
-// What the executions of a search have reached, for protocols that the search knows nothing about.
+// Counts the code and the kinds of records that the executions of a search have reached. It needs no knowledge of the
+// protocol.
 #pragma once
 
 #include <algorithm>
@@ -14,12 +15,12 @@ namespace conclave {
 struct ReachedTally {
   struct Entry {
     std::string name;
-    std::uint64_t executions = 0;  ///< in which it was reached
-    std::uint64_t count = 0;       ///< in all of them
+    std::uint64_t executions = 0;  ///< the executions that reached it
+    std::uint64_t count = 0;       ///< the total over those executions
     bool is_counter = false;
     auto members() { return std::tie(name, executions, count, is_counter); }
   };
-  std::vector<Entry> all;  ///< by name
+  std::vector<Entry> all;  ///< sorted by name
 
   void add_execution(const std::vector<ReachedCode>& reached) {
     for (const ReachedCode& code : reached) merge({code.name, code.count > 0 ? 1U : 0U, code.count, code.is_counter});

@@ -34,7 +34,8 @@ LinkCatalog::Chosen rule(std::string_view name, const Value& options) {
   return LinkCatalog::configure(name, options, none);
 }
 
-/// Sees what is said and decided.
+/// Collects an execution's injection points, the goals that it reached and its coverage hash from its messages and
+/// events.
 class CoverageObserver final : public Observer {
  public:
   CoverageObserver(const Roster& roster, std::span<const std::uint32_t> instances, AgentSet layered, AgentSet with_disk)
@@ -54,8 +55,10 @@ class CoverageObserver final : public Observer {
     if (const auto* changed = event.record->as<FileChanged>())
       return write_points_.push_back(
           {event.time, event.agent, changed->write, hash64(changed->operation + changed->line)});
+
     crash_points_.note_emitted(event);
     count_kind(emitted_, event.record->type);
+
     Log& log = log_of(event.agent);
     if (roster_.truthful(event.agent) && !supports_checkpoint(*event.record)) {
       if (const auto* voted = event.record->as<Voted>()) compare(log, voted->sequence, voted->digest, false);
@@ -68,6 +71,7 @@ class CoverageObserver final : public Observer {
         log.decided |= only(event.agent);
       }
     }
+
     if (!event.type->decision) return;
     if (roster_.truthful(event.agent)) log.decided |= only(event.agent);
     const std::uint64_t content = hash64(event.record->encode().bytes);
@@ -83,12 +87,14 @@ class CoverageObserver final : public Observer {
     execution.write_points = std::move(write_points_);
     execution.situations = situations_;
     execution.moments = std::move(moments_);
+
     if (execution.reached.empty()) {  // no source counts the calls of this protocol's code
       for (const auto& [kind, count] : sent_) execution.reached.push_back({"sent " + std::string(kind->name), count});
       for (const auto& [kind, count] : emitted_)
         if (kind->tag != kRecordTag<FaultInjected>)
           execution.reached.push_back({"emitted " + std::string(kind->name), count});
     }
+
     for (std::uint32_t i = 0; i < said_.size(); i++) {
       const Group& group = roster_.group_of(agent(i));
       execution.coverage_hash +=
@@ -100,15 +106,15 @@ class CoverageObserver final : public Observer {
   struct Value {
     std::uint64_t slot;
     Digest digest;
-    bool quorum;  ///< an honest agent has seen one for it
+    bool quorum;  ///< an honest agent has seen a quorum for it
   };
-  /// Of one instance.
+  /// The values that one instance has voted for and decided.
   struct Log {
     std::vector<std::uint64_t> decisions;
-    std::vector<Value> values;                  ///< that honest agents voted for
-    std::optional<std::uint64_t> first_of_all;  ///< view that anybody spoke of
-    std::optional<std::uint64_t> first_view;    ///< with a proposal
-    AgentSet decided = 0;                       ///< honest ones
+    std::vector<Value> values;                  ///< the values that honest agents voted for
+    std::optional<std::uint64_t> first_of_all;  ///< the first view of any message
+    std::optional<std::uint64_t> first_view;    ///< the first view with a proposal
+    AgentSet decided = 0;                       ///< the honest agents that have decided
   };
 
   Log& log_of(AgentId id) { return logs_[instances_[index(id)]]; }
@@ -124,6 +130,7 @@ class CoverageObserver final : public Observer {
     const Record& message = protocol_message(*event.record);
     count_kind(sent_, message.type);
     const Meaning meaning = message.meaning();
+
     const InjectionPoint injection_point{event.agent,
                                          message.type,
                                          {meaning.view.value_or(NumberFilter::kAny)},
@@ -132,6 +139,7 @@ class CoverageObserver final : public Observer {
       return other.from == injection_point.from && other.kind == injection_point.kind &&
              other.view == injection_point.view && other.slot == injection_point.slot;
     };
+
     const auto known = std::find_if(injection_points_.rbegin(), injection_points_.rend(), same);
     if (known == injection_points_.rend()) {
       injection_points_.push_back(injection_point);
@@ -160,6 +168,7 @@ class CoverageObserver final : public Observer {
   void prefer_richer_sample(InjectionPoint& point, const Event& event, const Record& message) {
     constexpr std::uint64_t kComparedMax = 16;
     if (point.count > kComparedMax || std::ranges::count(plain_kinds_, point.kind) > 0) return;
+
     const auto before = searched_leaves(*point.sample);
     if (!before) return plain_kinds_.push_back(point.kind);
     const auto now = searched_leaves(message);
@@ -168,6 +177,7 @@ class CoverageObserver final : public Observer {
 
   void note(const Meaning& meaning, AgentId sender, const Record& message) {
     Log& log = log_of(sender);
+
     // A protocol that elects its leaders has no view to leave before the first proposal.
     const bool first_election = !log.first_view && (meaning.phase == "election" || meaning.phase == "pre-vote");
     if (meaning.role == MessageRole::view_change && !first_election) mark(CoverageGoal::view_change);
@@ -175,6 +185,7 @@ class CoverageObserver final : public Observer {
       const Record* statement = own_statement(message, sender);
       if (statement && statement->meaning().role == MessageRole::view_change) mark(CoverageGoal::view_change);
     }
+
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
     if (!log.first_view) log.first_view = meaning.view;
     if (*meaning.view > *log.first_view) {
@@ -182,6 +193,7 @@ class CoverageObserver final : public Observer {
       if (log.decided != 0) mark(CoverageGoal::decided_earlier);
       if (std::has_single_bit(log.decided)) mark(CoverageGoal::lonely_decision);
     }
+
     if (roster_.truthful(sender)) return;
     const std::uint64_t content = hash64(message.encode().bytes);
     auto& firsts = firsts_[index(sender)];
@@ -217,8 +229,9 @@ class CoverageObserver final : public Observer {
   KindCounts sent_, emitted_;
   std::vector<InjectionPoint> injection_points_;
   std::vector<const RecordType*> plain_kinds_;  ///< all messages of such a kind have the same leaves
-  std::vector<std::uint64_t> said_;             ///< by agent: a sum over what is different in it
-  std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;  ///< proposals, by agent
+  std::vector<std::uint64_t> said_;  ///< by agent: a sum of the hashes of its distinct messages and decisions
+  /// the hash of the first proposal, by agent and then by view and slot
+  std::vector<std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t>> firsts_;
   std::vector<Log> logs_;
   std::vector<Time> moments_;
   std::uint8_t situations_ = 0;
@@ -269,7 +282,8 @@ ScheduleRunner::ScheduleRunner(const SearchVariant& searched, const Run& run, bo
       layered_(layered),
       variant_(scenario_),
       hop_(longest_latency(run, scenario_.roster)) {
-  variant_.crypto.signatures = SignatureScheme::modelled;  // as large, as slow and as safe, and quicker to compute
+  // same sizes, costs and safety as real ones, but faster to compute
+  variant_.crypto.signatures = SignatureScheme::modelled;
 }
 
 void ScheduleRunner::end_when_quiet(const std::vector<Duration>& timeouts) {
@@ -287,6 +301,7 @@ Execution ScheduleRunner::run(const Schedule& schedule) {
   change(schedule);
   Execution execution = execute(nullptr, quiet_);
   if (!execution.failure) return execution;
+
   Judgement extended = judge_extended(run_, variant_, searched_, stop_);
   // More time repairs no final failure. If the same execution passes now, Python code is not deterministic, and the
   // failure has still happened.
@@ -294,6 +309,7 @@ Execution ScheduleRunner::run(const Schedule& schedule) {
     change(schedule);
     if (!execute(nullptr, quiet_).failure) return execution;
   }
+
   execution.failure = std::move(extended.failure);
   execution.cut_at = extended.cut_at;
   execution.stop_at = extended.stop_at;
@@ -316,13 +332,16 @@ Execution ScheduleRunner::timers_until(Duration end, AgentSet cut_off, TimerProb
     variant_.link_faults.push_back(link_fault({.act = Deviation::Act::lose, .others = cut_off}));
     variant_.link_faults.back().until = kNever;
   }
+
   probe.attach(variant_);
   const CheckerSet checkers(
       scenario_, {variant_.roster, variant_.seed, Time(variant_.heal_at), Time(scenario_.stop_at),
-                  variant_.crypto.signatures, run_.estimate()});  // making them begins an execution of Python modules
+                  variant_.crypto.signatures, run_.estimate()});  // creating them begins an execution of Python modules
+
   std::uint32_t polls = 0;
   const RunEnd ended = run_.rehearse(
       variant_, {.observers = {}, .poll = [&polls](Time) { return ++polls * kEventsPerPoll >= kSurveyedEvents; }});
+
   Execution execution;
   execution.timers = probe.take();
   if (ended.interrupted) execution.cut_at = ended.at;
@@ -334,6 +353,7 @@ void ScheduleRunner::change(const Schedule& schedule) {
   variant_.link_faults = scenario_.link_faults;
   variant_.faults = scenario_.faults;
   variant_.roster = scenario_.roster;
+
   Schedule of_agents;
   for (const Deviation& deviation : schedule)
     deviation.of_link() || deviation.of_connections() ? variant_.link_faults.push_back(link_fault(deviation))
@@ -348,6 +368,7 @@ void ScheduleRunner::add_behaviour(Value entry) {
   const std::vector<AgentRange> chosen = select_agents(*entry.find("agents"), scenario_.roster, none);
   std::erase_if(entry.entries, [](const Value::Entry& key) { return key.key == "behaviour" || key.key == "agents"; });
   BehaviourFault fault{BehaviourCatalog::configure(name, entry, none), {}, {}};
+
   for (const AgentRange range : chosen) {
     for (const AgentId id : range) {
       fault.agents.push_back(id);
@@ -362,6 +383,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   LinkFault fault;
   const auto [name, options] = link_rule_of(deviation);
   fault.rule = rule(name, options);
+
   const std::uint32_t count = scenario_.roster.size();
   if (deviation.act == Deviation::Act::part) {
     const LinkSide island = side(deviation.others, count), rest = side(far_side(deviation, scenario_.roster), count);
@@ -373,6 +395,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
     fault.directions = {{deviation.agent == kNobody ? LinkSide{} : side(only(deviation.agent), count),
                          {side(deviation.others, count)}}};
   }
+
   if (deviation.kind) fault.kinds = {deviation.kind};
   Moment when;
   const auto exactly = [](NumberFilter asked) -> std::optional<NumberRanges> {
@@ -384,6 +407,7 @@ LinkFault ScheduleRunner::link_fault(const Deviation& deviation) const {
   when.slot = exactly(deviation.slot);
   when.nth = exactly(deviation.nth);
   if (when.view || when.slot || when.nth) fault.when = std::move(when);
+
   fault.from = deviation.at;
   fault.until = std::min(Time(scenario_.heal_at), deviation.until);
   fault.probability = Probability::of(deviation.percent / 100.0);
@@ -395,10 +419,12 @@ Execution ScheduleRunner::execute(Observer* observer, std::optional<Duration> qu
   checked.limit_events(events_most_);
   checked.collect_advisories();
   if (quiet) checked.end_when_quiet(*quiet);
+
   CoverageObserver coverage(checked.roster(), instances_, agents_with_layers(scenario_), agents_with_disks(scenario_));
   StateCoverage states(checked.roster(), instances_);
   std::vector<Observer*> observers{&coverage, &states};
   if (observer) observers.push_back(observer);
+
   Execution execution;
   static_cast<Judgement&>(execution) = checked.run(observers, stop_);
   coverage.conclude(execution);

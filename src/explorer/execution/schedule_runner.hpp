@@ -98,7 +98,7 @@ inline constexpr std::uint32_t kSurveyedEvents = 2 * kEventsPerPoll;
 
 class ScheduleRunner {
  public:
-  /// Borrows all. Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
+  /// Borrows all arguments. Requires at most kExploredAgentsMax agents. See as_faults() for `layered`.
   ScheduleRunner(const SearchVariant& searched, const Run& run, bool layered);
 
   /// The condition is evaluated before each execution, and repeatedly during a long one.
@@ -109,11 +109,11 @@ class ScheduleRunner {
   /// From now on, an execution is cut after this many events, unless it is extended.
   void limit_events(std::uint64_t most) { events_most_ = most; }
 
-  /// One execution without deviations, which is not extended.
+  /// Executes the scenario once without deviations, and does not extend the execution.
   Execution observe(Observer& observer);
   /// Executes the schedule. A failure counts only if judge_extended() confirms it.
   Execution run(const Schedule& schedule);
-  /// One execution that is not extended, and records the timers.
+  /// Executes the schedule once and records its timers. It does not extend the execution.
   Execution run_with_timers(const Schedule& schedule);
   /// The timers of an execution without checks or deviations, in which the agents of `cut_off` hear nothing. It
   /// ends at `end`, or is cut after kSurveyedEvents. Sets only `timers` and `cut_at`.

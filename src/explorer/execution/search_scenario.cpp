@@ -26,7 +26,8 @@ namespace {
 /// How many times longer an extended execution is.
 constexpr std::int64_t kExtension = 10;
 
-/// How many times more requests a client with reads has. Each is a read at random, and one must follow a write.
+/// How many times more requests a client with reads has. A request is a read only by chance, and a read can be stale
+/// only if it follows a write.
 constexpr std::uint64_t kReaderRequestsFactor = 4;
 
 /// How many times more requests the paced and the sustained workload have.
@@ -52,6 +53,7 @@ void require_searchable(const Scenario& scenario, const std::string& file) {
     throw UserError(fmt::format("{} has {} agents, and a search at most {}: the faults that it looks for need few",
                                 file, scenario.roster.size(), kExploredAgentsMax));
   if (scenario.checks.empty()) throw UserError(file + " has no `checks`: nothing could fail");
+
   bool workload = false, requests = false;
   for (const GroupSection& group : scenario.groups) {
     workload = workload || group.workload;
@@ -60,12 +62,14 @@ void require_searchable(const Scenario& scenario, const std::string& file) {
   if (workload && !requests) throw UserError(file + ": the workload has no requests, so there is nothing to explore");
 }
 
-/// 20% of the run, enough for 12 views to time out, and no earlier than the end of the scenario's temporary faults.
+/// The default is 20% of the run, enough for 12 views to time out, and no earlier than the end of the scenario's
+/// temporary faults.
 Duration default_heal_at(const Scenario& scenario) {
   constexpr std::int64_t kLatencies = 4000;
   Duration heal = scenario.stop_at / 5;
   if (const auto* star = std::get_if<StarPlatform>(&scenario.platform))
     heal = std::max(heal, kLatencies * std::min(star->latency, kLongestDuration / kLatencies));
+
   const auto outlast = [&heal](Time time) {
     if (time != kNever) heal = std::max(heal, time - kStartOfRun);
   };
@@ -110,6 +114,7 @@ bool leave_out_unsearched(const Scenario& scenario, bool safety_only, std::vecto
 /// their times. Returns whether it did.
 bool state_derived_keys(const Scenario& scenario, bool safety_only, std::vector<std::string>& set) {
   if (has_derived_end(scenario)) set.push_back("stop_at=" + text(nominal_stop_at(scenario)));
+
   const Value* promised = scenario.resolved.find(kPromisedChecksKey);
   if (!promised) return has_derived_end(scenario);
   Value checks = *promised;
@@ -124,6 +129,7 @@ bool state_derived_keys(const Scenario& scenario, bool safety_only, std::vector<
 bool leave_out_losses(const Scenario& scenario, std::vector<std::string>& set) {
   const Value* written = scenario.resolved.find("faults");
   if (!written) return false;
+
   Value faults = *written;
   // From the end, so that the positions of the others stay valid.
   for (auto fault = scenario.link_faults.rbegin(); fault != scenario.link_faults.rend(); ++fault)
@@ -147,7 +153,8 @@ bool issues_reads(const GroupSection& group) {
   return share && ParamType<Probability>::read(*share, none).value_or(Probability()) != Probability();
 }
 
-/// At most `most`, unless a burst has more requests. A burst is kept whole up to the size of the sustained workload.
+/// The number of requests in a searched workload: at most `most` times `factor`, unless a burst has more requests. A
+/// burst is kept whole up to the size of the sustained workload.
 std::uint64_t searched_requests(const WorkloadSection& workload, std::uint64_t most, std::uint64_t factor) {
   const std::uint64_t burst = std::min<std::uint64_t>(workload.burst.value_or(1), most * kSustainedRequestsFactor);
   return std::min(workload.requests, std::max(most * factor, burst));
@@ -162,6 +169,7 @@ std::string workload_override(const GroupSection& group, std::uint64_t requests,
     return std::ranges::find(kTimingKeys, entry.key) != std::end(kTimingKeys);
   });
   written.set("requests", Value::scalar(std::to_string(requests)));
+
   if (Value* replay = workload.replay ? written.find("replay") : nullptr) {
     const std::vector<Duration>& times = workload.replay->table.times;
     const Duration last = times[std::min<std::size_t>(times.size(), requests * group.count) - 1];
@@ -190,7 +198,8 @@ void shorten_workloads(const Scenario& scenario, std::uint64_t most, std::vector
   }
 }
 
-/// For the paced or the sustained workload. Returns whether it adds anything to the workload before it.
+/// Adds the overrides for the paced or the sustained workload. Returns whether that adds anything to the next smaller
+/// workload.
 bool spread_workloads(const Scenario& scenario, SearchWorkload workload, std::uint64_t most, Duration heal,
                       std::vector<std::string>& set) {
   const bool sustained = workload == SearchWorkload::sustained;
@@ -200,6 +209,7 @@ bool spread_workloads(const Scenario& scenario, SearchWorkload workload, std::ui
     const std::uint64_t paced = searched_requests(*group.workload, most, kPacedRequestsFactor);
     const std::uint64_t requests =
         sustained ? searched_requests(*group.workload, most, kSustainedRequestsFactor) : paced;
+
     const Duration start = group.workload->start;
     Duration every = std::chrono::floor<std::chrono::microseconds>(heal - start) / static_cast<std::int64_t>(requests);
     if (sustained) every = std::min(every, group.workload->every);
@@ -222,34 +232,37 @@ bool replace_options(Value& options, std::string_view replacements) {
   return !given->entries.empty();
 }
 
-/// What the options of kTimeBounds become in a run that ends at `end`.
+/// The value that the options of kTimeBounds get in a run that ends at `end`.
 Duration time_bound(Duration heal, Duration end) {
   return (end - heal) / 10 * 9;
 }
 
-/// `set`, followed by the overrides for a run that ends at `end`.
+/// Returns `set`, followed by the overrides for a run that ends at `end`.
 std::vector<std::string> ending_at(const Scenario& scenario, Duration heal, Duration end,
                                    std::vector<std::string> set) {
   set.push_back(fmt::format("stop_at={}", text(end)));
   if (scenario.over_time && end / scenario.over_time->every >= OverTimeSection::kStepsMax)
     set.push_back(fmt::format("over_time.every={}", text(2 * end / OverTimeSection::kStepsMax)));
+
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     const CheckerCatalog::Chosen& check = scenario.checks[i];
     Value options = check.options;
     const CheckerTraits& traits = traits_of(CheckerKind::kName, check.name).checker;
     bool changed = replace_options(options, traits.search_options);
-    // The search moves `heal_at` behind the publications, which would leave none to check.
+    // The search moves `heal_at` after the publications, which would leave none to check.
     if (needs_timely_gossip(scenario)) changed = replace_options(options, traits.timely_search_options) || changed;
     for (const std::string_view bound : kTimeBounds) {
       if (!options.find(bound)) continue;
       options.set(std::string(bound), Value::scalar(text(time_bound(heal, end))));
       changed = true;
     }
+
     // The bound covers the backlog and most of the run, so it must not be moved beyond the end.
     const auto names = find_component(CheckerKind::kName, check.name)->params->names();
     if (promised_position(scenario, i) ? std::ranges::count(names, kAfterOlderWorkOption) > 0
                                        : options.find(kAfterOlderWorkOption) != nullptr)
       options.set(kAfterOlderWorkOption, ParamType<bool>::write(false));
+
     if (changed)
       set.push_back(fmt::format("{}={{{}: {}}}", path_of_check(scenario, i), check.name, flow_text(options)));
   }
@@ -276,6 +289,7 @@ std::optional<SearchVariant> with_recovery(const std::string& file, Scenario giv
                                            Duration heal, Duration recovery) {
   if (std::ranges::none_of(given.groups, [&](const GroupSection& group) { return must_recover(given, group); }))
     return std::nullopt;
+
   const Scenario paced = loaded_with(file, ending_at(given, heal, std::max(given.stop_at, heal + recovery), set));
   for (const GroupSection& group : paced.groups) {
     if (!must_recover(paced, group)) continue;
@@ -286,6 +300,7 @@ std::optional<SearchVariant> with_recovery(const std::string& file, Scenario giv
     set.push_back(fmt::format("agents.{}.workload.profile=[{{for: {}}}, {{for: {}, factor: 0}}]", group.name,
                               text(busy), text(recovery + every / 2)));
   }
+
   for (CheckerCatalog::Chosen& check : given.checks)
     if (has_recovery_option(check)) check.options.set(kRecoveryOption, Value::scalar(text(recovery)));
   return SearchVariant(file, std::move(given), heal, std::move(set), 4 * recovery);
@@ -302,8 +317,9 @@ std::vector<std::string> relaxed_checks(const Scenario& given, bool safety_only)
       relaxed.push_back(fmt::format("all of `{}`", check.name));
       continue;
     }
+
     const auto position = static_cast<std::size_t>(&check - given.checks.data());
-    if (promised_position(given, position)) continue;  // has no target
+    if (promised_position(given, position)) continue;  // a promised check has no target to relax
     Value searched = check.options;
     replace_options(searched, traits(check).search_options);
     for (const Value::Entry& option : check.options.entries) {
@@ -334,11 +350,12 @@ SearchVariant::SearchVariant(std::string file, Scenario given, Duration heal_at,
     return check.name == kExceptionCheck ||
            traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::safety;
   };
-  const Duration least = std::ranges::all_of(given_.checks, is_safety) ? heal_at / 2 * 3 : 5 * heal_at;  // to recover
+  // Faults that end at `heal_at` need time to recover from, unless only safety is checked.
+  const Duration least = std::ranges::all_of(given_.checks, is_safety) ? heal_at / 2 * 3 : 5 * heal_at;
   const Duration stop_at = std::min(std::max(given_.stop_at, recovery ? heal_at + *recovery : least), kLongestDuration);
   quick = loaded_with(file_, overrides(stop_at));
   extended_stop = std::min(stop_at * kExtension, kLongestDuration);
-  lasting(extended_stop);  // once for all processes of the search
+  lasting(extended_stop);  // loads it once for all processes of the search
 }
 
 std::vector<std::string> SearchVariant::overrides(Duration stop_at) const {
@@ -378,6 +395,7 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   if (options.safety_only && std::ranges::none_of(given.checks, remains))
     throw UserError(file +
                     ": its lasting faults can stall a change of members, and it has no check of safety to search for");
+
   Scenario written = given;
   std::vector<std::string> relaxed = relaxed_checks(given, options.safety_only);
   if (state_derived_keys(given, options.safety_only, common)) given = loaded_with(file, common);
@@ -386,24 +404,29 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
   // Gossip survives losses only with some probability, and each schedule would sample them anew.
   const bool losses_removed =
       !options.lossy && (needs_reliable_links(given) || needs_timely_gossip(given)) && leave_out_losses(given, common);
+
   const bool derives = given.heal_at == Duration::zero();
   const Duration heal =
       derives ? std::max(default_heal_at(given), latest_start(given) + options.least_heal_at) : given.heal_at;
   common.push_back(fmt::format("heal_at={}", text(heal)));
+
   std::vector<std::string> concurrent = common, paced = common, sustained = common;
   shorten_workloads(given, options.requests, concurrent);
   SearchScenario searched{std::move(written), SearchVariant(file, given, heal, concurrent), std::nullopt,
                           losses_removed, std::move(relaxed)};
+
   const bool spreads = options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, heal, paced);
   if (options.paced && options.recovery)
     searched.paced =
         with_recovery(file, given, paced, heal, std::min(std::max(heal, options.least_heal_at), kLongestDuration / 5));
   searched.tests_recovery = searched.paced.has_value();
   if (spreads && !searched.paced) searched.paced.emplace(file, given, heal, paced);
+
   if (options.paced && spread_workloads(given, SearchWorkload::sustained, options.requests, heal, sustained)) {
     replace_delay_bounds(given);
     searched.sustained.emplace(file, given, heal, sustained);
   }
+
   if (options.long_outage > Duration::zero()) {
     const Duration late = heal + options.long_outage, recovery = searched.concurrent.quick.stop_at - heal;
     for (auto* set : {&concurrent, &common}) set->push_back(fmt::format("heal_at={}", text(late)));
@@ -412,6 +435,7 @@ SearchScenario load_for_search(const std::string& file, const SearchScenarioOpti
     if (options.paced && spread_workloads(given, SearchWorkload::paced, options.requests, late, common))
       searched.long_paced.emplace(file, given, late, common, recovery);
   }
+
   searched.own_stop_at = given.stop_at;
   return searched;
 }
@@ -421,6 +445,7 @@ std::vector<std::string> scenario_changes(const SearchScenario& searched, Search
   const bool sustained = searched.sustained && largest_run == SearchWorkload::sustained;
   const bool paced = searched.paced && largest_run != SearchWorkload::concurrent;
   const SearchVariant& largest = sustained ? *searched.sustained : paced ? *searched.paced : searched.concurrent;
+
   std::vector<std::string> changes;
   for (std::size_t i = 0; i < given.groups.size(); i++) {
     const GroupSection& group = given.groups[i];
@@ -431,6 +456,7 @@ std::vector<std::string> scenario_changes(const SearchScenario& searched, Search
     if (paced && searched.tests_recovery && must_recover(given, group))
       changes.push_back(fmt::format("`{}` has a last request long after the faults, which must succeed", group.name));
     if (own == 1 && !has_listed_times(*group.workload)) continue;
+
     const bool has_count = !is_unpaced(*group.workload) || group.workload->requests_max;
     std::string change =
         fmt::format("`{}` has {}{}{} requests, at other times", group.name, least,
@@ -445,6 +471,7 @@ std::vector<std::string> scenario_changes(const SearchScenario& searched, Search
       change += fmt::format(", also with `outstanding: {}`", after->text);
     changes.push_back(std::move(change));
   }
+
   if (const Duration stop_at = searched.concurrent.quick.stop_at; stop_at != searched.own_stop_at)
     changes.push_back(fmt::format("`stop_at` is {} instead of {}", rounded(stop_at), rounded(searched.own_stop_at)));
   return changes;

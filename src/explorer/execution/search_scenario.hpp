@@ -38,22 +38,22 @@ constexpr std::size_t index(SearchWorkload workload) {
 /// The scenario with one of the workloads.
 class SearchVariant {
  public:
-  /// `given` is the file with the overrides `set`, except for its workloads and `heal_at`. `recovery` is the
-  /// time after that, by default in proportion to it. Throws UserError.
+  /// `given` is the file with the overrides `set`, except for its workloads and `heal_at`. `recovery` is the time that
+  /// a run continues after `heal_at`, by default in proportion to it. Throws UserError.
   SearchVariant(std::string file, Scenario given, Duration heal_at, std::vector<std::string> set,
                 std::optional<Duration> recovery = std::nullopt);
 
   /// The overrides of the file that give a run of this length.
   std::vector<std::string> overrides(Duration stop_at) const;
-  /// The same for a run without faults and requests after an earlier `heal_at`.
+  /// The overrides for a run that has no faults and requests after an earlier `heal_at`.
   std::vector<std::string> overrides(Duration heal_at, Duration stop_at) const;
-  /// Loads each length once.
+  /// Returns the scenario with this length. Each length is loaded only once.
   const Scenario& lasting(Duration stop_at) const;
   /// The time by which the checks of such a run demand that its work is done.
   Time judged_at(Duration stop_at) const;
 
-  Scenario quick;            ///< for most executions
-  Duration extended_stop{};  ///< for those that fail, because timeouts back off
+  Scenario quick;            ///< the scenario of most executions
+  Duration extended_stop{};  ///< the length of an execution that confirms a failure, because timeouts back off
 
  private:
   std::string file_;
@@ -89,10 +89,10 @@ struct SearchScenarioOptions {
   std::uint64_t requests = 0;    ///< the maximum per client in the concurrent workload
   bool lossy = false;            ///< the scenario keeps its losses even if it needs reliable links
   bool paced = false;            ///< load the variants with later requests too
-  Duration least_heal_at{};      ///< after the start of the workloads, unless the scenario sets `heal_at`
+  Duration least_heal_at{};      ///< counts from the start of the workloads; ignored if the scenario sets `heal_at`
   Duration long_outage{};        ///< if positive, load the variants with time for such an outage too
   bool safety_only = false;      ///< leave out the checks of liveness
-  bool recovery = true;          ///< test it if a check has kRecoveryOption
+  bool recovery = true;          ///< test the recovery from faults if a check has kRecoveryOption
 };
 
 /// Throws UserError if the scenario is invalid or cannot be searched.

@@ -15,11 +15,11 @@ namespace conclave {
 namespace {
 
 // Bounds that keep the number of features small, so that a new one means something.
-constexpr std::size_t kContentsMax = 3;  ///< of one kind of event
-constexpr std::size_t kRivalsMax = 3;    ///< in one slot
+constexpr std::size_t kContentsMax = 3;  ///< distinct events of one kind
+constexpr std::size_t kRivalsMax = 3;    ///< competing values in one slot
 constexpr std::uint64_t kSlotsMax = 2;   ///< later slots count as this one
 constexpr int kAgentsCounted = 4;
-constexpr std::size_t kNotableStepsMax = 128;  ///< of one agent
+constexpr std::size_t kNotableStepsMax = 128;  ///< notable steps of one agent
 
 constexpr std::uint64_t combine(std::uint64_t hash, std::uint64_t value) {
   return mix(hash + 0x9e3779b97f4a7c15u) ^ value;
@@ -44,6 +44,7 @@ std::vector<std::uint32_t> instances_by_agent(const Scenario& scenario) {
         finder.of(find_component(ProtocolKind::kName, groups[position].protocol)->family).all;
     const auto own = std::ranges::find_if(
         all, [&](const FamilyInstance& instance) { return std::ranges::binary_search(instance.groups, position); });
+
     std::size_t first = own == all.end() || own == all.begin() ? 0 : own->groups.front();
     // Replicas have a log of their own, even if a user's protocol makes their instances one.
     if (own != all.end() && own->name != groups[position].name &&
@@ -69,14 +70,17 @@ void StateCoverage::observe(const Event& event) {
   if (event.kind == EventKind::emitted) return note_emitted(event);
   if (event.kind == EventKind::delivered) return begin_step(event, message_input(event));
   if (event.kind != EventKind::sent) return begin_step(event, static_cast<std::uint64_t>(event.kind));
+
   const Record& message = protocol_message(*event.record);
   const Meaning meaning = message.meaning();
   AgentState& state = agents_[index(event.agent)];
   if (state.sent.size() <= event.message) state.sent.resize(event.message + 1);
   state.sent[event.message] = {message.type->tag, meaning.view};
   state.view = std::max(state.view, meaning.view.value_or(0));
+
   note_output(event, *message.type, combine(meaning.view.value_or(0), meaning.slot.value_or(0)));
   if (!state.step.sent) state.step.sent = message.type;
+
   Senders& senders =
       senders_.try_emplace(message.type->tag, Senders{.first_view = meaning.view.value_or(0)}).first->second;
   senders.agents |= only(event.agent);
@@ -107,6 +111,7 @@ void StateCoverage::end_step(AgentState& state) {
     // A step without output mostly changes nothing, and would multiply the pairs.
     if (state.outputs != 0) reach(combine(std::exchange(state.previous, kind), kind));
   }
+
   const std::uint64_t identity = combine(kind, std::exchange(state.subjects, 0));
   if (std::exchange(state.outputs, 0) == 0 || state.notable.size() == kNotableStepsMax ||
       std::ranges::find(state.notable, identity) != state.notable.end())
@@ -119,6 +124,7 @@ std::uint64_t StateCoverage::message_input(const Event& event) {
   std::uint64_t& next = next_numbers_[std::size_t{index(event.agent)} * roster_.size() + index(event.peer)];
   const std::uint64_t order = event.copy > 0 ? 1 : event.message + 1 < next ? 2 : 0;
   next = std::max(next, event.message + 1);
+
   const std::vector<Sent>& sent = agents_[index(event.peer)].sent;
   const auto [tag, view] = event.message < sent.size() ? sent[event.message] : Sent{};
   const std::uint64_t own = agents_[index(event.agent)].view;
@@ -143,6 +149,7 @@ void StateCoverage::note_emitted(const Event& event) {
   Finality& finality = agents_[index(event.agent)].step.finality;
   if (record.as<Certified>()) finality = std::max(finality, Finality::certificate);
   if (record.type->decision || record.as<Decided>()) finality = Finality::decision;
+
   const auto support = [&](const auto* said, Support level) {
     if (!said) return false;
     note_output(event, *record.type, combine(said->view, said->sequence));
@@ -153,14 +160,17 @@ void StateCoverage::note_emitted(const Event& event) {
   if (support(record.as<Proposed>(), Support::held) || support(record.as<Voted>(), Support::held) ||
       support(record.as<Certified>(), Support::certified) || support(record.as<Decided>(), Support::decided))
     return;
+
   const std::uint64_t hash = hash64(record.encode().bytes);
   note_output(event, *record.type, hash);
+
   const std::uint32_t instance = instances_[index(event.agent)];
   std::vector<EventContent>& contents = contents_[{instance, record.type->tag}];
   auto known = std::ranges::find(contents, hash, &EventContent::hash);
   if (known == contents.end() && contents.size() == kContentsMax) return;
   if (known == contents.end()) known = contents.insert(known, {hash, 0});
   known->agents |= only(event.agent);
+
   std::uint64_t feature = std::uint64_t{instance} << 32 | record.type->tag;
   for (const EventContent& content : contents) feature = combine(feature, size_of_set(content.agents));
   reach(feature);
@@ -169,11 +179,13 @@ void StateCoverage::note_emitted(const Event& event) {
 void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::uint64_t view, const Digest& digest,
                                  Support support) {
   if (digest == Digest() || slot == 0) return;  // a vote for no value, or for a leader
+
   const std::uint32_t instance = instances_[index(event.agent)];
   std::vector<Rival>& rivals = slots_[{instance, slot}];
   auto own = std::ranges::find(rivals, digest, &Rival::digest);
   if (own == rivals.end() && rivals.size() == kRivalsMax) return;
   if (own == rivals.end()) own = rivals.insert(own, {.digest = digest, .first_view = view});
+
   own->certified = own->certified || support == Support::certified;
   own->decided = own->decided || support == Support::decided;
   if (support == Support::held) {
@@ -181,6 +193,7 @@ void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::ui
     own->holders |= only(event.agent);
     own->view = std::max(own->view, view);
   }
+
   std::uint64_t feature = std::uint64_t{instance} << 32 | std::min(slot, kSlotsMax);
   std::uint32_t conflict = rivals.size() > 1 ? 1 : 0;
   for (const Rival& rival : rivals) {
@@ -192,6 +205,7 @@ void StateCoverage::note_support(const Event& event, std::uint64_t slot, std::ui
       conflict = std::max(conflict, 2u);
     if (standing > 0) conflict = 3;
   }
+
   reach(feature);
   if (conflict > reached_.conflict) raise_conflict(conflict, event.time);
 }
@@ -200,6 +214,7 @@ void StateCoverage::raise_conflict(std::uint32_t degree, Time at) {
   reached_.conflict = degree;
   reached_.conflict_at = at;
   if (degree < 2) return;
+
   std::vector<std::uint64_t> facts;
   for (const auto& [tag, senders] : senders_) {
     facts.push_back(combine(tag, size_of_set(senders.agents) * 2 + senders.later_view));
@@ -209,6 +224,7 @@ void StateCoverage::raise_conflict(std::uint32_t degree, Time at) {
 
 void StateCoverage::reach(std::uint64_t hash) {
   const auto feature = static_cast<StateFeature>(mix(hash) % kStateFeatures);
+
   // Periodic traffic repeats a few features thousands of times.
   constexpr std::size_t kRecent = 8;
   const std::vector<StateFeature>& all = reached_.features;

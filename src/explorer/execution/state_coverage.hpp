@@ -63,7 +63,7 @@ std::vector<std::uint32_t> instances_by_agent(const Scenario& scenario);
 
 class StateCoverage final : public Observer {
  public:
-  /// Borrows both. `instances` are those of instances_by_agent().
+  /// Borrows both arguments. `instances` are those of instances_by_agent().
   StateCoverage(const Roster& roster, std::span<const std::uint32_t> instances);
 
   EventKinds interests() const override;
@@ -116,7 +116,7 @@ class StateCoverage final : public Observer {
   const std::span<const std::uint32_t> instances_;
   std::vector<AgentState> agents_;
   std::vector<std::uint64_t> next_numbers_;  ///< by receiver and sender: one more than the highest message delivered
-  /// By the instance and the tag of the event.
+  /// The first distinct events of each kind, by the instance and the tag of the event.
   std::map<std::pair<std::uint32_t, std::uint32_t>, std::vector<EventContent>> contents_;
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::vector<Rival>> slots_;  ///< by the instance and the slot
   std::map<std::uint32_t, Senders> senders_;                                     ///< by the tag of the message

@@ -20,7 +20,7 @@ namespace conclave {
 
 namespace {
 
-/// Steps at one instant.
+/// The most steps at one instant of simulated time.
 constexpr std::uint64_t kStandstillStepsMax = std::uint64_t{1} << 19U;
 /// A step that uses no CPU time may wait for an external program, so its limit is this many times as long.
 constexpr double kBlockedFactor = 15;
@@ -43,10 +43,12 @@ int give_up_signal() {
   const auto keep = [&ends](WatchedProcess::StackText& stack) {
     std::ignore = ::read(ends[0], stack.data(), stack.size() - 1);
   };
+
   struct sigaction action {};
   ::sigaction(interpreter_stack_signal(), nullptr, &action);
   if (action.sa_handler != SIG_DFL) std::ignore = std::raise(interpreter_stack_signal());
   keep(watched_self->interpreter_stack);
+
   constexpr int kHandlerFrames = 2;
   std::array<void*, kNativeFramesMax> frames{};
   const int count = ::backtrace(frames.data(), kNativeFramesMax);
@@ -55,7 +57,7 @@ int give_up_signal() {
   ::_exit(EXIT_FAILURE);
 }
 
-/// User and system time; 0 if it is unknown.
+/// Returns the process's user and system time, or 0 if it is unknown.
 double cpu_seconds_of(pid_t process) {
   constexpr int kFieldsBeforeTimes = 11;  // after the name; see proc(5)
   std::string line;
@@ -67,7 +69,7 @@ double cpu_seconds_of(pid_t process) {
   return (user_ticks + system_ticks) / static_cast<double>(::sysconf(_SC_CLK_TCK));
 }
 
-/// Python's frames without Conclave's own, or else the native ones.
+/// Returns the child's Python frames without Conclave's own, or else its native frames.
 std::string stack_text(const WatchedProcess& process) {
   std::string frames;
   std::istringstream interpreted(process.interpreter_stack.data()), native(process.native_stack.data());
@@ -76,6 +78,7 @@ std::string stack_text(const WatchedProcess& process) {
         line.find("<frozen ") == std::string::npos)
       frames += "\n      " + line;
   if (!frames.empty()) return "\n      = stack, innermost call first:" + frames;
+
   for (std::string line; std::getline(native, line);) frames += "\n        " + line;
   if (frames.empty()) return frames;
   return "\n      = stack, innermost call first (`addr2line -Cfe PROGRAM OFFSET` names a function):" + frames;
@@ -86,11 +89,13 @@ std::string stack_text(const WatchedProcess& process) {
 void StepWatch::attach() const {
   watched_self = &*child_;
   StepBeacon::current = &watched_self->beacon;
+
   void* frame = nullptr;
   ::backtrace(&frame, 1);  // the first call loads a library, which a signal handler must not do
   struct sigaction action {};
   action.sa_handler = leave_with_stacks;
   ::sigaction(give_up_signal(), &action, nullptr);
+
   watched_self->id = ::getpid();
 }
 
@@ -112,6 +117,7 @@ void StepWatch::check(double now_s, double limit_s) {
     if (now_s > *signalled_s_ + kStackGraceSeconds) ::kill(child.id, SIGKILL);
     return;
   }
+
   const double cpu_s = cpu_seconds_of(child.id);
   const std::uint64_t progress = child.beacon.progress;
   const bool advanced = progress != progress_;
@@ -119,6 +125,7 @@ void StepWatch::check(double now_s, double limit_s) {
   if (advanced || cpu_s > cpu_s_) last_ran_s_ = now_s;
   progress_ = progress;
   cpu_s_ = cpu_s;
+
   blocked_ = now_s - last_ran_s_ > kBlockedFactor * limit_s;
   if (!blocked_ && stalled_cpu_s_ < (interrupt_asked ? std::min(limit_s, kInterruptedStepSeconds) : limit_s)) return;
   child.endless = true;
@@ -135,6 +142,7 @@ bool StepWatch::has_moved_on() {
 std::optional<std::string> StepWatch::report(const Roster& roster) const {
   const WatchedProcess& child = *child_;
   if (!child.endless) return std::nullopt;
+
   const AgentId id = child.beacon.agent;
   const std::string step = index(id) < roster.size() ? fmt::format("the step of {} at {}", roster.name(id),
                                                                    rounded(child.beacon.time.load() - kStartOfRun))

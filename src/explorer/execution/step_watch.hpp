@@ -41,12 +41,12 @@ struct WatchedProcess {
 /// Watches one child. Construct it before the fork.
 class StepWatch {
  public:
-  /// In the child, before its first execution.
+  /// Call it in the child, before its first execution.
   void attach() const;
-  /// In any process, before each execution.
+  /// Call it before each execution, in any process.
   static void begin_execution();
-  /// In any process, between steps. True while simulated time stands still in a watched one; no other limit may then
-  /// cut the execution short. Ends the process if that lasts for too many steps.
+  /// Call it between steps, in any process. Returns true while simulated time stands still in a watched process; no
+  /// other limit may then cut the execution short. Ends the process if that lasts for too many steps.
   static bool check_standstill();
 
   /// Call it several times per second until the child has been reaped. Ends the child once it has used `limit_s` of CPU
@@ -59,10 +59,10 @@ class StepWatch {
 
  private:
   SharedMemory<WatchedProcess> child_;
-  std::optional<std::uint64_t> progress_;          ///< at the last check
+  std::optional<std::uint64_t> progress_;          ///< the child's progress at the last check
   std::optional<std::uint64_t> progress_at_stop_;  ///< see has_moved_on()
-  double cpu_s_ = 0;                               ///< of the child, at the last check
-  double stalled_cpu_s_ = 0;                       ///< since its last progress
+  double cpu_s_ = 0;                               ///< the child's CPU time at the last check
+  double stalled_cpu_s_ = 0;                       ///< the child's CPU time since its last progress
   double last_ran_s_ = 0;
   std::optional<double> signalled_s_;
   bool blocked_ = false;

@@ -54,6 +54,7 @@ class SurveyObserver final : public Observer {
       return;
     }
     if (event.kind != EventKind::sent) return void(timeline.observe(event));
+
     const Meaning meaning = protocol_message(*event.record).meaning();
     survey.sends = true;
     if (is_stream_packet(*event.record)) survey.with_streams |= only(event.agent);
@@ -62,6 +63,7 @@ class SurveyObserver final : public Observer {
     survey.has_views |= meaning.view.has_value();
     if (meaning.view && !survey.can_change_views)
       survey.can_change_views = has_variable_view(protocol_message(*event.record));
+
     if (meaning.role != MessageRole::proposal || !meaning.view) return;
     if (!first_view) first_view = meaning.view;
     later_view = later_view || *meaning.view > *first_view;
@@ -75,7 +77,7 @@ class SurveyObserver final : public Observer {
   std::vector<Time> started;  ///< by agent; one whose host is off at time zero starts late or never
   Survey survey;
   RelayGraph receivers{};
-  std::optional<std::uint64_t> first_view;  ///< with a proposal
+  std::optional<std::uint64_t> first_view;  ///< the first view with a proposal
   bool later_view = false;
   bool timed_out = false;
 };
@@ -87,11 +89,13 @@ Survey observe_baseline(const SearchVariant& searched) {
   SurveyObserver observer(scenario.roster);
   const AllFileChanges reported;
   const Execution baseline = ScheduleRunner(searched, run, false).observe(observer);
+
   Survey survey = observer.survey;
   for (const WritePoint& point : baseline.write_points)
     if (point.at < Time(scenario.heal_at)) survey.with_writes |= only(point.agent);
   for (const AgentId id : AgentRange{agent(0), scenario.roster.size()})
     if (observer.down_after(id, Time(scenario.heal_at))) survey.hosts_down |= only(id);
+
   for (const GroupSection& group : scenario.groups) {
     const std::string_view option = traits_of(ProtocolKind::kName, group.protocol.name).stack.suspects_after;
     const Value* derived = run.estimate().options(group.name, group.protocol.name);
@@ -101,6 +105,7 @@ Survey observe_baseline(const SearchVariant& searched) {
     if (limit || group.overlay)
       for (const AgentId id : members) survey.relays[index(id)] = observer.receivers[index(id)] & set_of(members);
   }
+
   survey.rotates_views = observer.later_view && !observer.timed_out;
   survey.fails = baseline.failure.has_value();
   survey.vacuous = baseline.vacuous;
@@ -134,6 +139,7 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
     return written;
   }
   if (verdict->status == RunStatus::invalid) throw InvalidScenario(verdict->reason + "\n");
+
   WrittenRun written{*verdict};
   const Expect expect = expect_in(scenario.resolved).value_or(Expect());
   for (const RunAdvisory& advisory : verdict->advisories) {
@@ -144,6 +150,7 @@ std::optional<WrittenRun> run_as_written(const Scenario& scenario, const SearchC
   }
   if (!verdict->has_result())
     written.warnings.push_back(fmt::format("the scenario as written was {}; use `conclave run`", verdict->reason));
+
   for (const CheckVerdict& check : verdict->checks) {
     if (check.state == CheckState::violated && (written.violated.empty() || check.name == kExceptionCheck))
       written.violated = check.name;
@@ -158,11 +165,13 @@ std::optional<Survey> survey_scenario(const SearchVariant& scenario, const Writt
   const auto answer = control.in_child([&] { return observe_baseline(scenario); }, kSurveyGraceSeconds);
   if (interrupt_asked) return std::nullopt;
   if (!answer) throw UserError(file + ": one execution takes longer than --seconds allows for the whole search");
+
   Survey survey = *answer;
   if (!survey.sends && survey.with_writes == 0)
     throw UserError(file + ": no agent sends a message, so there is nothing to explore");
   survey.warnings = written.warnings;
-  if (survey.fails) return survey;  // the search reports that
+  if (survey.fails) return survey;  // the search reports that failure
+
   if (survey.vacuous.size() == scenario.quick.checks.size())
     throw UserError(file + ": every check is untested without faults, so a search could find nothing");
   // The search shortens the workload, which alone can make a check vacuous. The scenario as it is written decides.
@@ -182,10 +191,12 @@ std::vector<std::pair<std::string, std::string>> faults_not_tried(const Adversar
   for (std::size_t i = 0; i < kSearchedFaults.size(); i++)
     if (state.tried[i] == 0)
       all.emplace_back(kSearchedFaults[i], adversary.excluded[i].empty() ? "too few schedules" : adversary.excluded[i]);
+
   // These come first, because they find many bugs and need an option.
   for (const SearchedFault first : {SearchedFault::permanent_crashes, SearchedFault::lost_state})
     std::stable_partition(all.begin(), all.end(),
                           [first](const auto& each) { return each.first == kSearchedFaults[index(first)]; });
+
   if (adversary.allows(SearchedFault::kills_at_writes))
     all.emplace_back("lost_writes", "the files of applications keep unsynced writes");
   if (adversary.allows(SearchedFault::byzantine) && state.next_attack == 0)
@@ -219,6 +230,7 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
       warnings.push_back(fmt::format("up to {} agents of `{}` are faulty, and its protocol tolerates only f = {}",
                                      target.faulty + target.byzantine, target.group.name, *target.f));
   }
+
   const std::vector<CrashBudget> tolerated = adversary_of(scenario, {}, survey.hosts_down).crashes;
   for (const CrashBudget& budget : adversary.crashes) {
     const auto allows = [&](const CrashBudget& each) {
@@ -230,11 +242,13 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
           fmt::format("--crashes lets `{}` lose more members than its quorum tolerates", budget.group.name));
   }
   if (result.found) return warnings;
+
   for (const Group& group : scenario.roster.groups())
     if (const Time last = group.plan ? group.plan->due(group.plan->due_at(Time(scenario.stop_at))) : kStartOfRun;
         last >= adversary.heal_at)
       warnings.push_back(fmt::format("no fault was tried during the change of `{}` at {}; set a later `heal_at`",
                                      group.name, rounded(last - kStartOfRun)));
+
   if (result.tried_nothing)
     warnings.push_back(fmt::format("the search ended before its first schedule{}",
                                    result.state.schedules == 0 ? "" : " with new faults"));
@@ -246,14 +260,17 @@ std::vector<std::string> search_warnings(const Scenario& scenario, const Survey&
     warnings.push_back(fmt::format(
         "{} executions were stopped after {} events, and checked only that far; the protocol may send without end",
         result.cut, kExecutionEventsMax));
+
   for (const std::uint32_t check : survey.vacuous)
     if (!result.examined.contains(check))
       warnings.push_back(
           fmt::format("`{}` is untested in every execution: it examined nothing", scenario.checks[check].name));
+
   if (adversary.links != LinkAssumption::timely && !adversary.timeouts.empty() &&
       Time(adversary.timeouts.back()) >= adversary.heal_at && adversary.timeouts.back() >= result.state.longest_outage)
     warnings.push_back(fmt::format("no fault outlasts a timer of {}, because faults end at {}; set a later `heal_at`",
                                    rounded(adversary.timeouts.back()), rounded(scenario.heal_at)));
+
   const auto reached = [&](CoverageGoal goal) { return result.state.situations[static_cast<std::size_t>(goal)] > 0; };
   const bool changes_views = survey.can_change_views && !replica_traits(adversary.group).every_replica_proposes;
   if (adversary.f && !survey.declares_meaning) {

@@ -1,4 +1,4 @@
-// What the execution without deviations shows about a scenario, and how much a search of it can therefore tell.
+// Surveys the execution without deviations, and derives the warnings about what a search of the scenario cannot show.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ struct WrittenRun {
   RunVerdict verdict;                   ///< `interrupted` if a limit has stopped the run
   std::string violated{};               ///< the first check that fails, other than as vacuous; empty if none does
   std::vector<std::string> vacuous{};   ///< the checks that fail as vacuous
-  std::vector<std::string> warnings{};  ///< of the run, and one if it was not complete
+  std::vector<std::string> warnings{};  ///< the run's warnings, and a further one if it was not complete
 };
 
 /// Stops the run after kExecutionEventsMax messages and timers, or after half of the time limit. Returns nothing after
@@ -34,8 +34,8 @@ struct Survey {
   bool can_change_views = false;       ///< some message takes its view from a field, so that it is no constant
   bool rotates_views = false;          ///< views advance without a timeout, so a later view shows no view change
   AgentSet hosts_down = 0;             ///< agents whose hosts are off at some time from `heal_at` on
-  std::vector<std::uint32_t> vacuous;  ///< checks that examined nothing, by index
-  std::vector<std::string> warnings;   ///< those of the WrittenRun
+  std::vector<std::uint32_t> vacuous;  ///< the indices of the checks that examined nothing
+  std::vector<std::string> warnings;   ///< the warnings of the WrittenRun
   AgentSet with_streams = 0;           ///< agents that send packets of streams
   AgentSet with_writes = 0;            ///< applications that change their files before `heal_at`
   RelayGraph relays{};
@@ -51,7 +51,7 @@ struct Survey {
 std::optional<Survey> survey_scenario(const SearchVariant& scenario, const WrittenRun& written,
                                       const SearchControl& control);
 
-/// The durations that no fault has outlasted, each with its place.
+/// The durations that no fault has outlasted, each with the option or timer that it comes from.
 std::vector<std::string> not_outlasted(const Adversary& adversary, const SearchState& state);
 
 /// The kinds of faults that no schedule had, each with the reason.

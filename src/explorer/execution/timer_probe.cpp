@@ -64,6 +64,7 @@ std::vector<Time> deadlines_at(std::span<const TimerSetting> settings, Time at, 
     if (setting.ended >= at && setting.deadline > at + window) all.push_back(setting.deadline);
   }
   std::ranges::sort(all);
+
   for (const Time deadline : all)
     if (distinct.empty() || deadline > distinct.back() + window) distinct.push_back(deadline);
   return distinct;

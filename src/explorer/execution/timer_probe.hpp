@@ -1,5 +1,6 @@
-// Records the timers that protocols and their layers set. The event stream only has those that fire, and a timeout
-// that is cancelled in time is the one that a delay should provoke.
+// Records the timers that protocols and their layers set. The event stream only has those that fire, and a timeout that
+// is cancelled in time is the one that a delay should provoke. The probe is a layer, because an event for each timer
+// that is set would change every fingerprint.
 #pragma once
 
 #include <cstddef>
@@ -35,7 +36,7 @@ class TimerProbe {
 
   /// Adds a layer to each agent of the scenario, which changes no event. The probe must outlive the scenario's runs.
   void attach(Scenario& scenario);
-  /// In the order of their times.
+  /// Returns the settings in the order of their times.
   std::vector<TimerSetting> take() { return std::move(settings_); }
 
  private:

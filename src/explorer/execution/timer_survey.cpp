@@ -36,6 +36,7 @@ Duration time_of_firing(const Execution& execution, std::size_t count, Duration 
   for (const TimerSetting& setting : execution.timers)
     if (setting.ended == setting.deadline && setting.length() >= shortest)
       firings[setting.agent].insert(setting.deadline);
+
   Duration first = execution.cut_at ? *execution.cut_at - kStartOfRun : kHorizon;
   for (const auto& [id, times] : firings)
     if (times.size() >= count)
@@ -57,6 +58,7 @@ std::vector<TimerSetting> first_settings(const std::vector<TimerSetting>& settin
 std::vector<Duration> distinct_lengths(const std::vector<TimerSetting>& settings) {
   std::set<Duration, std::greater<>> lengths;
   for (const TimerSetting& setting : settings) lengths.insert(setting.length());
+
   std::vector<Duration> distinct;
   for (const Duration length : lengths)
     if (distinct.empty() || length * 3 / 2 < distinct.back()) distinct.push_back(length);
@@ -78,11 +80,13 @@ TimerSurvey measure_timers(const SearchVariant& searched, const std::string& gro
     progress = {deaf, kStartOfRun};
     return runner.timers_until(end, deaf, TimerProbe({}, &progress.at));
   };
+
   const Duration shortest = std::max<Duration>(2 * runner.hop(), std::chrono::microseconds(2));
   const AgentRange attacked = scenario.roster.find(group)->agents;
   const Execution fault_free = timers_until(kHorizon, 0);
   const Execution cut_off = timers_until(kHorizon, everybody(scenario.roster));
   const Execution leaderless = timers_until(scenario.stop_at, only(attacked.first));
+
   const auto firing = [&](std::size_t count) {
     return std::min(time_of_firing(fault_free, count, shortest), time_of_firing(cut_off, count, shortest));
   };
@@ -94,8 +98,10 @@ TimerSurvey measure_timers(const SearchVariant& searched, const std::string& gro
     std::ranges::copy(first_settings(faulty->timers), std::back_inserter(settings));
   std::erase_if(settings,
                 [&](const TimerSetting& each) { return each.length() < shortest || each.length() > kHorizon; });
+
   TimerSurvey survey{.timeouts = distinct_lengths(settings)};
   survey.events_per_s = fault_free.cut_at ? kSurveyedEvents / std::max(seconds(*fault_free.cut_at), 1e-9) : 0;
+
   AgentSet clients = 0;
   for (const GroupSection& each : scenario.groups)
     if (each.workload && each.name != group) clients |= set_of(scenario.roster.find(each.name)->agents);
@@ -117,6 +123,7 @@ std::optional<TimerSurvey> survey_timers(const SearchVariant& searched, const st
     return traits_of(ProtocolKind::kName, each.protocol.name).external;
   };
   if (std::ranges::any_of(searched.quick.groups, external)) return TimerSurvey{};
+
   const SharedMemory<SurveyProgress> progress;
   try {
     return control.in_child([&] { return measure_timers(searched, group, *progress); }, kTimerSurveyGraceSeconds);

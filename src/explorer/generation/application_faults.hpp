@@ -8,8 +8,8 @@
 
 namespace conclave {
 
-/// A short kill after each write of the execution. Each pair of consecutive source lines has its turn before any has a
-/// second one, so a loop of many writes hides no other code.
+/// Lists a short kill after each write of the execution. Each pair of consecutive source lines has its turn before any
+/// has a second one, so a loop of many writes hides no other code.
 std::vector<Deviation> single_kills_at_writes(const Execution& execution, const Adversary& adversary, Duration hop);
 
 /// Adds a kill of any length after a write of the parent, which may belong to a retry or a recovery.

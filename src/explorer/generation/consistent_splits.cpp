@@ -53,7 +53,8 @@ class ConsistentSplit : Sampler {
     return points;
   }
 
-  /// The member that sends first is usually the leader.
+  /// Chooses as many Byzantine agents as possible, optionally with the member that sends first, which is usually the
+  /// leader.
   void choose_byzantine(bool with_first_sender) {
     const std::vector<const InjectionPoint*> points = points_of(members_);
     const AgentId first = with_first_sender && !points.empty() ? points.front()->from : kNobody;
@@ -68,7 +69,8 @@ class ConsistentSplit : Sampler {
     return one;
   }
 
-  /// Mostly, each member joins the lighter side. Uneven sides are for quorums of different sizes.
+  /// Assigns the honest members to the sides. Mostly, each joins the lighter side. Uneven sides are for quorums of
+  /// different sizes.
   void deal_members() {
     const auto weight = [this](AgentSet side) {
       return weight_where(adversary_.group, [side](AgentId id) { return (side & only(id)) != 0; });
@@ -82,7 +84,8 @@ class ConsistentSplit : Sampler {
     }
   }
 
-  /// The sides take turns, group by group, so that each gets its share of every role.
+  /// Assigns the agents outside the group. The sides take turns, group by group, so that each gets its share of every
+  /// role.
   void deal_outsiders(AgentSet left) {
     for (std::size_t turn = 0; left != 0;) {
       AgentSet peers = left & set_of(input_.roster.group_of(member_of(left)).agents);
@@ -104,6 +107,7 @@ class ConsistentSplit : Sampler {
     std::vector<std::string> fields = searched_leaves(*point.sample).value_or(std::vector<std::string>());
     for (const std::string_view field : fields_of(point)) fields.emplace_back(field);
     if (fields.empty()) return std::nullopt;
+
     // A constant stays the same when an accomplice alters it again.
     return Deviation{.act = Deviation::Act::alter,
                      .others = sides_[1],
@@ -112,7 +116,8 @@ class ConsistentSplit : Sampler {
                      .says = kConstantFalseWords[random_.below(kConstantFalseWords.size())]};
   }
 
-  /// If honest agents vote for inputs of their own, a quorum needs those with the same input from both sides.
+  /// Returns the alterations alone. If honest agents vote for inputs of their own, a quorum needs those with the same
+  /// input from both sides.
   Schedule without_partition(Deviation lie) {
     Schedule schedule;
     add_for_each(lie, schedule);
@@ -147,6 +152,7 @@ std::optional<Schedule> draw_repetition(const GeneratorInput& input) {
   Schedule schedule = sampler.chance(kRepeatsInSplit) ? draw_consistent_split(input).value_or(Schedule()) : Schedule();
   const AgentSet byzantine = schedule.empty() ? sampler.most_byzantine(input.adversary) : byzantine_agents(schedule);
   if (byzantine == 0) return std::nullopt;
+
   for (const AgentId id : input.adversary.candidates)
     if ((byzantine & only(id)) != 0)
       schedule.push_back({.act = Deviation::Act::repeat, .agent = id, .others = everybody(input.roster)});

@@ -28,17 +28,20 @@ void Corpus::add_to_index(std::size_t position) {
   for (const StateFeature feature : entry.features) claimed_[feature] = true;
 }
 
-/// Tournaments. `cost` gets a position and the number of times that this call has chosen it.
+/// Chooses `count` entries, each by a tournament within one stratum. `cost` gets a position and the number of times
+/// that this call has chosen it.
 template <class Cost>
 std::vector<std::size_t> Corpus::choose(const Strata& strata, std::size_t count, Random& random, Cost cost) {
   constexpr std::size_t kRivals = 4;
   std::vector<std::size_t> chosen;
   if (std::ranges::all_of(strata, &std::vector<std::size_t>::empty)) return chosen;
+
   std::map<std::size_t, std::uint64_t> times;
   for (std::size_t i = 0; i < count; i++) {
     constexpr std::array<std::size_t, 6> kTurns{3, 0, 2, 1, 3, 2};
     std::size_t stratum = kTurns[random.below(kTurns.size())];
     while (strata[stratum].empty()) stratum = (stratum + strata.size() - 1) % strata.size();
+
     const auto any = [&] { return strata[stratum][random.below(strata[stratum].size())]; };
     std::size_t best = any();
     for (std::size_t rival = 1; rival < kRivals; rival++)
@@ -55,7 +58,7 @@ std::vector<std::size_t> Corpus::choose_by_kind(std::size_t count, Random& rando
 }
 
 std::vector<std::size_t> Corpus::choose_by_feature(SearchWorkload workload, std::size_t count, Random& random) const {
-  /// About as many children of an entry reach its features again.
+  /// A choice of an entry counts as this many hits, because about as many of its children reach its features again.
   constexpr std::uint64_t kHitsOfChoice = 6;
   return choose(by_conflict_[index(workload)], count, random, [this](std::size_t position, std::uint64_t times) {
     const SearchState::Entry& entry = state_.entries[position];

@@ -35,6 +35,7 @@ void list_fields(const Record& record, const std::string& prefix, std::size_t de
     const codec::FieldKind kind = field.type->shape.kind;
     const std::size_t weight = (kind == codec::FieldKind::digest ? 2u : 1u) << (kNestingMax - depth);
     fields.insert(fields.end(), weight, {path, kind});
+
     RecordPtr first;
     const auto take = [&first](FieldReference held) {
       if (!first) first = held.type->shape.get_record(held.address);
@@ -43,6 +44,7 @@ void list_fields(const Record& record, const std::string& prefix, std::size_t de
     if (first && depth < kNestingMax) list_fields(*first, path + '.', depth + 1, fields);
   });
   record.type->show(*copy, list);
+
   for (const std::string& leaf : searched_leaves(record).value_or(std::vector<std::string>()))
     if (prefix.size() + leaf.size() <= FieldPath::kLengthMax)
       fields.insert(fields.end(), std::size_t{1} << (kNestingMax - depth), {prefix + leaf, codec::FieldKind::custom});
@@ -63,7 +65,8 @@ bool may_forge(const InjectionPoint& point, AgentSet byzantine, const Adversary&
   return !point.of_layer && adversary.is_candidate(point.from) && adversary.admits(byzantine | only(point.from));
 }
 
-/// An even choice among kinds, or one of the last to appear, because only faults cause those.
+/// Chooses a kind uniformly, or else one of the last kinds to appear, because only faults cause those. Then it chooses
+/// a message of that kind.
 const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points, AgentSet byzantine,
                                           const Adversary& adversary, Random& random) {
   std::vector<const InjectionPoint*> left;
@@ -74,6 +77,7 @@ const InjectionPoint* draw_forged_message(std::span<const InjectionPoint> points
     if (std::ranges::find(kinds, point.kind) == kinds.end()) kinds.push_back(point.kind);
   }
   if (left.empty()) return nullptr;
+
   std::uint64_t position = random.below(kinds.size());
   if (random.below(5) < 2)
     for (position = kinds.size() - 1; position > 0 && random.below(2) == 0;) position--;
@@ -87,10 +91,12 @@ std::vector<Schedule> each_forgery(const Schedule& parent, const InjectionPoint&
                                    const Adversary& adversary) {
   std::vector<Schedule> all;
   if (parent.size() >= kDeviationsMax || !may_forge(point, byzantine_agents(parent), adversary)) return all;
+
   std::vector<ForgedField> fields;
   list_fields(*point.sample, "", 0, fields);
   const auto same_path = [](const ForgedField& a, const ForgedField& b) { return a.path == b.path; };
   fields.erase(std::unique(fields.begin(), fields.end(), same_path), fields.end());
+
   for (const ForgedField& field : fields) {
     for (const std::string_view says : false_words(field)) {
       if (says == "earlier") continue;  // the first message of a kind has no predecessor
@@ -108,17 +114,20 @@ std::vector<Schedule> each_forgery(const Schedule& parent, const InjectionPoint&
 std::optional<Schedule> with_forgery(const GeneratorInput& input) {
   const auto& [parent, execution, roster, adversary, hop, random] = input;
   if (adversary.byzantine == 0) return std::nullopt;
+
   Sampler sampler(random);
   Schedule forged = parent;
   // An earlier forgery would fix the choice of the Byzantine agent, and may be what receivers reject.
   if (sampler.chance(kReplacesForgery))
     std::erase_if(forged, [](const Deviation& each) { return each.act == Deviation::Act::alter; });
+
   AgentSet byzantine = byzantine_agents(forged);
   const InjectionPoint* point = draw_forged_message(execution.injection_points, byzantine, adversary, random);
   if (!point) return std::nullopt;
   std::vector<ForgedField> fields;
   list_fields(*point->sample, "", 0, fields);
   if (fields.empty()) return std::nullopt;
+
   const ForgedField& field = sampler.any(fields);
   Deviation alteration{.act = Deviation::Act::alter,
                        .kind = point->kind,
@@ -126,6 +135,7 @@ std::optional<Schedule> with_forgery(const GeneratorInput& input) {
                        .field = FieldPath(field.path),
                        .says = sampler.any(false_words(field))};
   const AgentSet receivers = sampler.chance(kForgesToAll) ? everybody(roster) : sampler.some(everybody(roster));
+
   AgentSet forgers = only(point->from);
   byzantine |= forgers;
   for (const AgentId id : adversary.candidates) {
@@ -133,6 +143,7 @@ std::optional<Schedule> with_forgery(const GeneratorInput& input) {
     byzantine |= only(id);
     forgers |= only(id);
   }
+
   const bool rushes = sampler.chance(kForgeryRushes);  // the forgeries arrive before the honest messages of their kind
   for (const AgentId id : adversary.group.agents) {
     alteration.agent = id;

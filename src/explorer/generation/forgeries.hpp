@@ -11,8 +11,8 @@ namespace conclave {
 /// Forges one of the messages of the parent's execution. Returns nothing if no agent that may be Byzantine sent any.
 std::optional<Schedule> with_forgery(const GeneratorInput& input);
 
-/// The parent with each false value in each field of the point's kind of message. Empty if the sender may not be
-/// Byzantine, or the parent has no room for a deviation.
+/// Returns a copy of the parent for each false value in each field of the point's kind of message. Returns none if the
+/// sender may not be Byzantine, or the parent has no room for a deviation.
 std::vector<Schedule> each_forgery(const Schedule& parent, const InjectionPoint& point, const Roster& roster,
                                    const Adversary& adversary);
 

@@ -27,7 +27,31 @@ struct Generator {
   std::vector<std::pair<Mix, std::uint32_t>> weights;
 };
 
-/// docs/reference/search-rules.md describes each. `analysis/search_times.py --parts generators` measures them.
+/// Each function is described at its declaration. `analysis/search_times.py --parts generators` measures the weights'
+/// effect, and `--parts finders` searches each known bug without the generator that found it. With seed 1, these bugs
+/// are missed within the limit if a generator is left out:
+///
+/// - `isolated_leaders`: chained HotStuff
+/// - `race`: `restart_clears_vote`
+/// - `permanent_crash`: `no_timeout` and `waits_for_all`
+/// - `long_outage`: `expires`
+/// - `consistent_split`: `majority`
+/// - `collusion`: the mutant `hotstuff_counts_heads`
+/// - `hidden_step`: the mutant `tendermint_votes_before_sync`
+/// - `concealment`: Zyzzyva
+/// - `fork`, `twin_at_message` or `fault_sequence`: hBFT, which is close to the limit, so these misses can be chance
+///
+/// The two mutants were measured with version 0.6.0, and the others with a build between 0.7.0 and 0.8.0. The last two
+/// rows come from `--parts published --schedules 15000 --without-generator NAME`. Without `noise`, `fault_at_step` or
+/// `forgery`, some bugs take about 2 to 4 times the schedules. The others are kept for these reasons:
+///
+/// - `variation`, `link_fault`, `views` and `twin_partitions` are the methods `varied`, `by_view` and `twins`.
+/// - `disk_fault`, `kill_at_write` and `clock_skew` combine process kills and clock errors with other faults.
+/// - Only `segmentation` cuts streams.
+/// - `twin_at_message` gives the method `varied` its twins.
+/// - `later_views` can produce hBFT's counterexample, which some seeds miss without it.
+/// - `late_delivery` finds the three planted bugs in C++ that `fault_at_step` finds, if that is left out.
+/// - `fork` gives the method `by_view` its attack with several Byzantine agents.
 const std::vector<Generator>& generator_table() {
   using enum Mix;
   static const std::vector<Generator> table{
@@ -79,6 +103,7 @@ Generated generate(Mix mix, const GeneratorInput& input) {
       total += weight;
     }
   }
+
   while (total > 0) {
     auto chosen = left.begin();
     for (std::uint64_t rest = input.random.below(total); rest >= chosen->second; ++chosen) rest -= chosen->second;

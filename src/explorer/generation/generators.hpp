@@ -16,7 +16,7 @@ namespace conclave {
 
 struct GeneratorInput {
   const Schedule& parent;
-  const Execution& execution;  ///< of the parent
+  const Execution& execution;  ///< the parent's execution
   const Roster& roster;
   const Adversary& adversary;
   Duration hop;  ///< the longest latency

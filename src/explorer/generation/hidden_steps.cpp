@@ -19,7 +19,7 @@ constexpr Chance kReconnects = 70, kWithholdsCause = 35, kForgetfulTwin = 60, kO
                  kMissesPhase = 65, kAllOthersRestart = 75, kRestartsSoon = 60, kStallsFirst = 30,
                  kWholeGroupFails = 50, kStallsFromStart = 50;
 
-/// Of an agent that decides nothing, one of this many steps is hidden.
+/// If an agent decides nothing, one of its next this many steps is hidden.
 constexpr std::size_t kHiddenStepsMax = 12;
 /// An agent that returns sooner has missed little.
 constexpr std::int64_t kBehindHops = 20;
@@ -41,6 +41,7 @@ class StepHiding : Sampler {
     step_ = *step;
     others_ = group_ & ~only(step_.agent);
     if (others_ == 0) return std::nullopt;
+
     if (chance(kReconnects)) reconnect();
     cut_off();
     if (chance(kWithholdsCause)) withhold_cause();
@@ -52,7 +53,8 @@ class StepHiding : Sampler {
  private:
   using Act = Deviation::Act;
 
-  /// One agent's steps up to its next decision. The agent is often the first to certify or decide anything.
+  /// Chooses one of an agent's steps up to its next decision. The agent is often the first to certify or decide
+  /// anything.
   const NotableStep* draw_step() {
     Time from = kStartOfRun;
     for (const Deviation& deviation : schedule_) from = std::max(from, deviation.at + hop_);
@@ -60,10 +62,12 @@ class StepHiding : Sampler {
     for (const NotableStep& step : execution_.states.steps)
       if (step.at >= from && step.at < adversary_.heal_at && (group_ & only(step.agent)) != 0) steps.push_back(&step);
     if (steps.empty()) return nullptr;
+
     const auto is_final = [](const NotableStep* step) { return step->finality != Finality::none; };
     const auto first_final = std::ranges::find_if(steps, is_final);
     const AgentId chosen = (first_final != steps.end() && chance(kHidesFirstFinal) ? *first_final : any(steps))->agent;
     std::erase_if(steps, [chosen](const NotableStep* step) { return step->agent != chosen; });
+
     const auto decision = std::ranges::find(steps, Finality::decision, &NotableStep::finality);
     if (decision != steps.end() && chance(kHidesDecision)) return *decision;
     steps.resize(decision != steps.end() ? decision - steps.begin() + 1 : std::min(steps.size(), kHiddenStepsMax));
@@ -71,13 +75,13 @@ class StepHiding : Sampler {
     return any(steps);
   }
 
-  /// The agents that were cut off return with what they know. Losses of one kind of message continue.
+  /// Reconnects the agents that were cut off, which return with what they know. Losses of one kind of message continue.
   void reconnect() {
     for (Deviation& deviation : schedule_)
       if (deviation.of_link() && !deviation.kind) deviation.until = std::min(deviation.until, step_.at);
   }
 
-  /// From the step on, the agent is not heard. In half of the cases, it also hears nothing.
+  /// From the step on, the agent's messages are lost. In half of the cases, the messages to it are lost too.
   void cut_off() {
     Deviation fault{.act = Act::lose, .agent = step_.agent, .others = others_, .at = step_.at};
     if (chance(kCutBothWays)) fault.act = Act::part;
@@ -105,6 +109,7 @@ class StepHiding : Sampler {
     const AgentId byzantine = any(adversary_.candidates);
     const AgentSet told = others_ & ~only(byzantine);
     if (byzantine == step_.agent || told == 0) return;
+
     const InjectionPoint* cause = latest_message();
     const NumberFilter view = cause ? cause->view : NumberFilter{};
     Deviation tell{.act = Act::tell, .agent = byzantine, .others = told};
@@ -113,6 +118,7 @@ class StepHiding : Sampler {
       tell.further_views = Deviation::kAllFurther;
     }
     schedule_.push_back(tell);
+
     std::vector<const RecordType*> phases;
     for (const InjectionPoint& point : execution_.injection_points)
       if (point.first <= step_.at && point.view == view && !point.of_layer &&
@@ -125,16 +131,19 @@ class StepHiding : Sampler {
     schedule_.push_back(miss);
   }
 
-  /// With disks, they lose power instead. If the disks have stalled, that loses every write since then.
+  /// Restarts the other agents, or fails their power if they have disks. If the disks have stalled, that loses every
+  /// write since the stall began.
   void restart_others() {
     const AgentSet agents = (chance(kAllOthersRestart) ? others_ : some(group_)) & ~byzantine_agents(schedule_);
     const Time at = step_.at + (chance(kRestartsSoon) ? hop_ * static_cast<std::int64_t>(1 + random_.below(8))
                                                       : timed_.draw_wait(step_.at) / 2);
+
     if ((agents & adversary_.with_disk) == 0) {
       for (const AgentId id : adversary_.group.agents)
         if ((agents & only(id)) != 0) schedule_.push_back({.act = Act::restart, .agent = id, .at = at, .by = hop_});
       return;
     }
+
     const bool stalled = chance(kStallsFirst);
     const AgentSet failing = stalled && chance(kWholeGroupFails) ? group_ : agents;
     schedule_.push_back({.act = Act::power_failure, .others = failing, .nth = {0}, .at = at, .by = hop_});
@@ -143,7 +152,8 @@ class StepHiding : Sampler {
     schedule_.push_back({.act = Act::disk_stall, .others = failing, .at = begin, .by = at - begin + hop_ / 2});
   }
 
-  /// Of another agent of the group, and early enough to have arrived by the step. Returns nullptr if there is none.
+  /// Returns the latest message that another agent of the group sent early enough to have arrived by the step, or
+  /// nullptr if there is none.
   const InjectionPoint* latest_message() const {
     const InjectionPoint* latest = nullptr;
     for (const InjectionPoint& point : execution_.injection_points)

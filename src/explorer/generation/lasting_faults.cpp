@@ -19,7 +19,8 @@ constexpr Chance kOutlastsLongest = 60, kOutageHasFault = 20;
 /// The events that periodic timers may cause during a long outage.
 constexpr double kIdleEventsMax = kExecutionEventsMax / 4.0;
 
-/// A protocol notices an expiry with some delay.
+/// The length of an outage that outlasts a duration. It has a margin, because a protocol notices an expiry with some
+/// delay.
 Duration outlasting(Duration length) {
   return length + length / 4;
 }
@@ -37,6 +38,7 @@ std::optional<Schedule> with_permanent_crash(const GeneratorInput& input) {
   Sampler sampler(random);
   TimedFaults timed(input);
   Schedule schedule = sampler.chance(kCrashHasFault) ? timed.extend(parent) : parent;
+
   AgentSet crashed = 0;
   const auto candidates = [&] {
     AgentSet all = 0;
@@ -45,6 +47,7 @@ std::optional<Schedule> with_permanent_crash(const GeneratorInput& input) {
     return all & ~crashed;
   };
   if (candidates() == 0) std::erase_if(schedule, [](const Deviation& each) { return each.byzantine(); });
+
   for (AgentSet left = candidates(); left != 0 && (crashed == 0 || sampler.chance(kCrashesAnother));
        left = candidates()) {
     const NotableStep* step = sampler.chance(kCrashesAtStart) ? nullptr : timed.draw_step_before(adversary.heal_at);
@@ -69,14 +72,17 @@ std::optional<Schedule> draw_long_outage(const GeneratorInput& input) {
   const auto& [parent, execution, roster, adversary, hop, random] = input;
   Sampler sampler(random);
   TimedFaults timed(input);
+
   std::vector<Duration> lengths;
   for (const LongDuration& each : adversary.long_durations)
     if (Time(outlasting(each.length)) < adversary.heal_at) lengths.push_back(outlasting(each.length));
   if (lengths.empty()) return std::nullopt;
+
   const Duration length = sampler.chance(kOutlastsLongest) ? lengths.back() : sampler.any(lengths);
   const NotableStep* step = timed.draw_step_before(adversary.heal_at - length);
   if (!step) return std::nullopt;
   const Time at = after_sending(step->at, positive_hop(hop));
+
   // An agent that is down sets no timers, which makes that the cheapest outage to execute.
   const Deviation restart{.act = Act::restart, .agent = step->agent, .at = at, .by = length};
   Schedule outages{restart,
@@ -90,6 +96,7 @@ std::optional<Schedule> draw_long_outage(const GeneratorInput& input) {
     return longest_outage(alone, input.adversary.heal_at) < length;
   });
   if (outages.empty()) return std::nullopt;
+
   Schedule schedule = sampler.chance(kOutageHasFault) ? timed.extend(parent) : parent;
   schedule.insert(schedule.begin(), sampler.any(outages));
   return schedule;
@@ -98,12 +105,15 @@ std::optional<Schedule> draw_long_outage(const GeneratorInput& input) {
 std::vector<LongDuration> long_durations(const Scenario& written, Duration heal_at,
                                          const std::vector<Duration>& timeouts) {
   std::vector<LongDuration> all;
+
   for (std::size_t i = 0; i < written.groups.size(); i++)
     for (const Value::Entry& section : written.resolved.find("agents")->items[i].entries)
       if (section.value.is_map() && section.key != "workload")
         collect_durations(section.value, "agents." + written.groups[i].name + '.' + section.key, all);
+
   for (const Duration timeout : timeouts)
     if (std::ranges::count(all, timeout, &LongDuration::length) == 0) all.push_back({timeout, ""});
+
   std::erase_if(all, [&](const LongDuration& each) { return each.length <= heal_at / 2; });
   std::ranges::stable_sort(all, {}, &LongDuration::length);
   return all;
@@ -114,6 +124,7 @@ OutagePlan plan_outages(const Scenario& written, const std::vector<LongDuration>
   if (durations.empty()) return {.excluded = "the other faults outlast every option and timer"};
   if (written.heal_at > Duration::zero()) return {.excluded = "the scenario sets `heal_at`"};
   if (!timers.events_per_s) return {.excluded = "external programs; set a later `heal_at`"};
+
   OutagePlan plan{.excluded = "they would take too many events or too much time; shorten the duration with --set"};
   for (const LongDuration& each : durations) {
     const Duration time = outlasting(outlasting(each.length));

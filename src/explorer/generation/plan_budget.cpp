@@ -24,6 +24,7 @@ bool PlanBudget::tolerates(AgentSet agents, std::uint32_t any) const {
         others.push_back(weight);
       }
     }
+
     std::ranges::sort(others, std::greater());
     others.resize(std::min(others.size(), std::size_t{unknown} + any));
     return std::accumulate(others.begin(), others.end(), known) <= group.plan->tolerated(each.stake);
@@ -39,6 +40,7 @@ std::uint32_t PlanBudget::most_of(AgentSet candidates) const {
     if ((candidates & only(id)) != 0) by_share.emplace_back(share, id);
   }
   std::ranges::sort(by_share);
+
   AgentSet chosen = 0;
   for (const auto& [share, id] : by_share)
     if (tolerates(chosen | only(id))) chosen |= only(id);

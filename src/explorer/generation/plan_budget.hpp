@@ -11,7 +11,7 @@ namespace conclave {
 
 struct PlanBudget {
   Group group;                ///< has a plan
-  AgentSet faulty = 0;        ///< by the scenario
+  AgentSet faulty = 0;        ///< the members that the scenario makes faulty
   std::uint32_t unknown = 0;  ///< further faulty members that are chosen during the run; they count as the heaviest
 
   /// True if every configuration tolerates these agents too, and `any` further ones.

@@ -28,7 +28,7 @@ AgentSet disks_of_group(AgentId id, const Roster& roster, const Adversary& adver
   return set_of(roster.group_of(id).agents) & adversary.with_disk;
 }
 
-/// An even choice among kinds, then among the points of that kind, so that a vote counts as much as all appends.
+/// Chooses a kind uniformly, and then a point of that kind, so that a vote counts as much as all appends.
 const CrashPoint* draw_crash_point(std::span<const CrashPoint> points, Time before, Random& random) {
   std::vector<const CrashPoint*> left;
   std::vector<std::uint32_t> kinds;
@@ -38,6 +38,7 @@ const CrashPoint* draw_crash_point(std::span<const CrashPoint> points, Time befo
     if (std::ranges::find(kinds, point.kind) == kinds.end()) kinds.push_back(point.kind);
   }
   if (left.empty()) return nullptr;
+
   const std::uint32_t kind = kinds[random.below(kinds.size())];
   std::erase_if(left, [kind](const CrashPoint* point) { return point->kind != kind; });
   return left[random.below(left.size())];
@@ -50,6 +51,7 @@ CrashPoint& CrashPoints::point_of(const Event& event, std::uint32_t kind) {
   Latest& latest = latest_[index(event.agent)];
   const Time at = event.time + Duration(1);
   if (latest.position && points_[*latest.position].at == at) return points_[*latest.position];
+
   CrashPoint point =
       latest.position ? points_[*latest.position] : CrashPoint{.at = at, .agent = event.agent, .view = {}};
   point.at = at;
@@ -82,11 +84,13 @@ std::vector<Deviation> single_power_failures(std::span<const CrashPoint> points,
       all.push_back(
           {.act = Deviation::Act::power_failure, .others = agents, .nth = {keeps}, .at = point.at, .by = down});
     };
+
     const AgentSet alone = only(point.agent), group = disks_of_group(point.agent, roster, adversary);
     for (const Duration down : {short_downtime(hop), adversary.heal_at - point.at}) {
       for (std::uint64_t keeps = 0; keeps <= std::min(point.unsynced, kPrefixesMax); keeps++) add(alone, keeps, down);
       if (point.unsynced > kPrefixesMax) add(alone, NumberFilter::kAny, down);
     }
+
     if (group == alone) continue;
     add(group, 0, short_downtime(hop));
     add(group, NumberFilter::kAny, short_downtime(hop));
@@ -102,6 +106,7 @@ std::optional<Schedule> with_disk_fault(const GeneratorInput& input) {
   if (adversary.with_disk == 0) return std::nullopt;
   const CrashPoint* point = draw_crash_point(execution.crash_points, adversary.heal_at, random);
   if (!point) return std::nullopt;
+
   Sampler sampler(random);
   Schedule schedule = parent;
   const AgentSet peers = disks_of_group(point->agent, roster, adversary) & ~only(point->agent);
@@ -109,17 +114,20 @@ std::optional<Schedule> with_disk_fault(const GeneratorInput& input) {
   Deviation failure{.act = Deviation::Act::power_failure, .others = only(point->agent), .at = point->at};
   if (sampler.chance(kPeersFailToo)) failure.others |= sampler.some(peers);
   failure.by = short_downtime(hop) * kHopsDown[random.below(std::size(kHopsDown))];
+
   if (sampler.chance(kDiskStalls)) {  // it keeps a write unsynced while the other agents continue
     failure.act = Deviation::Act::disk_stall;
     schedule.push_back(failure);
     return schedule;
   }
+
   if (sampler.chance(kKillsProcess)) {
     failure.act = Deviation::Act::process_kill;
   } else {
     failure.nth.number = sampler.chance(kKeepsNoWrite) ? 0 : random.below(point->unsynced + 1);
   }
   schedule.push_back(failure);
+
   // Forgetting matters if a peer has missed what was forgotten, and asks again. That peer must not catch up first.
   if (peers == 0 || point->view.any() || schedule.size() >= kDeviationsMax || !sampler.chance(kPeerIsBehind))
     return schedule;

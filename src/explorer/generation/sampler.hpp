@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// In percent.
+/// A probability in percent.
 using Chance = std::uint64_t;
 
 class Sampler {
@@ -18,16 +18,17 @@ class Sampler {
   explicit Sampler(Random& random) : random_(random) {}
 
   bool chance(Chance percent) { return random_.below(100) < percent; }
-  /// Requires an element.
+  /// Returns a random element. Requires that there is one.
   template <class T>
   const T& any(const std::vector<T>& list) {
     return list[random_.below(list.size())];
   }
-  /// Requires an agent.
+  /// Returns a random agent of the set. Requires that there is one.
   AgentId member_of(AgentSet among);
-  /// Mostly one agent, all but one or all, because quorums differ by one agent. Otherwise any subset that is not empty.
+  /// Returns a random subset that is not empty. It is mostly one agent, all but one or all, because quorums differ by
+  /// one agent.
   AgentSet some(AgentSet among);
-  /// As many Byzantine agents as the fault model admits, including those that are `chosen` already.
+  /// Returns as many Byzantine agents as the fault model admits, including those that are `chosen` already.
   AgentSet most_byzantine(const Adversary& adversary, AgentSet chosen = 0);
 
  protected:

@@ -26,6 +26,7 @@ class SimpleAttacks {
     AgentSet candidates = 0;
     for (const AgentId id : adversary_.candidates)
       if (adversary_.admits(only(id))) candidates |= only(id);
+
     for (const InjectionPoint& point : points_) {
       if (&point != first_point(members_, point.kind)) continue;
       CONCLAVE_ASSERT(leading);
@@ -50,11 +51,13 @@ class SimpleAttacks {
     return found == points_.end() ? nullptr : &*found;
   }
 
-  /// The second version comes from a twin that misses `request`. Without a request, it has an altered field.
+  /// Adds the attacks with two versions of the point's message. The second version comes from a twin that misses
+  /// `request`. Without a request, it has an altered field.
   void add_equivocations(const InjectionPoint& point, const InjectionPoint* request) {
     const bool is_reply = point.sample->meaning().role == MessageRole::reply;
     const AgentSet receivers = (is_reply ? outsiders_ : members_) & ~only(point.from);
     if (receivers == 0) return;
+
     const auto towards = [&point](Act act, AgentSet others) {
       return Deviation{.act = act, .agent = point.from, .others = others, .kind = point.kind};
     };
@@ -64,6 +67,7 @@ class SimpleAttacks {
           add_with_alteration(towards(Act::send_both, receivers), field, says);
       return;
     }
+
     const Deviation miss{
         .act = Act::miss, .agent = point.from, .others = only(request->from), .kind = request->kind, .nth = {1}};
     AgentSet left = receivers;
@@ -77,6 +81,7 @@ class SimpleAttacks {
     for (const InjectionPoint& other : points_)
       if (other.kind == point.kind && other.view == point.view && other.slot == point.slot)
         candidates &= ~only(other.from);
+
     for (const AgentId id : adversary_.candidates) {
       if ((candidates & only(id)) == 0) continue;
       const Deviation imitation{.act = Act::imitate, .agent = id, .others = members_ & ~only(id), .kind = point.kind};

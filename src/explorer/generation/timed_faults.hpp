@@ -12,13 +12,14 @@
 
 namespace conclave {
 
-/// At least a microsecond: a whole message takes longer than the latency, and a step of length zero would not advance.
+/// Returns the latency, but at least a microsecond: a whole message takes longer than the latency, and a step of length
+/// zero would not advance.
 Duration positive_hop(Duration hop);
-/// The messages of a step have left by then, and none has arrived.
+/// Returns a time at which the messages of a step have left, and none has arrived.
 Time after_sending(Time step, Duration hop);
 
-/// After each notable step: a short restart of its agent, and a pause and an isolation that outlast all deadlines. An
-/// agent with streams is also killed, and its connections are reset. Requires the execution's timers.
+/// Lists these faults after each notable step: a short restart of its agent, and a pause and an isolation that outlast
+/// all deadlines. An agent with streams is also killed, and its connections are reset. Requires the execution's timers.
 std::vector<Deviation> single_timed_faults(const Execution& execution, const Adversary& adversary, Duration hop);
 
 /// Delays for a message that is sent at `at`, so that it arrives just after each of up to three pending deadlines, and
@@ -37,7 +38,7 @@ std::optional<Schedule> with_fault_at_step(const GeneratorInput& input);
 /// they arrive.
 std::optional<Schedule> with_late_delivery(const GeneratorInput& input);
 
-/// The implementation of those. Borrows the input. Without the execution's timers, lengths come from the survey.
+/// Implements the generators above. Borrows the input. Without the execution's timers, lengths come from the survey.
 class TimedFaults : Sampler {
  public:
   explicit TimedFaults(const GeneratorInput& input);
@@ -49,7 +50,7 @@ class TimedFaults : Sampler {
   std::optional<Schedule> deliver_late(const Schedule& schedule);
   /// A time to wait from `at` on: a few hops, until just before or after a pending deadline, or a multiple of a timer.
   Duration draw_wait(Time at);
-  /// Returns nullptr if there is none. Later draws ignore the steps from `end` on.
+  /// Chooses a step before `end`, or returns nullptr if there is none. Later draws ignore the steps from `end` on.
   const NotableStep* draw_step_before(Time end);
 
  private:
@@ -75,13 +76,13 @@ class TimedFaults : Sampler {
   Duration draw_timeout();
   Duration draw_between(Duration least, Duration most);
 
-  std::span<const NotableStep> steps_;  ///< before `heal_at`
+  std::span<const NotableStep> steps_;  ///< the steps before `heal_at`
   const std::span<const TimerSetting> timers_;
   const Time conflict_at_;
   const Roster& roster_;
   const Adversary& adversary_;
-  const Duration hop_;         ///< positive
-  std::vector<Shape> shapes_;  ///< within the fault model, each as often as its weight
+  const Duration hop_;         ///< the longest latency, made positive
+  std::vector<Shape> shapes_;  ///< the shapes within the fault model, each as often as its weight
 };
 
 }  // namespace conclave
