@@ -27,7 +27,10 @@ struct ReachedTally {
   }
   void merge(const Entry& entry) {
     const auto known = std::ranges::lower_bound(all, entry.name, {}, &Entry::name);
-    if (known == all.end() || known->name != entry.name) return static_cast<void>(all.insert(known, entry));
+    if (known == all.end() || known->name != entry.name) {
+      all.insert(known, entry);
+      return;
+    }
     known->executions += entry.executions;
     known->count += entry.count;
   }

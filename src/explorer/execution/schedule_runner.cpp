@@ -51,7 +51,7 @@ class CoverageObserver final : public Observer {
 
   void observe(const Event& event) override {
     if (moments_.empty() || moments_.back() != event.time) moments_.push_back(event.time);
-    if (event.kind == EventKind::sent) return hear(event);
+    if (event.kind == EventKind::sent) return observe_sent(event);
     if (const auto* changed = event.record->as<FileChanged>())
       return write_points_.push_back(
           {event.time, event.agent, changed->write, hash64(changed->operation + changed->line)});
@@ -123,10 +123,11 @@ class CoverageObserver final : public Observer {
 
   static void count_kind(KindCounts& counts, const RecordType* kind) {
     const auto known = std::ranges::find(counts, kind, &KindCounts::value_type::first);
-    (known == counts.end() ? counts.emplace_back(kind, 0) : *known).second++;
+    auto& counted_kind = known == counts.end() ? counts.emplace_back(kind, 0) : *known;
+    counted_kind.second++;
   }
 
-  void hear(const Event& event) {
+  void observe_sent(const Event& event) {
     const Record& message = protocol_message(*event.record);
     count_kind(sent_, message.type);
     const Meaning meaning = message.meaning();
@@ -355,9 +356,13 @@ void ScheduleRunner::change(const Schedule& schedule) {
   variant_.roster = scenario_.roster;
 
   Schedule of_agents;
-  for (const Deviation& deviation : schedule)
-    deviation.of_link() || deviation.of_connections() ? variant_.link_faults.push_back(link_fault(deviation))
-                                                      : of_agents.push_back(deviation);
+  for (const Deviation& deviation : schedule) {
+    if (deviation.of_link() || deviation.of_connections()) {
+      variant_.link_faults.push_back(link_fault(deviation));
+    } else {
+      of_agents.push_back(deviation);
+    }
+  }
   Value behaviours = as_faults(of_agents, scenario_, layered_);
   for (Value& entry : behaviours.items) add_behaviour(std::move(entry));
 }

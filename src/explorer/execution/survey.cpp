@@ -47,13 +47,19 @@ class SurveyObserver final : public Observer {
             EventKind::started, EventKind::stopped, EventKind::restarted};
   }
   void observe(const Event& event) override {
-    if (event.kind == EventKind::delivered) return void(receivers[index(event.peer)] |= only(event.agent));
+    if (event.kind == EventKind::delivered) {
+      receivers[index(event.peer)] |= only(event.agent);
+      return;
+    }
     if (event.kind == EventKind::started) started[index(event.agent)] = event.time;
     if (event.kind == EventKind::emitted) {  // not for the timeline: behaviours are counted from the scenario
       timed_out = timed_out || event.record->as<PhaseTimedOut>() != nullptr;
       return;
     }
-    if (event.kind != EventKind::sent) return void(timeline.observe(event));
+    if (event.kind != EventKind::sent) {
+      timeline.observe(event);
+      return;
+    }
 
     const Meaning meaning = protocol_message(*event.record).meaning();
     survey.sends = true;
