@@ -13,7 +13,7 @@ namespace conclave {
 ///
 ///   - One receiver gets that kind from a twin, and all other kinds from the first instance.
 ///   - One receiver, or each, gets two versions of it.
-/// - A member that does not send it, such as a follower, also signs and sends it, as it is or with a higher number.
+///   - A member that does not send it, such as a follower, also signs and sends it, as it is or with a higher number.
 ///
 /// The length of the list does not grow with the group. It is empty if the adversary has no Byzantine agents.
 std::vector<Schedule> simple_attacks(const Execution& execution, const Roster& roster, const Adversary& adversary);
