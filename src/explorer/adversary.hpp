@@ -1,4 +1,9 @@
 // The faults that a search may add to a scenario. A violation under any other faults would not be a bug.
+//
+// Restarts keep the memory unless the scenario or the protocol says otherwise, because every protocol that assumes
+// stable storage without declaring a disk would fail. Generators produce ordinary restarts, and confine() makes them
+// lose the memory, so every method tests recovery without code of its own. Likewise, only a group with a quorum loses
+// members for good by default, because the loss of a single coordinator would be reported as a bug.
 #pragma once
 
 #include <array>

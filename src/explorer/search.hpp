@@ -2,6 +2,9 @@
 // schedules among several methods: single deviations, random faults, and variations of schedules that reached new
 // coverage.
 //
+// Each method has a fixed share of a generation. Giving more to the methods that reach the most new coverage would
+// favour those that produce many trivial variations.
+//
 // The search is deterministic. A generation depends only on the state at its start, so neither the number of processes
 // nor their speed changes the result.
 #pragma once

@@ -34,9 +34,9 @@ constexpr Chance kClientsReachBoth = 30, kPartitionDelays = 15, kMutesToSome = 5
 constexpr Chance kFewHops = 10, kUntilHealed = 15, kNearDeadline = 40, kSeveralTimeouts = 30, kAnyLength = 15,
                  kTimerOfExecution = 25;
 
-/// Long after a deadline is this many times as long as until the deadline.
+/// A delay that ends long after a deadline is this many times the time until the deadline.
 constexpr std::int64_t kLongAfter = 4;
-/// Single faults are tried after this many steps.
+/// Single faults are tried after each of this many first steps.
 constexpr std::size_t kSingleStepsMax = 128;
 /// A search draws its seeds below this number.
 constexpr std::uint64_t kSeeds = 1'000'000;
@@ -74,6 +74,7 @@ std::vector<Duration> deadline_delays(std::span<const TimerSetting> timers, Time
   std::vector<Time> deadlines = deadlines_at(timers, at, 2 * hop);
   if (deadlines.empty()) return {50 * hop, 200 * hop};
   if (deadlines.size() > 3) deadlines.erase(deadlines.begin() + 2, deadlines.end() - 1);
+
   std::vector<Duration> delays;
   for (const Time deadline : deadlines) {
     if (early) delays.push_back(deadline - at - hop * 3 / 2);
@@ -89,11 +90,13 @@ std::vector<Deviation> single_timed_faults(const Execution& execution, const Adv
   const std::vector<NotableStep>& steps = execution.states.steps;
   for (const NotableStep& step : std::span(steps).first(std::min(steps.size(), kSingleStepsMax))) {
     if (step.at >= adversary.heal_at) break;
+
     const Time at = after_sending(step.at, hop);
     const Duration outlasts = deadline_delays(execution.timers, at, hop, false).back();
     all.push_back({.act = Deviation::Act::restart, .agent = step.agent, .at = at, .by = 3 * hop});
     all.push_back({.act = Deviation::Act::pause, .agent = step.agent, .at = at, .by = outlasts});
     all.push_back({.act = Deviation::Act::part, .others = only(step.agent), .at = at, .until = at + outlasts});
+
     if ((adversary.with_streams & only(step.agent)) == 0) continue;
     all.push_back({.act = Deviation::Act::reset, .agent = step.agent, .at = at});
     all.push_back({.act = Deviation::Act::kill, .agent = step.agent, .at = at, .by = 3 * hop});
@@ -181,8 +184,9 @@ std::optional<Schedule> TimedFaults::draw_race() {
   return schedule;
 }
 
-/// Each kind is left out of some schedules, because one fault can hide the effect of another (Groce et al., "Swarm
-/// Testing", 2012). For the same reason some faults hit one kind of message hard, and let the other kinds through.
+/// Adds random losses, reordering and duplicates. Each kind is left out of some schedules, because one fault can hide
+/// the effect of another (Groce et al., "Swarm Testing", 2012). For the same reason some faults affect most messages of
+/// one kind, and let the other kinds through.
 void TimedFaults::add_noise(Schedule& schedule, Time start) {
   const Time until = chance(kNoiseLasts) ? kNever : start + draw_timeout() * 8;
   const auto add_random = [&](Deviation::Act act, std::uint64_t least_percent, Duration by, bool of_one_kind) {
@@ -194,31 +198,36 @@ void TimedFaults::add_noise(Schedule& schedule, Time start) {
                         .until = until,
                         .percent = static_cast<std::uint8_t>(least_percent + random_.below(50))});
   };
+
   const bool selective = chance(kSelective);
   if (chance(selective ? kSelectiveLoss : kLoss)) add_random(Deviation::Act::lose, 10, {}, false);
   if (chance(selective ? kSelectiveReorder : kReorder))
     add_random(Deviation::Act::reorder, 5, draw_timeout() * 2, false);
   if (chance(kDuplicates))
     add_random(Deviation::Act::duplicate, 30, chance(kQuickDuplicates) ? hop_ : draw_timeout(), false);
+
   if (!selective) return;
   const bool loses = chance(kLosesKind);
   if (loses) add_random(Deviation::Act::lose, 45, {}, true);
   if (!loses || chance(kReordersKind)) add_random(Deviation::Act::reorder, 45, draw_timeout() * 2, true);
 }
 
-/// One agent may be the only link between two rivals, and may restart about once for each message that it gets.
+/// Adds the faults of a race. One agent may be the only link between two rivals, and may restart about once for each
+/// message that it gets.
 void TimedFaults::add_races(Schedule& schedule) {
   using Act = Deviation::Act;
   const auto has = [this](Shape shape) { return std::ranges::find(shapes_, shape) != shapes_.end(); };
   const auto percent = [this](std::uint64_t least, std::uint64_t end) {
     return static_cast<std::uint8_t>(least + random_.below(end - least));
   };
+
   const Duration spread = std::max(draw_timeout() / 4, hop_);
   const AgentSet all = everybody(roster_);
   schedule.push_back({.act = Act::reorder, .others = all, .by = spread, .percent = percent(60, 100)});
   if (chance(kRaceLoses)) schedule.push_back({.act = Act::lose, .others = all, .percent = percent(5, 40)});
   if (chance(kRaceHasStragglers))
     schedule.push_back({.act = Act::reorder, .others = all, .by = spread * 8, .percent = percent(5, 40)});
+
   const AgentRange agents = adversary_.group.agents;
   const AgentId middle = agents[random_.below(agents.count)];
   if (agents.count > 2 && chance(kSeparatesRivals)) {
@@ -226,6 +235,7 @@ void TimedFaults::add_races(Schedule& schedule) {
     while (rival == middle) rival = agents[random_.below(agents.count)];
     schedule.push_back({.act = Act::part, .agent = rival, .others = set_of(agents) & ~only(rival) & ~only(middle)});
   }
+
   if (chance(kRaceWithoutRestarts)) return;
   const bool power = has(Shape::power) && chance(kRaceLosesPower);
   for (Time at = draw_step(kStartOfRun).at; schedule.size() < kDeviationsMax;) {
@@ -260,12 +270,14 @@ void TimedFaults::add_sequence(Schedule& schedule, Time start) {
   if (shapes_.empty()) return;
   const Shape palette[] = {draw_shape(), draw_shape(), draw_shape()};
   const std::uint64_t shapes = 1 + random_.below(std::size(palette));
+
   Time at = start;
   for (std::uint64_t left = 1 + random_.below(8); left > 0 && at < adversary_.heal_at; left--) {
     NotableStep step = steps_.empty() ? NotableStep{} : draw_step(kStartOfRun);
     step.at = at;
     step.agent = draw_victim();
-    const std::int64_t factor = chance(kLongFault) ? 3 : 1;  // apart, because compilers order operands differently
+    // a separate statement, because compilers order operands differently
+    const std::int64_t factor = chance(kLongFault) ? 3 : 1;
     const Duration length = draw_timeout() * factor;
     add_fault(schedule, palette[random_.below(shapes)], step, length);
     at += chance(kBackToBack) ? length : draw_timeout();
@@ -280,11 +292,13 @@ Schedule TimedFaults::extend(const Schedule& schedule) {
     return varied;
   }
   if (steps_.empty()) return draw_noise();
+
   Time latest = kStartOfRun;
   for (const Deviation& deviation : varied) latest = std::max(latest, deviation.at);
   const NotableStep& step = draw_step(chance(kAfterConflict)    ? conflict_at_
                                       : chance(kAfterLastFault) ? latest
                                                                 : kStartOfRun);
+
   // Later faults were aimed at steps that will not happen now.
   if (varied.size() >= kDeviationsMax || chance(kDropsLaterFaults))
     std::erase_if(varied, [&](const Deviation& deviation) { return deviation.at > step.at; });
@@ -294,6 +308,7 @@ Schedule TimedFaults::extend(const Schedule& schedule) {
     add_noise(varied, step.at);
     return varied;
   }
+
   add_at(varied, step);
   if (chance(kAddsSecondFault)) add_at(varied, step);
   if (chance(kAddsSequence)) add_sequence(varied, step.at + draw_timeout());
@@ -302,6 +317,7 @@ Schedule TimedFaults::extend(const Schedule& schedule) {
 
 std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
   if (steps_.empty() || !adversary_.allows(SearchedFault::delays)) return std::nullopt;
+
   const NotableStep& later = draw_step(chance(kLateAfterConflict) ? conflict_at_ : kStartOfRun);
   std::vector<const NotableStep*> earlier;
   for (const NotableStep& step : steps_)
@@ -309,6 +325,7 @@ std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
   if (earlier.empty()) return std::nullopt;
   const NotableStep& sending = *any(earlier);
   const Duration by = later.at - sending.at + hop_ * (static_cast<std::int64_t>(random_.below(6)) - 1) / 2;
+
   Schedule varied = schedule;
   const auto cause = std::ranges::find_if(varied, [&](const Deviation& each) { return can_withhold(each, sending); });
   if (cause != varied.end() && chance(kDelaysWithheld)) {
@@ -322,6 +339,7 @@ std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
                       .by = by,
                       .until = sending.at + hop_ / 2});
   }
+
   if (varied.size() < kDeviationsMax && chance(kLateWithFault)) add_at(varied, later);
   return varied;
 }
@@ -329,6 +347,7 @@ std::optional<Schedule> TimedFaults::deliver_late(const Schedule& schedule) {
 void TimedFaults::add_at(Schedule& schedule, const NotableStep& step) {
   if (shapes_.empty()) return;
   const Shape shape = draw_shape();
+
   NotableStep aimed = step;
   const bool of_messages = shape == Shape::drop || shape == Shape::hold || shape == Shape::duplicate;
   if (shape >= Shape::restart || (!of_messages && chance(kAfterSending))) aimed.at = after_sending(step.at, hop_);
@@ -336,6 +355,7 @@ void TimedFaults::add_at(Schedule& schedule, const NotableStep& step) {
     const AgentRange agents = adversary_.group.agents;
     aimed.agent = agents[random_.below(agents.count)];
   }
+
   Duration length = draw_wait(aimed.at);
   if (!of_messages && chance(kBeginsEarlier)) {  // the step, such as a request, then happens during the fault
     const Duration earlier = std::min(draw_timeout(), aimed.at - kStartOfRun);
@@ -352,6 +372,7 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
   const auto of_agent = [&](Act act, Duration by) -> Deviation {
     return {.act = act, .agent = step.agent, .at = step.at, .by = by};
   };
+
   if (shape == Shape::isolate || shape == Shape::split) {
     fault.act = Act::part;
     fault.agent = kNobody;
@@ -388,7 +409,7 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
   } else {
     fault.others = some(rest);
     if (chance(kOnlySentKind)) fault.kind = step.sent;
-    if (fault.kind && chance(kFromAnySender)) {  // whoever sends such a message
+    if (fault.kind && chance(kFromAnySender)) {  // the fault affects every sender of that kind
       fault.agent = kNobody;
       fault.others = some(everybody(roster_));
     }
@@ -398,6 +419,7 @@ void TimedFaults::add_fault(Schedule& schedule, Shape shape, const NotableStep& 
       fault.until = step.at + (chance(kOnlyThisStep) ? hop_ / 2 : draw_wait(step.at));
     }
   }
+
   schedule.push_back(fault);
 }
 
@@ -425,14 +447,16 @@ const RecordType* TimedFaults::draw_sent_kind() {
   return kinds.empty() ? nullptr : any(kinds);
 }
 
-/// An even choice among kinds, then among the steps of that kind, so that a rare step counts as much as a common one.
+/// Chooses a kind uniformly, and then a step of that kind, so that a rare step counts as much as a common one.
 const NotableStep& TimedFaults::draw_step(Time from) {
   std::span<const NotableStep> later(std::ranges::lower_bound(steps_, from, {}, &NotableStep::at), steps_.end());
   if (later.empty()) later = steps_;
+
   std::vector<std::uint64_t> kinds;
   for (const NotableStep& step : later)
     if (std::ranges::find(kinds, step.kind) == kinds.end()) kinds.push_back(step.kind);
   const std::uint64_t kind = any(kinds);
+
   std::vector<const NotableStep*> alike;
   for (const NotableStep& step : later)
     if (step.kind == kind) alike.push_back(&step);
@@ -458,15 +482,16 @@ Duration TimedFaults::draw_wait(Time at) {
   if (chance(kUntilHealed)) return std::max(adversary_.heal_at - at, hop_);
   if (chance(kNearDeadline)) {
     const std::vector<Time> deadlines = deadlines_at(timers_, at, 2 * hop_);
-    // What the deadline sets off takes a few hops, and a late message can arrive between any two of them.
+    // The work that the deadline starts takes a few hops, and a late message can arrive between any two of them.
     const auto half_hops = static_cast<std::int64_t>(random_.below(12)) - 3;
     if (!deadlines.empty()) return deadlines[random_.below(deadlines.size())] - at + hop_ * half_hops / 2;
   }
+
   const std::int64_t factor = chance(kSeveralTimeouts) ? kLongAfter : 1;
   return draw_timeout() * factor;
 }
 
-/// From half a timer to four times as long. Some have any length, because not every time limit is a timer.
+/// Draws a length from half a timer to four timers. Some have any length, because not every time limit is a timer.
 Duration TimedFaults::draw_timeout() {
   const std::vector<Duration>& timeouts = adversary_.timeouts;
   const Duration longest = std::max(adversary_.heal_at - kStartOfRun, hop_);
@@ -478,7 +503,7 @@ Duration TimedFaults::draw_timeout() {
   return draw_between(timeout / 2, timeout * 4);
 }
 
-/// Each doubling is equally likely. Requires 0 < least <= most.
+/// Draws a length so that each doubling is equally likely. Requires 0 < least <= most.
 Duration TimedFaults::draw_between(Duration least, Duration most) {
   const auto doublings = static_cast<std::uint64_t>(std::bit_width(static_cast<std::uint64_t>(most / least)));
   const Duration base = least * (std::int64_t{1} << random_.below(std::max<std::uint64_t>(doublings - 1, 1)));

@@ -28,13 +28,13 @@ constexpr Chance kRemovesOne = 20, kOnlyRemoves = 40, kAddsTwo = 25;
 // The chances of `clock_skew`.
 constexpr Chance kReversesOffsets = 50;
 
-/// How late messages come, in half hops: just behind the next, a phase later, or a few phases.
+/// The delays of late messages, in half hops: just behind the next message, a phase later, or a few phases later.
 constexpr std::int64_t kDelays[] = {3, 6, 20};
 
-/// Those that suit a field of any type.
+/// The false values that suit a field of any type.
 constexpr auto kPlainFalseWords = std::span(kFalseWords).first<3>();
 
-/// Losses and delays for each choice of receivers, and duplicates for all.
+/// Adds losses and delays for each choice of receivers, and duplicates for all receivers.
 void add_single_fates(const InjectionPoint& point, const Execution& execution, const Roster& roster, Duration hop,
                       std::vector<Deviation>& all) {
   const AgentSet others = everybody(roster) & ~only(point.from);
@@ -47,10 +47,12 @@ void add_single_fates(const InjectionPoint& point, const Execution& execution, c
                    .slot = point.slot,
                    .by = by});
   };
+
   std::vector<AgentSet> choices{others};
   for (std::uint32_t i = 0; i < roster.size(); i++)
     for (const AgentSet chosen : {others & only(agent(i)), others & ~only(agent(i))})
       if (chosen != 0 && std::ranges::find(choices, chosen) == choices.end()) choices.push_back(chosen);
+
   const std::vector<Duration> late = deadline_delays(execution.timers, point.first, hop, false);
   for (const AgentSet chosen : choices) {
     add(Deviation::Act::lose, chosen, {});
@@ -58,6 +60,7 @@ void add_single_fates(const InjectionPoint& point, const Execution& execution, c
       if (chosen == others || half_hops != kDelays[1]) add(Deviation::Act::delay, chosen, hop * half_hops / 2);
     for (const Duration by : late) add(Deviation::Act::delay, chosen, by);
   }
+
   for (const Duration by : deadline_delays(execution.timers, point.first, hop, true))
     if (std::ranges::find(late, by) == late.end()) add(Deviation::Act::delay, others, by);
   for (const Duration by : {hop, late.back()}) add(Deviation::Act::duplicate, others, by);
@@ -75,12 +78,13 @@ Deviation single_alteration(const InjectionPoint& point, const Roster& roster, s
           .says = says};
 }
 
-/// A value that is wrong but has the right shape is the plainest lie, so the first such lies in each kind of message
-/// go to the front. `leading_kinds` has the kinds that are there already.
+/// Adds the alterations of each field. A value that is wrong but has the right shape is the simplest alteration, so the
+/// first such ones in each kind of message go to the front. `leading_kinds` has the kinds that are there already.
 void add_single_alterations(const InjectionPoint& point, const Roster& roster,
                             std::vector<const RecordType*>& leading_kinds, std::vector<Deviation>& all) {
   for (const std::string_view field : fields_of(point))
     for (const std::string_view says : kPlainFalseWords) all.push_back(single_alteration(point, roster, field, says));
+
   std::vector<Deviation> lies;
   for (const std::string& leaf : searched_leaves(*point.sample).value_or(std::vector<std::string>()))
     lies.push_back(single_alteration(point, roster, leaf, "next"));
@@ -89,8 +93,10 @@ void add_single_alterations(const InjectionPoint& point, const Roster& roster,
   all.insert(leads ? all.begin() : all.end(), lies.begin(), lies.end());
 }
 
-/// The first sender of each kind of message tells one peer, or half of them, another value of a field: in all its
-/// messages, as a consistent liar would, and in that kind alone. Their number does not grow with the group.
+/// A twin runs honest code, so it proposes the same value as its original unless a request or a random number gives it
+/// another. These deviations make a protocol without such inputs equivocate. The first sender of each kind of message
+/// tells one peer, or half of them, another value of a field: in all its messages, and in that kind alone. Their number
+/// does not grow with the group.
 std::vector<Deviation> single_equivocations(const Execution& execution, const Roster& roster,
                                             const Adversary& adversary) {
   std::vector<Deviation> all;
@@ -109,11 +115,13 @@ std::vector<Deviation> single_equivocations(const Execution& execution, const Ro
           if (receivers != 0 && std::ranges::count(all, lie) == 0) all.push_back(lie);
         }
   };
+
   // Where there are views and clients, a twin that misses a request equivocates, and the methods by view aim it.
   const auto has_view = [](const InjectionPoint& point) { return !point.view.any(); };
   const bool has_clients = (everybody(roster) & ~adversary.foreign) != set_of(adversary.group.agents);
   if (adversary.byzantine == 0 || (has_clients && std::ranges::any_of(execution.injection_points, has_view)))
     return all;
+
   std::vector<const RecordType*> kinds;
   for (const InjectionPoint& point : execution.injection_points) {
     if (point.of_layer || !adversary.is_candidate(point.from) || std::ranges::count(kinds, point.kind) > 0) continue;
@@ -141,6 +149,7 @@ class MessageFaults : public Sampler {
       while (!split.view.any() && split.further_views < 3 && chance(kSplitLasts)) split.further_views++;
       return split;
     }
+
     Deviation fault{.act = chance(kLosesMessage) ? Deviation::Act::lose : Deviation::Act::delay, .agent = point.from};
     if (chance(kOfAllSenders)) fault.agent = kNobody;
     AgentSet among = chance(kWithinGroup) && std::popcount(group) > 1 ? group : everybody(roster_);
@@ -150,6 +159,7 @@ class MessageFaults : public Sampler {
     if (chance(kOfOneView)) fault.view = point.view;
     if (chance(kOfOneSlot)) fault.slot = point.slot;
     if (point.count > 1 && chance(kOfOneOrdinal)) fault.nth.number = 1 + random_.below(point.count);
+
     if (fault.act == Deviation::Act::lose) return fault;
     fault.by = chance(kShortDelay) ? std::max(input_.hop, Duration(1)) * kDelays[random_.below(std::size(kDelays))] / 2
                                    : TimedFaults(input_).draw_wait(point.first);
@@ -158,7 +168,7 @@ class MessageFaults : public Sampler {
     return fault;
   }
 
-  /// One that is Byzantine already if the fault model admits no more.
+  /// Chooses an agent to be Byzantine. If the fault model admits no more, it is one that is Byzantine already.
   AgentId draw_byzantine() {
     const AgentSet known = byzantine_agents(input_.parent);
     return known != 0 && !input_.adversary.admits_more(known) ? member_of(known) : any(input_.adversary.candidates);
@@ -187,13 +197,14 @@ class MessageFaults : public Sampler {
   }
 
  private:
-  /// Early views rather than late ones, then an even choice among kinds, then among the rest: a rare message counts as
-  /// much as a common one. Returns nullptr if the sender has none.
+  /// Chooses a view, preferring early ones, then a kind uniformly, and then a message of that kind. So a rare message
+  /// counts as much as a common one. Returns nullptr if the sender has none.
   const InjectionPoint* draw_injection_point(AgentId sender) {
     std::vector<const InjectionPoint*> left;
     for (const InjectionPoint& point : points_)
       if (sender == kNobody || (point.from == sender && !point.of_layer)) left.push_back(&point);
     if (left.empty()) return nullptr;
+
     const auto narrow = [&](auto property, auto choose) {
       std::vector<std::uint64_t> values(left.size());
       std::ranges::transform(left, values.begin(), property);
@@ -207,7 +218,9 @@ class MessageFaults : public Sampler {
       while (rank + 1 < std::min<std::size_t>(count, kViewsOfInterest) && chance(kNextView)) rank++;
       return rank;
     };
-    narrow([](const InjectionPoint* point) { return point->view.number + 1; }, early);  // those without a view first
+
+    // messages without a view come first
+    narrow([](const InjectionPoint* point) { return point->view.number + 1; }, early);
     narrow([](const InjectionPoint* point) { return std::uint64_t{point->kind->tag}; },
            [this](std::size_t count) { return random_.below(count); });
     return any(left);
@@ -232,17 +245,20 @@ std::vector<Deviation> single_deviations(const Execution& execution, const Roste
                                          Duration hop) {
   std::vector<Deviation> all = single_equivocations(execution, roster, adversary);
   std::ranges::copy(single_power_failures(execution.crash_points, roster, adversary, hop), std::back_inserter(all));
+
   std::vector<const RecordType*> leading_kinds;
   for (const InjectionPoint& point : execution.injection_points) {
     add_single_fates(point, execution, roster, std::max(hop, Duration(1)), all);
     if (adversary.byzantine > 0 && adversary.is_candidate(point.from) && !point.of_layer)
       add_single_alterations(point, roster, leading_kinds, all);
   }
+
   std::ranges::copy(single_timed_faults(execution, adversary, hop), std::back_inserter(all));
   for (const AgentId id : AgentRange{agent(0), roster.size()})
     if ((adversary.with_clock & only(id)) != 0)
       for (const AgentSet fast : {only(id), adversary.with_clock & ~only(id)})
         all.push_back({.act = Deviation::Act::skew, .others = fast});
+
   std::vector<Deviation> allowed;
   for (const Deviation& deviation : all) {
     Schedule alone{deviation};
@@ -258,6 +274,7 @@ std::optional<Schedule> draw_variation(const GeneratorInput& input) {
   const bool removes = !varied.empty() && sampler.chance(kRemovesOne);
   if (removes) varied.erase(varied.begin() + static_cast<std::ptrdiff_t>(input.random.below(varied.size())));
   if (input.execution.injection_points.empty() || (removes && sampler.chance(kOnlyRemoves))) return varied;
+
   const Mix mix = input.adversary.byzantine > 0 ? Mix::addition_byzantine : Mix::addition;
   for (int left = sampler.chance(kAddsTwo) ? 2 : 1; left > 0 && varied.size() < kDeviationsMax; left--)
     varied = generate(mix, {varied, input.execution, input.roster, input.adversary, input.hop, input.random}).schedule;
@@ -287,9 +304,11 @@ std::optional<Schedule> with_collusion(const GeneratorInput& input) {
   const Adversary& adversary = input.adversary;
   // `two_faced` wraps the whole stack, and is made for consensus.
   if (adversary.byzantine < 2 || !adversary.f || adversary.layered) return std::nullopt;
+
   const AgentSet byzantine = Sampler(input.random).most_byzantine(adversary);
   const std::uint64_t honest = adversary.group.agents.count - static_cast<std::uint64_t>(std::popcount(byzantine));
   const NumberFilter first_part{1 + input.random.below(std::max<std::uint64_t>(honest, 2) - 1)};
+
   Schedule schedule;
   for (const AgentId id : adversary.candidates)
     if ((byzantine & only(id)) != 0)

@@ -10,10 +10,10 @@
 
 namespace conclave {
 
-/// The lies that suit a field of any type and need no earlier message.
+/// The false values that suit a field of any type and need no earlier message.
 inline constexpr auto kConstantFalseWords = std::span(kFalseWords).first<2>();
 
-/// Fields of a kind of message, and of the statements that travel in it.
+/// The fields of a kind of message, and of the statements that travel in it.
 std::vector<std::string_view> fields_of(const InjectionPoint& injection_point);
 
 /// Every deviation of the fault model that is worth trying alone. The messages of each injection point are lost, or
@@ -27,7 +27,7 @@ std::vector<Deviation> single_deviations(const Execution& execution, const Roste
 std::optional<Schedule> draw_variation(const GeneratorInput& input);
 
 std::optional<Schedule> with_link_fault(const GeneratorInput& input);
-/// A twin misses some messages, or speaks in place of the first instance in some, or both.
+/// A twin misses some messages, or sends some in place of the first instance, or both.
 std::optional<Schedule> with_twin_at_message(const GeneratorInput& input);
 /// All Byzantine agents show one instance to some honest agents, and another to the rest.
 std::optional<Schedule> with_collusion(const GeneratorInput& input);

@@ -41,6 +41,7 @@ std::vector<Rotation> likely_rotations(std::span<const InjectionPoint> points, A
   std::vector<Rotation> all;
   for (const std::uint64_t views_led : {1u, 2u})
     for (std::uint64_t offset = 0; offset < replicas.count; offset++) all.push_back({views_led, offset});
+
   std::vector<Rotation> fitting = all;
   for (const InjectionPoint& point : points)
     if (replicas.contains(point.from) && !point.view.any() && point.sample->meaning().role == MessageRole::proposal)
@@ -71,6 +72,7 @@ class ViewByView : Sampler {
 
   Schedule extend(const Schedule& beginning) {
     const std::uint64_t from = first_view_ + 1 + random_.below(4);
+
     for (Deviation deviation : beginning) {
       if (!deviation.view.any() && deviation.view.number >= from) continue;
       if (!deviation.view.any())
@@ -78,29 +80,33 @@ class ViewByView : Sampler {
       schedule_.push_back(deviation);
       if (deviation.byzantine()) byzantine_ = deviation.agent;
     }
+
     const std::uint64_t end = draw_views(from);
     if (byzantine_ != kNobody && chance(kFallsSilentLater)) fall_silent(end);
     silence_client();
     return std::move(schedule_);
   }
 
-  /// The agent conceals what it learns in one view: its twin hears nothing of that view, and speaks to the replicas in
-  /// it and in the next. Few others know as much. Afterwards the first instance speaks again.
+  /// The agent conceals what it learns in one view: its twin receives nothing of that view, and sends to the replicas
+  /// in it and in the next. Few other replicas know as much. Afterwards the first instance sends again.
   std::optional<Schedule> conceal() {
     using Act = Deviation::Act;
     if (adversary_.byzantine == 0 || group_.agents.count < 3 || slotted_.empty()) return std::nullopt;
+
     byzantine_ = any(adversary_.candidates);
     const NumberFilter view{first_view_ + (chance(kConcealsFirstView) ? 0 : 1 + random_.below(2))},
         next{view.number + 1};
     const AgentSet honest = replicas_ & ~only(byzantine_);
     AgentSet heard = honest;
     for (const Request& request : requests_) heard |= only(request.from);
+
     add({.act = Act::miss, .agent = byzantine_, .others = heard, .view = view});
     add({.act = Act::tell,
          .agent = byzantine_,
          .others = honest,
          .view = view,
          .further_views = chance(kConcealsBriefly) ? 1u : 2u});
+
     // One replica misses the view, mostly the next leader if leaders rotate. Another is left out of the next quorums.
     const AgentId in_turn = group_.agents[next.number % group_.agents.count];
     const AgentId deaf = in_turn != byzantine_ && chance(kNextLeaderIsDeaf) ? in_turn : member_of(honest);
@@ -112,9 +118,11 @@ class ViewByView : Sampler {
            .others = replicas_ & ~only(unheard),
            .view = next,
            .further_views = random_.below(2)});
+
     if (!requests_.empty() && chance(kLosesFirstRequest))  // so that the leaders see the requests in different orders
       add({.act = Act::lose, .agent = any(requests_).from, .others = replicas_, .nth = {1}});
     if (chance(kStallsNextView)) stall(next);
+
     // The view's last phases reach only the Byzantine agent, or one replica.
     const std::vector<const RecordType*> phases = slotted(&InjectionPoint::kind);
     const AgentSet missing = chance(kAllHonestMiss) ? honest : all_but_one();
@@ -131,6 +139,7 @@ class ViewByView : Sampler {
     AgentSet second_side = replicas_ & ~colluders & ~first_side;
     if (chance(kClientsHearTwins))
       for (const Request& request : requests_) second_side |= only(request.from);
+
     const std::uint64_t shared_views = 1 + random_.below(4);
     const NumberFilter fork{first_view_ + shared_views};
     std::optional<Deviation> missed_request;  // so that the twins propose another value
@@ -139,6 +148,7 @@ class ViewByView : Sampler {
       missed_request = {.act = Deviation::Act::miss, .others = only(request.from), .kind = request.kind};
       if (chance(kTwinsMissFirstRequest)) missed_request->nth.number = 1;
     }
+
     for (const AgentId colluder : adversary_.candidates) {
       if ((colluders & only(colluder)) == 0) continue;
       const AgentSet accomplices = colluders & ~only(colluder);
@@ -158,13 +168,14 @@ class ViewByView : Sampler {
     return std::move(schedule_);
   }
 
-  /// One leader after the other is cut off, for a view or a few, mostly for as many as the one before, and nothing else
-  /// happens: each takes away what it alone knows.
+  /// Cuts off one leader after another, for a view or a few, and mostly for as many views as the one before. There are
+  /// no other faults: each leader takes away the state that it alone has.
   Schedule draw_in_turn(std::span<const InjectionPoint> points) {
     const std::uint64_t islands = 1 + random_.below(6);
     const Rotation rotation = any(likely_rotations(points, group_.agents));
     std::uint64_t view = first_view_ + random_.below(4);
     std::uint64_t views = 0;
+
     for (std::uint64_t i = 0; i < islands; i++) {
       if (i == 0 || chance(kOtherIsolationLength)) views = 1 + random_.below(3);
       const AgentId leader = rotation.leader(view, group_.agents);
@@ -175,7 +186,7 @@ class ViewByView : Sampler {
   }
 
  private:
-  /// The view gets as far as some slot, and then has to end.
+  /// Loses the view's messages for one slot, so that the view has to end there.
   void stall(NumberFilter view) {
     add({.act = Deviation::Act::lose, .others = replicas_, .view = view, .slot = any(slotted(&InjectionPoint::slot))});
   }
@@ -190,10 +201,11 @@ class ViewByView : Sampler {
     return values;
   }
 
-  /// Some views from this one on; returns the one behind them.
+  /// Adds the faults of a random number of views from `first` on. Returns the view after them.
   std::uint64_t draw_views(std::uint64_t first) {
     std::uint64_t views = 1;
     while (views < kViewsOfInterest && chance(kAnotherView)) views++;
+
     AgentSet island = 0, told = 0;
     std::optional<Deviation> lost;
     for (std::uint64_t view = first; view < first + views; view++) {
@@ -210,7 +222,7 @@ class ViewByView : Sampler {
     return first + views;
   }
 
-  /// Now and then, few replicas hear what somebody asks of them.
+  /// Sometimes lets a client's requests reach only a few replicas.
   void silence_client() {
     if (requests_.empty() || !chance(kSilencesClient)) return;
     const Request& request = any(requests_);
@@ -220,7 +232,7 @@ class ViewByView : Sampler {
          .kind = request.kind});
   }
 
-  /// A phase that not everybody hears of: a view gets so far and no further.
+  /// Sometimes returns the loss of one phase for some replicas, so that a view gets no further than that phase.
   std::optional<Deviation> draw_lost() {
     if (!chance(kLosesPhase)) return std::nullopt;
     const AgentId from = chance(kPhaseOfAll) ? kNobody : group_.agents[random_.below(group_.agents.count)];
@@ -248,12 +260,13 @@ class ViewByView : Sampler {
     } else if (std::find(phases_.begin(), phases_.end(), injection_point.kind) == phases_.end()) {
       phases_.push_back(injection_point.kind);
     }
+
     if (!injection_point.view.any())
       first_view_ = first_seen_ ? std::min(first_view_, injection_point.view.number) : injection_point.view.number;
     first_seen_ = first_seen_ || !injection_point.view.any();
   }
 
-  /// What the twin does not hear, and whether the Byzantine agent falls silent in the end.
+  /// Adds the messages that the twin misses, and sometimes lets the Byzantine agent fall silent in the end.
   void add_twin_gaps(std::uint64_t end) {
     if (!requests_.empty() && chance(kTwinMissesRequests)) {
       const Request& request = any(requests_);
@@ -262,6 +275,7 @@ class ViewByView : Sampler {
       if (request.count > 1 && chance(kTwinMissesOneRequest)) miss.nth.number = 1 + random_.below(request.count);
       add(miss);
     }
+
     if (!phases_.empty() && chance(kTwinMissesView)) {
       const std::uint64_t view = first_view_ + random_.below(end - first_view_);
       Deviation miss{.act = Deviation::Act::miss,
@@ -282,7 +296,7 @@ class ViewByView : Sampler {
          .further_views = Deviation::kAllFurther});
   }
 
-  /// What held in the view before lasts on.
+  /// Applies the deviation in this view. If the previous view has the same one, that is extended instead.
   void last_on(Deviation deviation, std::uint64_t view) {
     for (Deviation& known : schedule_) {
       if (known.act != deviation.act || known.others != deviation.others || known.agent != deviation.agent ||
@@ -292,6 +306,7 @@ class ViewByView : Sampler {
       known.further_views++;
       return;
     }
+
     deviation.view.number = view;
     add(deviation);
   }
@@ -300,7 +315,7 @@ class ViewByView : Sampler {
     if (schedule_.size() < kDeviationsMax) schedule_.push_back(deviation);
   }
 
-  /// A decision that one alone has seen is what the others can undo.
+  /// Losses for all replicas but one give a decision that only one has seen, which the others can contradict.
   AgentSet all_but_one() { return replicas_ & ~one(); }
   AgentSet one() { return only(group_.agents[random_.below(group_.agents.count)]); }
 
@@ -310,8 +325,8 @@ class ViewByView : Sampler {
   const AgentSet replicas_;
   AgentId byzantine_ = kNobody;
   std::vector<const RecordType*> phases_;       ///< kinds that speak of a view
-  std::vector<Request> requests_;               ///< what others say to the group
-  std::vector<const InjectionPoint*> slotted_;  ///< of messages with a view and a slot
+  std::vector<Request> requests_;               ///< the messages of agents outside the group
+  std::vector<const InjectionPoint*> slotted_;  ///< the messages with a view and a slot
   std::uint64_t first_view_ = 0;
   bool first_seen_ = false;
   Schedule schedule_;

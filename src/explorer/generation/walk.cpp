@@ -34,12 +34,13 @@ Walks::Walks(Execution baseline, const SearchState& state, const Roster& roster,
 
 Generated Walks::next() {
   interrupted_ = !forgeries_.empty();
-  if (interrupted_) {  // in random order, because the job may end first
+  if (interrupted_) {  // forgeries are tried in random order, because the job may end first
     std::swap(forgeries_[random_.below(forgeries_.size())], forgeries_.back());
     Generated forged{std::move(forgeries_.back()), kForgery};
     forgeries_.pop_back();
     return forged;
   }
+
   if (left_ == 0) begin();
   left_--;
   const Mix mix = !execution_ ? Mix::walk_start : held_ ? Mix::walk_held : Mix::walk;
@@ -48,6 +49,7 @@ Generated Walks::next() {
 
 void Walks::advance(const Schedule& schedule, Execution execution) {
   if (interrupted_) return;
+
   for (const InjectionPoint& point : execution.injection_points) {
     const std::vector<InjectionPoint>& usual = baseline_.injection_points;
     if (std::ranges::find(usual, point.kind, &InjectionPoint::kind) != usual.end()) continue;
@@ -55,6 +57,7 @@ void Walks::advance(const Schedule& schedule, Execution execution) {
       repairs_.push_back(point.kind);
     plan_forgeries(schedule, point);
   }
+
   if ((execution.situations & rare_) != 0) {
     rare_ &= static_cast<std::uint8_t>(~execution.situations);
     held_ = true;
@@ -76,6 +79,7 @@ void Walks::plan_forgeries(const Schedule& schedule, const InjectionPoint& point
   if (hits != state_.hits.end() && !is_rare(hits->second)) return;
   if (std::ranges::count(forged_, point.kind) > 0 || std::ranges::count(adversary_.without_generators, kForgery) > 0)
     return;
+
   const std::vector<Schedule> forgeries = each_forgery(schedule, point, roster_, adversary_);
   if (!forgeries.empty()) forged_.push_back(point.kind);
   forgeries_.insert(forgeries_.end(), forgeries.begin(), forgeries.end());
@@ -87,6 +91,7 @@ void Walks::begin() {
   held_ = false;
   parent_.clear();
   execution_.reset();
+
   Sampler sampler(random_);
   if (adversary_.links != LinkAssumption::lossy || !sampler.chance(kLosesRepairs)) return;
   const bool all = sampler.chance(kLosesAllRepairs);

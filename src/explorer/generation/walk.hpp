@@ -1,5 +1,7 @@
 // Random walks: each schedule extends the previous one, whether or not that reached new coverage. A walk therefore
 // finds faults that depend on each other sooner than variations do, whose parents compete with thousands in the corpus.
+// Walks begin in the third generation, because the other methods find shallow bugs sooner. They do not replace those
+// methods, which find the published Byzantine attacks that walks alone miss.
 #pragma once
 
 #include <cstdint>
@@ -41,7 +43,7 @@ class Walks {
   std::uint64_t left_ = 0;  ///< the schedules that remain in this walk
   bool held_ = false;
   Schedule parent_;
-  std::optional<Execution> execution_;  ///< of `parent_`; empty at the start of a walk, which uses the baseline
+  std::optional<Execution> execution_;  ///< that of `parent_`; empty at the start of a walk, which uses the baseline
   /// The kinds of messages that have no role and appear only under faults, such as fetches and retransmissions.
   std::vector<const RecordType*> repairs_;
   std::vector<const RecordType*> forged_;  ///< the rare kinds whose forgeries have been planned

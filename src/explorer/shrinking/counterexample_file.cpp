@@ -22,7 +22,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Of the faults of a regression test.
+/// The number of variations of its faults that a regression test runs.
 constexpr int kKeptVariations = 24;
 
 void rename_file(Value& value, const std::string& name, const std::string& path) {
@@ -46,6 +46,7 @@ Value overridden_document(const fs::path& file, const std::vector<std::string>& 
   if (text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
   Diagnostics none;  // the loader reports them
   Value document = parse_scenario(text, none).value_or(Value::map());
+
   for (const std::string& change : set)
     if (overrides_include(change)) apply_override(document, change, {}, none);
   OtherFiles files(file.parent_path());
@@ -72,12 +73,14 @@ void move_document(Value& document, const Scenario& scenario, const InputRecord&
     const std::string path = fs::path(program->items.front().text).lexically_proximate(folder);
     *written = Value::scalar(path.find('/') == std::string::npos ? "./" + path : path, true);
   }
+
   for (const InputFile& file : inputs.files()) {
     if (file.kind == InputKind::yaml) continue;  // includes are part of the document
     for (Value::Entry& section : document.entries)
       for (const std::string& name : {file.name, file.path.string()})
         if (section.key != "title") rename_file(section.value, name, file.path.lexically_proximate(folder));
   }
+
   for (std::size_t i = 0; i < groups.items.size() && i < scenario.groups.size(); i++)
     move_application(groups.items[i], scenario.groups[i].protocol.options, folder);
 }
@@ -95,20 +98,24 @@ void expect_failure(Value& document, const std::string& check, const std::string
   expect.set("verdict", Value::scalar("fail"));
   expect.set("because", Value::scalar(detail, true));
   expect.set("checks", std::move(checks));
+
   Value texts = Value::list();
   for (const std::vector<std::string>& sentences : causes)
     texts.items.push_back(Value::scalar(join_text(sentences, " "), true));
   if (!causes.empty()) expect.set("causes", std::move(texts));
+
   document.set("expect", std::move(expect));
 }
 
 Value expect_pass(Value document) {
   // Faults that no longer trigger are a warning, and a repaired protocol may rightly decide nothing.
   std::erase_if(document.entries, [](const Value::Entry& entry) { return entry.key == "strict"; });
+
   Value may_be_vacuous = Value::map();
   if (const Value* checks = document.find("checks"))
     for (const Value& check : checks->items)
       may_be_vacuous.set(check.is_map() ? check.entries.front().key : check.text, Value::scalar("pass"));
+
   Value& expect = *document.find("expect");
   std::erase_if(expect.entries,
                 [](const Value::Entry& entry) { return entry.key != "verdict" && entry.key != "causes"; });

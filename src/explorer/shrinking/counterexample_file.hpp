@@ -11,9 +11,10 @@
 
 namespace conclave {
 
-/// The file as its writer has it, changed by each `path=value`. It reports no errors.
+/// Returns the file's document with its includes, changed by each `path=value`. It reports no errors.
 Value overridden_document(const std::filesystem::path& file, const std::vector<std::string>& set);
-/// The same without `explore`, so that a counterexample is not searched again. Requires that the file can be loaded.
+/// Returns overridden_document() without `explore`, so that a counterexample is not searched again. Requires that the
+/// file can be loaded.
 Value own_document(const std::filesystem::path& file, const std::vector<std::string>& set);
 
 /// Rewrites the names of the document's files and programs for a file at `out`. `inputs` has recorded the loading of
@@ -21,14 +22,14 @@ Value own_document(const std::filesystem::path& file, const std::vector<std::str
 void move_document(Value& document, const Scenario& scenario, const InputRecord& inputs,
                    const std::filesystem::path& out);
 
-/// The entries of its `faults`.
+/// The entries of the document's `faults`.
 std::vector<Value> faults_in(const Value& document);
 
-/// `expect`: this check fails, for that reason. `causes` has the sentences that explain each fault.
+/// Sets `expect` to say that this check fails with this detail. `causes` has the sentences that explain each fault.
 void expect_failure(Value& document, const std::string& check, const std::string& detail,
                     const std::vector<std::vector<std::string>>& causes);
 
-/// A document with expect_failure() as a regression test: `conclave test` fails it until the bug is fixed.
+/// Turns a document from expect_failure() into a regression test, which `conclave test` fails until the bug is fixed.
 Value expect_pass(Value document);
 
 /// Writes a comment and the document. If that fails, it prints them to standard error, so that the counterexample is

@@ -25,7 +25,7 @@ Duration time_when_over(FaultTrials& trials, const FaultCase& failing, const Exe
   return std::chrono::ceil<std::chrono::milliseconds>(over - kStartOfRun);
 }
 
-/// Nothing if the last judgement is no failure.
+/// Copies the judgement's failure into the counterexample. Returns nothing if the judgement has none.
 std::optional<ExactCounterexample> with_judgement(ExactCounterexample exact, const Judgement& judgement) {
   if (!judgement.failure) return std::nullopt;
   exact.detail = judgement.failure->verdict.detail;
@@ -42,6 +42,7 @@ std::optional<ExactCounterexample> shrunk_case(const TrialSubject& subject, cons
   FaultTrials trials(subject,
                      [&] { return control.should_stop(kShrinkGraceSeconds) || control.elapsed_s() >= ends_s; });
   ExactCounterexample exact{failing};
+
   try {
     if (!trials.establish(failing).failure) return std::nullopt;
     const bool deferred = trials.defer_extensions(failing);
@@ -63,13 +64,16 @@ std::optional<ExactCounterexample> explained_case(const TrialSubject& subject, E
                                                   double ends_s) {
   double grace_s = kExplainGraceSeconds;
   FaultTrials trials(subject, [&] { return control.should_stop(grace_s) || control.elapsed_s() >= ends_s; });
+
   try {
     if (!trials.establish(exact.failing).failure) return std::nullopt;
     const auto log = trials.log(exact.failing);
     for (std::size_t i = 0; i < exact.failing.faults.size(); i++)
       exact.random |= log->effects_of(i) && log->effects_of(i)->random;
+
     exact.causes = explain_faults(trials, exact.failing);
     if (trials.in_search() && trials.is_final()) exact.over_at = time_when_over(trials, exact.failing, *log);
+
     grace_s = kNoReturnGraceSeconds;
     if (options.own && exact.complete) exact.no_return = point_of_no_return(trials, exact.failing, *options.own);
   } catch (const ExecutionStopped&) {
@@ -99,6 +103,7 @@ std::optional<bool> fails_perturbed(const FailingScenario& failing, const std::s
   if (loaded.scenario && seed_step > 0)
     loaded = load_scenario_text(text, file, {.set = {}, .seed = loaded.scenario->seed + seed_step});
   if (!loaded.scenario) return std::nullopt;
+
   Scenario& scenario = *loaded.scenario;
   if (latency_percent != 0 && !scale_latencies(scenario.platform, latency_percent)) return std::nullopt;
   scenario.crypto.signatures = SignatureScheme::modelled;
@@ -115,6 +120,7 @@ std::optional<ExactCounterexample> make_exact(const TrialSubject& subject, const
   const auto in_child = [&](const auto& job) {
     return control.try_in_child(job, kExplainGraceSeconds + seconds(kExactGrace), options.time_limit + kExactGrace);
   };
+
   const auto shrunk = in_child([&] { return shrunk_case(subject, failing, options, control, ends_s); });
   if (!shrunk) return std::nullopt;
   return in_child([&] { return explained_case(subject, *shrunk, options, control, ends_s); }).value_or(*shrunk);

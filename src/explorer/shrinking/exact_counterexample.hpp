@@ -1,5 +1,15 @@
-// The last stage of `explore` and `shrink`: makes a counterexample exact, explains it, and tests how robust it is.
-// Each part runs in a child process, so this process must have no SimGrid engine.
+// The last stage of `explore` and `shrink`: makes a counterexample exact, explains it, and tests how robust it is. Each
+// part runs in a child process, so this process must have no SimGrid engine.
+//
+// Users keep counterexamples as regression tests. A random fault depends on the number of each message, so one further
+// message in the protocol makes it affect others, and the test passes although the bug remains. A crash at a fixed time
+// misses its step if a latency changes. The search still uses such faults, because they find the most bugs, and this
+// stage rewrites them to name messages and steps. It works on entries of `faults` and reads them with the loader, so it
+// needs no knowledge of the search, and cannot produce a file that the loader rejects.
+//
+// Random streams that are keyed by the content of a message would survive an unrelated message, but would change all
+// fingerprints and explain nothing. A recorded order of deliveries would break at any change of the protocol. An exact
+// counterexample can still depend on the latencies or on the seed, which test_robustness() reports.
 #pragma once
 
 #include <optional>
@@ -22,15 +32,15 @@ inline constexpr double kNoReturnGraceSeconds = 2, kShrinkGraceSeconds = 10, kEx
 
 struct ExactOptions {
   const Adversary* model = nullptr;    ///< see shrink_exactly()
-  const FaultList* own = nullptr;      ///< if set, a complete result gets its point of no return; see there
-  Duration time_limit = kNoTimeLimit;  ///< of wall-clock time, after which it returns the best case so far
+  const FaultList* own = nullptr;      ///< if set, a complete result gets a point_of_no_return() with this list
+  Duration time_limit = kNoTimeLimit;  ///< the wall-clock time after which it returns the best case so far
 };
 
 struct ExactCounterexample {
   FaultCase failing;
   std::string detail;
   Duration stop_at{};          ///< see Judgement
-  std::optional<Time> cut_at;  ///< likewise
+  std::optional<Time> cut_at;  ///< see Judgement
   bool complete = false;       ///< no limit ended the shrinking
   bool random = false;         ///< a link fault draws random numbers
   std::vector<FaultStory> causes{};
@@ -48,7 +58,7 @@ struct Robustness {
   std::optional<bool> other_seeds, other_latencies;
 };
 
-/// A counterexample as `explore` and `shrink` hand it over.
+/// A counterexample as `explore` and `shrink` return it.
 struct FailingScenario {
   Value document;  ///< with an `expect` section that names the failure
   std::string check;
@@ -58,10 +68,10 @@ struct FailingScenario {
   std::vector<FaultStory> causes;  ///< by fault, if they were explained
   Robustness held;
   bool repeats = true;    ///< false if the same execution has also passed
-  StatusCounts trials{};  ///< of the timed runs that `shrink` has tried
+  StatusCounts trials{};  ///< the statuses of the timed runs that `shrink` has tried
 };
 
-/// What to tell the user about a failure that does not repeat.
+/// The warning for a failure that does not repeat.
 inline constexpr std::string_view kNotDeterministic =
     "the failure does not repeat, so the code under test is not deterministic. The usual causes are iteration over a "
     "set of objects that are hashed by their address, `id()` or pointers as keys, and state that outlives a run in "

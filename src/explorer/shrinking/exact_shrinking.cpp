@@ -17,7 +17,7 @@ namespace conclave {
 
 namespace {
 
-/// In the unit of FaultTrials::cost().
+/// The limit of work for shrinking, in the unit of FaultTrials::cost().
 constexpr std::uint64_t kShrinkCostMax = 6000;
 /// Random faults stay as they are if more named ones than this would replace them.
 constexpr std::size_t kLongListEntries = 100;
@@ -29,7 +29,8 @@ constexpr std::size_t kNamedCopiesMax = 4096;
 constexpr std::size_t kSearchNamedCopiesMax = 512;
 /// Any other link fault is replaced by single messages if it affects no more.
 constexpr std::size_t kFewCopies = 32;
-/// The cost after which replacements end without a success: for each step that they could save, at most, and in all.
+/// Replacements end after this cost without a success: per step that they could save, and at most. The third constant
+/// limits their total cost.
 constexpr std::uint64_t kReplacingCostPerStep = 150, kReplacingPatienceMax = 600, kReplacingCostMax = 2500;
 /// A search ties a fault of several agents to a step of each only if the list stays this short.
 constexpr std::size_t kSplitEntriesMax = 2;
@@ -39,7 +40,7 @@ constexpr std::size_t kPairedEntriesMax = 20;
 constexpr std::size_t kJoinedEntriesMin = 3;
 /// With more sampled clocks, none is pinned.
 constexpr std::size_t kPinnedClocksMax = 64;
-/// The trials that robustness() counts.
+/// The number of trials that robustness() counts.
 constexpr int kPerturbations = 3;
 
 /// The durations of an entry that can be changed. `wait` is inside `after`.
@@ -87,7 +88,8 @@ class ClockPinner {
       if (!take_over(fault)) others_.push_back(fault);
   }
 
-  /// Nothing if there are no clocks or too many, or if the failure does not survive their pinning.
+  /// Returns the faults with pinned clocks. Returns nothing if there are no clocks or too many, or if the failure does
+  /// not survive their pinning.
   std::optional<FaultList> pin() {
     if (pinned_.empty() || pinned_.size() > kPinnedClocksMax || !fails_with(pinned_)) return std::nullopt;
     for (std::size_t i = 0; i < pinned_.size(); i++) move_to_round_error(i);
@@ -96,7 +98,7 @@ class ClockPinner {
   }
 
  private:
-  /// Returns whether the fault only sets sampled clocks.
+  /// Takes the clock errors from the fault if it only sets sampled clocks, and returns whether it does.
   bool take_over(const Value& fault) {
     const std::optional<ClockSetting> error = pinned_error(fault);
     const std::vector<AgentId> agents = error ? agents_of_fault(fault, roster_) : std::vector<AgentId>();
@@ -104,6 +106,7 @@ class ClockPinner {
     if (!error || agents.empty() ||
         std::ranges::any_of(agents, [&](AgentId id) { return clock_of(id) == pinned_.end(); }))
       return false;
+
     for (const AgentId id : agents) clock_of(id)->error = *error;
     return true;
   }
@@ -113,7 +116,8 @@ class ClockPinner {
   }
   bool fails_with(const std::vector<SampledClock>& clocks) const { return fails_(faults_with(clocks)); }
 
-  /// A bound leaves the widest margin, so that the other clocks matter less.
+  /// Tries errors at the bounds, and then no error. A bound leaves the widest margin, so that the other clocks matter
+  /// less.
   void move_to_round_error(std::size_t position) {
     std::vector<ClockSetting> errors = extremes_of(pinned_[position]);
     errors.emplace_back();
@@ -131,6 +135,7 @@ class ClockPinner {
   void release(std::size_t position) {
     std::vector<SampledClock> rest = pinned_;
     rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(position));
+
     for (const ClockSetting& error : extremes_of(pinned_[position])) {
       for (const std::int64_t side : {1, -1}) {
         if (side < 0 && released_.empty()) continue;
@@ -144,6 +149,7 @@ class ClockPinner {
         if (!fails_with(tried)) return;
       }
     }
+
     if (!fails_with(rest)) return;
     released_.push_back(pinned_[position]);
     pinned_ = std::move(rest);
@@ -166,20 +172,27 @@ class ExactShrinker {
         may_lengthen_(!model || model->may_lengthen()) {}
 
   bool shrink() {
+    // Make the case cheaper to execute.
     narrow();
     replace_faults(&Intricacy::packets);  // naming packets is slow, and their names do not last
     if (trials_.in_search()) halve_periods();
+
+    // Replace what depends on times, random numbers or the seed, and remove the faults that are then needless.
     tie_crashes();
     pin_kept_writes();
     name_random_faults();
     remove_needless(best_);
     pin_sampled_clocks();
     if (const FaultCase own{best_.faults, trials_.scenario().seed}; own.seed != best_.seed && fails(own)) best_ = own;
+
+    // From here on, a change must also keep the failure as robust against other seeds and latencies as it is.
     robustness_ = robustness(best_);
     name_other_faults();
     remove_needless(best_);
     adopt(merge_named(best_.faults), best_);
     robustness_ = robustness(best_);
+
+    // Try changes that removing single faults cannot reach.
     remove_pairs();
     if (may_lengthen_) join_on_links();
     if (replace_faults(&Intricacy::faults)) {
@@ -188,6 +201,8 @@ class ExactShrinker {
       robustness_ = robustness(best_);
       name_other_faults();
     }
+
+    // Make the rest easy to read.
     simplify();
     strengthen();
     remove_needless(best_);
@@ -207,7 +222,8 @@ class ExactShrinker {
     return true;
   }
 
-  /// In how many of these the check still fails: another seed, and all messages slower by 1% and by 2% of a hop.
+  /// Counts the perturbations under which the check still fails: another seed, and all messages slower by 1% and by 2%
+  /// of a hop.
   int robustness(const FaultCase& tried) {
     if (spent()) return 0;
     int held = trials_.fails({tried.faults, tried.seed + 1}) ? 1 : 0;
@@ -236,6 +252,7 @@ class ExactShrinker {
     const auto stays = [&](std::size_t entry) { return entry < kept || is_pin(all[entry]); };
     Positions removable = all_positions(all.size());
     std::erase_if(removable, stays);
+
     const std::uint64_t patience = trials_.in_search() ? trials_.cost() + kLongListCostMax : kShrinkCostMax;
     minimise(removable, [&](const Positions& rest) {
       if (target.faults.size() > kLongListEntries && trials_.cost() >= patience) return false;
@@ -246,7 +263,7 @@ class ExactShrinker {
     });
   }
 
-  /// Fewer faults, with fewer agents.
+  /// Removes faults, and agents from faults.
   void narrow() {
     Value document = Value::map();
     document.set("faults", Value::list(best_.faults));
@@ -255,7 +272,7 @@ class ExactShrinker {
     });
   }
 
-  /// Of the faults that only time limits.
+  /// Halves the periods of the faults that only a period limits, as long as the check still fails.
   void halve_periods() {
     for (std::size_t i = 0; i < best_.faults.size(); i++) {
       const Value fault = best_.faults[i];
@@ -315,6 +332,7 @@ class ExactShrinker {
   /// simpler case.
   bool replace_faults(std::size_t Intricacy::*reason) {
     if (!model_ || !may_lengthen_ || (!trials_.in_search() && !trials_.is_final())) return false;
+
     constexpr int kRepeatsMax = 100;
     Random random(Stream(best_.seed, "replacements"));
     std::optional<Replacements> current(std::in_place, trials_, best_, *model_, random);
@@ -322,10 +340,12 @@ class ExactShrinker {
     if (before.*reason == 0 || current->room() == 0) return false;
     const std::vector<Time> starts = first_steps(*trials_.log({{}, best_.seed}), trials_.hop());
     Intricacy least = before;
+
     const std::uint64_t end = std::min(trials_.cost() + kReplacingCostMax, kShrinkCostMax - kReplacingPatienceMax);
     const auto patience = [&] {
       return std::min(end, trials_.cost() + std::min(current->room() * kReplacingCostPerStep, kReplacingPatienceMax));
     };
+
     std::set<std::pair<std::uint64_t, std::string>> seen;
     for (std::uint64_t limit = patience(), repeats = 0;
          trials_.cost() < limit && !spent() && repeats++ < kRepeatsMax;) {
@@ -334,6 +354,7 @@ class ExactShrinker {
       repeats = 0;
       if (!fails(*tried)) continue;
       remove_needless(*tried);
+
       Replacements next(trials_, *tried, *model_, random);
       const bool simpler = next.intricacy() < least;
       if (simpler ? !adopt_robust(*tried, next.intricacy().packets < least.packets ? -kPerturbations : 0)
@@ -371,9 +392,11 @@ class ExactShrinker {
     }
   }
 
-  /// All at once, because the random numbers of a link fault depend on its position.
+  /// Replaces the random link faults by the messages that they affected. It replaces all at once, because the random
+  /// numbers of a link fault depend on its position.
   void name_random_faults() {
     const auto log = trials_.log(best_);
+
     FaultList faults;
     std::vector<std::size_t> random;
     for (std::size_t i = 0; i < best_.faults.size(); i++) {
@@ -382,6 +405,7 @@ class ExactShrinker {
       if (effects ? !effects->random : !best_.faults[i].find("probability") || !best_.faults[i].find("link"))
         faults.push_back(best_.faults[i]);
     }
+
     if (random.empty()) return;
     const std::vector<AffectedCopy> copies = affected_copies(*log, random);
     // Whatever happens to later messages, the execution up to them stays the same. So a short prefix often fails.
@@ -404,7 +428,8 @@ class ExactShrinker {
     }
   }
 
-  /// Each link fault that is not named yet. Replacements go to the end, so the earlier entries keep their positions.
+  /// Names the messages of each link fault that is not named yet. Replacements go to the end, so the earlier entries
+  /// keep their positions.
   void name_other_faults() {
     for (std::size_t i = best_.faults.size(); i-- > 0 && !spent();) {
       if (!best_.faults[i].find("link") || is_named(best_.faults[i])) continue;
@@ -414,6 +439,7 @@ class ExactShrinker {
         return is_stream_packet(*log->events()[copy.sending].record);
       };
       if (std::ranges::any_of(copies, of_stream)) continue;
+
       if (copies.size() <= kFewCopies && replace_by_named(i, name_messages(*log, roster_, copies, Naming::by_meaning)))
         continue;
       // A range of ordinals is no better than a fault that lasts from the start.
@@ -441,7 +467,7 @@ class ExactShrinker {
     return faults;
   }
 
-  /// No waits, no fields in triggers, one duplicate, and few digits.
+  /// Removes waits, the fields of triggers and further duplicates, and rounds durations to few digits.
   void simplify() {
     for (std::size_t i = 0; i < best_.faults.size(); i++) {
       FaultList plain = best_.faults;
@@ -450,11 +476,13 @@ class ExactShrinker {
         remove_key(*when, "fields");
         adopt_robust(std::move(plain), 0);
       }
+
       if (is_named(best_.faults[i]) && best_.faults[i].find("copies")) {
         FaultList once = best_.faults;
         remove_key(once[i], "copies");
         adopt_robust(std::move(once), 0);
       }
+
       for (const std::string_view key : kDurationKeys) {
         const std::optional<Duration> value = duration_at(holder_of(best_.faults[i], key), key);
         if (!value || (key == "wait" && adopt_robust(with_duration(i, key, {}), 0))) continue;
@@ -465,13 +493,14 @@ class ExactShrinker {
     }
   }
 
-  /// The explanation follows the order of the list.
+  /// Sorts the faults by their first effect, because the explanation follows the order of the list.
   void order_by_time() {
     const auto log = trials_.log(best_);
     std::vector<std::pair<Time, std::size_t>> order;
     for (std::size_t i = 0; i < best_.faults.size(); i++)
       order.emplace_back(first_effect(best_.faults, i, *log, roster_), i);
     if (std::ranges::is_sorted(order)) return;
+
     std::ranges::sort(order);
     FaultList faults;
     for (const auto& [begins, entry] : order) faults.push_back(best_.faults[entry]);
@@ -500,7 +529,7 @@ class ExactShrinker {
   const Adversary* const model_;
   const bool may_lengthen_;
   bool clocks_pinned_ = false;
-  int robustness_ = 0;  ///< of `best_`
+  int robustness_ = 0;  ///< robustness() of `best_`
 };
 
 }  // namespace

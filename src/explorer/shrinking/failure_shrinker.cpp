@@ -20,10 +20,12 @@ namespace conclave {
 
 namespace {
 
-/// Nobody has said which faults the protocol tolerates, so replacements have only the kinds that the scenario has.
+/// Returns a fault model with only the kinds of link faults that the scenario has, because `shrink` does not know which
+/// faults the protocol tolerates.
 std::optional<Adversary> model_of_own_faults(const Scenario& scenario) {
   using enum SearchedFault;
   if (scenario.roster.size() > kExploredAgentsMax) return std::nullopt;
+
   Adversary model{.heal_at = Time(scenario.heal_at > Duration::zero() ? scenario.heal_at : scenario.stop_at)};
   model.excluded.fill("not in the scenario");
   for (const LinkFault& fault : scenario.link_faults) {
@@ -38,6 +40,7 @@ std::optional<Adversary> model_of_own_faults(const Scenario& scenario) {
 void fix_victims(Value& document, const Scenario& scenario) {
   Value* written = document.find("faults");
   if (!written || std::ranges::none_of(written->items, has_agent_count)) return;
+
   const Value& resolved = *scenario.resolved.find("faults");
   const auto name_of_fault = [](const Value& entry) {
     const Value* name = entry.find(entry.find("link") ? "link" : "behaviour");
@@ -50,6 +53,7 @@ void fix_victims(Value& document, const Scenario& scenario) {
     *written = resolved;
     return;
   }
+
   for (std::size_t i = 0; i < resolved.items.size(); i++) {
     if (!has_agent_count(written->items[i])) continue;
     remove_key(written->items[i], "count");
@@ -70,11 +74,13 @@ class FailureShrinker {
     }
     fix_victims(document, scenario);
     move_document(document, scenario, inputs, options_.out);
+
     RunVerdict original = run_one(document);
     control_.show_progress(++control_.schedules());
     const std::optional<CheckVerdict> first = wanted_failure(original);
     if (!first) return {std::move(original), std::nullopt};
     failure_ = *first;
+
     ShrunkScenario shrunk;
     shrunk.faults_before = faults_in(document).size();
     shrunk.document = minimise_document(std::move(document), scenario.roster);
@@ -83,11 +89,13 @@ class FailureShrinker {
     });
     shrunk.check = failure_.name;
     shrunk.complete = !control_.should_stop();
+
     make_faults_exact(shrunk);
     shrunk.detail = failure_.detail;
     shrunk.reworded = failure_.reworded;
     shrunk.runs = control_.schedules();
     shrunk.trials = trials_;
+
     if (const RunVerdict again = control_.should_stop() ? RunVerdict() : run_one(shrunk.document); again.has_result())
       shrunk.repeats = wanted_failure(again).has_value();
     shrunk.held = test_robustness(shrunk, options_.out, control_, options_.time_limit);
@@ -115,15 +123,18 @@ class FailureShrinker {
     const Loaded loaded = load_with_fixed_end(shrunk.document);
     if (!loaded.scenario || control_.should_stop()) return;
     const Scenario& scenario = *loaded.scenario;
+
     const FaultList faults = faults_in(shrunk.document);
     if (faults.empty() && sampled_clocks(scenario, scenario.seed).empty()) return;
     const auto check = std::ranges::find(scenario.checks, shrunk.check, &CheckerCatalog::Chosen::name);
     if (check == scenario.checks.end()) return;
+
     const std::optional<Adversary> model = model_of_own_faults(scenario);
     const std::optional<ExactCounterexample> exact =
         make_exact({scenario, static_cast<std::uint32_t>(check - scenario.checks.begin())}, {faults, scenario.seed},
                    {.model = model ? &*model : nullptr, .time_limit = options_.time_limit}, control_);
     if (!exact) return;
+
     Value document = shrunk.document;
     document.set("faults", Value::list(exact->failing.faults));
     if (!first_that_fails({document})) return;
@@ -132,11 +143,12 @@ class FailureShrinker {
     shrunk.complete = exact->complete;
   }
 
-  /// Executions need a fixed length, so a scenario without `stop_at` gets that of its run. Has no scenario if that
-  /// fails.
+  /// Executions need a fixed length, so a scenario without `stop_at` gets that of its run. The result has no scenario
+  /// if loading fails.
   Loaded load_with_fixed_end(const Value& document) const {
     Loaded loaded = load_scenario_text(write_yaml(document), options_.out);
     if (!loaded.scenario || !has_derived_end(*loaded.scenario)) return loaded;
+
     const auto end_of_run = [&loaded] {
       nlohmann::json results = nlohmann::json::object();
       RunVerdict verdict = run_trial(loaded, {.results = &results});
@@ -178,6 +190,7 @@ class FailureShrinker {
       texts.push_back(write_yaml(document));
       if (!verdicts_.contains(texts.back())) fresh.push_back(texts.size() - 1);
     }
+
     const auto job = [&](std::size_t number) { return output_of(documents[fresh[number]]); };
     run_jobs(fresh.size(), {options_.jobs, options_.time_limit}, job, [&](JobResult&& ended) {
       control_.show_progress(++control_.schedules());
@@ -185,6 +198,7 @@ class FailureShrinker {
       trials_.add(verdict.status);
       verdicts_.try_emplace(texts[fresh[ended.tag]], std::move(verdict));
     });
+
     for (std::size_t i = 0; i < texts.size(); i++) {
       const auto known = verdicts_.find(texts[i]);
       std::optional<CheckVerdict> failure = known == verdicts_.end() ? std::nullopt : wanted_failure(known->second);
@@ -200,7 +214,7 @@ class FailureShrinker {
   StatusCounts trials_;
   std::map<std::string, RunVerdict> verdicts_;  ///< by the text of each candidate that has run
   bool any_subject_ = false;                    ///< a candidate need only fail the same check
-  CheckVerdict failure_;  ///< of the last accepted candidate; empty until the original scenario has failed
+  CheckVerdict failure_;  ///< the last accepted candidate's failure; empty until the original scenario has failed
 };
 
 }  // namespace

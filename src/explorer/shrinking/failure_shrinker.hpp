@@ -28,8 +28,8 @@ struct ShrunkScenario : FailingScenario {
 };
 
 struct ShrinkResult {
-  RunVerdict original;                   ///< of the scenario as it is given
-  std::optional<ShrunkScenario> shrunk;  ///< nothing if that has no result, or does not fail the wanted check
+  RunVerdict original;                   ///< the verdict of the scenario as it is given
+  std::optional<ShrunkScenario> shrunk;  ///< nothing if the original has no result, or does not fail the wanted check
 };
 
 /// `scenario` is the file, loaded with the overrides while `inputs` recorded. The control's progress counts runs. After

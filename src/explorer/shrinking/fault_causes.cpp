@@ -30,7 +30,7 @@ constexpr std::size_t kRecordTextMax = 90;
 /// Later faults get no execution without them.
 constexpr std::size_t kComparedFaultsMax = 24;
 
-/// The first few, and the number of the others.
+/// Joins the first few items, and gives the number of the others.
 std::string first_few(std::vector<std::string> items, std::string_view separator) {
   const std::size_t more = items.size() - std::min(items.size(), kClauseItemsMax);
   items.resize(items.size() - more);
@@ -47,7 +47,7 @@ bool is_disk_event(const Record& record) {
          record.as<FileChanged>() || record.as<FileChangePrevented>();
 }
 
-/// Empty if only the behaviour's name says what it does.
+/// Returns a noun such as "Crash" for the behaviour; empty if only its name says what it does.
 std::string_view noun_of_fault(const std::string& behaviour) {
   switch (benign_fault(behaviour)) {
     case BenignFault::stop:
@@ -62,6 +62,7 @@ std::string_view noun_of_fault(const std::string& behaviour) {
 std::string_view words_before_length(const Value& fault, const ComponentInfo* protocol) {
   const FaultTraits& traits = traits_of(BehaviourKind::kName, fault.find("behaviour")->text).fault;
   if (traits.kind != BenignFault::restart) return ", for";
+
   if (traits.controls_disk && traits.kept_writes.empty())
     return "; its connections close, and a new process starts after";
   const Value* state = traits.state_option.empty() ? nullptr : fault.find(traits.state_option);
@@ -96,6 +97,7 @@ class FaultExplainer {
     FaultStory story{failing_.faults[entry].find("link") ? of_link(entry) : of_behaviour(entry, begins)};
     add_arrival(entry, story);
     if (entry >= kComparedFaultsMax) return story;
+
     FaultCase without = failing_;
     if (std::optional<Value> neutral = neutral_fault(without.faults[entry])) {
       without.faults[entry] = std::move(*neutral);
@@ -108,17 +110,19 @@ class FaultExplainer {
     return story;
   }
 
-  /// The last changes of the state that the checker watches, and the step in which it fails.
+  /// Adds the last changes of the state that the checker watches, and the step in which the check fails.
   void add_ending(FaultStory& story) const {
     const std::optional<Failure>& failure = trials_.judgement().failure;
     if (!failure) return;
     story.insert(story.end(), failure->state_changes.begin(), failure->state_changes.end());
     if (!violation_ || trials_.scenario().python.empty()) return;  // a built-in verdict describes its events
+
     const std::vector<Event>& events = log_->events();
     const auto shown = std::ranges::find_if(events, [this](const Event& event) {
       return event.agent == violation_->agent && event.number == violation_->number;
     });
     if (shown == events.end()) return;
+
     const Event& input = events[log_->step_of(static_cast<std::size_t>(shown - events.begin()))];
     const auto sending = input.kind == EventKind::delivered
                              ? log_->sending(Envelope::identify(input.peer, input.message))
@@ -131,14 +135,14 @@ class FaultExplainer {
   }
 
  private:
-  /// Such an event cannot have led to the violation.
+  /// Whether the event comes after the violation, and so cannot have led to it.
   bool is_too_late(const Event& event) const { return violation_ && event.time > violation_->time; }
 
   static std::string message_text(const Record& sent) {
     return fmt::format("`{}`", cut_off(protocol_message(sent).text(), kRecordTextMax));
   }
 
-  /// "sends `vote term=2`", or the phrase of an emitted event.
+  /// Returns a text such as "sends `vote term=2`", or the phrase of an emitted event.
   std::string action(const Event& event) const {
     if (event.kind == EventKind::sent) return "sends " + message_text(*event.record);
     return event_words(event.record->type->name, event.record->json(), roster_, roster_.group_of(event.agent).protocol);
@@ -150,12 +154,13 @@ class FaultExplainer {
            !event.record->as<FaultInjected>() && !is_disk_event(*event.record) && !is_stream_packet(*event.record);
   }
 
-  /// The first message and the first events that `log` has more often than `other`. Agents with the same action are
-  /// joined. The types of events take turns, so that many reordered decisions do not hide one missing answer.
+  /// Adds the first message and the first events that `log` has more often than `other`. Agents with the same action
+  /// are joined. The types of events take turns, so that many reordered decisions do not hide one missing answer.
   void add_differences(const ExecutionLog& log, const ExecutionLog& other, bool with_fault, FaultStory& story) {
     std::map<std::pair<AgentId, std::string>, std::int64_t> left;
     for (const Event& event : other.events())
       if (is_action(event)) left[{event.agent, action(event)}]++;
+
     std::multimap<std::size_t, const Event*> turns;
     std::map<std::string_view, std::size_t> of_type;
     std::map<std::string, std::set<std::uint32_t>> agents;
@@ -169,6 +174,7 @@ class FaultExplainer {
         turns.emplace(of_type[event.record->type->name]++, &event);
       agents[done].insert(index(event.agent));
     }
+
     const std::size_t most = chosen.size() + kClauseItemsMax;
     for (auto turn = turns.begin(); turn != turns.end() && chosen.size() < most; ++turn) chosen.push_back(turn->second);
     std::ranges::stable_sort(chosen, {}, &Event::time);
@@ -181,10 +187,11 @@ class FaultExplainer {
     }
   }
 
-  /// If the entry affects one message: the first things that its receiver does with it, or with its duplicates.
+  /// If the entry affects one message, adds the first things that its receiver does with it, or with its duplicates.
   void add_arrival(std::size_t entry, FaultStory& story) {
     const std::vector<AffectedCopy> copies = affected_copies(*log_, {entry});
     if (copies.empty() || copies.front().sending != copies.back().sending) return;
+
     const AffectedCopy& copy = copies.front();
     const std::vector<Event>& events = log_->events();
     const Event& sent = events[copy.sending];
@@ -206,6 +213,7 @@ class FaultExplainer {
       const ListedFault listed = listed_fault(failing_.faults[entry], false);
       return fmt::format("Link fault: {}{}.", listed.what, listed.when);
     }
+
     const Fate& fate = copies.front().fate;
     const Event &first = log_->events()[copies.front().sending], &last = log_->events()[copies.back().sending];
     const bool one = &first == &last;
@@ -218,6 +226,7 @@ class FaultExplainer {
       if (!is_stream_packet(*sent.record))
         add_distinct(kinds, fmt::format("`{}`", protocol_message(*sent.record).type->name));
     }
+
     const std::string what = kinds.empty() ? counted(copies.size(), "packet") + " of the connections"
                              : one         ? message_text(*first.record)
                                            : fmt::format("{} messages ({})", copies.size(), first_few(kinds, ", "));
@@ -228,16 +237,19 @@ class FaultExplainer {
                                 : fate.copies > 0 ? "duplicated"
                                 : random          ? "delayed"
                                                   : "delayed by " + rounded(fate.delay);
+
     return fmt::format("{} from {} to {}, sent at {}, {} {}.", what, agents_text(senders, roster_),
                        agents_text(receivers, roster_), when, one ? "is" : "are", befalls);
   }
 
-  /// ", after the commit of `shop.db` at shop.py:14 and before the ...", if the fault follows a change to a file.
+  /// Returns ", after the commit of `shop.db` at shop.py:14 and before the ..." if the fault follows a change to a
+  /// file.
   std::string between_writes(const Value& fault, const std::set<std::uint32_t>& agents) const {
     const Value* write = fault.find("after_write");
     const auto words = [](const auto& change) {
       return fmt::format("`{}` of {} at {}", change.operation, change.file, change.line);
     };
+
     std::string place;
     for (const Event& event : log_->events()) {
       if (!write || event.kind != EventKind::emitted || !agents.contains(index(event.agent))) continue;
@@ -256,6 +268,7 @@ class FaultExplainer {
     std::set<std::uint32_t> agents;
     for (const AgentId id : agents_of_fault(fault, roster_)) agents.insert(index(id));
     const std::string who = agents.empty() ? "the leader" : agents_text(agents, roster_);
+
     const std::string_view noun = noun_of_fault(name);
     std::string text = noun.empty() ? fmt::format("`{}` of {}", name, who) : fmt::format("{} of {}", noun, who);
     if (begins == kNever) return text + " reports no action.";
@@ -263,6 +276,7 @@ class FaultExplainer {
     if (const auto trigger = trigger_of(fault, *log_, roster_))
       text += ", after it " + action(log_->events()[*trigger]);
     text += between_writes(fault, agents);
+
     const std::optional<Time> end = end_of_fault(fault, begins);
     const ComponentInfo* protocol =
         agents.empty() ? nullptr
@@ -271,6 +285,7 @@ class FaultExplainer {
       text += fmt::format("{} {}", words_before_length(fault, protocol), rounded(*end - begins));
     if (!end && benign_fault(name) == BenignFault::stop) return text + "; it never returns.";
     if (fault_class_of(name) == FaultClass::benign && (end || fault.find("after"))) return text + ".";
+
     std::vector<std::string> actions;
     for (const Event& event : log_->events()) {
       const auto* injected = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;

@@ -11,8 +11,8 @@ namespace conclave {
 /// One sentence for each event: the fault, and then its first consequences.
 using FaultStory = std::vector<std::string>;
 
-/// In the order of the list. No consequence is told twice, and none that follows the violation. The last story
-/// ends with the violation. Requires that the case is established.
+/// Returns a story for each fault, in the order of the list. No consequence appears twice, and none that follows the
+/// violation. The last story ends with the violation. Requires that the case is established.
 std::vector<FaultStory> explain_faults(FaultTrials& trials, const FaultCase& failing);
 
 }  // namespace conclave

@@ -12,7 +12,7 @@ namespace {
 
 /// Matching this many faults takes about as long as the rest of an execution.
 constexpr std::size_t kFaultsPerCost = 100;
-/// Shorter executions would save nothing.
+/// Executions of fewer hops would save nothing.
 constexpr std::int64_t kHorizonHopsMin = 100;
 
 }  // namespace
@@ -37,10 +37,12 @@ std::optional<Scenario> FaultTrials::variant_of(const FaultCase& tried) const {
 Judgement FaultTrials::judge(const FaultCase& tried, bool extend, std::optional<Duration> end) {
   std::optional<Scenario> variant = variant_of(tried);
   if (!variant) return {};
+
   cost_per_poll_ = 1 + tried.faults.size() / kFaultsPerCost;
   CheckedExecution execution(run_, *variant, subject_.scenario);
   if (end) execution.end_at(*end);
   Judgement quick = execution.run({}, stop_, subject_.check);
+
   if (!quick.failure || !extend || !subject_.searched) return quick;
   return judge_extended(run_, *variant, *subject_.searched, stop_, subject_.check);
 }
@@ -49,6 +51,7 @@ const Judgement& FaultTrials::establish(const FaultCase& tried) {
   judgement_ = judge(tried, true);
   horizon_.reset();
   defers_extensions_ = false;
+
   final_ = failure_is_final(subject_.scenario, subject_.check);
   const CheckerTraits& traits = traits_of(CheckerKind::kName, subject_.scenario.checks[subject_.check].name).checker;
   if (!final_ && traits.property == PropertyKind::undeclared && judgement_.failure &&
@@ -58,6 +61,7 @@ const Judgement& FaultTrials::establish(const FaultCase& tried) {
     final_ = interrupted.failure && interrupted.failure->verdict.detail == judgement_.failure->verdict.detail;
     if (final_) horizon_ = subject_.scenario.stop_at;
   }
+
   if (!final_) return judgement_;
   for (Duration end = subject_.scenario.stop_at / 4; end > kHorizonHopsMin * hop_; end /= 2) {
     if (!is_alike(judge(tried, false, end))) break;
@@ -88,6 +92,7 @@ bool FaultTrials::fails_alike(const FaultCase& tried) {
   const bool extend = !final_ && !defers_extensions_;
   Judgement judged = judge(tried, extend, horizon_);
   if (!is_alike(judged)) return false;
+
   judgement_.failure = judged.failure;
   if (extend) judgement_ = std::move(judged);
   return true;

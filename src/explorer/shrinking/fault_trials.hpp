@@ -69,7 +69,7 @@ class FaultTrials {
   const Duration hop_;
   const StopCondition stop_;
   std::uint64_t cost_ = 0;
-  std::uint64_t cost_per_poll_ = 1;  ///< of the current execution
+  std::uint64_t cost_per_poll_ = 1;  ///< the cost of one poll in the current execution
   Judgement judgement_;
   bool final_ = false;
   bool defers_extensions_ = false;

@@ -83,6 +83,7 @@ Finding unconfirmed_finding(const SearchedDocuments& documents, const std::strin
   Finding found{{document ? std::move(*document) : documents.of(exact.failing, exact.stop_at, exact.cut_at), check,
                  exact.detail, "", exact.complete, exact.causes}};
   if (exact.failing.seed != documents.variant.quick.seed) found.seed = exact.failing.seed;
+
   expect_failure(found.document, check, exact.detail, exact.causes);
   Value& expect = *found.document.find("expect");
   if (exact.no_return) expect.set("lost_from", Value::scalar(text(exact.no_return->at - kStartOfRun)));
@@ -101,12 +102,14 @@ std::optional<Finding> confirmed_finding(const SearchedDocuments& documents, con
                                          std::optional<Value> document = std::nullopt) {
   const std::string& out = documents.request.out;
   Finding found = unconfirmed_finding(documents, check, exact, std::move(document));
+
   const Scratch scratch;
   const auto trial = control.in_child([&] { return confirm(found, exact.no_return, out, scratch.path() / "run"); },
                                       kConfirmGraceSeconds);
   if (!trial) return found;
   const CheckVerdict* violation = trial->verdict.violation_of(check);
   if (!violation) return std::nullopt;
+
   found.confirmed = true;
   found.detail = violation->detail;
   found.document.find("expect")->set("because", Value::scalar(found.detail, true));
@@ -126,6 +129,7 @@ Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs,
   const FaultCase failing = documents.case_of(origin.schedule, adversary.layered);
   const Adversary model = adversary.in(variant.quick);
   const ExactCounterexample as_found{failing, origin.detail, origin.stop_at, origin.cut_at};
+
   std::optional<Finding> found;
   std::string doubt = "a timed run does not fail; there, computations and transfers share cores and links";
   try {
@@ -140,12 +144,14 @@ Finding finding_of(const ExplorationOptions& request, const InputRecord& inputs,
   } catch (const std::runtime_error& error) {
     doubt = fmt::format("the attempt ended with an error: {}", error.what());
   }
+
   const bool doubted = !found;
   if (!found) found = unconfirmed_finding(documents, check, as_found);
   if (doubted || (!variant.quick.python.empty() && !origin.cut_at))
     found->repeats = control.try_in_child([&] { return fails_each_time(context, origin); }, kConfirmGraceSeconds,
                                           kNoTimeLimit) != false;
   if (doubted && found->repeats) found->doubt = std::move(doubt);
+
   found->origin = origin;
   for (const Value& fault : faults_in(found->document))
     found->deviations +=
@@ -175,7 +181,7 @@ Weakness weakness_of(const Finding& found) {
 }
 
 /// A scenario is invalid if an agent is down throughout one of its behaviours. So this returns the scenario's faults
-/// without such agents, or nothing if the schedule leaves them as they are.
+/// without such agents, or nothing if the schedule leaves the faults as they are.
 std::optional<FaultList> without_hidden_behaviours(const Scenario& scenario, const Schedule& schedule) {
   std::optional<FaultList> faults;
   // From the end, so that the positions of the others stay valid.
@@ -184,6 +190,7 @@ std::optional<FaultList> without_hidden_behaviours(const Scenario& scenario, con
     if (fault->leader_only || fault->entry == kUnlistedFault ||
         (kind != BenignFault::slowness && kind != BenignFault::undeclared))
       continue;
+
     AgentSet hidden = 0;
     for (const Deviation& stop : schedule) {
       using Act = Deviation::Act;
@@ -191,6 +198,7 @@ std::optional<FaultList> without_hidden_behaviours(const Scenario& scenario, con
       const TimeWindow down{stop.at, stop.act == Act::crash ? kNever : stop.at + stop.by};
       if (down.covers(fault->behaviour.window)) hidden |= only(stop.agent);
     }
+
     Value rest = Value::list();
     for (const AgentId id : fault->agents)
       if ((hidden & only(id)) == 0) rest.items.push_back(Value::scalar(scenario.roster.name(id), true));
@@ -239,6 +247,7 @@ Value SearchedDocuments::of(const FaultCase& faults, const std::vector<std::stri
 std::string SearchedDocuments::command(const Schedule& schedule, bool layered) const {
   const FaultCase faults = case_of(schedule, layered);
   std::vector<std::string> set = variant.overrides(variant.quick.stop_at);
+
   const Value own = own_document(request.file, set);
   Value pinned = own;
   pin_stake(pinned, variant.quick);
@@ -246,6 +255,7 @@ std::string SearchedDocuments::command(const Schedule& schedule, bool layered) c
   for (const Value::Entry& entry : pinned.entries)
     if (const Value* before = own.find(entry.key); !before || flow_text(*before) != flow_text(entry.value))
       set.push_back(fmt::format("{}={}", entry.key, flow_text(entry.value)));
+
   std::string line = fmt::format("{} run {} --seed {}", program_name(), shell_word(request.file), faults.seed);
   for (const std::string& change : set) line += " --set " + shell_word(change);
   return line;
@@ -262,16 +272,19 @@ Finding best_finding(const ExplorationOptions& request, const InputRecord& input
     if (options.method != SearchMethod::all || best.deviations == 0) return best;
     options.method = SearchMethod::random;
   }
+
   options.known = nullptr;
   options.remember = nullptr;
   options.schedules = std::min(
       options.schedules, std::clamp(kFurtherSchedulesFactor * schedules, kFurtherSchedulesMin, kFurtherSchedulesMax));
+
   // Faults at single steps give shorter counterexamples than random faults, so the method `timed` is tried first.
   const Weakness weakness = weakness_of(best);
   const std::uint64_t timed = options.method == SearchMethod::all && (weakness.random || weakness.excess > 0) ? 1 : 0;
   for (std::uint64_t further = 1; further <= timed + kFurtherSearchesMax && weakness_of(best) != Weakness();
        further++) {
     if (further > timed && weakness_of(best) <= Weakness{.excess = kDeviationsMax - kShortFaults}) break;
+
     SearchOptions again = options;
     again.seed += further - timed;
     if (further == timed) again.method = SearchMethod::timed;
@@ -280,6 +293,7 @@ Finding best_finding(const ExplorationOptions& request, const InputRecord& input
       if (further == timed) continue;
       break;
     }
+
     Finding found = finding_of(request, inputs, context, *other);
     found.further_searches = further;
     // If the search was stopped, the robustness of this finding may not have been tested.

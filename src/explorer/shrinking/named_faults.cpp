@@ -40,12 +40,14 @@ Moment moment_naming(const Record& record, std::size_t fields_max) {
   const Meaning meaning = record.meaning();
   Moment moment;
   if (is_stream_packet(record)) return moment;
+
   std::string phase(meaning.phase);
   std::ranges::replace(phase, '-', '_');
   if (!phase.empty() && record.type->name.find(phase) == std::string_view::npos) moment.phase = meaning.phase;
   if (meaning.view) moment.view = NumberRanges{{{*meaning.view, *meaning.view}}};
   if (meaning.slot) moment.slot = NumberRanges{{{*meaning.slot, *meaning.slot}}};
   if (meaning.view || meaning.slot) return moment;
+
   FieldValues fields = FieldValues::of(record);
   std::erase_if(fields.values, [](const auto& field) { return !suits_a_name(field.second); });
   fields.values.resize(std::min(fields.values.size(), fields_max));
@@ -78,6 +80,7 @@ Value rule_for(const Fate& fate) {
   const std::string_view rule = fate.lost ? "loss" : fate.copies > 0 ? "duplicate" : "slow";
   entry.set("link", Value::scalar(std::string(LinkCatalog::built_in_name(rule))));
   if (fate.lost) return entry;
+
   if (fate.copies > 1) entry.set("copies", Value::scalar(std::to_string(fate.copies)));
   fate.copies > 0 ? entry.set("gap", Value::scalar(text(fate.gap))) : entry.set("by", Value::scalar(text(fate.delay)));
   return entry;
@@ -90,6 +93,7 @@ Value join_ordinals(const Value& some, const Value& others) {
     const NumberRanges read = ParamType<NumberRanges>::read(*ordinals, none).value_or(NumberRanges{});
     all.insert(all.end(), read.ranges.begin(), read.ranges.end());
   }
+
   std::ranges::sort(all, {}, &NumberRanges::Range::first);
   NumberRanges joined;
   for (const NumberRanges::Range& range : all) {
@@ -129,7 +133,8 @@ bool is_output_of(const Event& event, AgentId id) {
   return event.agent == id && (event.kind == EventKind::sent || event.kind == EventKind::emitted);
 }
 
-/// The last step of the agent that began before `at` and had an output: its first message, or else its last event.
+/// Finds the agent's last step that began before `at` and had an output. Returns the position of its first message, or
+/// else of its last event.
 std::optional<std::size_t> last_output(const ExecutionLog& log, AgentId id, Time at) {
   const std::vector<Event>& events = log.events();
   std::optional<std::size_t> last;
@@ -149,11 +154,13 @@ Value step_trigger(const ExecutionLog& log, std::size_t output, Time at) {
   const bool sent = events[output].kind == EventKind::sent;
   const Record& record = sent ? protocol_message(*events[output].record) : *events[output].record;
   Moment moment = moment_naming(record, sent ? kMessageFieldsMax : kEventFieldsMax);
+
   const AfterStep step{{{record.type}}, moment};
   std::uint64_t nth = 0;
   for (std::size_t i = 0; i <= output; i++)
     nth += is_output_of(events[i], events[output].agent) && step.selects(*events[i].record);
   moment.nth = NumberRanges{{{nth, nth}}};
+
   Value after = Value::map();
   select_record(after, *record.type, moment);
   after.set("wait", Value::scalar(text(at - events[log.step_of(output)].time)));
@@ -213,6 +220,7 @@ FaultList name_messages(const ExecutionLog& log, const Roster& roster, const std
     Moment moment = naming == Naming::by_meaning ? moment_naming(message, kMessageFieldsMax) : Moment{};
     const std::uint64_t nth = ordinal_on_link(log, copy, {message.type}, moment);
     moment.nth_on_link = NumberRanges{{{nth, nth}}};
+
     Value entry = rule_for(copy.fate);
     entry.set("senders", Value::scalar(roster.name(sent.agent)));
     entry.set("receivers", Value::scalar(roster.name(copy.to)));
@@ -249,6 +257,7 @@ std::vector<JoinedFaults> joins_on_links(const FaultList& faults, const Executio
     if (std::ranges::all_of(copies, [&](const AffectedCopy& copy) { return link_of(copy) == link_of(copies.front()); }))
       groups[{link_of(copies.front()), faults[i].find("link")->text}].push_back(i);
   }
+
   std::vector<JoinedFaults> joins;
   for (const auto& [key, entries] : groups) {
     const std::vector<AffectedCopy> copies = affected_copies(log, entries);
@@ -260,6 +269,7 @@ std::vector<JoinedFaults> joins_on_links(const FaultList& faults, const Executio
       kinds.push_back(kind);
       names.items.push_back(Value::scalar(selecting_name(*kind)));
     }
+
     Moment moment;
     moment.nth_on_link = NumberRanges{
         {{ordinal_on_link(log, copies.front(), kinds, {}), ordinal_on_link(log, copies.back(), kinds, {})}}};
@@ -278,6 +288,7 @@ std::optional<FaultList> tie_to_steps(const Value& fault, const ExecutionLog& lo
   if (!at || !has_option(fault, "after")) return std::nullopt;
   const std::vector<AgentId> agents = agents_of_fault(fault, roster);
   if (agents.size() > kTiedAgentsMax) return std::nullopt;
+
   FaultList tied;
   bool any = false;
   for (const AgentId id : agents) {
@@ -301,6 +312,7 @@ FaultList pin_clocks(const std::vector<SampledClock>& clocks, const Roster& rost
       same->set("agents", join_agents(*same->find("agents"), name));
       continue;
     }
+
     Value& entry = pins.emplace_back(Value::map());
     const auto sets_error = [](const ComponentInfo& info) {
       return info.built_in && info.traits.fault.sets_clock_error;
@@ -318,6 +330,7 @@ FaultList pin_clocks(const std::vector<SampledClock>& clocks, const Roster& rost
 std::optional<ClockSetting> pinned_error(const Value& fault) {
   const Value* behaviour = fault.find("behaviour");
   if (!behaviour || !traits_of(BehaviourKind::kName, behaviour->text).fault.sets_clock_error) return std::nullopt;
+
   ClockSetting error;
   Diagnostics none;
   if (const Value* speed = fault.find("speed"))
@@ -335,6 +348,7 @@ std::optional<std::size_t> trigger_of(const Value& fault, const ExecutionLog& lo
   const Value* after = fault.find("after");
   const std::vector<AgentId> agents = agents_of_fault(fault, roster);
   if (!after || !after->is_map() || agents.empty()) return std::nullopt;
+
   Diagnostics none;
   const AfterStep step = ParamType<AfterStep>::read(*after, none).value_or(AfterStep{});
   std::uint64_t met = 0;
@@ -356,11 +370,13 @@ Time first_effect(const FaultList& faults, std::size_t entry, const ExecutionLog
   const Value& fault = faults[entry];
   const std::vector<Event>& events = log.events();
   const Time from(duration_at(fault, "at").value_or(duration_at(fault, "from").value_or(Duration{})));
+
   const Value* behaviour = fault.find("behaviour");
   if (!behaviour) {
     const std::vector<AffectedCopy> copies = affected_copies(log, {entry});
     return copies.empty() ? from : events[copies.front().sending].time;
   }
+
   if (const auto trigger = trigger_of(fault, log, roster))
     return events[log.step_of(*trigger)].time + duration_at(*fault.find("after"), "wait").value_or(Duration{});
   const std::vector<AgentId> agents = agents_of_fault(fault, roster);
@@ -370,6 +386,7 @@ Time first_effect(const FaultList& faults, std::size_t entry, const ExecutionLog
     if (changed && std::to_string(changed->write) == write->text && std::ranges::count(agents, event.agent) > 0)
       return event.time;
   }
+
   for (const Event& event : events) {
     const auto* injected = event.kind == EventKind::emitted ? event.record->as<FaultInjected>() : nullptr;
     if (injected && injected->behaviour == behaviour->text && event.time >= from &&

@@ -1,5 +1,8 @@
 // Rewrites entries of `faults` to name individual messages and steps instead of probabilities and times. The new
 // entries have the same effect on the logged execution.
+//
+// An ordinal counts only equal messages on one link. So removing one fault seldom renames the messages of another,
+// which delta debugging needs.
 #pragma once
 
 #include <cstddef>

@@ -28,6 +28,7 @@ class Continuations {
       if ((event.kind == EventKind::sent || event.kind == EventKind::emitted) &&
           (points_.empty() || points_.back() != event.time))
         points_.push_back(event.time);
+
     for (std::size_t i = 0; i < failing.faults.size(); i++) {
       begins_.push_back(first_effect(failing.faults, i, *log, trials.scenario().roster));
       const std::vector<AffectedCopy> copies = affected_copies(*log, {i});
@@ -35,6 +36,7 @@ class Continuations {
                                                                      : kNever);
     }
     for (const Value& fault : own) own_.insert(flow_text(fault));
+
     const auto same_with = [&](std::uint64_t seed) {
       return std::ranges::equal(log->events(), trials.log({failing.faults, seed})->events(), same_step);
     };
@@ -63,6 +65,7 @@ class Continuations {
       }
       continued.faults.push_back(std::move(fault));
     }
+
     Duration mean = trials_.hop() / 4;
     if (!any_seed_) mean -= mean / kContinuations * number;
     continued.faults.push_back(delay_of_all(mean, true));
@@ -80,8 +83,8 @@ class Continuations {
  private:
   FaultTrials& trials_;
   const FaultCase& failing_;
-  std::vector<Time> points_;  ///< at which an agent sent or emitted something
-  std::vector<Time> begins_;  ///< by entry
+  std::vector<Time> points_;  ///< the times at which an agent sent or emitted something
+  std::vector<Time> begins_;  ///< the time of each entry's first effect
   std::vector<Time> ends_;    ///< when the last message of a named entry is sent
   std::set<std::string> own_;
   bool any_seed_ = false;
@@ -93,6 +96,7 @@ std::optional<NoReturn> point_of_no_return(FaultTrials& trials, const FaultCase&
   Continuations continuations(trials, failing, own);
   const std::vector<Time>& points = continuations.points();
   NoReturn found;
+
   // Bisects with one continuation each, and then with all of them among the later points.
   auto first = points.begin();
   for (const std::uint32_t count : {std::uint32_t{1}, kContinuations}) {
@@ -106,6 +110,7 @@ std::optional<NoReturn> point_of_no_return(FaultTrials& trials, const FaultCase&
       const auto at = std::lower_bound(first, points.end(), onset);
       if (count == 1 && at != first && at != points.end() && can_pass(*(at - 1))) first = at;
     }
+
     auto last = first;  // a failing point costs all continuations, so the steps begin small
     for (std::ptrdiff_t step = 1; last != points.end() && can_pass(*last); step *= 2) {
       first = last + 1;
@@ -113,6 +118,7 @@ std::optional<NoReturn> point_of_no_return(FaultTrials& trials, const FaultCase&
     }
     first = std::partition_point(first, last, can_pass);
   }
+
   if (first == points.end()) return std::nullopt;
   found.at = *first;
   return found;

@@ -9,12 +9,12 @@
 
 namespace conclave {
 
-/// From a point, this many executions without further faults must all fail.
+/// A point has no return if this many executions without further faults all fail from it.
 inline constexpr std::uint32_t kContinuations = 100;
 
 struct NoReturn {
   Time at;
-  std::optional<Time> last_good;  ///< the point before, unless `at` is the first
+  std::optional<Time> last_good;  ///< the previous point, unless `at` is the first
   FaultCase good;                 ///< a continuation from there that passes
   auto members() { return std::tie(at, last_good, good); }
 };

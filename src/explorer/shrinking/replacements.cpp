@@ -68,6 +68,7 @@ void Replacements::add_link_fault(std::size_t entry, const ExecutionLog& log) {
   using Act = Deviation::Act;
   const std::vector<AffectedCopy> copies = affected_copies(log, {entry});
   if (copies.empty()) return;
+
   for (const AffectedCopy& copy : copies) {
     const Event& sent = log.events()[copy.sending];
     Reach one{entry,
@@ -83,6 +84,7 @@ void Replacements::add_link_fault(std::size_t entry, const ExecutionLog& log) {
     if (!is_stream_packet(*sent.record)) one.kinds = {protocol_message(*sent.record).type};
     &copy == &copies.front() ? reaches_.push_back(one) : reaches_.back().include(one);
   }
+
   const Value& fault = failing_.faults[entry];
   const bool random = log.effects_of(entry)->random;
   intricacy_.packets += reaches_.back().kinds.empty() && (random || fault.find("when") || fault.find("kinds"));
@@ -96,6 +98,7 @@ void Replacements::add_behaviour(std::size_t entry, const ExecutionLog& log) {
   AgentSet agents = 0;
   for (const AgentId id : agents_of_fault(fault, scenario_.roster)) agents |= only(id);
   if ((kind != BenignFault::restart && kind != BenignFault::pause) || begins == kNever || agents == 0) return;
+
   const Deviation::Act act = kind == BenignFault::pause ? Deviation::Act::pause
                              : traits_of(BehaviourKind::kName, fault.find("behaviour")->text).fault.controls_disk
                                  ? Deviation::Act::power_failure
@@ -121,6 +124,7 @@ std::optional<FaultCase> Replacements::propose(const std::vector<Time>& starts) 
   std::set<std::size_t> removed;
   const bool afresh = chance(kStartsAfresh);
   if (afresh && chance(kScenarioSeed)) proposed.seed = scenario_.seed;
+
   for (int left = afresh && reaches_.size() > 2 && chance(kTwoAfresh) ? 2 : 1; left > 0; left--) {
     Reach merged = any(reaches_);
     removed.insert(merged.entry);
@@ -131,17 +135,20 @@ std::optional<FaultCase> Replacements::propose(const std::vector<Time>& starts) 
       merged.include(other);
       removed.insert(other.entry);
     }
+
     Reach& wider = added.emplace_back(widened(std::move(merged)));
     if (!afresh || starts.empty() || !chance(kMovesToStep)) continue;
     const Duration length = wider.last - wider.first;
     wider.first = any(starts);
     wider.last = wider.first + length;
   }
+
   for (const Reach& each : reaches_)
     if (afresh || added.front().covers(each)) removed.insert(each.entry);
   if (chance(kDropsAnother)) removed.insert(any(reaches_).entry);
   for (std::size_t i = 0; i < failing_.faults.size(); i++)
     if (!removed.contains(i)) proposed.faults.push_back(failing_.faults[i]);
+
   for (const Reach& each : added) {
     // Another behaviour may have spent the budget of faulty agents.
     const auto is_behaviour = [](const Value& fault) { return fault.find("behaviour") != nullptr; };
@@ -158,6 +165,7 @@ Replacements::Reach Replacements::widened(Reach reach) {
   if (chance(kSinceStart)) reach.first = kStartOfRun;
   if (chance(kLastsLonger)) reach.last += draw_length(reach);
   if (chance(kLastsUntilHealed)) reach.last = model_.heal_at;
+
   if (!reach.of_link || chance(kOfOneAgent)) {
     if (reach.of_link || chance(kOfOneAgent))
       reach.act = any(std::vector{Act::part, Act::part, Act::part, Act::pause, Act::pause, Act::restart, Act::crash});
@@ -167,6 +175,7 @@ Replacements::Reach Replacements::widened(Reach reach) {
     reach.of_link = false;
     return reach;
   }
+
   if (chance(kAllKinds)) reach.kinds.clear();
   if (chance(kAllSenders)) reach.senders = everybody(scenario_.roster);
   if (chance(kAllReceivers)) reach.receivers = everybody(scenario_.roster);
@@ -176,7 +185,7 @@ Replacements::Reach Replacements::widened(Reach reach) {
   return reach;
 }
 
-/// Some halves of a timer, or the time until another fault is over.
+/// Draws a multiple of half a timer, or the time until another fault is over.
 Duration Replacements::draw_length(const Reach& reach) {
   constexpr std::uint64_t kHalvesMax = 4;
   if (!model_.timeouts.empty() && chance(kLengthOfTimer)) {
@@ -187,13 +196,15 @@ Duration Replacements::draw_length(const Reach& reach) {
   return std::max({other.last + other.delay - reach.last, other.delay, hop_});
 }
 
-/// The period has half a hop to spare at both ends, and no digits below a hundredth of one.
+/// Returns the entry for a reach, unless it is outside the fault model. Its period has half a hop to spare at both
+/// ends, and no digits below a hundredth of a hop.
 std::optional<Value> Replacements::fault_for(const Reach& reach) const {
   Duration unit(1);
   while (unit * 100 <= hop_) unit *= 10;
   const auto rounded_down = [unit](Time time) { return time - (time - kStartOfRun) % unit; };
   const Time at = rounded_down(std::max(reach.first - hop_ / 2, kStartOfRun)),
              until = rounded_down(reach.last + hop_ / 2);
+
   Deviation fault{.act = reach.act,
                   .others = reach.of_link ? reach.receivers : reach.senders,
                   .at = at,
@@ -206,10 +217,12 @@ std::optional<Value> Replacements::fault_for(const Reach& reach) const {
     fault.by = until - fault.at;
     fault.nth = {0};
   }
+
   Schedule alone{fault};
   model_.confine(alone, hop_);
   if (alone.empty()) return std::nullopt;
   if (fault.of_link()) alone.front().until = std::min(alone.front().until, model_.heal_at);
+
   Value entry = as_faults(alone, scenario_, false).items.front();
   if (!reach.of_link) return entry;
   if (reach.senders != everybody(scenario_.roster))

@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// Of a list of faults; less is better.
+/// How hard a list of faults is to understand; less is better.
 struct Intricacy {
   std::size_t packets = 0;  ///< faults that select single packets of a stream
   std::size_t faults = 0;
@@ -26,7 +26,7 @@ std::vector<Time> first_steps(const ExecutionLog& log, Duration hop);
 
 class Replacements : Sampler {
  public:
-  /// Executes the case once. Borrows the others. Proposals stay within the fault model.
+  /// Executes the case once. Borrows the other arguments. Proposals stay within the fault model.
   Replacements(FaultTrials& trials, FaultCase failing, const Adversary& model, Random& random);
 
   Intricacy intricacy() const { return intricacy_; }
@@ -37,7 +37,8 @@ class Replacements : Sampler {
   std::optional<FaultCase> propose(const std::vector<Time>& starts);
 
  private:
-  /// What an entry has affected, or what a new fault is to affect. Of a behaviour, both ends are its agents.
+  /// The messages or agents that an entry has affected, or that a new fault is to affect. For a behaviour, both the
+  /// senders and the receivers are its agents.
   struct Reach {
     std::size_t entry = 0;
     Deviation::Act act = Deviation::Act::lose;
@@ -61,7 +62,7 @@ class Replacements : Sampler {
   const Adversary& model_;
   const Duration hop_;
   const FaultCase failing_;
-  std::vector<Reach> reaches_;  ///< of the entries that can be replaced
+  std::vector<Reach> reaches_;  ///< one for each entry that can be replaced
   Intricacy intricacy_;
 };
 

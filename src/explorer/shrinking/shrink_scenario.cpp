@@ -34,7 +34,7 @@ struct DocumentShrinker {
     });
   }
 
-  /// By the first candidate with which the document fails.
+  /// Replaces the part by the first candidate with which the document fails, and returns that candidate's position.
   std::optional<std::size_t> replace(Value& part, std::vector<Value> candidates) {
     std::vector<Value> documents;
     for (Value& candidate : candidates) {
@@ -42,6 +42,7 @@ struct DocumentShrinker {
       documents.push_back(document);
       std::swap(part, candidate);
     }
+
     const std::optional<std::size_t> first = first_that_shows(documents);
     if (first) part = std::move(candidates[*first]);
     reduced = reduced || first;
@@ -68,6 +69,7 @@ struct DocumentShrinker {
       open -= count;
       return true;
     };
+
     for (int needed_in_row = 0; open > 0 && names.size() > kFewAgents;) {
       bool doubles = true;
       for (std::size_t block = 1; block > 0; block = std::min(doubles ? 2 * block : block / 2, open)) {
@@ -98,10 +100,12 @@ struct DocumentShrinker {
   void shorten_run() {
     Value* groups = document.find("agents");
     if (!groups) return;
+
     Duration planned = duration_at(document, "heal_at").value_or(Duration::zero());
     if (const Value* series = document.find("over_time"))
       planned = std::max(planned, duration_at(*series, "after").value_or(planned));
     for (const ListedFault& fault : list_faults(document)) planned = std::max(planned, fault.window.from - kStartOfRun);
+
     for (Value& group : groups->items)
       if (Value* workload = group.is_map() ? group.find("workload") : nullptr)
         bisect_duration(*workload, "duration", Duration::zero());
@@ -130,12 +134,14 @@ struct DocumentShrinker {
     Value* workload = group.is_map() ? group.find("workload") : nullptr;
     Value* requests = workload && workload->is_map() ? workload->find("requests") : nullptr;
     if (!requests) return;
+
     Diagnostics none;
     std::uint64_t passing = 0, failing = ParamType<std::uint64_t>::read(*requests, none).value_or(0);
     const auto attempt = [&](std::uint64_t count) {
       if (count > passing && count < failing)
         (replace(*requests, {Value::scalar(std::to_string(count))}) ? failing : passing) = count;
     };
+
     attempt(1);            // most failures need one request
     attempt(failing - 1);  // and after an earlier bisection, all that are left
     while (failing - passing > 1) attempt(passing + (failing - passing) / 2);
@@ -156,6 +162,7 @@ Value shrink_document(Value document, const Roster& roster, std::size_t width, c
   for (bool shortens = roster.size() > kFewAgents; shrinker.reduced; shortens = false) {
     shrinker.minimise_fault_lists();
     if (shortens) shrinker.shorten_run();
+
     shrinker.reduced = false;
     if (Value* groups = shrinker.document.find("agents"))
       for (Value& group : groups->items) shrinker.bisect_requests(group);

@@ -10,18 +10,18 @@
 
 namespace conclave {
 
-/// Of at most so many agents, a fault is tried without each one. Only a scenario with more agents is shortened.
+/// A fault with at most this many agents is tried without each one. Only a scenario with more agents is shortened.
 inline constexpr std::size_t kFewAgents = 16;
 
 /// Returns the position of the first of these documents that still fails in the same way.
 using FirstThatShows = std::function<std::optional<std::size_t>(const std::vector<Value>&)>;
 
-/// Ends with a document from which no fault and no outage can be removed. Up to `width` documents are tried at once.
+/// Returns a document from which no fault and no outage can be removed. Up to `width` documents are tried at once.
 Value remove_needless_faults(Value document, const Roster& roster, std::size_t width,
                              const FirstThatShows& first_that_shows);
 
-/// The same, and no request can be removed either, nor an agent of a fault that has at most kFewAgents. The number of
-/// requests is found by bisection.
+/// Like remove_needless_faults(), but no request can be removed either, nor an agent of a fault that has at most
+/// kFewAgents. The number of requests is found by bisection.
 Value shrink_document(Value document, const Roster& roster, std::size_t width, const FirstThatShows& first_that_shows);
 
 }  // namespace conclave
