@@ -288,7 +288,11 @@ Schedule TimedFaults::extend(const Schedule& schedule) {
   Schedule varied = schedule;
   const auto one = [&] { return varied.begin() + static_cast<std::ptrdiff_t>(random_.below(varied.size())); };
   if (!varied.empty() && (steps_.empty() || chance(kEditsFault))) {
-    chance(kEditsLength) ? change_length(*one()) : static_cast<void>(varied.erase(one()));
+    if (chance(kEditsLength)) {
+      change_length(*one());
+    } else {
+      varied.erase(one());
+    }
     return varied;
   }
   if (steps_.empty()) return draw_noise();

@@ -210,14 +210,14 @@ class ViewByView : Sampler {
     std::optional<Deviation> lost;
     for (std::uint64_t view = first; view < first + views; view++) {
       if (view == first || chance(kNewIsland)) island = draw_island();
-      if (island != 0 && island != replicas_) last_on({.act = Deviation::Act::part, .others = island}, view);
+      if (island != 0 && island != replicas_) add_in_view({.act = Deviation::Act::part, .others = island}, view);
       if (!twins_ && !phases_.empty()) {
         if (!lost || chance(kNewLostPhase)) lost = draw_lost();
-        if (lost) last_on(*lost, view);
+        if (lost) add_in_view(*lost, view);
       }
       if (byzantine_ == kNobody) continue;
       if (view == first || chance(kNewListeners)) told = chance(kTwinSpeaks) ? some(replicas_ & ~only(byzantine_)) : 0;
-      if (told != 0) last_on({.act = Deviation::Act::tell, .agent = byzantine_, .others = told}, view);
+      if (told != 0) add_in_view({.act = Deviation::Act::tell, .agent = byzantine_, .others = told}, view);
     }
     return first + views;
   }
@@ -297,7 +297,7 @@ class ViewByView : Sampler {
   }
 
   /// Applies the deviation in this view. If the previous view has the same one, that is extended instead.
-  void last_on(Deviation deviation, std::uint64_t view) {
+  void add_in_view(Deviation deviation, std::uint64_t view) {
     for (Deviation& known : schedule_) {
       if (known.act != deviation.act || known.others != deviation.others || known.agent != deviation.agent ||
           known.kind != deviation.kind || known.slot != deviation.slot ||

@@ -233,13 +233,13 @@ class FaultExplainer {
     std::string when = rounded(first.time - kStartOfRun);
     if (const std::string end = rounded(last.time - kStartOfRun); end != when) when += " to " + end;
     const bool random = log_->effects_of(entry)->random;
-    const std::string befalls = fate.lost         ? "lost"
-                                : fate.copies > 0 ? "duplicated"
-                                : random          ? "delayed"
-                                                  : "delayed by " + rounded(fate.delay);
+    const std::string effect = fate.lost         ? "lost"
+                               : fate.copies > 0 ? "duplicated"
+                               : random          ? "delayed"
+                                                 : "delayed by " + rounded(fate.delay);
 
     return fmt::format("{} from {} to {}, sent at {}, {} {}.", what, agents_text(senders, roster_),
-                       agents_text(receivers, roster_), when, one ? "is" : "are", befalls);
+                       agents_text(receivers, roster_), when, one ? "is" : "are", effect);
   }
 
   /// Returns ", after the commit of `shop.db` at shop.py:14 and before the ..." if the fault follows a change to a

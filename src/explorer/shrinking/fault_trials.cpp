@@ -76,7 +76,11 @@ Duration FaultTrials::failed_by(const FaultCase& failing) {
   while (failed - passes > std::max<Duration>(failed / kPrecision, std::chrono::milliseconds(2))) {
     const Duration middle = std::chrono::ceil<std::chrono::milliseconds>((passes + failed) / 2);
     const Judgement judged = judge(failing, false, middle);
-    (judged.failure && judgement_.failure && judged.failure->same_as(*judgement_.failure) ? failed : passes) = middle;
+    if (judged.failure && judgement_.failure && judged.failure->same_as(*judgement_.failure)) {
+      failed = middle;
+    } else {
+      passes = middle;
+    }
   }
   return failed;
 }

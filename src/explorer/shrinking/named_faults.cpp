@@ -82,7 +82,11 @@ Value rule_for(const Fate& fate) {
   if (fate.lost) return entry;
 
   if (fate.copies > 1) entry.set("copies", Value::scalar(std::to_string(fate.copies)));
-  fate.copies > 0 ? entry.set("gap", Value::scalar(text(fate.gap))) : entry.set("by", Value::scalar(text(fate.delay)));
+  if (fate.copies > 0) {
+    entry.set("gap", Value::scalar(text(fate.gap)));
+  } else {
+    entry.set("by", Value::scalar(text(fate.delay)));
+  }
   return entry;
 }
 

@@ -60,8 +60,13 @@ Replacements::Replacements(FaultTrials& trials, FaultCase failing, const Adversa
       failing_(std::move(failing)) {
   const auto log = trials.log(failing_);
   intricacy_.faults = failing_.faults.size();
-  for (std::size_t i = 0; i < failing_.faults.size(); i++)
-    failing_.faults[i].find("link") ? add_link_fault(i, *log) : add_behaviour(i, *log);
+  for (std::size_t i = 0; i < failing_.faults.size(); i++) {
+    if (failing_.faults[i].find("link")) {
+      add_link_fault(i, *log);
+    } else {
+      add_behaviour(i, *log);
+    }
+  }
 }
 
 void Replacements::add_link_fault(std::size_t entry, const ExecutionLog& log) {
@@ -82,7 +87,11 @@ void Replacements::add_link_fault(std::size_t entry, const ExecutionLog& log) {
               sent.time,
               std::max(copy.fate.delay, copy.fate.gap)};
     if (!is_stream_packet(*sent.record)) one.kinds = {protocol_message(*sent.record).type};
-    &copy == &copies.front() ? reaches_.push_back(one) : reaches_.back().include(one);
+    if (&copy == &copies.front()) {
+      reaches_.push_back(one);
+    } else {
+      reaches_.back().include(one);
+    }
   }
 
   const Value& fault = failing_.faults[entry];

@@ -92,7 +92,11 @@ struct DocumentShrinker {
     for (int trials = 0; fails && *fails - passes > *fails / 8 && trials < kTrialsMax; trials++) {
       const Duration tried = std::chrono::ceil<std::chrono::milliseconds>(passes + (*fails - passes) / 2);
       if (tried >= *fails) return;
-      (replace(*map.find(key), {Value::scalar(text(tried))}) ? *fails : passes) = tried;
+      if (replace(*map.find(key), {Value::scalar(text(tried))})) {
+        *fails = tried;
+      } else {
+        passes = tried;
+      }
     }
   }
 
@@ -138,8 +142,12 @@ struct DocumentShrinker {
     Diagnostics none;
     std::uint64_t passing = 0, failing = ParamType<std::uint64_t>::read(*requests, none).value_or(0);
     const auto attempt = [&](std::uint64_t count) {
-      if (count > passing && count < failing)
-        (replace(*requests, {Value::scalar(std::to_string(count))}) ? failing : passing) = count;
+      if (count <= passing || count >= failing) return;
+      if (replace(*requests, {Value::scalar(std::to_string(count))})) {
+        failing = count;
+      } else {
+        passing = count;
+      }
     };
 
     attempt(1);            // most failures need one request
