@@ -98,7 +98,8 @@ void check_outputs(const ExplorationOptions& request, const Scenario& scenario, 
 }
 
 /// The warnings of Python code are mistakes that no fault excuses. A strict search adds the check that fails on them,
-/// so they are shrunk, confirmed and kept like any other violation.
+/// so they are shrunk, confirmed and kept like any other violation. The check `strict` would not do, because it also
+/// fails on warnings that the injected faults cause, such as unfinished work.
 ExplorationOptions with_strict_checks(ExplorationOptions request) {
   const Loaded loaded = load_scenario(request.file, {.set = request.set});
   if (!loaded.scenario || loaded.scenario->python.empty() || !(request.strict || loaded.scenario->strict))

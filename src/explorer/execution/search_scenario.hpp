@@ -1,5 +1,5 @@
 // A scenario as it is searched: a few requests, a time from which there are no more network faults, and time
-// to recover.
+// to recover. Derived timers depend on the workload, so each workload is a scenario of its own.
 #pragma once
 
 #include <array>
