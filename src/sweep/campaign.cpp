@@ -27,7 +27,8 @@ namespace conclave {
 
 namespace {
 
-/// Points that are loaded only to find their input files. The files of further points become inputs of their runs.
+/// The most points that are loaded only to find their input files. The files of further points become inputs of their
+/// runs.
 constexpr std::size_t kSurveyedPointsMax = 1000;
 
 Location place_of_parameter(const Sweep& sweep, const std::string& path) {
@@ -35,7 +36,8 @@ Location place_of_parameter(const Sweep& sweep, const std::string& path) {
   return sweep.path_places[static_cast<std::size_t>(found - sweep.paths.begin())];
 }
 
-/// Errors that a parameter has caused are reported at its place in the sweep file, others where they are.
+/// Formats a point's errors. Those that a parameter has caused are reported at its place in the sweep file, and others
+/// where they are.
 std::string errors_at_point(const Campaign& campaign, const Point& point, const Loaded& loaded) {
   const Sweep& sweep = campaign.sweep;
   const std::vector<std::string> applied = campaign.plan.settings(point);
@@ -49,6 +51,7 @@ std::string errors_at_point(const Campaign& campaign, const Point& point, const 
     const std::vector<std::string> settings = variant.settings_at(point);
     for (std::size_t i = 0; i < settings.size(); i++) places[settings[i]] = variant.places[i];
   }
+
   std::string text;
   bool all_placed = !loaded.found.empty();
   for (const Diagnostic& problem : loaded.found) {
@@ -61,6 +64,7 @@ std::string errors_at_point(const Campaign& campaign, const Point& point, const 
                         problem.message);
     if (!problem.hint.empty()) text += fmt::format("      = {}\n", problem.hint);
   }
+
   if (all_placed) return text;
   return text + fmt::format("{}: error: the scenario is refused{}{}:\n{}", sweep.file.string(),
                             point.parameters.empty() ? "" : " at the point ", point.text(), loaded.errors);
@@ -97,17 +101,20 @@ class PointSurvey {
       const bool new_value = surveyed < kSurveyedPointsMax && has_new_value(points[i]);
       if (!new_paths && !new_value && !(surveyed < kSurveyedPointsMax && pairing_.wants(points[i]))) continue;
       surveyed++;
+
       const Loaded loaded = campaign_.load(i, 0);
       if (!loaded.scenario && new_paths) return errors_at_point(campaign_, points[i], loaded);
       if (!loaded.scenario) continue;
       if (std::string error = duplicate_parameter_error(campaign_.sweep, points[i], *loaded.scenario); !error.empty())
         return error;
+
       record_files(*loaded.scenario);
       record_entry_names(points[i]);
       metrics_.add(*loaded.scenario);
       all_bound_completion_ = all_bound_completion_ && expects_completed_share(*loaded.scenario);
       pairing_.add(points[i], loaded.scenario->roster);
     }
+
     complete_limit();
     campaign_.metric_errors = metrics_.errors();
     if (!pairing_.note().empty()) campaign_.plan.notes.push_back(pairing_.note());
@@ -141,11 +148,13 @@ class PointSurvey {
     return found;
   }
 
-  /// The resolved scenario cannot give these names, because it splits some entries of `faults`.
+  /// Records the names of the faults and groups that parameters select by position. The resolved scenario cannot give
+  /// these names, because it splits some entries of `faults`.
   void record_entry_names(const Point& point) {
     SweepPlan& plan = campaign_.plan;
     const auto is_positional = [](const Point::Parameter& each) { return entry_name({}, each.path).has_value(); };
     if (std::ranges::none_of(point.parameters, is_positional)) return;
+
     Value document = campaign_.document;
     bool is_known = plan.scenario_of(point) == plan.provenance.scenario;
     Diagnostics ignored;  // the point has loaded
@@ -153,6 +162,7 @@ class PointSurvey {
       is_known = is_known && !setting.starts_with("include");
       if (is_known) apply_override(document, setting, {}, ignored);
     }
+
     for (const Point::Parameter& parameter : point.parameters)
       if (const std::optional<std::string> name = entry_name(document, parameter.path)) {
         std::string& known = plan.entry_names.try_emplace(parameter.path, *name).first->second;
@@ -192,6 +202,7 @@ std::string read_further_scenarios(Campaign& campaign) {
       name = &variant.scenario;
     }
     if (!name || !names.insert(*name).second) continue;
+
     const std::string file = campaign.plan.scenario_of(point);
     if (std::error_code failed; !std::filesystem::is_regular_file(file, failed)) {
       const Location at = place_of_parameter(campaign.sweep, parameter);
@@ -209,12 +220,14 @@ std::string load_scenario_of(Campaign& campaign) {
   std::error_code failed;
   if (!std::filesystem::is_regular_file(sweep.scenario, failed))
     return fmt::format("{}: error: the scenario {} is no file\n", sweep.file.string(), sweep.scenario.string());
+
   const std::string text = *read_input(sweep.scenario, InputKind::yaml).text;
   const ScenarioText& first = campaign.scenarios[sweep.scenario.string()] = ScenarioText(text, sweep.scenario);
   Diagnostics diagnostics;
   std::optional<Value> document = read_document(text, sweep.scenario, diagnostics);
   if (!document || !document->is_map()) return first.load().errors;
   campaign.document = *std::move(document);
+
   campaign.plan = {
       .sweep = sweep.name,
       .title = sweep.title,
@@ -227,10 +240,12 @@ std::string load_scenario_of(Campaign& campaign) {
       .repetitions_least = sweep.repetitions,
       .folder = sweep.file.parent_path().string(),
       .variants = sweep.variants};
+
   const std::size_t files_of_document = campaign.inputs->files().size();
   if (std::string error = read_further_scenarios(campaign); !error.empty()) return error;
   if (std::string errors = PointSurvey(campaign).run(); !errors.empty()) return errors;
   add_declared_figures(campaign.sweep);
+
   campaign.declared_inputs = hash_declared_inputs(sweep);
   for (const InputFile& file : campaign.inputs->files()) campaign.identity_files.insert(file.path);
   std::vector<InputFile> files = campaign.inputs->files();
@@ -239,6 +254,7 @@ std::string load_scenario_of(Campaign& campaign) {
     if (files[i].kind == InputKind::yaml) files[i].kind = InputKind::data;
   for (const std::string& hash : campaign.python_hashes) files.push_back({.name = "python", .hash = hash});
   campaign.plan.provenance = provenance_of(sweep, campaign.document, std::move(files), CONCLAVE_VERSION);
+
   campaign.plan.present(with_fault_marks(campaign));
   if (!campaign.plan.entry_names.empty()) campaign.plan.present("entry_names", campaign.plan.entry_names);
   for (const Limit& limit : find_limits(campaign.plan, [](std::size_t) { return std::nullopt; }))
@@ -283,6 +299,7 @@ LoadedCampaign load_campaign(const std::filesystem::path& file, SweepUse use) {
   LoadedSweep loaded = load_sweep(file);
   if (!loaded.sweep) return {.messages = loaded.errors};
   campaign.sweep = std::move(*loaded.sweep);
+
   try {
     if (std::string errors = load_scenario_of(campaign); !errors.empty()) return {.messages = std::move(errors)};
   } catch (const InputError& error) {
@@ -317,6 +334,7 @@ std::string errors_of_points(const Campaign& campaign, const Where& where) {
     const std::string errors = errors_at_point(campaign, sweep.points[i], loaded);
     if (shown.size() < kErrorsShown && shown.insert(errors).second) text += errors;
   }
+
   if (invalid == 0) return {};
   return text + fmt::format(
                     "{}: error: the scenario is invalid at {} of {}\n      = correct or `exclude` them; `sweep run` "

@@ -20,14 +20,14 @@ struct Campaign {
   /// Keeps the content of every input, so that later loads do not see edits.
   std::unique_ptr<InputRecord> inputs = std::make_unique<InputRecord>();
   Sweep sweep;
-  std::map<std::string, ScenarioText> scenarios;  ///< by SweepPlan::scenario_of()
+  std::map<std::string, ScenarioText> scenarios;  ///< keyed by SweepPlan::scenario_of()
   Value document;                                 ///< the first scenario with its includes
   SweepPlan plan;
   std::set<std::filesystem::path> identity_files;   ///< the inputs that `plan.provenance.content` covers
   std::map<std::string, std::string> option_files;  ///< hashes by option_file_key()
   std::string declared_inputs;                      ///< names and hashes of the sweep's `inputs`
-  std::set<std::string> python_hashes;              ///< Scenario::python_hash of the points
-  Diagnostics metric_errors;                        ///< they prevent runs, but not the reading of stored ones
+  std::set<std::string> python_hashes;              ///< the Scenario::python_hash of each point
+  Diagnostics metric_errors;                        ///< these errors prevent runs, but not the reading of stored ones
 
   std::uint64_t seed(std::size_t point, std::uint32_t repetition) const { return plan.first_seed(point) + repetition; }
   /// The scenario of one run.

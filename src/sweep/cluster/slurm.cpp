@@ -16,7 +16,7 @@ namespace conclave {
 
 namespace {
 
-constexpr int kNoSuchCommand = 127;  // exit code of a shell
+constexpr int kNoSuchCommand = 127;  // the exit code of a shell that cannot find the command
 
 /// A shell command that unsets the environment variables whose names begin with `prefix`.
 std::string unset_variables(std::string_view prefix) {
@@ -36,12 +36,14 @@ std::string output_of(const std::vector<std::string>& words, std::string_view hi
   // A job's cluster was recorded when it was submitted; only sbatch may take one from the environment.
   if (words.front() == "squeue" || words.front() == "scancel") command += "unset SLURM_CLUSTERS; ";
   for (const std::string& word : words) command += shell_word(word) + " ";
+
   std::FILE* pipe = ::popen((command + "2>&1").c_str(), "r");
   if (!pipe) throw SlurmError(fmt::format("cannot start `{}`", words.front()));
   char buffer[4096];
   for (std::size_t got; (got = std::fread(buffer, 1, sizeof buffer, pipe)) > 0;) output.append(buffer, got);
   const int status = ::pclose(pipe);
   while (output.ends_with('\n')) output.pop_back();
+
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return output;
   if (WIFEXITED(status) && WEXITSTATUS(status) == kNoSuchCommand)
     throw SlurmError(fmt::format("`{}` was not found: run this on a login node of a Slurm cluster", words.front()));
@@ -72,7 +74,9 @@ std::optional<std::uint32_t> configured_number(std::string_view configuration, s
 SlurmJob submit_job(const std::vector<std::string>& options) {
   std::vector<std::string> words{"sbatch", "--parsable"};
   words.insert(words.end(), options.begin(), options.end());
-  const std::string output = output_of(words, "SBATCH_ARRAY_INX");  // it would turn the merge job into an array
+  // that variable would turn the merge job into an array
+  const std::string output = output_of(words, "SBATCH_ARRAY_INX");
+
   std::istringstream lines(output);  // warnings may precede the line `ID` or `ID;CLUSTER`
   SlurmJob job;
   for (std::string line; std::getline(lines, line);) {
@@ -88,6 +92,7 @@ std::vector<QueuedJob> queued_jobs(const std::string& cluster) {
   const std::vector<std::string> options{"--noheader", "--all", "--array", fmt::format("--user={}", ::getuid()),
                                          "--format=job %F %K %T"};
   std::istringstream lines(output_of(slurm_command("squeue", cluster, options), "SQUEUE_"));
+
   std::vector<QueuedJob> jobs;
   for (std::string line; std::getline(lines, line);) {
     std::istringstream fields(line);

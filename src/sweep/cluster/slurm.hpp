@@ -24,8 +24,8 @@ SlurmJob submit_job(const std::vector<std::string>& options);
 
 /// A job, or a task of an array, that has not ended.
 struct QueuedJob {
-  std::string id;           ///< of the array, or of a job outside any array
-  std::uint32_t index = 0;  ///< within the array
+  std::string id;           ///< the ID of the array, or of a job outside any array
+  std::uint32_t index = 0;  ///< the task's index within the array
   bool running = false;     ///< otherwise it is pending
 };
 /// All of the user's jobs on a cluster, whatever SQUEUE_* variables select. Throws SlurmError.

@@ -26,6 +26,7 @@ std::vector<SubmittedJob> submitted_jobs_of(const SubmissionJson& record) {
       jobs.push_back({job.at("id"), job.at("cluster"), job.at("campaign"), job.at("merge"), job.at("offset")});
     return jobs;
   }
+
   for (const SubmissionJson& id : record.at("arrays")) jobs.push_back({.id = id});
   if (const auto merge = record.at("merge").get<std::string>(); !merge.empty())
     jobs.push_back({.id = merge, .merge = true});
@@ -42,6 +43,7 @@ std::optional<Submission> read_submission(const fs::path& database) {
   const fs::path file = submission_file(database);
   std::error_code failed;
   if (!fs::exists(file, failed)) return std::nullopt;
+
   const SubmissionJson record = parse_json<SubmissionJson>(*read_input(file).text, BadJson::discarded);
   try {
     Submission submission{.parts = record.at("parts"),
@@ -73,6 +75,7 @@ void write_submission(const fs::path& database, const Submission& submission) {
                               {"merge", job.merge},
                               {"offset", job.offset}});
   }
+
   Output out(submission_file(database));
   out.write(json_line(record) + "\n");
   out.close();
@@ -101,10 +104,12 @@ QueuedParts cancel_submission(const fs::path& database) {
   if (!submission) return {};
   QueuedParts queued = queued_parts(*submission, {});
   if (queued.jobs.empty()) return queued;
+
   std::map<std::string, std::vector<std::string>> by_cluster;
-  // The latest first: a job would start as soon as those that it depends on are cancelled.
+  // Cancel the latest first, because a job would start as soon as those that it depends on are cancelled.
   for (auto job = queued.jobs.rbegin(); job != queued.jobs.rend(); ++job) by_cluster[job->cluster].push_back(job->id);
   for (const auto& [cluster, ids] : by_cluster) cancel_jobs(cluster, ids);
+
   submission->jobs.clear();
   write_submission(database, *submission);
   return queued;

@@ -23,21 +23,21 @@ struct SubmittedJob {
 
 struct Submission {
   std::uint32_t parts = 0;
-  std::string journals;              ///< the folder in which the parts write theirs
+  std::string journals;              ///< the folder in which the parts write their journals
   std::vector<SubmittedJob> jobs;    ///< in the order of submission; empty after `cancel`
-  std::vector<std::string> options;  ///< of sbatch, for the next submission
-  std::uint32_t max_running = 0;     ///< parts at a time; 0 is no limit
+  std::vector<std::string> options;  ///< the options of sbatch, kept for the next submission
+  std::uint32_t max_running = 0;     ///< the most parts that run at a time; 0 is no limit
 };
 
 std::filesystem::path submission_file(const std::filesystem::path& database);
-/// Nothing if nothing was submitted. Throws UserError if the file is not such a record.
+/// Returns nothing if nothing was submitted. Throws UserError if the file is not such a record.
 std::optional<Submission> read_submission(const std::filesystem::path& database);
 /// Throws OutputError.
 void write_submission(const std::filesystem::path& database, const Submission& submission);
 
 /// The jobs of a submission that have not ended.
 struct QueuedParts {
-  std::vector<SubmittedJob> jobs;  ///< of any campaign
+  std::vector<SubmittedJob> jobs;  ///< the jobs of any campaign
   std::set<std::uint32_t> running;
   std::set<std::uint32_t> waiting;
   bool merging = false;  ///< a merge job is queued

@@ -24,7 +24,7 @@ namespace {
 /// Options of sbatch that make sense for one submission only.
 constexpr std::string_view kOptionsNotKept[] = {"dependency", "begin", "deadline", "hold"};
 
-/// For example `1-3,7,9-16`.
+/// Formats the numbers as ranges, such as `1-3,7,9-16`.
 std::string ranges_of(const std::set<std::uint32_t>& numbers) {
   std::string text;
   for (auto first = numbers.begin(); first != numbers.end();) {
@@ -48,7 +48,7 @@ std::uint32_t throttle_of(const std::string& array) {
   return limit;
 }
 
-/// By absolute path, because the PATH may differ on the compute nodes.
+/// The absolute path of this program, because the PATH may differ on the compute nodes.
 std::string program_for_jobs() {
   return shell_word(fs::read_symlink("/proc/self/exe").string());
 }
@@ -66,6 +66,7 @@ class SweepSubmitter {
     if (options.parts > 0) next_.parts = options.parts;
     if (!options.journals.empty()) next_.journals = options.journals;
     if (next_.journals.empty()) next_.journals = default_journals(campaign.sweep.name).string();
+
     if (!options.dry_run && find_bad_byte(next_.journals) != std::string_view::npos)  // the record is JSON
       throw UserError(
           fmt::format("{}: this folder's name is not UTF-8: choose another with `--journals`", next_.journals));
@@ -80,12 +81,14 @@ class SweepSubmitter {
     if (campaign_.sweep.until && campaign_.sweep.points.size() < next_.parts)
       note_(fmt::format("a sweep with a stop rule is divided by points, so at most {} of the {} jobs have work",
                         campaign_.sweep.points.size(), next_.parts));
+
     if (options_.force) supersede_everything();
     KnownRuns known(campaign_);
     known.read_database(options_.database);
     known.read_journals(find_journals(next_.journals, campaign_.sweep.name));
     std::set<std::uint32_t> parts = open_parts(campaign_, known, next_.parts, options_.retry);
     std::erase_if(parts, [&](std::uint32_t part) { return queued_.has(part); });
+
     result_ = {.parts_submitted = parts.size(), .parts = next_.parts, .jobs_queued = !queued_.jobs.empty()};
     if (!parts.empty()) {
       submit_parts(parts);
@@ -115,10 +118,12 @@ class SweepSubmitter {
     }
     if (options_.max_running > 0) next_.max_running = options_.max_running;
     if (given.take("wrap")) note_("`--wrap` is not used: the jobs run the sweep");
+
     if (!options_.reset_options) sbatch_ = SbatchOptions(former_.options);
     sbatch_.update(given);
     if (sbatch_.words() != given.words())
       note_(fmt::format("sbatch options, with those of the previous submission: {}", join_text(sbatch_.words(), " ")));
+
     SbatchOptions kept = sbatch_;
     for (const std::string_view name : kOptionsNotKept) kept.take(name);
     next_.options = kept.words();
@@ -129,6 +134,7 @@ class SweepSubmitter {
     const bool same_cluster = sbatch_.find("clusters") == SbatchOptions(former_.options).find("clusters");
     const bool compatible = former_.parts == next_.parts && former_.journals == next_.journals && same_cluster;
     if (queued_.jobs.empty()) return;
+
     const std::string cancel =
         fmt::format("`{} sweep cancel {}`", program_name(), shell_word(options_.database.string()));
     if (!compatible || options_.force)
@@ -151,6 +157,7 @@ class SweepSubmitter {
     Store store(options_.database, Store::Access::write);
     store.plan(campaign_.plan);
     RunInputs(campaign_.plan).supersede_stale_runs(store);
+
     std::vector<RunRecord> runs;
     runs.reserve(known.runs().size());
     for (const auto& [place, run] : known.runs()) runs.push_back(run);
@@ -159,7 +166,8 @@ class SweepSubmitter {
     result_.merged_now = true;
   }
 
-  /// New jobs go to the cluster of the queued ones, because dependencies do not cross clusters.
+  /// Continues the record from the queued jobs, and creates the folders. New jobs go to the cluster of the queued ones,
+  /// because dependencies do not cross clusters.
   void resume_record() {
     next_.jobs = queued_.jobs;
     if (!next_.jobs.empty()) cluster_ = next_.jobs.back().cluster;
@@ -167,6 +175,7 @@ class SweepSubmitter {
       result_.script = fmt::format("mkdir -p {}\n", shell_word(next_.journals));
       return;
     }
+
     for (const fs::path& folder : {fs::path(next_.journals), options_.database.parent_path()}) {
       std::error_code failed;
       if (!folder.empty()) fs::create_directories(folder, failed);
@@ -174,12 +183,14 @@ class SweepSubmitter {
     }
   }
 
-  /// Most sweeps fit any cluster, so the limit is asked for only if it may matter.
+  /// Submits the arrays and the merge job. Most sweeps fit any cluster, so it asks for the limit of an array only if
+  /// that may matter.
   void submit_parts(const std::set<std::uint32_t>& parts) {
     resume_record();
     const std::string cluster = cluster_.empty() ? sbatch_.find("clusters").value_or("") : cluster_;
     const std::uint32_t limit =
         *parts.rbegin() > kDefaultArrayTasksMax ? array_tasks_max(cluster) : kDefaultArrayTasksMax;
+
     try {
       submit_arrays(parts, limit);
     } catch (const SlurmError& error) {
@@ -196,6 +207,7 @@ class SweepSubmitter {
     std::map<std::uint32_t, std::set<std::uint32_t>> indices;  // by offset
     for (const std::uint32_t part : parts)
       indices[(part - 1) / tasks_max * tasks_max].insert((part - 1) % tasks_max + 1);
+
     for (const auto& [offset, tasks] : indices) {
       std::vector<std::string> words = job_options(campaign_.sweep.name, "slurm-%A_%a.log");
       words.push_back("--array=" + ranges_of(tasks) + (next_.max_running ? fmt::format("%{}", next_.max_running) : ""));
@@ -207,7 +219,7 @@ class SweepSubmitter {
     }
   }
 
-  /// It also waits for earlier merges: one process at a time can write to a database.
+  /// The merge job also waits for earlier merges, because only one process at a time can write to a database.
   void submit_merge() {
     std::vector<std::string> words = job_options(campaign_.sweep.name + "-merge", "slurm-%j.log");
     words.push_back(fmt::format("--wrap=exec {} sweep merge {} {} --campaign {}", program_for_jobs(),
@@ -249,10 +261,12 @@ class SweepSubmitter {
     std::vector<std::string> placement;
     if (!dependency.empty()) placement.push_back("--dependency=" + dependency);
     if (!cluster_.empty()) placement.push_back("--clusters=" + cluster_);
+
     const SlurmJob submitted = options_.dry_run ? add_to_script(words, placement, job.merge) : [&] {
       words.insert(words.end() - 1, placement.begin(), placement.end());
       return submit_or_explain(words, job.merge);
     }();
+
     job.id = submitted.id;
     job.cluster = cluster_ = submitted.cluster;
     job.campaign = hash_;
@@ -296,7 +310,7 @@ class SweepSubmitter {
   Submission next_;
   SbatchOptions sbatch_{std::vector<std::string>()};
   std::string user_dependency_;
-  std::string cluster_;  ///< of the jobs so far
+  std::string cluster_;  ///< the cluster of the jobs so far
   QueuedParts queued_;
   SubmitResult result_;
 };

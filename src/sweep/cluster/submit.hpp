@@ -30,7 +30,7 @@ struct SubmitResult {
   std::uint32_t parts = 0;
   std::vector<std::string> arrays;  ///< job IDs
   std::string merge;
-  std::string script;        ///< of a dry run: the shell commands
+  std::string script;        ///< the shell commands of a dry run
   bool jobs_queued = false;  ///< earlier jobs have not ended
   bool merged_now = false;   ///< all runs were done, and the database has been brought up to date
 };

@@ -80,6 +80,7 @@ void derive_parameters(PointSet& set, const Value& written, const Value& fixed, 
   if (!written.is_map())
     return diagnostics.error(written.at, fmt::format("`derive` is a map; found {}", written.describe()),
                              "for example `derive: { platform.star.hosts: count + 1 }`");
+
   for (const Value::Entry& entry : written.entries) {
     if (!entry.value.is_scalar())
       return diagnostics.error(entry.value.at, fmt::format("found {}", entry.value.describe()),
@@ -91,6 +92,7 @@ void derive_parameters(PointSet& set, const Value& written, const Value& fixed, 
     } catch (const ExpressionError& error) {
       return diagnostics.error(entry.value.at, fmt::format("`{}`: {}", entry.value.text, error.what()));
     }
+
     if (std::find(set.paths.begin(), set.paths.end(), entry.key) != set.paths.end()) continue;
     set.paths.push_back(entry.key);
     set.places.push_back(entry.at);

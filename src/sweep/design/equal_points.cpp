@@ -19,11 +19,13 @@ std::string key_of_scalar(const std::string& written) {
   if (!quantity) return written;
   if (Probability exact; quantity->kind == Quantity::Kind::probability && !parse(written, exact))
     return fmt::format("\n{}%", exact.value());  // a Quantity rounds it
+
   // A Quantity also rounds a number to six decimals, but an option in Python keeps all of them.
   std::string_view digits = written;
   if (quantity->kind == Quantity::Kind::number &&
       Decimal::take(digits).value_or(Decimal()).divided_by(1) != quantity->number())
     return written;
+
   const bool whole = quantity->kind == Quantity::Kind::number && quantity->steps % Factor::kOne == 0;
   if (whole) return fmt::format("\n{}", quantity->steps / Factor::kOne);
   return "\n" + text(*quantity);
@@ -42,6 +44,7 @@ std::string key_of_nested(const Value& value) {
 const std::string& ValueKeys::of(const std::string& value) {
   const auto [known, added] = known_.try_emplace(value);
   if (!added) return known->second;
+
   Diagnostics ignored;
   const bool nested = value.starts_with('[') || value.starts_with('{');
   const std::optional<Value> parsed = nested ? parse_yaml(value, ignored) : std::nullopt;
@@ -68,6 +71,7 @@ std::string remove_equal_points(std::vector<Point>& points) {
       example = fmt::format("`{}` is the same point as `{}`, so it is left out", point.text(), first.text());
     }
   }
+
   points = std::move(kept);
   return respelt > 1 ? fmt::format("{}; {} points are left out for this reason", example, respelt) : example;
 }

@@ -11,9 +11,9 @@ namespace conclave {
 
 class ValueKeys {
  public:
-  /// The same text for equal values of a parameter, also within lists and maps.
+  /// Returns a key that is the same for equal values of a parameter, also within lists and maps.
   const std::string& of(const std::string& value);
-  /// The same text for equal points, in whatever order their parameters are.
+  /// Returns a key that is the same for equal points, in whatever order their parameters are.
   std::string of(const Point& point);
 
  private:

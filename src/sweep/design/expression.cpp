@@ -49,6 +49,7 @@ std::string result_text(Operand result) {
   if (result.value < 0) throw ExpressionError("the result is negative");
   if (result.kind == Quantity::Kind::probability && result.value > 1)
     throw ExpressionError("the result is more than 100%");
+
   if (result.kind == Quantity::Kind::number && result.value == std::floor(result.value))
     result.kind = Quantity::Kind::integer;
   const double steps = std::round(result.value / Quantity{result.kind, 1}.number());
@@ -88,6 +89,7 @@ Operand divide(const std::string& name, Operand a, Operand b) {
 Operand apply_binary(const std::string& name, Operand a, Operand b) {
   if (name == "*") return multiply(a, b);
   if (name == "/" || name == "//") return divide(name, a, b);
+
   if ((a.has_unit() || b.has_unit()) && a.kind != b.kind)
     throw ExpressionError(fmt::format("the units of `{}` do not match", name));
   const double value = name == "+"     ? a.value + b.value
@@ -170,7 +172,7 @@ MeasuredOperand measured_operand(const std::string& text) {
   }
 }
 
-/// As unit_of_path() names it.
+/// Returns the constant's unit under the name that unit_of_path() uses.
 std::string unit_of_constant(const std::string& text) {
   const Operand constant = read_operand(text);
   if (constant.kind == Quantity::Kind::duration) return "ns";
@@ -233,6 +235,7 @@ class Expression::Parser {
       if (!take(")")) fail("`)`");
       return;
     }
+
     const std::string word = take_word();
     if (word.empty()) fail(paths_ ? "a number, a parameter or `(`" : "a number, a path or `(`");
     if (take("(")) return call(word, depth);
@@ -281,10 +284,12 @@ class Expression::Parser {
 
   void call(const std::string& name, int depth) {
     if (take_aggregate(name)) return;
+
     const bool binary = std::find(kBinaryFunctions.begin(), kBinaryFunctions.end(), name) != kBinaryFunctions.end();
     if (!binary && std::find(kUnaryFunctions.begin(), kUnaryFunctions.end(), name) == kUnaryFunctions.end())
       throw ExpressionError(fmt::format("unknown function `{}`; expected one of: {}, {}", name,
                                         join_text(kUnaryFunctions, ", "), join_text(kBinaryFunctions, ", ")));
+
     sum(depth + 1);
     if (binary && !take(",")) fail("`,`");
     if (binary) sum(depth + 1);
@@ -297,6 +302,7 @@ class Expression::Parser {
     const auto in_word = [](char c) {
       return is_letter(c) || is_digit(c) || std::string_view("_.[]%-").find(c) != std::string_view::npos;
     };
+
     std::string_view after_number = rest_;  // the sign of an exponent is no operator
     Decimal::take(after_number);
     const std::size_t number_size = rest_.size() - after_number.size();
@@ -363,11 +369,13 @@ std::optional<Expression::Measure> Expression::measure(const Lookup& lookup) con
 Expression Expression::of_results(std::string_view text) {
   Expression expression;
   Parser(text, nullptr, expression.steps_).parse();
+
   const auto dimension_of = [&](const std::string& name, bool constant) {
     if (!constant && unit_of_path(name) == "ns") expression.ticks_per_second_ = 1e9;
     return Dimension::of(constant ? unit_of_constant(name) : unit_of_path(name));
   };
   const Dimension dimension = expression.run<Dimension>(dimension_of).value_or(Dimension{});
+
   const bool in_ns = dimension == Dimension::of("ns") && expression.ticks_per_second_ > 1;
   expression.unit_ = in_ns ? "ns" : dimension.text();
   for (int i = 0; i < std::abs(dimension.time) && !in_ns; i++)
@@ -397,6 +405,7 @@ std::optional<double> Expression::number(const std::function<std::optional<doubl
     if (unit == "s") return Operand{.value = *value * ticks_per_second_};
     return Operand{.value = *value / (unit == "ns" ? 1e9 / ticks_per_second_ : unit == "1/s" ? ticks_per_second_ : 1)};
   };
+
   try {
     const std::optional<Operand> value = run<Operand>(in_ticks);
     const double scaled = value ? value->value * result_factor_ : HUGE_VAL;

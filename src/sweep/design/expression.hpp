@@ -32,9 +32,10 @@ class Expression {
   std::vector<std::string> operands() const;
   /// Whether it has a constant without a unit, other than 0 and 1.
   bool has_plain_factor() const;
-  /// Of an expression of results, such as `ns`, `B/s` or `1`. A time is in `ns` if an operand is, and otherwise in `s`.
+  /// The unit of an expression of results, such as `ns`, `B/s` or `1`. A time is in `ns` if an operand is, and
+  /// otherwise in `s`.
   const std::string& unit() const { return unit_; }
-  /// Of an expression of results. Nothing if an operand is missing, or the result is undefined.
+  /// The value of an expression of results. Returns nothing if an operand is missing, or the result is undefined.
   std::optional<double> number(const std::function<std::optional<double>(const std::string& path)>& result) const;
 
   /// The result as a scenario would spell it; nothing if a parameter is not set. Throws ExpressionError.
@@ -63,7 +64,7 @@ class Expression {
   };
   std::vector<Step> steps_;
   std::string unit_;
-  double ticks_per_second_ = 1;  ///< of the unit in which times are computed
+  double ticks_per_second_ = 1;  ///< in the unit in which times are computed
   double result_factor_ = 1;
 };
 

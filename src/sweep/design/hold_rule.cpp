@@ -13,12 +13,13 @@ namespace conclave {
 
 namespace {
 
-/// The named parameters of each point, and the others that tell the points apart: "`count = 5`, `count = 20`".
+/// Lists points by their named parameters, and by the others that tell them apart: "`count = 5`, `count = 20`".
 std::string candidates_text(const Sweep& sweep, const std::vector<std::size_t>& points,
                             const std::vector<std::string>& named) {
   constexpr std::size_t kListedMax = 12;
   std::vector<std::string> paths = PointSelection{sweep.points, sweep.paths, points}.free_parameters(named), texts;
   paths.insert(paths.end(), named.begin(), named.end());
+
   for (std::size_t i = 0; i < std::min(points.size(), kListedMax); i++) {
     std::vector<std::string> values;
     for (const auto& [path, value] : sweep.points[points[i]].parameters)
@@ -26,6 +27,7 @@ std::string candidates_text(const Sweep& sweep, const std::vector<std::size_t>& 
         values.push_back(fmt::format("{} = {}", short_parameter_name(path, sweep.paths), shown_value(value)));
     texts.push_back(values.empty() ? fmt::format("`point = {}`", points[i]) : "`" + join_text(values, " and ") + "`");
   }
+
   return join_text(texts, ", ") +
          (points.size() > kListedMax ? fmt::format(" and {} more", points.size() - kListedMax) : "");
 }
@@ -38,6 +40,7 @@ std::vector<std::size_t> references_of_group(const Sweep& sweep, const PointSele
   std::ranges::copy_if(group.points, std::back_inserter(found),
                        [&](std::size_t point) { return std::ranges::binary_search(matches, point); });
   if (!found.empty()) return found;
+
   std::ranges::copy_if(matches, std::back_inserter(found), [&](std::size_t match) {
     return std::ranges::all_of(group.shared.parameters, [&](const Point::Parameter& shared) {
       const std::string* own = sweep.points[match].find(shared.path);
@@ -54,17 +57,20 @@ std::optional<HoldRule> read_hold(const Value& written, const Sweep& sweep, Diag
     diagnostics.error(written.at, "`hold`: " + problem, hint);
     return std::nullopt;
   };
+
   std::string invalid;
   const std::optional<Where> where = Where::parse(written.text, sweep.paths, invalid);
   if (!where) return reject(invalid, "");
   if (const std::vector<std::string> of_runs = where->compared_names(true); !of_runs.empty())
     return reject(fmt::format("`{}` selects runs", of_runs.front()),
                   "expected a condition on parameters, such as `count = 200` or `design = baseline`");
+
   std::vector<std::string> named = where->compared_names(false);
   if (std::ranges::count(named, "point") > 0) named = sweep.paths;
   const std::vector<std::size_t> points = all_points(sweep.points.size());
   std::vector<std::size_t> matches = points;
   std::erase_if(matches, [&](std::size_t point) { return !where->has(sweep.points[point], point); });
+
   HoldRule rule{written.text, written.at, points};
   for (const PointSelection::Group& group : PointSelection{sweep.points, sweep.paths, points}.groups(named)) {
     const std::vector<std::size_t> found = references_of_group(sweep, group, matches);

@@ -52,6 +52,7 @@ std::optional<LimitRule::Bound> read_limit_bound(const Value::Entry& entry, cons
                       suggestion(entry.key, names));
     return std::nullopt;
   }
+
   std::string bound = entry.value.text;
   std::erase(bound, ' ');
   const std::string relation = bound.substr(0, bound.find_first_not_of("<>="));
@@ -60,6 +61,7 @@ std::optional<LimitRule::Bound> read_limit_bound(const Value::Entry& entry, cons
     params_detail::wrong_type(entry.value, R"(a bound such as `"< 100ms"` or `">= 99%"`)", diagnostics);
     return std::nullopt;
   }
+
   const bool plain = quantity->kind == Quantity::Kind::integer || quantity->kind == Quantity::Kind::number;
   std::optional<double> factor = plain ? 1 : unit_factor(base_unit(quantity->kind), metric->unit);
   if (plain && metric->unit == "ns") factor.reset();
@@ -69,6 +71,7 @@ std::optional<LimitRule::Bound> read_limit_bound(const Value::Entry& entry, cons
   if (plain && quantity->number() > 1 && is_share_metric(*metric))
     diagnostics.error(entry.value.at, fmt::format("`{}` is a share, so it is never above 1", entry.key),
                       fmt::format("did you mean `{}%`?", entry.value.text));
+
   return LimitRule::Bound{entry.key, relation, quantity->number() / factor.value_or(1)};
 }
 
@@ -79,6 +82,7 @@ bool LimitRule::is_met_by(const RunRecord& run) const {
   PointCaveats caveats;
   caveats.add(stored_verdict(run));
   if (needs_all_work && caveats.incomplete + caveats.saturated > 0) return false;
+
   if (bounds.empty()) return run.missed_expectations.empty();
   return std::ranges::all_of(bounds, [&](const Bound& bound) {
     const auto metric = std::ranges::find(run.metrics, bound.metric, &Metric::name);
@@ -94,6 +98,7 @@ LimitRule read_limit(const LimitSection& section, const Value& written, const Sw
     diagnostics.error(written.at, "`limit` needs either `highest` or `lowest`", "expected the name of a parameter");
     return rule;
   }
+
   const Value& name = *written.find(rule.lowest ? "lowest" : "highest");
   rule.parameter = resolve_parameter(name.text, sweep.paths).value_or("");
   const auto unordered = std::ranges::find_if(sweep.points, [&](const Point& point) {
@@ -107,10 +112,12 @@ LimitRule read_limit(const LimitSection& section, const Value& written, const Sw
     diagnostics.error(name.at,
                       fmt::format("`{}` is sampled together with other parameters, so it has no limit", name.text),
                       "list its values in a `grid`");
+
   if (rule.share == 0) diagnostics.error(written.find("share")->at, "`share` must be more than 0%");
   if (sweep.until)
     diagnostics.error(written.at, "`limit` needs the same seeds at every value, which `until` would not give it",
                       "remove `until`, and set `repetitions`");
+
   for (const Value::Entry& entry : section.target.written.entries) {
     if (auto bound = read_limit_bound(entry, sweep, diagnostics)) rule.bounds.push_back(std::move(*bound));
     rule.target += fmt::format("{}{} {}", rule.target.empty() ? "" : " and ", entry.key, entry.value.text);

@@ -32,7 +32,7 @@ struct LimitRule {
     std::string relation;  ///< `<`, `<=`, `>` or `>=`
     double value = 0;      ///< in the metric's unit
   };
-  std::string parameter;  ///< its path
+  std::string parameter;  ///< the parameter's path
   bool lowest = false;
   double share = 0;
   std::vector<Bound> bounds{};  ///< if there are none, the scenario's `expect` is the target

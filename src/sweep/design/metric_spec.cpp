@@ -40,6 +40,7 @@ MetricSpec metric_of(const std::string& name, const Value& path) {
     metric.unit = "1";
     return metric;
   }
+
   try {
     Expression expression = Expression::of_results(path.text);
     if (expression.operands() != std::vector{path.text})
@@ -50,6 +51,7 @@ MetricSpec metric_of(const std::string& name, const Value& path) {
     if (has(" + ") || has(" - ") || has(" * ") || has(" / ") || !look_up_result(path.text).problem.empty())
       metric.problem = error.what();
   }
+
   for (const std::string& each : metric.paths())
     if (metric.problem.empty()) metric.problem = shape_problem(each, metric.arithmetic.has_value());
   if (!metric.arithmetic && path.text.find("[]") != std::string::npos && !path.text.ends_with(')'))
@@ -57,8 +59,8 @@ MetricSpec metric_of(const std::string& name, const Value& path) {
   return metric;
 }
 
-/// Converts the values if both units are known. That of a user's result without a unit in its name is not, nor that of
-/// arithmetic with a plain factor, which may be a conversion by hand.
+/// Converts the values if both units are known. The unit of a user's result without a unit in its name is not known.
+/// Neither is that of arithmetic with a plain factor, which may be a conversion by hand.
 void apply_metric_unit(MetricSpec& metric, const std::string& unit, Diagnostics& diagnostics) {
   const std::string known = std::exchange(metric.unit, unit);
   const std::optional<double> factor = unit_factor(known, unit);
@@ -66,6 +68,7 @@ void apply_metric_unit(MetricSpec& metric, const std::string& unit, Diagnostics&
     return look_up_result(path).shape == ResultLookup::Shape::unknown;
   };
   if (known == unit || factor == 1.0 || (known == "1" && !factor)) return;
+
   const bool by_hand = metric.arithmetic && metric.arithmetic->has_plain_factor();
   const bool unknown =
       known == "1" && metric.shape != MetricShape::verdict && std::ranges::any_of(metric.paths(), is_own);
@@ -97,6 +100,7 @@ std::optional<ResultAbsence> missing_section(const ResultLookup& result, const S
     return ResultAbsence{"the scenario does not use TCP", "add `network: { transport: tcp }`"};
   if (result.is_below("metrics.disk") && std::ranges::none_of(scenario.groups, has_disk))
     return ResultAbsence{"no group has a `disk`", ""};
+
   const auto has_cost = [&](const OutcomeKeys& keys) {
     return !keys.cost.empty() && !absence_of({.outcome = std::string(keys.outcome)}, scenario);
   };
@@ -122,12 +126,14 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
   if (!written.is_list() && !written.is_map())
     diagnostics.error(written.at, fmt::format("found {}", written.describe()),
                       "expected a list of paths into the results, or `name: path` for each");
+
   for (const Value& item : written.items) {
     if (item.is_scalar())
       metrics.push_back(metric_of(item.text, item));
     else
       diagnostics.error(item.at, fmt::format("found {}", item.describe()), "expected a path into the results");
   }
+
   for (const Value::Entry& entry : written.entries) {
     const Value* path = entry.value.is_map() ? entry.value.find("path") : &entry.value;
     const Value* unit = entry.value.is_map() ? entry.value.find("unit") : nullptr;
@@ -136,6 +142,7 @@ std::vector<MetricSpec> read_metrics(const Value& written, Diagnostics& diagnost
                         "expected a path into the results, or `{ path: PATH, unit: UNIT, summary: median }`");
       continue;
     }
+
     metrics.push_back(metric_of(entry.key, *path));
     if (unit) apply_metric_unit(metrics.back(), unit->text, diagnostics);
     for (const Value::Entry& option : entry.value.entries) {
@@ -159,6 +166,7 @@ std::vector<MetricSpec> default_metrics(Location at) {
                        .unit = unit_of_path(figure.path),
                        .at = at,
                        .optional = std::ranges::count(kRequired, figure.name) == 0});
+
   std::ranges::stable_sort(metrics, {}, [](const MetricSpec& metric) {
     return !metric.optional ? 0 : metric.path.starts_with("outcome.") ? 1 : 2;
   });
@@ -170,6 +178,7 @@ void MetricCheck::add(const Scenario& scenario) {
   for (std::size_t i = 0; i < metrics_.size(); i++) {
     const MetricSpec& metric = metrics_[i];
     if (metric.optional) continue;
+
     const bool is_verdict = metric.shape == MetricShape::verdict;
     std::optional<ResultAbsence> absence = is_verdict ? absence_of_verdict_metric(metric.path, scenario) : std::nullopt;
     for (const std::string& path : is_verdict ? std::vector<std::string>() : metric.paths()) {
@@ -183,6 +192,7 @@ void MetricCheck::add(const Scenario& scenario) {
                         join_text(kinds, " and ")),
             fmt::format("add such as `measure: {}` to the scenario, to its design or to `set`", kinds.front()));
     }
+
     if (!absence) present_.insert(i);
     if (absence && !absences_[i])
       absences_[i] = {metric.at, fmt::format("no point has the metric `{}`: {}", metric.name, absence->problem),

@@ -16,7 +16,8 @@ namespace conclave {
 
 struct Scenario;
 
-/// The entries of the last three are stored as `NAME[i]`. In a histogram, i is the end of a bucket in nanoseconds.
+/// The entries of the last three shapes are stored as `NAME[i]`. In a histogram, i is the end of a bucket in
+/// nanoseconds.
 enum class MetricShape : std::uint8_t {
   number,
   verdict,  ///< see sweep/statistics/verdict_metrics.hpp
@@ -25,12 +26,12 @@ enum class MetricShape : std::uint8_t {
   histogram,
 };
 std::string_view name_of(MetricShape shape);
-/// `number` for an unknown name.
+/// Returns `number` for an unknown name.
 MetricShape metric_shape_named(std::string_view name);
 
 /// A number that is kept of each run.
 struct MetricSpec {
-  std::string name;  ///< in exports
+  std::string name;  ///< its name in exports
   std::string path;  ///< within the results (trace/results/result_path.hpp), or arithmetic on such paths
   std::string unit;
   Location at{};

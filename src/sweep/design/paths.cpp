@@ -72,10 +72,12 @@ std::string parameter_label(const std::string& path, const std::vector<std::stri
 std::optional<std::string> entry_name(const Value& document, std::string_view path) {
   const std::string_view entry = entry_step(path);
   if (!entry.starts_with('[')) return std::nullopt;
+
   const Value* list = document.is_map() ? document.find(take_step(path)) : nullptr;
   std::size_t position = 0;
   const bool is_number = std::from_chars(entry.data() + 1, entry.data() + entry.size(), position).ec == std::errc();
   if (!list || !is_number || position >= list->items.size() || !list->items[position].is_map()) return "";
+
   for (const char* key : {"group", "behaviour", "link"})
     if (const Value* name = list->items[position].find(key)) return name->text;
   return "";

@@ -17,8 +17,8 @@ std::optional<std::string> resolve_parameter(std::string_view name, const std::v
 /// The last key of a path, or the whole path if another one ends alike.
 std::string short_parameter_name(const std::string& path, const std::vector<std::string>& paths);
 
-/// By the path of a parameter: the name of the fault or group that it selects by position, as `faults[1].up` does. The
-/// name is empty if it differs between the points.
+/// Maps the path of a parameter to the name of the fault or group that it selects by position, as `faults[1].up` does.
+/// The name is empty if it differs between the points.
 using EntryNames = std::map<std::string, std::string>;
 
 /// The default label of one of the parameters `paths`. It names the group or the fault, as `replica count` and

@@ -75,7 +75,7 @@ const ParamTable& FigureSection::params() {
 
 namespace {
 
-/// Nothing unless the metric has the name and the path of a main figure.
+/// Returns the main figure that has the metric's name and path, if there is one.
 std::optional<MainFigure> main_figure_of(const MetricSpec& metric) {
   for (const MainFigure& figure : all_main_figures())
     if (figure.name == metric.name && figure.path == metric.path) return figure;
@@ -114,6 +114,7 @@ class PresentationReader {
           path && metric(name) && (*path == name || !out["labels"].contains(*path)))
         diagnostics_.error(at, fmt::format("`{}` is both a metric and the parameter `{}`", name, *path),
                            "label the parameter by its whole path, or rename the metric");
+
     for (const MetricSpec& each : sweep_.metrics)
       out["metrics"].push_back(presented_metric(each, labels.is_map() ? labels.find(each.name) : nullptr));
     if (!sweep_.sampled.empty()) out["sampled"] = sweep_.sampled;
@@ -125,10 +126,12 @@ class PresentationReader {
     const std::string name = section.name.value_or(std::to_string(names_.size() + 1));
     if (!names_.insert(name).second) diagnostics_.error(written.at, fmt::format("two figures are named `{}`", name));
     if (section.x.axes.size() > 1) diagnostics_.error(section.x.axes[1].at, "a figure has one `x`");
+
     Tree out{{"name", name}};
     for (const AxisSection& each : section.x.axes) out["x"] = axis(each, true);
     for (const AxisSection& each : section.y.axes) out["y"].push_back(axis(each, !section.colour.axes.empty()));
     for (const AxisSection& each : section.colour.axes) out["colour"] = axis(each, false);
+
     std::set<std::string> used;
     if (out.contains("x") && out["x"].contains("parameter")) used.insert(out["x"].value("parameter", ""));
     if (section.along && !used.empty())
@@ -140,6 +143,7 @@ class PresentationReader {
       if (!used.insert(path).second) diagnostics_.error(value->at, fmt::format("the figure uses `{}` twice", path));
       out[key] = path;
     }
+
     if (section.title) out["title"] = *section.title;
     if (section.columns) out["columns"] = *section.columns;
     if (section.where) out["where"] = selection(*written.find("where"));
@@ -169,11 +173,13 @@ class PresentationReader {
     const auto error = [&](const std::string& problem, const std::string& hint) {
       diagnostics_.error(written.at, problem, hint);
     };
+
     std::set<MetricShape> shapes, available;
     const Tree x = figure.value("x", Tree::object()), ys = figure.value("y", Tree::array());
     if (!x.empty()) shapes.insert(shape_of(x));
     for (const Tree& y : ys) shapes.insert(shape_of(y));
     for (const MetricSpec& each : sweep_.metrics) available.insert(each.shape == verdict ? number : each.shape);
+
     if (shapes.contains(histogram) && !ys.empty())
       return error("a distribution has its histogram as `x`, and no `y`", "for example `{ x: latencies }`");
     if (shapes.contains(steps) && shapes.contains(number))
@@ -182,6 +188,7 @@ class PresentationReader {
     if (shapes.contains(list) && shapes.contains(number))
       diagnostics_.warn("mixed_figure", fmt::format("the figure `{}` can be drawn only if its list has a single entry",
                                                     figure.value("name", "")));
+
     const bool has_numbers = sweep_.metrics.empty() || available.contains(number) || available.contains(list);
     const bool of_numbers =
         shapes.empty() ? sweep_.metrics.empty() || available.contains(number) : shapes.contains(number);
@@ -202,6 +209,7 @@ class PresentationReader {
       return diagnostics_.error(
           written.at,
           "a heat map has two parameters as `x` and `y`, and one metric that is a single number as `colour`");
+
     for (const char* key : {"x", "y"})
       for (const char* option : {"log", "min", "max", "target"})
         if ((key == std::string_view("x") ? x : ys.front()).contains(option))
@@ -211,11 +219,13 @@ class PresentationReader {
       diagnostics_.error(written.find("colour")->at, "`target` has no effect, because a colour has no line");
     if (figure.contains("series"))
       diagnostics_.error(written.find("series")->at, "a heat map has no `series`", "use `panels`");
+
     std::vector<std::string> cell{x.at("parameter"), ys.front().at("parameter")};
     if (const std::string design = design_parameter(sweep_.paths);
         !design.empty() && !figure.contains("panels") && std::ranges::count(cell, design) == 0)
       figure["panels"] = design;
     cell.push_back(figure.value("panels", ""));
+
     std::string unconditional;
     const Where where = Where::parse(figure.value("where", ""), sweep_.paths, unconditional).value_or(Where());
     std::vector<std::size_t> points = all_points(sweep_.points.size());
@@ -236,9 +246,10 @@ class PresentationReader {
     return names;
   }
 
-  /// The name itself after an error.
+  /// Returns the path of the named parameter, or the name itself after an error.
   std::string parameter(const std::string& name, Location at, bool or_metric) {
     if (const std::optional<std::string> path = resolve_parameter(name, sweep_.paths)) return *path;
+
     std::vector<std::string> names = or_metric ? metric_names() : std::vector<std::string>();
     for (const std::string& path : sweep_.paths) names.push_back(short_parameter_name(path, sweep_.paths));
     diagnostics_.error(
@@ -261,7 +272,7 @@ class PresentationReader {
     return written.text;
   }
 
-  /// Nothing unless all values are quantities.
+  /// Returns nothing unless all values of the parameter are quantities.
   std::optional<std::string> unit_of_parameter(const std::string& path) const {
     Quantity::Kind kind{};
     for (const Point& point : sweep_.points) {
@@ -277,6 +288,7 @@ class PresentationReader {
     const auto error = [&](const std::string& problem, const std::string& hint) {
       diagnostics_.error(section.at, problem, hint);
     };
+
     Tree out = Tree::object();
     std::optional<std::string> unit;
     const MetricSpec* spec = metric(section.of);
@@ -291,6 +303,7 @@ class PresentationReader {
       error(fmt::format("`{}` is not among the `metrics`", section.of), suggestion(section.of, metric_names()));
       return out;
     }
+
     if (!unit && (section.unit || section.log == true || section.min || section.max || section.target))
       error(fmt::format("the values of `{}` are not numbers", section.of), "such an axis takes only a `label`");
     if (unit && section.unit) {
@@ -301,6 +314,7 @@ class PresentationReader {
             "");
       out.update({{"unit", *section.unit}, {"factor", factor.value_or(1)}});
     }
+
     if (unit && !section.unit && has_dimension(*unit) && (section.max || section.min > Factor{}))
       error("`min` and `max` need a `unit`", fmt::format("add such as `unit: {}`", *unit));
     if (unit && !section.unit && section.target && (has_dimension(*unit) || (spec && is_share_metric(*spec))))
@@ -310,6 +324,7 @@ class PresentationReader {
       error("`max` must be above `min` and above 0", "");
     if (section.log == true && section.min == Factor{}) error("a logarithmic axis cannot begin at 0", "");
     if (section.log == true && section.target == Factor{}) error("a logarithmic axis has no `target` at 0", "");
+
     if (section.label) out["label"] = *section.label;
     if (section.log) out["log"] = *section.log;
     if (section.min) out["min"] = section.min->value();
@@ -319,7 +334,7 @@ class PresentationReader {
 
   const Sweep& sweep_;
   Diagnostics& diagnostics_;
-  std::set<std::string> names_;  ///< of the figures so far
+  std::set<std::string> names_;  ///< the names of the figures so far
 };
 
 }  // namespace
@@ -340,6 +355,7 @@ void add_declared_figures(Sweep& sweep) {
     if (component.kind == OutcomeKind::kName)
       for (const MainFigure& figure : figures_of_users_outcome(component.name))
         presentation[kDeclaredFigures].push_back(main_figure_json(figure));
+
   if (std::ranges::any_of(sweep.metrics, &MetricSpec::optional))
     for (const MetricSpec& metric : default_metrics({})) {
       if (std::ranges::count(sweep.metrics, metric.name, &MetricSpec::name) > 0) continue;

@@ -55,7 +55,7 @@ struct FigureSection {
 std::string read_presentation(const Value& document, const std::vector<FigureSection>& figures, const Sweep& sweep,
                               Diagnostics& diagnostics);
 
-/// Whether its values lie between 0 and 1, and are shown as percentages.
+/// Whether the metric's values lie between 0 and 1, and are shown as percentages.
 bool is_share_metric(const MetricSpec& metric);
 
 /// Whether the values of some metric are converted to its `unit`. Earlier versions only renamed the unit.

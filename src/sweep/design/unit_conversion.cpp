@@ -4,7 +4,7 @@ namespace conclave {
 
 namespace {
 
-/// One of a unit, as in `ms` or `tasks/min`; nothing for a word such as `messages`.
+/// Returns the quantity 1 in a unit such as `ms` or `tasks/min`, and nothing for a word such as `messages`.
 std::optional<Quantity> one_of_unit(const std::string& unit) {
   return parse_quantity("1" +
                         (unit == "µs" ? "us" : unit.substr(unit.find('/') == std::string::npos ? 0 : unit.find('/'))));

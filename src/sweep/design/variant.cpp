@@ -51,6 +51,7 @@ std::vector<Variant> read_named_values(const Value::Entry& parameter, Diagnostic
   if (parameter.value.entries.empty())
     params_detail::wrong_type(parameter.value, "at least one name, as `NAME: FILE` or `NAME: { path: value }`",
                               diagnostics);
+
   for (const auto& [name, at, written] : parameter.value.entries) {
     Variant& variant = variants.emplace_back(Variant{parameter.key, name, written.is_scalar() ? written.text : ""});
     if (written.is_list()) params_detail::wrong_type(written, "a scenario file, or `{ path: value }`", diagnostics);

@@ -17,10 +17,10 @@ inline constexpr std::string_view kDesignPath = "design";
 
 struct Variant {
   std::string parameter;
-  std::string value;                    ///< its name
+  std::string value;                    ///< the name of the value
   std::string scenario{};               ///< relative to the sweep file; empty if it has the sweep's
   std::vector<std::string> settings{};  ///< `path=value`; `$name` in a value stands for the point's parameter `name`
-  std::vector<Location> places{};       ///< of the settings; not stored
+  std::vector<Location> places{};       ///< the places of the settings; not stored
 
   bool applies_to(const Point& point) const;
   bool uses(std::string_view name) const;
@@ -30,7 +30,7 @@ struct Variant {
 /// Reads `PARAMETER: { NAME: FILE, NAME: { path: value } }`.
 std::vector<Variant> read_named_values(const Value::Entry& parameter, Diagnostics& diagnostics);
 
-/// For databases and journals; empty if there are none.
+/// Serialises the variants for databases and journals; empty if there are none.
 std::string variants_text(const std::vector<Variant>& variants);
 std::vector<Variant> variants_of(const std::string& text);
 

@@ -27,6 +27,7 @@ std::size_t scalars_in(const Value& value) {
 bool gives_value_to(const std::string& setting, const std::string& path) {
   const std::string own = path_of_setting(setting);
   if (!path.starts_with(own) || own.ends_with("[+]")) return false;
+
   Value document = Value::map();
   Diagnostics problems;
   apply_override(document, "own" + setting.substr(own.size()), {}, problems);
@@ -52,6 +53,7 @@ void warn_of_overridden_settings(const Sweep& sweep, Diagnostics& diagnostics) {
       combination +=
           fmt::format("{}={}\n", path, std::ranges::count(sweep.variants, path, &Variant::parameter) > 0 ? value : "");
     if (!seen.insert(combination).second) continue;
+
     const std::vector<std::string> applied = plan.settings(point);
     for (const Variant& variant : sweep.variants) {
       if (!variant.applies_to(point)) continue;
@@ -64,6 +66,7 @@ void warn_of_overridden_settings(const Sweep& sweep, Diagnostics& diagnostics) {
                                         path_of_setting(setting)));
     }
   }
+
   for (const std::string& warning : warnings) diagnostics.warn("no_effect", warning);
 }
 
@@ -81,6 +84,7 @@ void check_against_parameter(const Variant& variant, const Sweep& sweep, std::si
                              Diagnostics& diagnostics) {
   const std::string& path = sweep.paths[parameter];
   if (variant.uses(path)) return;
+
   std::set<std::string> values;
   for (const Point& point : sweep.points)
     if (const std::string* value = point.find(path); value && variant.applies_to(point)) values.insert(*value);
@@ -90,6 +94,7 @@ void check_against_parameter(const Variant& variant, const Sweep& sweep, std::si
   if (values.size() > 1 && std::ranges::any_of(sweep.variants, sibling_uses))
     diagnostics.warn("no_effect",
                      fmt::format("the {} `{}` does not use `${}`", variant.parameter, variant.value, path));
+
   const bool sets_it = path == kScenarioPath ? !variant.scenario.empty()
                                              : std::ranges::count(variant.settings, path, path_of_setting) > 0;
   if (sets_it && !values.empty() && path != variant.parameter)

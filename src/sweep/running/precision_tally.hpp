@@ -16,7 +16,7 @@ struct PointPrecision {
   std::size_t runs = 0;
   Precision precision;
 
-  /// `±4.2%`, `all values are equal` or `no estimate`, and the number of values if some runs have none.
+  /// Returns `±4.2%`, `all values are equal` or `no estimate`, and the number of values if some runs have none.
   std::string text() const;
 };
 
@@ -24,14 +24,14 @@ class PrecisionTally {
  public:
   /// Runs may come in any order. Does nothing if the plan has no stop rule.
   void add(const SweepPlan& plan, const RunRecord& run);
-  /// For the points that have runs, in their order.
+  /// Returns the precision of the points that have runs, in their order.
   std::vector<PointPrecision> points(const SweepPlan& plan) const;
 
  private:
   std::map<std::size_t, std::map<std::uint64_t, std::optional<double>>> values_;  ///< by point and seed
 };
 
-/// `21 of 40 points reached ±5% for the mean of `latency``. Requires a stop rule.
+/// Returns a text such as "21 of 40 points reached ±5% for the mean of `latency`". Requires a stop rule.
 std::string precision_summary(const SweepPlan& plan, const std::vector<PointPrecision>& points);
 
 }  // namespace conclave

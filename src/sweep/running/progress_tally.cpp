@@ -28,6 +28,7 @@ void ProgressTally::add(const SweepPlan& plan, const RunRecord& run) {
   PointRuns& runs = points_[run.point];
   runs.count++;
   runs.met += plan.limit && plan.limit->is_met_by(run);
+
   if (!plan.until) return;
   std::optional<double>& value = runs.values[plan.repetition_of(run.point, run.seed).value_or(0)];
   for (const Metric& metric : run.metrics)
@@ -38,10 +39,12 @@ RunProgress ProgressTally::of_point(const SweepPlan& plan, std::size_t point) co
   const PointRuns none;
   const auto found = points_.find(point);
   const PointRuns& runs = found == points_.end() ? none : found->second;
+
   if (plan.repetitions == 0)
     return {.done = runs.count, .planned = std::max<std::uint64_t>(runs.count, 1), .unknown = true};
   if (plan.limit && runs.count == 0) return {};  // total() adds the points that a search needs
   if (!plan.until) return {.done = runs.count, .planned = plan.repetitions};
+
   std::vector<std::optional<double>> first;
   for (const auto& [repetition, value] : runs.values)
     if (repetition == first.size()) first.push_back(value);
@@ -54,6 +57,7 @@ RunProgress ProgressTally::total(const SweepPlan& plan, const Where& where) cons
   RunProgress sum;
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) sum += of_point(plan, point);
+
   for (const Limit& limit : limits(plan, where)) {
     if (limit.finished) continue;
     const auto begun = std::ranges::count_if(limit.tried, [&](std::size_t point) { return points_.contains(point); });

@@ -29,18 +29,18 @@ class ProgressTally {
   /// Runs may come in any order. Requires that the plan includes the run.
   void add(const SweepPlan& plan, const RunRecord& run);
   RunProgress of_point(const SweepPlan& plan, std::size_t point) const;
-  /// Of the points that `where` selects. Its conditions on runs do not count.
+  /// The progress of the points that `where` selects. Its conditions on runs do not count.
   RunProgress total(const SweepPlan& plan, const Where& where = {}) const;
   /// See MetRuns.
   std::optional<std::size_t> met_runs(const SweepPlan& plan, std::size_t point) const;
-  /// As far as the runs so far determine them. Those without a point that `where` selects are left out.
+  /// The limits as far as the runs so far determine them. Those without a point that `where` selects are left out.
   std::vector<Limit> limits(const SweepPlan& plan, const Where& where = {}) const;
 
  private:
   struct PointRuns {
     std::uint64_t count = 0;
-    std::size_t met = 0;                                    ///< the target of the plan's `limit`
-    std::map<std::uint64_t, std::optional<double>> values;  ///< of the stop rule's metric, by repetition
+    std::size_t met = 0;                                    ///< the runs that meet the target of the plan's `limit`
+    std::map<std::uint64_t, std::optional<double>> values;  ///< the stop rule's metric, by repetition
   };
   std::map<std::size_t, PointRuns> points_;
 };

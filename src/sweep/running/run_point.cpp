@@ -72,13 +72,14 @@ void keep_series(const MetricSpec& spec, const std::vector<std::optional<double>
                  std::vector<Metric>& metrics) {
   for (std::size_t i = 0; i < series.size(); i++)
     if (series[i]) metrics.push_back({fmt::format("{}[{}]", spec.name, i), spec.unit, *series[i] / spec.factor});
+
   if (!spec.path.ends_with(kStepTimesPath)) return;
   const std::string kind = spec.path.substr(0, spec.path.size() - kStepTimesPath.size());
   if (const std::optional<double> end = find_number(results, kind + "finished_by_s"))
     metrics.push_back({spec.name + std::string(kFinishedBySuffix), spec.unit, *end / spec.factor});
 }
 
-/// The metrics that are kept, and hints for those that are not there.
+/// Adds the values of the metrics to `figures`, and hints for those that the results lack.
 void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& results, PointFigures& figures) {
   std::vector<Metric>& metrics = figures.metrics;
   if (specs.empty()) {
@@ -89,6 +90,7 @@ void keep_metrics(const std::vector<MetricSpec>& specs, const SortedJson& result
         metrics.push_back({figure.path, unit_of_path(figure.path), figure.value});
     std::ranges::sort(metrics, {}, &Metric::name);
   }
+
   for (const MetricSpec& spec : specs) {
     if (spec.arithmetic) {
       keep_arithmetic(spec, *spec.arithmetic, results, figures);
@@ -143,7 +145,8 @@ std::string key_of_scenario(const Campaign& campaign, const Scenario& scenario, 
   return resolved_key(campaign.plan.provenance, scenario.resolved, hashes + given_options(scenario));
 }
 
-/// A run states this beside its counts. A sweep shows only metrics, whose points can then describe different agents.
+/// Notes the work that the metrics leave out. A run states this beside its counts, but a sweep shows only metrics,
+/// whose points can then describe different agents.
 std::optional<Advisory> not_counted_note(const SortedJson& work) {
   for (const auto& [kind, counts] : work.items())
     if (const auto left_out = counts.value("not_counted", std::uint64_t{0}); left_out > 0)
@@ -160,6 +163,7 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
                           std::map<std::filesystem::path, std::string>& used, PointFigures& figures) try {
   std::string resolved = key_of_scenario(campaign, scenario, files);
   const ProgramFiles program_files(scenario);
+
   SortedJson results;
   TrialOptions options{.results = &results};
   if (task.repetition == 0)
@@ -169,12 +173,15 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
   options.recording.detail.omit_unread();
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths()) options.recording.detail.cover(path);
+
   RunVerdict verdict = run_trial(scenario, std::move(options));
   if (!verdict.has_result()) return verdict;
+
   used = program_files.hashes();
   figures.resolved = std::move(resolved);
   keep_metrics(campaign.sweep.metrics, results, figures);
   figures.packed_results = pack_results(results);
+
   SortedJson& advisories = results.at("advisories");
   for (const std::filesystem::path& file : program_files.too_large()) {
     const std::string path = RunInputs(campaign.plan).relative_path(file);
@@ -190,6 +197,7 @@ RunVerdict simulate_point(const Campaign& campaign, SweepTask task, const Scenar
     add_advisory(verdict.advisories, AdvisoryLevel::note, *note);
     advisories.emplace_back(advisories_json({}, {*note}).front());
   }
+
   for (SortedJson& advisory : advisories) advisory["text"] = table_line(advisory.at("text"));
   if (!advisories.empty()) figures.advisories = json_line(advisories);
   return verdict;
@@ -216,6 +224,7 @@ std::string run_point(const Campaign& campaign, SweepTask task) {
   PointFigures figures;
   RunVerdict verdict =
       loaded.scenario ? simulate_point(campaign, task, *loaded.scenario, files, used, figures) : run_trial(loaded);
+
   for (const InputFile& file : files.files()) used.try_emplace(file.path, file.hash);
   for (const auto& [path, hash] : used)
     if (!campaign.identity_files.contains(path))
@@ -229,9 +238,10 @@ std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord sto
   for (const MetricSpec& metric : campaign.sweep.metrics)
     for (const std::string& path : metric.paths())
       if (meets_shortened_list(*results, path)) return std::nullopt;
+
   PointFigures figures;
   keep_metrics(campaign.sweep.metrics, *results, figures);
-  if (!figures.missing.empty()) return std::nullopt;  // a new run lists more, or tells why the metric is missing
+  if (!figures.missing.empty()) return std::nullopt;  // a new run lists more, or reports why the metric is missing
   stored.metrics = std::move(figures.metrics);
   return stored;
 }
@@ -246,6 +256,7 @@ RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::stri
                 .settings = std::move(figures.settings)};
   store_verdict(verdict, run);
   missing.insert(figures.missing.begin(), figures.missing.end());
+
   char host[256] = {};
   static_cast<void>(::gethostname(host, sizeof host - 1));
   run.wall_time_s = ended.wall_time_s;

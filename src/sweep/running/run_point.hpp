@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// In the child: does the run and returns what record_of() reads. Throws what a run throws.
+/// Does the run, in the child, and returns what record_of() reads. Throws what a run throws.
 std::string run_point(const Campaign& campaign, SweepTask task);
 
 /// RunRecord::resolved of a run, without running it. Empty if its scenario is refused.
@@ -21,7 +21,7 @@ std::string resolved_key(const Campaign& campaign, SweepTask task);
 /// A stored run with the campaign's metrics, read from its whole results. Nothing unless they have all of them.
 std::optional<RunRecord> with_metrics_of(const Campaign& campaign, RunRecord stored);
 
-/// In the parent: the result. `missing` gets a hint for each metric that the results do not have.
+/// Reads the run's result, in the parent. `missing` gets a hint for each metric that the results do not have.
 RunRecord record_of(const Workers::Ended& ended, std::map<std::string, std::string>& missing);
 
 }  // namespace conclave

@@ -59,10 +59,12 @@ class SweepRunner {
       state_.left = schedule_.left() + unsearched_points_ * campaign_.sweep.repetitions;
       callbacks_.progress(state_);
     }
+
     store_batch();
     if (store_) store_->hide_surplus();
     state_.interrupted = interrupt_asked;
     if (journal_ && !state_.interrupted) state_.journal = journal_->publish();
+
     for (const MetricSpec& metric : campaign_.sweep.metrics)
       if (state_.tally.runs > state_.tally.without_results && !metric.optional && !was_found(metric.name))
         state_.missing_metrics[metric.name] = hints_[metric.name];
@@ -82,6 +84,7 @@ class SweepRunner {
         supersede_journals(submission->journals, campaign_.sweep.name);
       store.supersede_points(points_);
     }
+
     store.each_run(
         [&](RunRecord&& run) {
           campaign_.sweep.limit ? unsearched_runs_[run.point].push_back(std::move(run)) : count_known(run);
@@ -96,6 +99,7 @@ class SweepRunner {
       if (!options_.database.empty()) known.read_database(options_.database);
       known.read_journals(find_journals(options_.journals, known.head(), shard));
     }
+
     for (const auto& [place, run] : known.runs()) count_known(run);
     has_other_designs_ = known.has_other_designs();
     if (schedule_.left() > 0) journal_.emplace(options_.journals, campaign_.plan, shard);
@@ -137,10 +141,12 @@ class SweepRunner {
     return found_.contains(name) || (entry != found_.end() && entry->starts_with(name + "["));
   }
 
-  /// A stored run of another design with the same resolved scenario: a new axis may contain the scenario's own value.
+  /// Finds a stored run of another design with the same resolved scenario, because a new axis may contain the
+  /// scenario's own value.
   std::optional<RunRecord> equivalent_run(SweepTask task) {
     const std::string resolved = has_other_designs_ ? resolved_key(campaign_, task) : std::string();
     if (resolved.empty()) return std::nullopt;
+
     if (store_)
       for (RunRecord& run : store_->with_results_of(resolved))
         if (!inputs_.changed(run.inputs)) return std::move(run);
@@ -181,12 +187,14 @@ class SweepRunner {
       const std::optional<SweepTask> task = schedule_.next();
       if (!task && extend_search()) continue;
       if (!task) return;
+
       std::optional<RunRecord> run = equivalent_run(*task);
       const bool needs_settings = task->repetition == 0;
       if (!run || (needs_settings && run->settings.empty())) {
         workers_.add(number_of(*task));
         continue;
       }
+
       run->settings =
           needs_settings ? with_origins_at(campaign_, task->point, PointSettings::from_text(run->settings)).text() : "";
       assign(*run, *task);
@@ -200,15 +208,18 @@ class SweepRunner {
     std::map<std::string, std::string> missing;
     RunRecord run = record_of(ended, missing);
     if (const RunInput* input = inputs_.changed(run.inputs)) stop_for_change(inputs_.path_of(*input).string());
+
     assign(run, task);
     schedule_.done(task, campaign_.stop_value(run));
     state_.done++;
     count(run);
+
     hints_.merge(missing);
     // A metric may belong to some points only, so each must have had its turn.
     if (tried_.insert(task.point).second && tried_.size() == points_.size())
       for (const auto& [name, hint] : hints_)
         if (!was_found(name)) callbacks_.metric_missing_so_far(name, hint);
+
     if (run.wall_time_s > kStoredEvery.count()) stored_at_ = {};
     batch_.push_back(std::move(run));
   }
@@ -241,14 +252,14 @@ class SweepRunner {
   RunInputs inputs_;
   std::optional<Store> store_;
   std::optional<JournalWriter> journal_;
-  std::optional<KnownRuns> known_;  ///< of a shard
+  std::optional<KnownRuns> known_;  ///< only for a shard
   bool has_other_designs_ = false;
   ForkServerPool workers_;
   SweepRunState state_;
   ProgressTally progress_;                                         ///< only with a `limit`, as are the next three
   std::set<std::size_t> searched_;                                 ///< the points in the schedule
-  std::size_t unsearched_points_ = 0;                              ///< that the search can still need
-  std::map<std::size_t, std::vector<RunRecord>> unsearched_runs_;  ///< stored ones of the other points
+  std::size_t unsearched_points_ = 0;                              ///< the points that the search can still need
+  std::map<std::size_t, std::vector<RunRecord>> unsearched_runs_;  ///< the stored runs of the other points
   std::vector<RunRecord> batch_;
   Clock::time_point stored_at_;
   std::map<std::string, std::string> hints_;  ///< for metrics that some run did not have

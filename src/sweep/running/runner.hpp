@@ -31,9 +31,9 @@ struct SweepRunState {
   std::uint64_t done = 0;   ///< runs of this call
   std::uint64_t known = 0;  ///< runs that were stored before
   std::uint64_t left = 0;   ///< an upper bound
-  RunTally tally;           ///< of both kinds of run, so it depends only on what is stored
+  RunTally tally;           ///< counts both kinds of run, so it depends only on what is stored
   PrecisionTally precision;
-  std::map<std::string, std::string> missing_metrics;  ///< that no run with results has, with hints; set at the end
+  std::map<std::string, std::string> missing_metrics;  ///< hints for the metrics that no run has; set at the end
   std::filesystem::path journal;                       ///< published by a shard that had runs to do
   bool interrupted = false;
 };

@@ -12,7 +12,7 @@ namespace conclave {
 /// otherwise every count-th run. Both spread the expensive corners of a design. A stop rule needs all earlier results
 /// of a point, so a sweep with a stop rule is always divided by points.
 struct Shard {
-  std::uint32_t index = 1;  ///< from 1
+  std::uint32_t index = 1;  ///< counts from 1
   std::uint32_t count = 1;
 
   /// The repetitions `first`, `first + step`, ... of one point. `first` is less than `step`.
