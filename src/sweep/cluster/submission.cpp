@@ -94,7 +94,10 @@ QueuedParts queued_parts(const Submission& submission, const std::string& campai
     if (!campaign.empty() && !job.belongs_to(campaign)) continue;
     parts.merging = parts.merging || job.merge;
     if (job.merge) continue;
-    for (const QueuedJob& task : tasks) (task.running ? parts.running : parts.waiting).insert(job.offset + task.index);
+    for (const QueuedJob& task : tasks) {
+      std::set<std::uint32_t>& in_state = task.running ? parts.running : parts.waiting;
+      in_state.insert(job.offset + task.index);
+    }
   }
   return parts;
 }

@@ -277,7 +277,11 @@ class Expression::Parser {
     const std::string_view before = rest_;
     take("");
     const std::string path = take_word(true);
-    if (take(")")) return operand(fmt::format("{}({})", function, path)), true;
+    if (take(")")) {
+      operand(fmt::format("{}({})", function, path));
+      return true;
+    }
+
     rest_ = before;
     return false;
   }

@@ -148,7 +148,13 @@ class PresentationReader {
     if (section.columns) out["columns"] = *section.columns;
     if (section.where) out["where"] = selection(*written.find("where"));
     if (section.marks) out["marks"] = marks(*section.marks, written.find("marks")->at);
-    if (diagnostics_.empty()) section.colour.axes.empty() ? check_shapes(out, written) : check_heat_map(out, written);
+
+    if (!diagnostics_.empty()) return out;
+    if (section.colour.axes.empty()) {
+      check_shapes(out, written);
+    } else {
+      check_heat_map(out, written);
+    }
     return out;
   }
 

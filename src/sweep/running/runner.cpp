@@ -48,7 +48,12 @@ class SweepRunner {
 
   SweepRunState run() {
     state_.points = campaign_.sweep.limit ? 0 : points_.size();
-    options_.shard ? open_journal(*options_.shard) : open_database();
+    if (options_.shard) {
+      open_journal(*options_.shard);
+    } else {
+      open_database();
+    }
+
     while (true) {
       keep_busy();
       if (interrupt_asked || workers_.idle()) break;
@@ -87,7 +92,11 @@ class SweepRunner {
 
     store.each_run(
         [&](RunRecord&& run) {
-          campaign_.sweep.limit ? unsearched_runs_[run.point].push_back(std::move(run)) : count_known(run);
+          if (campaign_.sweep.limit) {
+            unsearched_runs_[run.point].push_back(std::move(run));
+          } else {
+            count_known(run);
+          }
         },
         true);
     has_other_designs_ = !options_.force && store.other_runs() > 0;
