@@ -14,8 +14,8 @@ enum class LineBreaks {
   between_words,  ///< at a space
 };
 
-/// `head`, which takes `indent` columns, and then `text` with a line end. Text that does not fit continues below its
-/// beginning. A word is never broken.
+/// Returns `head`, which takes `indent` columns, and then `text` with a line end. Text that does not fit continues
+/// below its beginning. A word is never broken.
 inline std::string wrapped_line(std::string head, std::size_t indent, std::string_view text,
                                 LineBreaks breaks = LineBreaks::between_items) {
   constexpr std::string_view kSeparator = " · ";
@@ -25,6 +25,7 @@ inline std::string wrapped_line(std::string head, std::size_t indent, std::strin
     for (std::size_t columns = 0; fits < text.size(); fits++)
       if ((static_cast<unsigned char>(text[fits]) & 0xC0) != 0x80 && columns++ == room) break;
     if (fits == text.size()) break;
+
     const bool items = breaks == LineBreaks::between_items;
     std::size_t end = items ? text.rfind(kSeparator, fits) : std::string_view::npos, next = end + kSeparator.size();
     if (end == std::string_view::npos) {
@@ -34,6 +35,7 @@ inline std::string wrapped_line(std::string head, std::size_t indent, std::strin
       if (end == std::string_view::npos) break;
       next = end + 1;
     }
+
     head.append(text.substr(0, end)).append("\n").append(indent, ' ');
     text.remove_prefix(next);
   }

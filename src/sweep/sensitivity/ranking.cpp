@@ -24,7 +24,8 @@ namespace {
 using RankingJson = nlohmann::ordered_json;
 using RunsBySeed = std::map<std::uint64_t, RunRecord>;
 
-/// Smaller relative changes count as no effect, of the ranked metric and of the others.
+/// Smaller relative changes count as no effect. The first constant applies to the ranked metric, and the second to the
+/// others.
 constexpr double kEffectLeast = 0.01, kSideEffectLeast = 0.05;
 /// Other random draws can move a few runs from one mode to another, all by the same amount, which a t-test would take
 /// for certain. This many move in one direction with a probability of 0.2%.
@@ -32,16 +33,16 @@ constexpr std::size_t kUnequalPairsLeast = 10;
 /// The places among the leading settings that go to improvements, even if other effects are larger.
 constexpr std::size_t kLeadingGains = 7;
 
-/// In the order of the ranking. A setting has the first effect that one of its changes has.
+/// The effects, in the order of the ranking. A setting has the first effect that one of its changes has.
 enum class SettingEffect : std::uint8_t { better, worse, marked, unconfirmed, none };
 constexpr std::array kSettingEffectNames{"better", "worse", "marked", "unconfirmed", "none"};
 
 /// One metric in the pairs of runs with and without a change.
 struct PairedMetric {
-  double before = 0, after = 0;  ///< means
+  double before = 0, after = 0;  ///< the means
   /// Each difference as a share of the sum of its pair, so that one extreme run cannot hide a consistent effect.
   std::vector<double> differences;
-  double origin;  ///< from which sizes are measured: 1 to judge a completed share by the failed work
+  double origin;  ///< sizes are measured from here: 1 judges a completed share by the failed work
 
   PairedMetric(const std::string& name, const RunsBySeed& unchanged, const RunsBySeed& changed, double from = 0)
       : origin(from) {
@@ -59,7 +60,7 @@ struct PairedMetric {
   }
 
   bool exceeds(double share) const { return std::abs(after - before) > share * std::abs(before - origin); }
-  /// Runs are deterministic, so an equal pair only shows that the setting was not used.
+  /// The differences that are not 0. Runs are deterministic, so an equal pair only shows that the setting was not used.
   std::vector<double> unequal() const {
     std::vector<double> found = differences;
     std::erase(found, 0.0);
@@ -99,7 +100,8 @@ double first_listed_quantity(std::string_view list) {
   return 0;
 }
 
-/// A time gets its usual unit. All entries of a long list change by one factor, which stands for them.
+/// Formats a setting's value. A time gets its usual unit. All entries of a long list change by one factor, which stands
+/// for them.
 std::string shown_setting(const std::string& value, const std::string& unchanged) {
   constexpr std::size_t kLengthMax = 24;
   if (const auto quantity = parse_quantity(value); quantity && quantity->kind == Quantity::Kind::duration) {
@@ -107,6 +109,7 @@ std::string shown_setting(const std::string& value, const std::string& unchanged
     std::erase(time, ' ');
     return quantity->steps % 1'000'000'000 == 0 ? value : time;
   }
+
   const double now = first_listed_quantity(value), old = first_listed_quantity(unchanged);
   if (unchanged.size() <= kLengthMax || now == 0 || old == 0) return value.empty() ? "not set" : value;
   if (now == old) return "a list";
@@ -121,8 +124,8 @@ struct ChangeRuns {
 struct RankedSetting {
   RankingJson entry;
   SettingEffect effect = SettingEffect::none;
-  double size = 0;                        ///< of that effect
-  double first_gain = 0, first_size = 0;  ///< the largest on the first seeds
+  double size = 0;                        ///< the size of that effect
+  double first_gain = 0, first_size = 0;  ///< the largest gain and effect on the first seeds
   bool has_rare_effect = false;
 };
 
@@ -135,6 +138,7 @@ class SettingRanker {
         planned_(plan.points.size() * plan.repetitions) {
     statistics_.present(plan);
     for (const Point& point : plan.points) runs_at(point);
+
     store.each_run([&](RunRecord&& run) {
       if (!plan.includes(run)) return;
       done_++;
@@ -142,8 +146,10 @@ class SettingRanker {
       ChangeRuns& runs = runs_at(plan.points[run.point]);
       (plan.repetition_of(0, run.seed) ? runs.first : runs.fresh).emplace(run.seed, run);
     });
+
     for (const RankingJson& metric : presentation_.at("metrics"))
       if (metric.at("name") == metric_ && metric.value("path", "").ends_with(".completed_share")) origin_ = 1;
+
     // Each measured setting has two changes, and all of them together may show a false effect in 5% of the sweeps.
     const auto measured = std::ranges::count_if(changes_, [](const auto& setting) {
       return setting.second.front().fresh.size() > setting.second.front().first.size();
@@ -181,6 +187,7 @@ class SettingRanker {
     for (const MetricSamples* metric : statistics_.metrics(false))
       if (const auto [unit, factor] = metric->display_unit(); metric->name == metric_)
         out.update({{"label", metric->label}, {"unit", metric->unit}, {"shown_unit", unit}, {"shown_factor", factor}});
+
     out.update({{"figure", PairedMetric(metric_, runs, runs).before},
                 {"marks", marks_of(unchanged_)},
                 {"seeds", unchanged_.first.size()},
@@ -189,6 +196,7 @@ class SettingRanker {
                 {"combinations_tested", false},
                 {"settings", RankingJson::array()},
                 {"not_varied", RankingJson::array()}});
+
     for (RankedSetting& setting : ranked()) out["settings"].push_back(std::move(setting.entry));
     for (const RankingJson& entry : section_.at("settings"))
       if (!changes_.contains(entry.at("path"))) out["not_varied"].push_back(entry);
@@ -234,6 +242,7 @@ class SettingRanker {
     RunsBySeed before = unchanged_.first, after = change.first;
     before.insert(unchanged_.fresh.begin(), unchanged_.fresh.end());
     after.insert(change.fresh.begin(), change.fresh.end());
+
     for (const auto& [seed, run] : after) {
       if (!run.ok())
         marks.insert(run.status);
@@ -241,6 +250,7 @@ class SettingRanker {
         marks.insert("no figure");
       for (const CheckVerdict& check : run.failed_checks) marks.insert("fails " + check.name);
     }
+
     for (const RankingJson& metric : presentation_.at("metrics")) {
       const std::string path = metric.value("path", "");
       if (!path.ends_with(".completed_share") && !path.ends_with(".completed")) continue;
@@ -271,11 +281,13 @@ class SettingRanker {
       if (marks_of({.first = runs.first}).empty())
         setting.first_gain = std::max(setting.first_gain, sign_of(metric_) * (first.after - first.before));
     }
+
     const PairedMetric& shown = runs.fresh.empty() ? first : fresh;
     const double gain = sign_of(metric_) * (shown.after - shown.before);
     const bool confirmed = fresh.exceeds(kEffectLeast) && fresh.is_significant(confidence_);
     const bool has_effect = shown.exceeds(kEffectLeast) || (first.exceeds(kEffectLeast) && fresh.unequal().empty());
     if (has_effect && !confirmed && fresh.is_rare()) setting.has_rare_effect = true;
+
     const std::set<std::string> marks = marks_of(runs);
     const bool has_own_marks = !std::ranges::includes(marks_of(unchanged_), marks);
     SettingEffect effect = has_effect || shown.differences.empty() ? SettingEffect::unconfirmed : SettingEffect::none;
@@ -283,6 +295,7 @@ class SettingRanker {
     if (confirmed && (gain < 0 || marks.empty())) effect = gain < 0 ? SettingEffect::worse : SettingEffect::better;
     if (std::pair(effect, -std::abs(gain)) < std::pair(setting.effect, -setting.size))
       std::tie(setting.effect, setting.size) = std::pair(effect, std::abs(gain));
+
     setting.entry["changes"].push_back(
         {{"value", runs.value},
          {"shown", shown_setting(runs.value, setting.entry.at("value"))},
@@ -302,7 +315,7 @@ class SettingRanker {
   const RankingJson presentation_, section_;
   const std::string metric_;
   std::size_t planned_, done_ = 0;
-  double origin_ = 0;  ///< of the ranked metric; see PairedMetric
+  double origin_ = 0;  ///< that of the ranked metric; see PairedMetric
   double confidence_ = 0;
   PointStatistics statistics_;
   ChangeRuns unchanged_;
@@ -318,10 +331,12 @@ void present_sensitivity(const SensitivitySection& section, Location at, Sweep& 
   for (const std::string& name : used)
     if (std::ranges::count(names, name) == 0)
       diagnostics.error(at, fmt::format("`{}` is not among the metrics that are kept", name), suggestion(name, names));
+
   for (const Point& point : sweep.points)
     if (point.parameters.size() - (point.find(kSeedPath) ? 1 : 0) > (&point == &sweep.points.front() ? 0U : 1U))
       return diagnostics.error(at, fmt::format("the point {} cannot be ranked", point.text()),
                                "expected only `seed` in the first point, and one further parameter in the others");
+
   RankingJson settings = RankingJson::array();
   for (const VariedSetting& setting : section.settings) {
     settings.push_back({{"path", setting.path}, {"value", setting.value}, {"origin", setting.origin}});
@@ -340,6 +355,7 @@ SettingSelection select_settings(const Store& store, const SweepPlan& plan) {
                              .has_rare_effect = std::ranges::any_of(all, &RankedSetting::has_rare_effect)};
   for (const RankedSetting& setting : all)
     if (setting.effect == SettingEffect::none) selection.without_effect.push_back(setting.entry.at("path"));
+
   std::vector<std::string>& paths = selection.leading;
   for (const auto& [size, places] :
        {std::pair(&RankedSetting::first_gain, kLeadingGains), {&RankedSetting::first_size, kLeadingSettingsMax}}) {

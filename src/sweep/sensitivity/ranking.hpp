@@ -18,10 +18,10 @@ inline constexpr std::size_t kLeadingSettingsMax = 10;
 /// Validates the section, and adds it to the sweep's presentation.
 void present_sensitivity(const SensitivitySection& section, Location at, Sweep& sweep, Diagnostics& diagnostics);
 
-/// What the runs so far say about further ones. Settings are given by their paths.
+/// What the runs so far suggest for further runs. Settings are given by their paths.
 struct SettingSelection {
-  std::vector<std::string> leading;         ///< on the first seeds, so they deserve fresh ones
-  std::vector<std::string> without_effect;  ///< on the seeds that they have had
+  std::vector<std::string> leading;         ///< the leading settings on the first seeds, which get fresh seeds
+  std::vector<std::string> without_effect;  ///< the settings without an effect on the seeds that they have had
   /// A fresh seed on which the unchanged scenario is at least twice as bad as on all first ones. It shows a rare event,
   /// in which other settings may matter.
   std::optional<std::uint64_t> unusual_seed;

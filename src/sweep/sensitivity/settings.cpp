@@ -60,9 +60,11 @@ std::optional<Value> scaled_setting(Value value, double factor, bool whole) {
     item = *std::move(scaled);
   }
   if (!value.items.empty()) return value;
+
   std::optional<Quantity> quantity = parse_quantity(value.text);
   if (quantity && quantity->kind == Quantity::Kind::integer && !whole) quantity = parse_quantity(value.text + ".0");
   if (!quantity) return std::nullopt;
+
   const auto steps = static_cast<double>(quantity->steps);
   if (steps == 0) return value;
   const double most = quantity->kind == Quantity::Kind::probability ? steps / quantity->number() : 0x1p62;
@@ -83,8 +85,10 @@ class SettingLister {
       const auto endings = {"latency", "round_trips", "bandwidth", "upload", "download", "speed", "file"};
       return setting.value.empty() || (factor_ && std::ranges::none_of(endings, is));
     });
+
     if (!factor_) visit_keys("", {"edition", "network", "stop_at"}, ScenarioSection::params(), scenario, root);
     visit_keys("", {"crypto"}, ScenarioSection::params(), scenario, root);
+
     const SettingForms groups = forms_below(scenario, "agents");
     for (std::size_t i = 0; i < groups.derived->items.size(); i++) visit_group(forms_of_item(groups, i), root);
     for (const char* key : {"faults", "outages"})
@@ -102,11 +106,13 @@ class SettingLister {
     const SettingScope scope(*group.derived, &GroupSection::params(), &root);
     const std::string prefix = fmt::format("agents.{}.", group.derived->find("group")->text);
     const std::vector<Value>& stack = group.derived->find("stack")->items;
+
     if (!factor_) {
       Value names = Value::list();
       for (const Value& name : stack) names.items.push_back(Value::scalar(name.text));
       settings_.push_back({prefix + "stack", flow_text(names)});
     }
+
     visit_keys(prefix, {"count", "handling", "disk", "access_link"}, GroupSection::params(), group, scope);
     if (group.derived->find("host_speed")) visit_keys(prefix, {"host_speed"}, GroupSection::params(), group, scope);
     if (const SettingForms workload = forms_below(group, "workload"); workload.derived) {
@@ -140,6 +146,7 @@ class SettingLister {
                                            : nullptr;
     const ParamTable* table = fault ? static_cast<const ParamTable*>(fault->params) : nullptr;
     std::vector<std::string> own = table ? table->names() : std::vector<std::string>();
+
     for (const std::string key : {"probability", "count", "lasts"}) {
       std::erase(own, key);
       if (entry.find(key)) add_setting(prefix + key, forms_below(forms, key), key == "count" ? "integer" : "", "");
@@ -150,6 +157,7 @@ class SettingLister {
         settings_.push_back(
             {prefix + key, value->is_scalar() ? value->text : flow_text(*value), "stated", "says when the fault acts"});
     }
+
     if (table) visit_keys(prefix, own, *table, forms, SettingScope(entry, table, &root, &entry));
     add_other_stated(prefix, &entry);
   }
@@ -175,6 +183,7 @@ class SettingLister {
                         SettingScope(*forms.derived, &table, &outer, forms.written));
     if (forms.written && forms.written->is_map() && !forms.written->find("file"))
       return visit_short_form(path, *forms.written);
+
     const std::size_t items = forms.derived->items.size();
     if (items > kVariedItemsMax || (items > 0 && !(forms.written && forms.written->is_list()))) {
       if (!factor_) return add_setting(path, forms, "", "");
@@ -195,6 +204,7 @@ class SettingLister {
     for (const ParamTable::Param& param : table.params()) {
       if (std::ranges::count(keys, param.name) == 0 || !param.same_as.empty()) continue;
       if (!(param.applies ? param.applies(scope) : scope.holds(param.condition))) continue;
+
       SettingForms own = forms_below(forms, param.name);
       for (const ParamTable::Param& alias : table.params())
         if (!own.written && alias.same_as == param.name) own.written = forms_below(forms, alias.name).written;
@@ -217,16 +227,19 @@ class SettingLister {
                           forms.written ? "stated"
                           : is_derived  ? "derived"
                                         : "default"};
+
     if (!factor_) {
       if (value.is_list() && setting.value.size() > kDescribedListBytesMax)
         setting.value = fmt::format("a list of {}", value.items.size());
       return settings_.push_back(std::move(setting));
     }
+
     // The request ledger reads this option of any client. A wait that is no longer counted would look like a gain.
     if (setting.path.ends_with(".closed_loop")) {
       setting.skipped = "redefines the latency";
       return settings_.push_back(std::move(setting));
     }
+
     const bool whole = type.find(ParamType<std::uint64_t>::name()) != std::string::npos;
     const std::optional<Value> same =
         type == ParamType<std::string>::name() ? std::nullopt : scaled_setting(value, 1, whole);
@@ -238,6 +251,7 @@ class SettingLister {
         if (const auto other = scaled_setting(value, factor, whole); other && !same_value(*other, *same))
           setting.other_values.push_back(flow_text(*other));
     }
+
     const bool is_zero = same && parse_quantity(same->text).value_or(Quantity()).steps == 0;
     if (setting.other_values.empty())
       setting.skipped = is_zero                 ? "0"
@@ -286,6 +300,7 @@ void confine_to_range(VariedSetting& setting, const ScenarioText& scenario, cons
     }
     if (found) setting.other_values.push_back(*found);
   }
+
   if (setting.other_values.empty() && !setting.skipped) setting.skipped = "the only valid value";
 }
 

@@ -38,7 +38,8 @@ SettingForms forms_below(const SettingForms& forms, std::string_view key);
 /// The settings of the platform, the processing costs, the groups' sizes, the load, and the options of all stacks and
 /// faults, without those whose condition does not hold. Takes whole scenarios.
 std::vector<VariedSetting> list_settings(const SettingForms& scenario, double factor);
-/// The same without other values, and with what else describes a run, such as its network, stacks and whole workloads.
+/// Lists the settings without other values, and adds what else describes a run, such as its network, stacks and whole
+/// workloads.
 std::vector<VariedSetting> list_settings(const SettingForms& scenario);
 
 /// Moves each other value towards the setting's own until the scenario accepts it. The loader decides that, because it

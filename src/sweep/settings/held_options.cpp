@@ -72,6 +72,7 @@ class HeldPoint {
     const auto& [table, component, derives] = section;
     if (!reference.derived || !reference.derived->is_map()) return;
     if (point.written && !point.written->is_map() && point.written->kind != Value::Kind::null) return;
+
     Value held = Value::map();
     for (const ParamTable::Param& param : table.params()) {
       const SettingForms from = forms_below(reference, param.name), own = forms_below(point, param.name);
@@ -88,6 +89,7 @@ class HeldPoint {
       values_[path + "." + param.name] = from.derived->text;
     }
     add_overrides(path, std::move(held), point.written);
+
     for (const ParamTable::Param& param : table.params()) {
       const SettingForms from = forms_below(reference, param.name), own = forms_below(point, param.name);
       if (!own.loaded || !own.loaded->is_map()) continue;
@@ -135,6 +137,7 @@ bool may_hold(std::string_view component, std::string_view option) {
 std::string hold_options(Campaign& campaign) {
   const Sweep& sweep = campaign.sweep;
   if (!sweep.hold) return {};
+
   const HoldRule& rule = *sweep.hold;
   std::map<std::size_t, std::vector<std::size_t>> held_by_reference;
   for (std::size_t point = 0; point < sweep.points.size(); point++)

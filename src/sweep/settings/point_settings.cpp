@@ -25,10 +25,12 @@ std::vector<PointSetting> listed_at_point(const Campaign& campaign, std::size_t 
     const Value written = campaign.stated(point, with_held);
     return list_settings({&written, &loaded, &derived});
   };
+
   std::vector<PointSetting> settings;
   for (VariedSetting& each : list(true))
     settings.push_back({std::move(each.path), std::move(each.value), std::move(each.origin)});
   if (!campaign.sweep.hold) return settings;
+
   std::set<std::string> stated;
   for (const VariedSetting& each : list(false))
     if (each.origin == kStatedOrigin) stated.insert(each.path);

@@ -28,7 +28,7 @@ struct DifferingSetting {
   double ratio = 1;  ///< The largest value divided by the smallest.
 };
 
-/// Unlike a scenario, this writes 2100ms as 2.1s.
+/// Formats one end of a range. Unlike a scenario, it writes 2100ms as 2.1s.
 std::string range_end_text(const Quantity& quantity) {
   std::string shown = quantity.kind == Quantity::Kind::size ? rounded_bytes(quantity.steps)
                       : quantity.kind == Quantity::Kind::duration
@@ -50,6 +50,7 @@ DifferingSetting describe_difference(const std::string& path, const std::set<std
     else if (!value.empty())
       alternatives.push_back(value);
   }
+
   if (!quantities.empty()) {
     const auto [low, high] = std::ranges::minmax(quantities, {}, &Quantity::number);
     const std::string from = range_end_text(low), to = range_end_text(high);
@@ -60,6 +61,7 @@ DifferingSetting describe_difference(const std::string& path, const std::set<std
   } else if (!values.contains("true") && !values.contains("false")) {
     setting.kind = Kind::choice;
   }
+
   if (values.contains("")) alternatives.emplace_back("not set");
   setting.range = join_text(alternatives, " or ");
   return setting;
@@ -122,6 +124,7 @@ void SettingDifferences::add(std::size_t number, const PointSettings& point) {
     spread.values.insert(setting.value);
     spread.is_derived = spread.is_derived || setting.origin == kDerivedOrigin;
   }
+
   agent_counts_.insert(point.agents);
   agents_per_host_max_ = std::max(agents_per_host_max_, point.agents_per_host_max);
   points_++;
@@ -132,6 +135,7 @@ std::map<std::string, std::set<std::string>> SettingDifferences::differing() con
   std::map<std::string, std::set<std::string>> protocols_of_group, found;
   for (const auto& [protocols, spreads] : systems_)
     for (const auto& [group, protocol] : protocols) protocols_of_group[group].insert(protocol);
+
   std::map<ProtocolByGroup, SpreadByPath> comparable;
   for (const auto& [protocols, spreads] : systems_) {
     ProtocolByGroup varied = protocols;
@@ -142,6 +146,7 @@ std::map<std::string, std::set<std::string>> SettingDifferences::differing() con
       joint.is_derived = joint.is_derived || spread.is_derived;
     }
   }
+
   for (const auto& [protocols, spreads] : comparable)
     for (const auto& [path, spread] : spreads)
       if (spread.is_derived && spread.values.size() > 1)
@@ -175,6 +180,7 @@ std::string SettingDifferences::hosts_note() const {
 std::vector<std::string> setting_notes(const Store& store, const SweepPlan& plan, const Where& where) {
   if (plan.points.size() < 2) return {};
   if (!plan.presentation.empty() && parse_json<nlohmann::json>(plan.presentation).contains("sensitivity")) return {};
+
   SettingDifferences differences;
   store.each_point_settings([&](std::size_t point, const std::string& stored) {
     if (where.has(plan.points.at(point), point)) differences.add(point, PointSettings::from_text(stored));

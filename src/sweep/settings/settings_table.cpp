@@ -34,6 +34,7 @@ std::size_t SettingsTable::write_long(Output& out) const {
   head.insert(head.end(), plan_.paths.begin(), plan_.paths.end());
   head.insert(head.end(), {"setting", "value", "origin"});
   out.write(csv_line(head));
+
   std::size_t written = 0;
   for (const auto& [number, point] : points_) {
     std::vector<std::string> shared{plan_.sweep, std::to_string(number)};

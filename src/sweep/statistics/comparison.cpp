@@ -39,6 +39,7 @@ class CaveatMarks {
       found += use('N', "not counted: a run leaves out work of agents that were Byzantine or down");
     if (caveats.is_saturated())
       found += use('S', "saturated: the backlog kept growing, so the latency depends on the length of the run");
+
     if (!found.empty()) found.insert(0, " ");
     if (caveats.failed == 0) return found;
     return fmt::format(" {}{}{}", use('F', "failed: this many runs failed a check or have no results"), caveats.failed,
@@ -175,11 +176,12 @@ class SweepComparison {
                                           : "raise `repetitions` for intervals");
   }
 
-  /// A row for each limit, with the metrics at its value.
+  /// Adds a table with a row for each limit, which has the metrics at its value.
   void add_limit_table(Metrics metrics) {
     TextRows rows{{"", "limit", "95% interval", "runs that meet it"}};
     for (const MetricSamples* metric : metrics)
       rows.front().push_back(metric_heading(*metric, metric->display_unit().first));
+
     for (const Limit& limit : summary_.limits) {
       rows.push_back({limit.group.name, limit_text(plan_, limit), limit_interval_text(plan_, limit)});
       if (!limit.found) continue;
@@ -191,12 +193,13 @@ class SweepComparison {
       for (const MetricSamples* metric : metrics)
         rows.back().push_back(estimate_text(metric->at(point), metric->display_unit().second, false));
     }
+
     const std::string label = statistics_.label(plan_.limit.value_or(LimitRule()).parameter, plan_.paths);
     result_.tables.push_back({limit_heading(plan_, label), std::move(rows)});
     result_.caption = limit_remarks(plan_, summary_.limits);
   }
 
-  /// For each metric, a row for each sampled parameter and a column for each design.
+  /// Adds a table for each metric, with a row for each sampled parameter and a column for each design.
   void add_correlation_tables(Metrics metrics) {
     bool has_gaps = false;
     for (const MetricSamples* metric : metrics) {
@@ -226,10 +229,12 @@ class SweepComparison {
       return std::ranges::count(list, name) > 0;
     };
     if (groups_max_ == 0) groups_max_ = std::max<std::size_t>(1, kComparedRowsMax / selection_.combinations({design_}));
+
     std::string group;
     for (const std::string& path : others_)
       group +=
           fmt::format("{}{} = {}", group.empty() ? "" : ", ", statistics_.label(path, plan_.paths), value(point, path));
+
     const std::string design = value(point, design_), column = value(point, across_);
     if (admits(designs_, design, kComparedRowsMax) && admits(columns_, column, kComparedColumnsMax) &&
         admits(groups_, group, groups_max_))
@@ -262,7 +267,7 @@ class SweepComparison {
     });
   }
 
-  /// Names the columns that it concerns, and their groups of rows unless it concerns all.
+  /// The remark names the columns that it concerns, and their groups of rows unless it concerns all.
   std::string offered_load_remark() const {
     std::vector<std::string> places;
     for (const std::string& column : columns_) {
@@ -273,6 +278,7 @@ class SweepComparison {
       else if (!groups.empty())
         places.push_back(fmt::format("{} ({})", column, join_text(groups, "; ")));
     }
+
     const std::string head =
         across_.empty() ? "" : fmt::format("{} {}: ", statistics_.label(across_, plan_.paths), join_text(places, ", "));
     return head + "under an open loop that all designs keep up with, throughputs differ only by the work in flight";
@@ -288,14 +294,17 @@ class SweepComparison {
       const auto own = cells_.find({group, design, column}), first = cells_.find({group, designs_.front(), column});
       std::string &mean = means.emplace_back(), &difference = differences.emplace_back();
       if (own == cells_.end()) continue;
+
       const PointEstimate estimate = metric.at(own->second);
       mean = estimate_text(estimate, factor, false) +
              marks_.of(statistics_.caveats(own->second), estimate,
                        summary_.progress.of_point(plan_, own->second).complete(), metric.is_duration());
       present = true;
+
       has_repetitions_ = has_repetitions_ || (estimate.values > 1 && !metric.binary);
       has_variation_ = has_variation_ || metric.varies_at(own->second);
       has_intervals_ = has_intervals_ || estimate.interval;
+
       if (first == cells_.end() || first == own) continue;
       const PointEstimate paired = metric.difference(own->second, first->second);
       difference = estimate_text(paired, factor, true);
@@ -304,10 +313,12 @@ class SweepComparison {
         marks_.use('U', "unpaired: the difference omits seeds for which only one design has a value");
       }
       compared = true;
+
       if (paired.mean != 0 && is_throughput(metric) && std::abs(paired.mean) < kSimilarShare * estimate.mean &&
           all_keep_up(group, column))
         similar_throughputs_.insert({group, column});
     }
+
     if (present) rows.push_back(std::move(means));
     if (compared) rows.push_back(std::move(differences));
   }
@@ -353,6 +364,7 @@ class SweepComparison {
     const std::size_t rows_each = groups_.size() * designs_.size();
     TextRows rows{{statistics_.label(across_, plan_.paths)}};
     rows.front().insert(rows.front().end(), columns_.begin(), columns_.end());
+
     for (; !further_.empty() && rows.size() + rows_each <= kRowsMax; further_.erase(further_.begin())) {
       const MetricSamples& metric = *further_.front();
       const auto [unit, factor] = metric.display_unit();
@@ -402,6 +414,7 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
   const int decimals = half > 0 ? std::min(decimals_for(half, 2), decimals_for(std::max(std::abs(mean), half), 4))
                        : std::abs(mean - std::round(mean)) <= 1e-12 * std::abs(mean) ? 0
                                                                                      : decimals_for(mean, 4);
+
   std::string text = fmt::format("{}{:.{}f}", with_sign && mean > 0 ? "+" : "", mean, decimals);
   if (estimate.half_width)
     text += fmt::format(" ± {:.{}f}", half, half > 0 ? decimals : 0);
@@ -412,6 +425,7 @@ std::string estimate_text(const PointEstimate& estimate, double factor, bool wit
 
 ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where) {
   if (names_its_metrics(plan)) return SweepComparison(SweepSummary(store, plan, where)).compare();
+
   // The sweep has stored all numbers under their paths. Messages per unit are counted only on request, so their total
   // gets a table.
   auto presentation =
@@ -425,6 +439,7 @@ ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const W
     entry["optional"] = figure.name != "messages_sent" && (spec == defaults.end() || spec->optional);
     presentation["metrics"].push_back(std::move(entry));
   }
+
   SweepPlan shown = plan;
   shown.presentation = json_line(presentation);
   const SweepSummary summary(store, shown, where, paths);

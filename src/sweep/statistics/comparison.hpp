@@ -20,7 +20,8 @@ struct ComparedPoints : CaptionedTables {
 /// The result has no tables if no selected run has a metric.
 ComparedPoints compare_points(const Store& store, const SweepPlan& plan, const Where& where);
 
-/// `12.3 ± 1.4`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. `factor` is the size of the unit to show.
+/// Returns `12.3 ± 1.4`, or `96.7 [83.3, 99.4]` if the interval is not symmetric. `factor` is the size of the unit to
+/// show.
 std::string estimate_text(const PointEstimate& estimate, double factor, bool with_sign);
 
 /// The same means, intervals and marks for one point, with a row for each metric. The values are those of point 0.

@@ -29,6 +29,7 @@ std::string with_fault_marks(const Campaign& campaign) {
   constexpr std::size_t kMarkedPointsMax = 1000;
   const Sweep& sweep = campaign.sweep;
   if (std::ranges::count(sweep.metrics, MetricShape::steps, &MetricSpec::shape) == 0) return sweep.presentation;
+
   auto presentation = parse_json<nlohmann::ordered_json>(sweep.presentation);
   for (std::size_t point = 0; point < std::min(sweep.points.size(), kMarkedPointsMax); point++)
     if (const Loaded loaded = campaign.load(point, 0); loaded.scenario)

@@ -14,7 +14,7 @@ namespace conclave {
 namespace {
 
 constexpr double kIntervalConfidence = 0.95;
-constexpr double kNormalQuantile = 1.959963984540054;  ///< of 97.5%
+constexpr double kNormalQuantile = 1.959963984540054;  ///< the 97.5% quantile
 
 PointEstimate with_interval(PointEstimate estimate, double low, double high) {
   return {estimate.values, estimate.mean, std::nullopt, ConfidenceInterval{low, high}};
@@ -36,7 +36,8 @@ std::vector<double> centred_ranks(const std::vector<double>& values) {
 
 PointEstimate mean_estimate(const std::vector<double>& values) {
   if (values.size() < 2) return {values.size(), values.empty() ? 0 : values.front()};
-  const bool all_equal = std::ranges::min(values) == std::ranges::max(values);  // then without rounding noise
+  // equal values must give no rounding noise
+  const bool all_equal = std::ranges::min(values) == std::ranges::max(values);
   const auto [mean, half] = all_equal ? MeanEstimate{values.front(), 0} : estimate_mean(values, kIntervalConfidence);
   return {values.size(), mean, half, ConfidenceInterval{mean - half, mean + half}};
 }
@@ -51,6 +52,7 @@ PointEstimate bounded_mean_estimate(const std::vector<double>& values, double wh
 PointEstimate share_estimate(const std::vector<double>& values, double whole) {
   const PointEstimate plain = mean_estimate(values);
   if (!plain.interval) return plain;
+
   const auto count = static_cast<double>(values.size());
   const double share = plain.mean / whole, added = kNormalQuantile * kNormalQuantile / count;
   const double centre = (share + added / 2) / (1 + added);
@@ -61,6 +63,7 @@ PointEstimate share_estimate(const std::vector<double>& values, double whole) {
 PointEstimate share_difference_estimate(const std::vector<double>& differences, double whole) {
   const PointEstimate plain = mean_estimate(differences);
   if (!plain.interval) return plain;
+
   const auto gained = static_cast<double>(std::ranges::count(differences, whole)) + 0.5;
   const auto lost = static_cast<double>(std::ranges::count(differences, -whole)) + 0.5;
   const auto pairs = static_cast<double>(differences.size() + 2);
@@ -87,9 +90,11 @@ PointEstimate rank_correlation(const std::vector<double>& first, const std::vect
     yy += y[i] * y[i];
   }
   if (xx == 0 || yy == 0) return {};
+
   const double rho = std::clamp(xy / std::sqrt(xx * yy), -1.0, 1.0);
   const PointEstimate estimate{x.size(), rho};
   if (x.size() <= 3 || std::abs(rho) == 1) return estimate;
+
   // The variance is that of Bonett and Wright.
   const double half = kNormalQuantile * std::sqrt((1 + rho * rho / 2) / static_cast<double>(x.size() - 3));
   return with_interval(estimate, std::tanh(std::atanh(rho) - half), std::tanh(std::atanh(rho) + half));

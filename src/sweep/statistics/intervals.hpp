@@ -14,21 +14,21 @@ struct ConfidenceInterval {
 
 struct PointEstimate {
   std::size_t values = 0;
-  double mean = 0;                               ///< or the median, or the coefficient
-  std::optional<double> half_width{};            ///< if the interval is symmetric
+  double mean = 0;                               ///< the mean, the median, or the correlation coefficient
+  std::optional<double> half_width{};            ///< set if the interval is symmetric
   std::optional<ConfidenceInterval> interval{};  ///< nothing if there are too few values
 };
 
-/// Student's t.
+/// The mean, with Student's t interval.
 PointEstimate mean_estimate(const std::vector<double>& values);
-/// Student's t, cut off at 0 and at `whole` if all values lie between these.
+/// The mean, with Student's t interval cut off at 0 and at `whole` if all values lie between these.
 PointEstimate bounded_mean_estimate(const std::vector<double>& values, double whole);
 /// The mean of values that can only be 0 or `whole`, with Wilson's score interval.
 PointEstimate share_estimate(const std::vector<double>& values, double whole);
 /// The mean of paired differences between shares that are 0 or `whole`, with the interval of Agresti and Min, which
 /// adds half a pair to each of the four combinations.
 PointEstimate share_difference_estimate(const std::vector<double>& differences, double whole);
-/// The interval lies between two of the values, and needs 6 of them.
+/// The median. Its interval lies between two of the values, and needs 6 of them.
 PointEstimate median_estimate(std::vector<double> values);
 /// Spearman's coefficient, with an interval by Fisher's transformation. It has no values if either list is constant.
 /// Requires lists of equal length.

@@ -37,6 +37,7 @@ class LimitBisection {
     for (std::size_t part = 0; part <= kScannedParts; part++) successes(scanned(part));
     limit_.finished = !is_waiting_;
     if (is_waiting_) return;
+
     const auto needed = static_cast<std::size_t>(std::max(1.0, std::ceil(share * static_cast<double>(runs) - 1e-9)));
     const std::optional<std::size_t> many = convincing_successes(runs, share);
     const std::optional<std::size_t> misses = convincing_successes(runs, 1 - share);
@@ -46,6 +47,7 @@ class LimitBisection {
     const std::size_t plausible_end = misses ? end_of_values_with(plausible) : points_.size();
     limit_.finished = !is_waiting_;
     if (is_waiting_) return;
+
     if (end > 0) limit_.found = points_[end - 1];
     if (safe_end > 0) limit_.safe = points_[safe_end - 1];
     if (plausible_end < points_.size()) limit_.beyond = points_[plausible_end];
@@ -70,6 +72,7 @@ class LimitBisection {
     while (part > 0 && successes_.at(scanned(part - 1)) < least) part--;
     if (part == 0) return 0;
     if (part > kScannedParts) return points_.size();
+
     std::size_t good = scanned(part - 1), bad = scanned(part);
     while (bad - good > 1) {
       const std::size_t middle = (good + bad) / 2;
@@ -84,7 +87,7 @@ class LimitBisection {
   const std::vector<std::size_t>& points_;
   const MetRuns& met_;
   std::map<std::size_t, std::size_t> successes_;  ///< by position
-  bool is_waiting_ = false;                       ///< for runs
+  bool is_waiting_ = false;                       ///< a needed point still lacks runs
 };
 
 }  // namespace
@@ -98,12 +101,14 @@ std::vector<Limit> find_limits(const SweepPlan& plan, const MetRuns& met) {
   std::vector<Limit> limits;
   if (!plan.limit) return limits;
   const LimitRule& rule = *plan.limit;
+
   std::vector<double> hardness;
   hardness.reserve(plan.points.size());
   for (const Point& point : plan.points) {
     const std::string* value = point.find(rule.parameter);
     hardness.push_back(parse_quantity(value ? *value : "").value_or(Quantity{}).number() * (rule.lowest ? -1 : 1));
   }
+
   const std::vector<std::size_t> all = all_points(plan.points.size());
   for (PointSelection::Group& group : PointSelection{plan.points, plan.paths, all}.groups({rule.parameter})) {
     std::ranges::stable_sort(group.points, {}, [&](std::size_t point) { return hardness[point]; });
@@ -144,11 +149,13 @@ std::vector<std::string> limit_remarks(const SweepPlan& plan, const std::vector<
                                     short_parameter_name(path, plan.paths),
                                     short_parameter_name(limit_rule_in(plan).parameter, plan.paths)));
   }
+
   for (const Limit& limit : limits)
     if (limit.dip)
       remarks.push_back(fmt::format("the response{}{} is not monotonic: {} misses the target, but {} meets it",
                                     limit.group.name.empty() ? "" : " of ", limit.group.name,
                                     searched_value(plan, limit.dip), searched_value(plan, limit.found)));
+
   if (std::ranges::none_of(limits, [](const Limit& each) { return each.finished && !(each.safe && each.beyond); }))
     return remarks;
   const double share = limit_rule_in(plan).share, extreme = std::max(share, 1 - share);

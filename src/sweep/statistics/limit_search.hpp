@@ -4,6 +4,12 @@
 // It first tries five values, and then bisects above the hardest of them that meets the target. Two further bisections
 // find the ends of the 95% confidence interval: the last value at which significantly more than the share of the runs
 // meet the target, and the first at which significantly fewer do. All three share their first steps.
+//
+// The candidates are an ordinary parameter, and every point that runs gets all seeds. So the resolution is that of the
+// grid, and a search cannot be divided into shards. Points that are created during the search would change the plan in
+// the database and in journals. A separate bisection for each seed needs fewer runs, but leaves each point with a
+// biased sample of the seeds, whose means would mislead. A fitted response curve assumes a shape that a queue near its
+// capacity does not have.
 #pragma once
 
 #include <cstddef>
@@ -20,11 +26,11 @@ namespace conclave {
 /// The limit of one design. Its members are numbers of points.
 struct Limit {
   PointSelection::Group group;       ///< its points go from the easiest value to the hardest
-  std::vector<std::size_t> tried{};  ///< those that the search has needed so far
+  std::vector<std::size_t> tried{};  ///< the points that the search has needed so far
   bool finished = false;
   std::optional<std::size_t> found{};   ///< nothing if no value meets the target
   std::optional<std::size_t> safe{};    ///< the easier end of the interval, if one was found
-  std::optional<std::size_t> beyond{};  ///< the harder end
+  std::optional<std::size_t> beyond{};  ///< the harder end of the interval, if one was found
   std::optional<std::size_t> dip{};     ///< an easier value than `found` that clearly misses the target
 
   /// The most points that the search can need.
@@ -34,7 +40,7 @@ struct Limit {
 /// The number of a point's runs that meet the target; nothing until all its repetitions are done.
 using MetRuns = std::function<std::optional<std::size_t>(std::size_t point)>;
 
-/// One for each combination of the other parameters; none if the plan has no `limit`.
+/// Returns a limit for each combination of the other parameters; none if the plan has no `limit`.
 std::vector<Limit> find_limits(const SweepPlan& plan, const MetRuns& met);
 
 /// For example `highest rate at which 90% of the runs pass with p99 < 100ms`. Requires a `limit`.

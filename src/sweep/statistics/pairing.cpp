@@ -25,6 +25,7 @@ bool PairingCheck::wants(const Point& point) const {
 void PairingCheck::add(const Point& point, const Roster& roster) {
   for (const Point::Parameter& parameter : point.parameters)
     if (is_group_size(parameter)) sizes_[parameter.path].insert(parameter.value);
+
   for (const Group& group : roster.groups()) {
     const std::uint64_t key = roster.random_key(group.agents.first);
     if (keys_.try_emplace(group.name, key).first->second == key || !note_.empty()) continue;

@@ -18,7 +18,7 @@ class PairingCheck {
   /// Whether the point has a group size that add() should see. Two values of each parameter are enough.
   bool wants(const Point& point) const;
   void add(const Point& point, const Roster& roster);
-  /// For the user; empty if the points seen so far are paired.
+  /// The note for the user; empty if the points seen so far are paired.
   const std::string& note() const { return note_; }
 
  private:

@@ -52,6 +52,7 @@ std::vector<PointSelection::Group> PointSelection::groups(const std::vector<std:
   given.push_back(design);
   std::vector<std::string> telling = free_parameters(given);
   if (std::ranges::count(varying, design) == 0) telling.insert(telling.begin(), design);
+
   std::vector<Group> found;
   std::map<std::string, std::size_t> positions;
   for (const std::size_t point : numbers) {
@@ -60,6 +61,7 @@ std::vector<PointSelection::Group> PointSelection::groups(const std::vector<std:
     if (added) found.push_back({std::move(shared), {}, {}});
     found[position->second].points.push_back(point);
   }
+
   for (Group& group : found)
     for (const auto& [path, value] : group.shared.parameters)
       group.name += fmt::format("{}{}{}", group.name.empty() ? "" : ", ",

@@ -1,4 +1,4 @@
-// Which points of a sweep belong together: those that differ only in certain parameters.
+// Groups the points of a sweep that differ only in certain parameters.
 #pragma once
 
 #include <string>
@@ -19,11 +19,11 @@ struct PointSelection {
 
   /// The number of different combinations of these parameters.
   std::size_t combinations(const std::vector<std::string>& parameters) const;
-  /// The parameters that neither the given ones nor earlier ones determine, as they do zipped and derived ones.
+  /// The parameters that neither the given ones nor earlier ones determine. That leaves out zipped and derived ones.
   std::vector<std::string> free_parameters(std::vector<std::string> given) const;
 
   struct Group {
-    Point shared;  ///< the values that tell it from the other groups
+    Point shared;  ///< the values that distinguish it from the other groups
     std::vector<std::size_t> points;
     /// For example `PBFT, count = 7`; empty if it is the only group of a sweep without designs.
     std::string name;
@@ -32,7 +32,7 @@ struct PointSelection {
   std::vector<Group> groups(const std::vector<std::string>& varying) const;
 };
 
-/// 0 to `count` - 1.
+/// The numbers from 0 to `count` - 1.
 std::vector<std::size_t> all_points(std::size_t count);
 
 }  // namespace conclave

@@ -30,6 +30,7 @@ PointEstimate MetricSamples::at(std::size_t point) const {
   std::vector<double> values;
   if (const auto own = samples_.find(point); own != samples_.end())
     for (const auto& [seed, value] : own->second) values.push_back(value);
+
   if (median) return median_estimate(std::move(values));
   const std::optional<double> all = whole();
   if (!all) return mean_estimate(values);
@@ -52,8 +53,10 @@ PointEstimate MetricSamples::difference(std::size_t point, std::size_t baseline)
     if (other == others.end()) continue;
     differences.push_back(value - other->second);
   }
+
   if (median) return median_estimate(std::move(differences));
   if (binary && all > 0) return share_difference_estimate(differences, all);
+
   PointEstimate estimate = mean_estimate(differences);
   const bool of_shares = std::ranges::all_of(differences, [all](double each) { return std::abs(each) <= all; });
   if (!of_shares || !estimate.interval || (estimate.interval->low >= -all && estimate.interval->high <= all))
@@ -67,6 +70,7 @@ std::pair<std::string, double> MetricSamples::display_unit() const {
   using Scale = std::vector<std::pair<std::string, double>>;
   constexpr double kHoursFromNs = 1e13;  // as in rounded()
   if (share) return {"%", 0.01};
+
   std::vector<double> means;
   for (const auto& [point, samples] : samples_) {
     double sum = 0;
@@ -75,6 +79,7 @@ std::pair<std::string, double> MetricSamples::display_unit() const {
   }
   std::ranges::sort(means);
   const double typical = means.empty() ? 0 : means[means.size() / 2];
+
   for (const Scale& scale : {Scale{{"ns", 1}, {"µs", 1e3}, {"ms", 1e6}, {"s", 1e9}, {"h", 3600e9}},
                              Scale{{"B", 1}, {"kB", 1e3}, {"MB", 1e6}, {"GB", 1e9}}}) {
     const auto own = std::ranges::find(scale, unit, &Scale::value_type::first);
@@ -106,6 +111,7 @@ void PointStatistics::present(const SweepPlan& plan) {
   for (const auto& [path, name] : plan.entry_names)
     if (std::string& known = entry_names_.try_emplace(path, name).first->second; known != name) known.clear();
   if (plan.presentation.empty()) return;
+
   const auto presentation = parse_json<nlohmann::ordered_json>(plan.presentation);
   for (const auto& [path, text] : presentation.at("labels").items()) labels_.try_emplace(path, text.get<std::string>());
   for (const auto& each : presentation.at("metrics")) {
@@ -137,6 +143,7 @@ void PointStatistics::add(const RunRecord& run) {
     }
     samples.add(run.point, run.seed, metric.value);
   }
+
   caveats_.resize(std::max(caveats_.size(), run.point + 1));
   caveats_[run.point].add(stored_verdict(run));
 }

@@ -60,7 +60,7 @@ struct PointCaveats {
 
 class PointStatistics {
  public:
-  /// Takes the order and the labels of metrics and parameters. To be called before the plan's runs are added.
+  /// Takes the order and the labels of metrics and parameters. Call it before the plan's runs are added.
   void present(const SweepPlan& plan);
   void add(const RunRecord& run);
 
@@ -68,10 +68,10 @@ class PointStatistics {
   bool has_named_metrics() const { return !declared_.empty(); }
   /// The labels of the named metrics that have several values in each run.
   std::vector<std::string> series_labels() const;
-  /// Those that some run has: the named ones in their order, then with `all` the others by name.
+  /// The metrics that some run has: the named ones in their order, then with `all` the others by name.
   std::vector<const MetricSamples*> metrics(bool all) const;
   PointCaveats caveats(std::size_t point) const { return point < caveats_.size() ? caveats_[point] : PointCaveats{}; }
-  /// Of one of the parameters `paths`.
+  /// The label of one of the parameters `paths`.
   std::string label(const std::string& path, const std::vector<std::string>& paths) const;
 
  private:

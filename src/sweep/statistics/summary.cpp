@@ -30,6 +30,7 @@ std::map<std::size_t, std::size_t> baseline_points(const SweepPlan& plan, const 
   const std::string design = design_parameter(plan.paths);
   const std::string* first = points.empty() ? nullptr : plan.points[points.front()].find(design);
   if (!first) return baselines;
+
   for (const PointSelection::Group& group : PointSelection{plan.points, plan.paths, points}.groups({design})) {
     const std::string* own = plan.points[group.points.front()].find(design);
     for (std::size_t i = 1; i < group.points.size() && own && *own == *first; i++)
@@ -77,9 +78,11 @@ SweepSummary::SweepSummary(const Store& store, const SweepPlan& its_plan, const 
       std::erase_if(run.metrics, [&](const Metric& metric) { return std::ranges::count(only, metric.name) == 0; });
     statistics.add(run);
   });
+
   for (std::size_t point = 0; point < plan.points.size(); point++)
     if (where.has(plan.points[point], point)) points.push_back(point);
   limits = progress.limits(plan, where);
+
   // A selection takes whole searches, so it need not contain the point of a limit.
   std::set<std::size_t> unselected;
   for (const Limit& limit : limits)
@@ -111,6 +114,7 @@ SummaryJson SweepSummary::estimates_json(bool all) const {
                       {"saturated", caveats.saturated},
                       {"values", estimate.values}};
       put_estimate(row, "estimate", "", estimate);
+
       const bool compared = baseline != baselines.end();
       const PointEstimate paired = compared ? metric->difference(point, baseline->second) : PointEstimate();
       row["baseline"] = compared ? SummaryJson(baseline->second) : SummaryJson();

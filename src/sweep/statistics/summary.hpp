@@ -30,7 +30,8 @@ std::map<std::size_t, std::size_t> baseline_points(const SweepPlan& plan, const 
 /// A sweep that keeps all numbers of its runs has no summary in `sweep status --json`.
 bool names_its_metrics(const SweepPlan& plan);
 
-/// Of the runs that `where` selects. Borrows the plan. docs/reference/sweep-rules.md lists the keys of the JSON.
+/// Summarises the runs that `where` selects. Borrows the plan. docs/reference/sweep-rules.md lists the keys of the
+/// JSON.
 class SweepSummary {
  public:
   /// If `only` names metrics, the others are not kept.
@@ -45,7 +46,7 @@ class SweepSummary {
   const SweepPlan& plan;
   PointStatistics statistics;
   ProgressTally progress;
-  std::vector<std::size_t> points;  ///< the selected ones
+  std::vector<std::size_t> points;  ///< the selected points
   std::vector<Limit> limits;
 
  private:

@@ -17,6 +17,7 @@ bool is_verdict_metric(const std::string& path) {
 
 std::optional<double> verdict_metric(const nlohmann::json& results, const std::string& path) {
   if (path == "verdict") return results.at("verdict") == "pass" ? 1 : 0;
+
   const std::string list = path.substr(0, path.find('.'));
   std::optional<double> value;
   if (!results.contains(list)) return value;
@@ -35,11 +36,13 @@ std::optional<ResultAbsence> absence_of_verdict_metric(const std::string& path, 
   for (const ExpectedCheck& check : expect.checks) expected.push_back("checks." + check.name);
   for (const ExpectedValue& value : expect.values) expected.push_back(std::string(kValueExpectation) + value.path);
   if (expect.warnings) expected.emplace_back("warnings");
+
   std::vector<std::string> paths{"verdict"};
   for (const auto& check : scenario.checks) paths.push_back("checks." + check.name);
   if (scenario.strict) paths.emplace_back("checks.strict");
   if (!expected.empty()) paths.emplace_back("expectations");
   for (const std::string& name : expected) paths.push_back("expectations." + name);
+
   if (contains(paths, path)) return std::nullopt;
   return ResultAbsence{
       fmt::format("the scenario has no such {}", path.starts_with("checks") ? "check" : "statement in `expect`"),

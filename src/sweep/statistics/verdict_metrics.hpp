@@ -15,9 +15,9 @@
 namespace conclave {
 
 bool is_verdict_metric(const std::string& path);
-/// Nothing if the results have no such check or expectation.
+/// Returns nothing if the results have no such check or expectation.
 std::optional<double> verdict_metric(const nlohmann::json& results, const std::string& path);
-/// Why the scenario's runs lack it; nothing if they have it.
+/// Why the scenario's runs lack the metric; nothing if they have it.
 std::optional<ResultAbsence> absence_of_verdict_metric(const std::string& path, const Scenario& scenario);
 
 }  // namespace conclave

@@ -12,6 +12,7 @@ void KnownRuns::read_database(const std::filesystem::path& file) {
   if (!std::filesystem::exists(file, failed)) return;
   const Store store(file, Store::Access::read);
   if (!store.has_plan()) return;
+
   const SweepPlan stored = store.plan();
   plan_is_current_ = stored.provenance.campaign() == campaign_.plan.provenance.campaign() &&
                      stored.repetitions == campaign_.plan.repetitions && plan_difference(campaign_, stored).empty();
@@ -27,6 +28,7 @@ void KnownRuns::read_journals(const std::vector<std::filesystem::path>& files) {
     if (!journal.plan) continue;
     const Provenance& from = journal.plan->provenance;
     if (from.program != own.program || from.metrics != own.metrics) continue;
+
     for (RunRecord& run : journal.runs) {
       if (inputs_.changed(run.inputs)) continue;
       const auto point = from.content == own.content ? number_of(*journal.plan, run) : std::nullopt;
@@ -51,6 +53,7 @@ bool KnownRuns::add(RunRecord&& run) {
 std::optional<std::size_t> KnownRuns::number_of(const SweepPlan& plan, const RunRecord& run) {
   if (run.point >= plan.points.size()) return std::nullopt;
   if (&plan == head_.plan().get()) return run.point;
+
   const std::vector<Point>& points = campaign_.sweep.points;
   if (numbers_.empty())
     for (std::size_t i = 0; i < points.size(); i++) numbers_.emplace(points[i].key(), i);
@@ -75,6 +78,7 @@ bool mark_done(Schedule& schedule, const Campaign& campaign, const RunRecord& ru
 std::set<std::uint32_t> open_parts(const Campaign& campaign, const KnownRuns& known, std::uint32_t count, bool retry) {
   Schedule schedule(campaign.sweep, all_points(campaign.sweep.points.size()));
   for (const auto& [place, run] : known.runs()) mark_done(schedule, campaign, run, retry);
+
   std::set<std::uint32_t> open;
   while (open.size() < count) {
     const std::optional<SweepTask> task = schedule.next();

@@ -31,7 +31,7 @@ class KnownRuns {
   bool database_is_current() const { return plan_is_current_ && !journals_have_more_; }
   /// Whether journals have runs that are not part of this campaign.
   bool has_other_designs() const { return !of_other_designs_.empty(); }
-  /// The one of them with this RunRecord::resolved, or null.
+  /// The run of another campaign with this RunRecord::resolved, or null.
   const RunRecord* with_results_of(const std::string& resolved) const;
 
  private:
@@ -43,7 +43,7 @@ class KnownRuns {
   const Campaign& campaign_;
   const JournalHead head_;
   RunInputs inputs_;
-  std::map<std::string, std::size_t> numbers_;  ///< of the points, by Point::key(); filled on demand
+  std::map<std::string, std::size_t> numbers_;  ///< the points' numbers, by Point::key(); filled on demand
   std::map<std::pair<std::size_t, std::uint64_t>, RunRecord> runs_;
   std::map<std::string, RunRecord> of_other_designs_;  ///< by RunRecord::resolved
   bool plan_is_current_ = false;

@@ -28,11 +28,13 @@ SweepPlan united(const SweepPlan& earlier, const SweepPlan& later) {
   const bool larger = later.points.size() > earlier.points.size();
   SweepPlan plan = larger ? later : earlier;
   const SweepPlan& smaller = larger ? earlier : later;
+
   const PointNumbers present = numbered(plan.points);
   for (const Point& point : smaller.points)
     if (!present.contains(point.key())) plan.points.push_back(point);
   for (const std::string& path : smaller.paths)
     if (std::find(plan.paths.begin(), plan.paths.end(), path) == plan.paths.end()) plan.paths.push_back(path);
+
   const std::uint64_t first = std::min(earlier.provenance.first_seed, later.provenance.first_seed);
   const std::uint64_t end =
       std::max(earlier.provenance.first_seed + earlier.repetitions, later.provenance.first_seed + later.repetitions);
@@ -75,10 +77,12 @@ class JournalMerger {
     if (!chosen_ && store_.has_plan()) plan_ = std::make_shared<const SweepPlan>(store_.plan());
     if (!chosen_ && !journals_.empty())
       campaign_ = (plan_ ? plan_ : journals_.back().second.plan)->provenance.campaign();
+
     const std::shared_ptr<const SweepPlan> former = plan_;
     choose_plan();
     if (chosen_ && !plan_) result_.problems.push_back(fmt::format("no journal belongs to the campaign {}", campaign_));
     if (!plan_) return result_;
+
     if (plan_ != former) store_.plan(*plan_);
     store_runs(*plan_);
     result_.points = plan_->points.size();
@@ -111,6 +115,7 @@ class JournalMerger {
   void store_runs(const SweepPlan& plan) {
     RunInputs inputs(plan);
     if (chosen_) inputs.supersede_stale_runs(store_);
+
     PointNumbers numbers;
     for (auto& [file, journal] : journals_) {
       if (journal.plan->provenance.campaign() != campaign_) {

@@ -18,6 +18,7 @@ void list_inputs(const fs::path& base, const fs::path& name, std::set<fs::path>&
     names.insert(name);
     return;
   }
+
   for (fs::recursive_directory_iterator entry(base / name, failed), end; !failed && entry != end;
        entry.increment(failed)) {
     std::error_code dangling;
@@ -32,7 +33,7 @@ void list_inputs(const fs::path& base, const fs::path& name, std::set<fs::path>&
   if (failed) throw InputError(base / name, fmt::format("cannot list this folder: {}", failed.message()));
 }
 
-/// 0 for a file that cannot be read, which hash_input() reports.
+/// Returns 0 for a file that cannot be read, which hash_input() reports.
 std::uint64_t size_to_hash(const fs::path& file) {
   std::error_code failed;
   const std::uint64_t size = fs::file_size(file, failed);
@@ -55,6 +56,7 @@ std::string hash_declared_inputs(const Sweep& sweep) {
   const fs::path base = sweep.file.parent_path();
   std::set<fs::path> names;
   for (const std::string& name : sweep.inputs) list_inputs(base, name, names);
+
   std::uint64_t bytes = 0;
   for (const fs::path& name : names) {
     bytes += size_to_hash(base / name);
@@ -63,6 +65,7 @@ std::string hash_declared_inputs(const Sweep& sweep) {
                                                 "them; list a file with its checksum instead",
                                                 kHashedBytesMax >> 30));
   }
+
   std::string lines;
   for (const fs::path& name : names)
     lines += fmt::format("{} {}\n", name.string(), hash_input(base / name, name.string()).hash);

@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// Files that the `inputs` of a sweep may contain.
+/// The most files that the `inputs` of a sweep may contain.
 inline constexpr std::size_t kDeclaredInputsMax = 10'000;
 
 /// Size limit of a file that a sweep only hashes, such as a program, and of all `inputs` together.

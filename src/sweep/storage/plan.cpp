@@ -20,7 +20,7 @@ bool sets_seed(const std::string& setting) {
   return setting.starts_with("seed=");
 }
 
-/// Without the seed, which `--seed` gives.
+/// The point's `--set` options, without the seed, which `--seed` gives.
 std::string set_options(const SweepPlan& plan, const Point& point) {
   std::string options;
   for (const std::string& setting : plan.settings(point))
@@ -60,6 +60,7 @@ std::string SweepPlan::scenario_of(const Point& point) const {
   for (const Variant& variant : variants)
     if (!variant.scenario.empty() && variant.applies_to(point))
       return or_shipped(folder, variant.scenario).lexically_normal().string();
+
   const std::string* own = point.find(kScenarioPath);
   if (!own) return provenance.scenario;
   Diagnostics ignored;
@@ -90,6 +91,7 @@ std::vector<std::string> SweepPlan::stated_settings(const Point& point) const {
   for (const Variant& variant : variants)
     if (variant.applies_to(point))
       for (std::string& setting : variant.settings_at(point)) all.push_back(std::move(setting));
+
   for (const Point::Parameter& parameter : point.parameters) {
     const auto consumes = [&](const Variant& variant) {
       return variant.parameter == parameter.path || variant.uses(parameter.path);
@@ -115,6 +117,7 @@ std::vector<std::string> warnings_of_earlier_revision(const SweepPlan& plan, con
   if (std::any_of(settings.begin(), settings.end(), overrides_include))
     warnings.emplace_back("an earlier version ignored the override of `include`");
   if (plan.revision > 1) return warnings;
+
   const auto seed = std::find_if(settings.rbegin(), settings.rend(), sets_seed);
   if (seed != settings.rend() && *seed != fmt::format("seed={}", plan.provenance.first_seed))
     warnings.push_back(fmt::format("an earlier version ignored `{}` and ran seed {}", *seed, run.seed));

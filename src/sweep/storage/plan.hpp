@@ -40,16 +40,16 @@ struct SweepPlan {
   std::vector<std::string> fixed;  ///< the sweep's `set`; the oldest files do not have it
   std::vector<std::string> paths;
   std::vector<Point> points;
-  std::uint64_t repetitions = 0;  ///< maximum for a point; 0 in the oldest files, which do not have it
+  std::uint64_t repetitions = 0;  ///< the maximum for a point; 0 in the oldest files, which do not have it
   std::optional<StopRule> until;
   std::uint32_t repetitions_least = 0;  ///< repetitions before the stop rule applies
   int revision = kPlanRevision;
-  std::string folder{};              ///< of the sweep file, from which a parameter `scenario` starts
+  std::string folder{};              ///< the sweep file's folder, from which a parameter `scenario` starts
   std::vector<std::string> notes{};  ///< advice about the design as a whole
   std::vector<Variant> variants{};
   std::string presentation{};          ///< see sweep/design/presentation.hpp; earlier versions stored none
   std::vector<std::string> sampled{};  ///< as in Sweep; a part of `presentation`
-  std::optional<LimitRule> limit{};    ///< likewise
+  std::optional<LimitRule> limit{};    ///< a part of `presentation`
   EntryNames entry_names{};            ///< The names for labels. They are a part of `presentation`.
   HeldOverrides held{};
   std::vector<std::string> warnings{};  ///< These say why the design may mislead. They are a part of `presentation`.
@@ -64,13 +64,13 @@ struct SweepPlan {
 
   /// The seed of a point's first repetition.
   std::uint64_t first_seed(std::size_t point) const;
-  /// Nothing if the plan has no repetition of the point with this seed.
+  /// Returns nothing if the plan has no repetition of the point with this seed.
   std::optional<std::uint64_t> repetition_of(std::size_t point, std::uint64_t seed) const;
   /// Whether the run is one of the repetitions that the plan asks for.
   bool includes(const RunRecord& run) const { return repetition_of(run.point, run.seed).has_value(); }
   /// The `path=value` overrides of a point, with those of `set` and of its variants, in the order in which they apply.
   std::vector<std::string> stated_settings(const Point& point) const;
-  /// The same, followed by those of `hold`.
+  /// The overrides of stated_settings(), followed by those of `hold`.
   std::vector<std::string> settings(const Point& point) const;
 };
 

@@ -34,6 +34,7 @@ ProgramFiles::ProgramFiles(const Scenario& scenario) {
     for (const Value& word : words->items)
       if (fs::is_regular_file(word.text, failed)) arguments_[fs::canonical(word.text, failed)] = file_stamp(word.text);
   }
+
   on_program_opens_file = [this](const fs::path& file, bool for_writing) { note(file, for_writing); };
 }
 
@@ -45,9 +46,11 @@ void ProgramFiles::note(const fs::path& opened, bool for_writing) {
   traced_ = true;
   const fs::path file = (for_writing ? opened : source_of(opened)).lexically_normal();
   if (!belongs_to_user(file)) return;
+
   std::error_code failed;
   const fs::path canonical = fs::weakly_canonical(for_writing ? opened : source_of(opened), failed);
   if (failed || !belongs_to_user(canonical)) return;
+
   if (for_writing) {
     written_.insert(canonical);
   } else if (fs::is_regular_file(canonical, failed)) {

@@ -30,7 +30,7 @@ class ProgramFiles {
   void note(const std::filesystem::path& opened, bool for_writing);
   bool belongs_to_user(const std::filesystem::path& file) const;
 
-  std::filesystem::path folder_;  ///< of the scenario, canonical
+  std::filesystem::path folder_;  ///< the scenario's folder, canonical
   std::map<std::filesystem::path, FileStamp> read_;
   std::map<std::filesystem::path, FileStamp> arguments_;
   std::set<std::filesystem::path> written_;

@@ -29,7 +29,7 @@ class RunInputs {
  private:
   bool is_current(const RunInput& input);
 
-  std::filesystem::path folder_;  ///< of the scenario, canonical
+  std::filesystem::path folder_;  ///< the scenario's folder, canonical
   std::map<std::string, std::string> hashes_;
 };
 

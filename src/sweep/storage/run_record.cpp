@@ -19,9 +19,11 @@ void store_verdict(const RunVerdict& verdict, RunRecord& run) {
                                                       : name_of(verdict.status);
   run.reason = table_line(verdict.reason);
   if (!verdict.has_result()) return;
+
   run.verdict = verdict.status == RunStatus::passed ? "pass" : "fail";
   run.fingerprint = verdict.fingerprint;
   run.decisions_fingerprint = verdict.decisions_fingerprint;
+
   for (const CheckVerdict& check : verdict.checks)
     if (check.state != CheckState::holds)
       run.failed_checks.push_back({check.name, table_line(check.detail), table_line(check.reworded), check.state});

@@ -45,6 +45,7 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
                     "ones; to see those, name the database",
                     database.string(), difference, campaign.sweep.file.string(), program_name(),
                     shell_word(campaign.sweep.file.string())));
+
   stored.repetitions = campaign.plan.repetitions;
   stored.title = campaign.plan.title;
   if (converts_units(campaign.plan.presentation) && !converts_units(stored.presentation))
@@ -76,6 +77,7 @@ std::optional<SweepStatus> status_of_submission(const Campaign& campaign, const 
   const std::string hash = campaign.plan.provenance.campaign();
   const QueuedParts queued = queued_parts(submission, hash);
   if (queued.jobs.empty() && known.runs().empty() && is_of_another_build(campaign, database)) return std::nullopt;
+
   const std::set<std::uint32_t> open = open_parts(campaign, known, submission.parts, false);
   PartsStatus parts{.count = submission.parts,
                     .done = submission.parts - open.size(),

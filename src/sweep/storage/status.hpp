@@ -24,8 +24,8 @@ SweepPlan matching_plan(const Campaign& campaign, const Store& store, const std:
 struct PartsStatus {
   std::uint32_t count = 0;
   std::size_t done = 0, running = 0, waiting = 0;
-  std::set<std::uint32_t> lost;  ///< neither done nor queued
-  bool cancelled = false;        ///< by `sweep cancel`, which explains the lost ones
+  std::set<std::uint32_t> lost;  ///< the parts that are neither done nor queued
+  bool cancelled = false;        ///< `sweep cancel` has ended the jobs, which explains the lost parts
   bool edited = false;           ///< the sweep or an input has changed since the submission
   bool needs_merge = false;      ///< the database lacks finished runs, and no merge job is queued
 };
@@ -36,13 +36,13 @@ struct SweepStatus {
   std::vector<std::size_t> runs_of_point;
   std::size_t other_runs = 0;
   std::optional<PartsStatus> parts;
-  RunProgress progress{};  ///< of the selected points, with all their runs
+  RunProgress progress{};  ///< counts all runs of the selected points
 };
 
 SweepStatus status_of_database(const Store& store, const SweepPlan& plan, const Where& where);
 
 /// Also counts the runs in journals, and asks Slurm. Returns nothing if the jobs have ended and another build of the
-/// program has run them: only the database can tell then. Throws UserError.
+/// program has run them, because only the database has their state then. Throws UserError.
 std::optional<SweepStatus> status_of_submission(const Campaign& campaign, const std::filesystem::path& database,
                                                 const Submission& submission, const Where& where);
 

@@ -51,6 +51,7 @@ void WriterLock::lock_name(const std::filesystem::path& database) {
   std::error_code failed;
   std::filesystem::path real = std::filesystem::weakly_canonical(database, failed);
   if (failed) real = database;
+
   name_.number = open_for_lock(real.parent_path() / fmt::format(".{}.lock", real.filename().string()), 0666, database);
   if (::flock(name_.number, LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK) reject_file_system(database, errno);
@@ -58,6 +59,7 @@ void WriterLock::lock_name(const std::filesystem::path& database) {
     static_cast<void>(!::read(name_.number, process.data(), process.size() - 1));
     reject_second_writer(database, process.data());
   }
+
   const std::string own = fmt::format("{}", ::getpid());
   static_cast<void>(!::ftruncate(name_.number, 0));
   static_cast<void>(!::write(name_.number, own.data(), own.size()));
@@ -71,6 +73,7 @@ void WriterLock::lock_file(const std::filesystem::path& database) {
   range.l_whence = SEEK_SET;
   range.l_start = kWriterByte;
   range.l_len = 1;
+
   if (::fcntl(file_.number, F_OFD_SETLK, &range) == 0) return;
   if (errno == EAGAIN || errno == EACCES) reject_second_writer(database, {});
   reject_file_system(database, errno);
