@@ -144,7 +144,8 @@ class SettingRanker {
       done_++;
       statistics_.add(run);
       ChangeRuns& runs = runs_at(plan.points[run.point]);
-      (plan.repetition_of(0, run.seed) ? runs.first : runs.fresh).emplace(run.seed, run);
+      RunsBySeed& by_seed = plan.repetition_of(0, run.seed) ? runs.first : runs.fresh;
+      by_seed.emplace(run.seed, run);
     });
 
     for (const RankingJson& metric : presentation_.at("metrics"))

@@ -294,8 +294,12 @@ void confine_to_range(VariedSetting& setting, const ScenarioText& scenario, cons
       for (std::uint64_t middle = std::midpoint(valid, invalid); middle != valid;
            middle = std::midpoint(valid, invalid)) {
         const std::string value = text(Quantity{range->low.kind, middle * unit});
-        (is_accepted(value) ? valid : invalid) = middle;
-        if (valid == middle) found = value;
+        if (is_accepted(value)) {
+          valid = middle;
+          found = value;
+        } else {
+          invalid = middle;
+        }
       }
     }
     if (found) setting.other_values.push_back(*found);

@@ -78,7 +78,11 @@ class LimitBisection {
       const std::size_t middle = (good + bad) / 2;
       const std::optional<std::size_t> count = successes(middle);
       if (!count) break;
-      (*count >= least ? good : bad) = middle;
+      if (*count >= least) {
+        good = middle;
+      } else {
+        bad = middle;
+      }
     }
     return bad;
   }

@@ -27,8 +27,10 @@ void store_verdict(const RunVerdict& verdict, RunRecord& run) {
   for (const CheckVerdict& check : verdict.checks)
     if (check.state != CheckState::holds)
       run.failed_checks.push_back({check.name, table_line(check.detail), table_line(check.reworded), check.state});
-  for (const RunAdvisory& advisory : verdict.advisories)
-    (advisory.level == AdvisoryLevel::note ? run.notes : run.warnings).push_back(table_line(advisory.text));
+  for (const RunAdvisory& advisory : verdict.advisories) {
+    auto& texts = advisory.level == AdvisoryLevel::note ? run.notes : run.warnings;
+    texts.push_back(table_line(advisory.text));
+  }
   for (const ExpectationResult& missed : verdict.missed_expectations())
     run.missed_expectations.push_back({missed.name, {table_line(missed.detail())}});
 }
