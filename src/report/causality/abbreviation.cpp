@@ -10,7 +10,7 @@ namespace {
 
 /// Values up to this size are kept even beyond the limit: names, numbers and digests.
 constexpr std::size_t kSmallValueBytes = 40;
-/// Bytes beyond the limit from which members are left out.
+/// Members are left out from this many bytes beyond the limit on.
 constexpr std::size_t kOverrunBytes = 256;
 
 /// `end` is the size of `out` at which the limit is reached.
@@ -23,6 +23,7 @@ void abbreviate_members(std::string_view object, std::size_t end, std::string& o
       separator = ',';
       break;
     }
+
     out.append("\"").append(fields.key()).append("\":");
     const std::string_view value = fields.value();
     // One value may take half of what is left, so that later ones have room.

@@ -22,7 +22,7 @@ constexpr std::size_t kManyTextBytes = std::size_t{24} << 20;
 /// Records whose lists the report reads.
 constexpr std::string_view kWholeRecords[] = {"bundles_begun", "bundle_agreed", "certified"};
 
-/// What programs write to each other is one kind of record. People know it by the type that stands in it.
+/// All messages between programs are one kind of record. Users know them by the `type` in their body.
 constexpr std::string_view kProgramMessage = "node_message";
 
 /// The kind of the innermost message in a body of this kind.
@@ -45,19 +45,22 @@ CausalEventsBuilder::CausalEventsBuilder(std::uint32_t agents) : agents_(agents)
 
 void CausalEventsBuilder::add(CausalTraceRow& row, std::string_view subject, std::string_view text) {
   if (events_.rows.size() >= kNoRow) throw UserError("the trace is too long for a report");
+
   row.text_begin = events_.texts.size();
   if (!text.empty()) text = keep_text(row, subject, text);
   row.subject = number_of(row.kind == EventKind::sent ? innermost_kind(subject, text) : subject);
   find_cause(row);
+
   const bool is_injection = row.kind == EventKind::emitted && subject == FaultInjected::kName;
   if (is_injection) note_fault(row, text);
   if (is_injection || row.kind == EventKind::stopped || row.kind == EventKind::restarted)
     events_.process_faults.push_back(static_cast<std::uint32_t>(events_.rows.size()));
+
   note_downtime(row);
   events_.rows.push_back(row);
 }
 
-/// When messages take no time, an arrival stands before its departure: it finds its cause at the end.
+/// If messages take no time, an arrival can come before its departure in the trace. Its cause is then linked here.
 CausalEvents CausalEventsBuilder::finish() && {
   for (const std::uint32_t at : early_)
     if (CausalTraceRow row = events_.rows[at]; link(row)) events_.rows.replace(at, row);
@@ -75,6 +78,7 @@ std::string_view CausalEventsBuilder::keep_text(CausalTraceRow& row, std::string
     append_abbreviated(text, limit, abbreviated_);
     text = abbreviated_;
   }
+
   events_.texts.append(text);
   row.text_size = static_cast<std::uint32_t>(text.size());
   return text;
@@ -85,6 +89,7 @@ std::uint32_t CausalEventsBuilder::number_of(std::string_view name) {
   std::uint32_t& recent =
       recent_numbers_[(name.size() * 31 + static_cast<unsigned char>(name.back())) % recent_numbers_.size()];
   if (events_.names[recent] == name) return recent;
+
   auto found = numbers_.find(name);
   if (found == numbers_.end()) {
     found = numbers_.emplace(name, events_.names.size()).first;
@@ -93,7 +98,7 @@ std::uint32_t CausalEventsBuilder::number_of(std::string_view name) {
   return recent = found->second;
 }
 
-/// Also remembers what the row may lead to.
+/// Sets the row's cause, and remembers the row as a possible cause of later ones.
 void CausalEventsBuilder::find_cause(CausalTraceRow& row) {
   const auto at = static_cast<std::uint32_t>(events_.rows.size());
   AgentState& state = agents_[row.agent];
@@ -103,6 +108,7 @@ void CausalEventsBuilder::find_cause(CausalTraceRow& row) {
   } else if (state.last_input != kNoRow && !row.input()) {
     row.cause = state.last_input;
   }
+
   if (row.kind == EventKind::sent) {
     state.has_gaps = state.has_gaps || row.message != state.sent.size();
     state.sent.push_back({at, row.subject});
@@ -110,8 +116,8 @@ void CausalEventsBuilder::find_cause(CausalTraceRow& row) {
   if (row.input()) state.last_input = at, state.last_input_ignored = false;
 }
 
-/// False if the message has not left yet. An agent numbers its messages in the order in which they leave, and mostly
-/// without gaps.
+/// Links an arrival to its departure. Returns false if the message has not left yet. An agent numbers its messages in
+/// the order in which they leave, and mostly without gaps.
 bool CausalEventsBuilder::link(CausalTraceRow& arrival) const {
   const std::vector<SentMessage>& sent = agents_[arrival.peer].sent;
   std::size_t rank = arrival.message;
@@ -120,6 +126,7 @@ bool CausalEventsBuilder::link(CausalTraceRow& arrival) const {
     rank = static_cast<std::size_t>(std::ranges::lower_bound(sent, arrival.message, {}, number_of_sent) - sent.begin());
     if (rank < sent.size() && number_of_sent(sent[rank]) != arrival.message) return false;
   }
+
   if (rank >= sent.size()) return false;
   arrival.cause = sent[rank].row;
   arrival.subject = sent[rank].subject;
@@ -130,6 +137,7 @@ void CausalEventsBuilder::note_fault(const CausalTraceRow& row, std::string_view
   std::vector<std::string>& behaviours = events_.behaviours[row.agent];
   const std::string_view behaviour = LineFields::find_text(text, "behaviour");
   if (std::ranges::find(behaviours, behaviour) == behaviours.end()) behaviours.emplace_back(behaviour);
+
   const FaultEffect effect = effect_of(LineFields::find_text(text, "what"));
   if (effect == FaultEffect::crashed) agents_[row.agent].crash = row.faults;
   if (is_process_restart(effect)) agents_[row.agent].crash.reset();

@@ -18,7 +18,7 @@ struct CausalEvents {
   CausalRows rows;
   std::vector<std::string> names{""};
   PackedTexts texts;
-  std::vector<std::vector<std::string>> behaviours;  ///< by agent: those that have injected a fault
+  std::vector<std::vector<std::string>> behaviours;  ///< by agent: the behaviours that have injected a fault
   std::vector<std::uint32_t> process_faults;         ///< See CausalTrace::process_faults().
 
   void members(auto& each) { each(rows), each(names), each(texts), each(behaviours), each(process_faults); }
@@ -55,9 +55,9 @@ class CausalEventsBuilder {
 
   CausalEvents events_;
   std::vector<AgentState> agents_;
-  std::vector<std::uint32_t> early_;  ///< arrivals that stand before their departures
+  std::vector<std::uint32_t> early_;  ///< arrivals that come before their departures in the trace
   std::map<std::string, std::uint32_t, std::less<>> numbers_;
-  std::array<std::uint32_t, 256> recent_numbers_{};  ///< by a hash of the name
+  std::array<std::uint32_t, 256> recent_numbers_{};  ///< a cache of `numbers_`, indexed by a hash of the name
   std::string abbreviated_;
 };
 

@@ -33,6 +33,7 @@ void CausalRows::store(std::size_t position, const CausalTraceRow& row) {
     faults = fault_numbers_.try_emplace({row.faults.begin(), row.faults.end()}, fault_sets_.size()).first->second;
     if (faults == fault_sets_.size()) fault_sets_.push_back(row.faults);
   }
+
   const std::array<std::uint64_t, kFields> values{static_cast<std::uint64_t>(row.time_ns),
                                                   row.number,
                                                   row.message,
@@ -66,6 +67,7 @@ CausalRows::Page CausalRows::packed(const Page& wide) {
   const auto value = [bytes = wide.bytes.data()](std::size_t row, std::size_t field) {
     return word_at(bytes + row * kWideStride + kWordBytes * field);
   };
+
   Page page;
   std::size_t bits = 0;
   for (std::size_t i = 0; i < kFields; i++) {
@@ -78,6 +80,7 @@ CausalRows::Page CausalRows::packed(const Page& wide) {
                       static_cast<std::uint8_t>(bits % 8)};
     bits += width;
   }
+
   const std::size_t stride = page.stride = (bits + 7) / 8;
   page.bytes.resize(kPageRows * stride + kWordBytes);
   for (std::size_t i = 0; i < kFields; i++) {

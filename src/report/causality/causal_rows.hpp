@@ -19,25 +19,27 @@ namespace conclave {
 /// An event of the trace.
 struct CausalTraceRow {
   std::int64_t time_ns = 0;
-  std::uint64_t number = 0;  ///< of the agent's events
-  std::uint64_t message =
-      0;                     ///< sent, delivered, dropped: the sender's number; else the number of request, timer, work
-  std::uint64_t amount = 0;  ///< sent: bytes; delivered: held back by links, in ns; timer: its name; worked: 1 if done
-  std::uint64_t text_begin = 0;  ///< of the body or the record
+  std::uint64_t number = 0;  ///< its position among the agent's events
+  /// The sender's number for a message, or else the number of the request, timer or work.
+  std::uint64_t message = 0;
+  /// The bytes of a sent message, the delay that links added to a delivered one in ns, the name of a timer, or 1 for
+  /// work that completed.
+  std::uint64_t amount = 0;
+  std::uint64_t text_begin = 0;  ///< where the text of the body or the record begins
   std::uint32_t text_size = 0;
   std::uint32_t agent = 0;
-  std::uint32_t peer = 0;     ///< the other end of a message; kNobody's number when many
+  std::uint32_t peer = 0;     ///< the other end of a message; kNobody's number if there are several
   std::uint32_t subject = 0;  ///< position in names()
-  std::uint32_t cause = 0;    ///< the row that led to it; its own when none did
+  std::uint32_t cause = 0;    ///< the row that led to it; its own row if none did
   EventKind kind{};
-  std::uint8_t reason = 0;  ///< of `dropped`: a DropReason, or kDropReasons if ignored()
-  std::uint8_t copy = 0;    ///< of an arrival: 0 the message itself
+  std::uint8_t reason = 0;  ///< for `dropped`: a DropReason, or kDropReasons if ignored()
+  std::uint8_t copy = 0;    ///< for an arrival: 0 for the message itself, and higher for duplicates
   FaultSources faults{};    ///< if ignored(), those of the crash
 
   bool arrival() const { return kind == EventKind::delivered || kind == EventKind::dropped; }
   /// The trace has it as delivered, but its receiver had crashed.
   bool ignored() const { return kind == EventKind::dropped && reason == kDropReasons; }
-  /// Whether the agent reacts to it, and not the other way round.
+  /// Whether the event is an input of the agent, rather than an output or a loss.
   bool input() const { return kind != EventKind::sent && kind != EventKind::emitted && kind != EventKind::dropped; }
 };
 
@@ -117,7 +119,7 @@ class CausalRows {
 
   std::size_t size_ = 0;
   std::vector<Page> pages_;             ///< the last one is wide
-  std::optional<std::size_t> widened_;  ///< and so is this one
+  std::optional<std::size_t> widened_;  ///< the only other page that is wide
   std::vector<FaultSources> fault_sets_{FaultSources()};
   std::map<std::vector<std::uint16_t>, std::size_t> fault_numbers_;  ///< positions in `fault_sets_`
 };

@@ -21,19 +21,20 @@ std::optional<Kind> find_name(std::string_view text, int kinds) {
   return std::nullopt;
 }
 
-/// What one line of a trace says.
+/// The fields of one line of a trace.
 class EventLine {
  public:
   explicit EventLine(std::string_view line) : complete_(line.ends_with('}')) {
     for (LineFields fields(line); fields.next();) read(fields, row_);
   }
 
-  /// False if the line is no event of so many agents.
+  /// Returns false if the line is no valid event of a run with this many agents.
   bool add_to(CausalEventsBuilder& builder, std::uint32_t agents) {
     const auto kind = find_name<EventKind>(kind_, kEventKinds);
     if (!complete_ || members_ < 3 || !kind || row_.agent >= agents) return false;
     row_.kind = *kind;
     if (row_.arrival() && row_.peer >= agents) return false;
+
     if (const auto reason = find_name<DropReason>(reason_, kDropReasons))
       row_.reason = static_cast<std::uint8_t>(*reason);
     builder.add(row_, row_.kind == EventKind::emitted ? LineFields::find_text(text_, "name") : subject_, text_);
@@ -85,6 +86,7 @@ CausalEvents read_causal_events(const std::filesystem::path& trace, std::uint32_
   LineReader lines(trace);
   std::string_view line;
   lines.next(line);  // the header
+
   CausalEventsBuilder builder(agents);
   while (lines.next(line))
     if (!EventLine(line).add_to(builder, agents)) lines.fail("damaged: it is no event");
@@ -106,6 +108,7 @@ CausalTrace::CausalTrace(const TraceReader& header, CausalEvents events)
   const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
   for (const auto& [kind, words] : phrases.items())
     if (words.is_string()) phrases_[kind] = words.get<std::string>();
+
   // The header does not list agents that a fault chooses during the run, or that restart with their state.
   for (const AgentId id : AgentRange{agent(0), roster_.size()})
     if (roster_.honest(id) || (roster_.truthful(id) && header.suspects().contains(id)))

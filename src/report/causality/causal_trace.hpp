@@ -1,5 +1,5 @@
-// A whole trace in memory, with what caused what. A row is small; the text of bodies and records stands beside the
-// rows, and is abbreviated if it is large.
+// A whole trace in memory, with the cause of each event. A row is small; the text of bodies and records is stored apart
+// from the rows, and is abbreviated if it is large.
 #pragma once
 
 #include <cstddef>
@@ -34,15 +34,16 @@ class CausalTrace {
   /// False for a trace of a release whose events did not name their faults.
   bool names_sources() const { return names_sources_; }
   const CausalRows& rows() const { return events_.rows; }
-  /// Kinds of messages and names of records; the first is empty. An envelope goes by the message inside it.
+  /// The kinds of messages and the names of records; the first is empty. An envelope has the kind of the message inside
+  /// it.
   const std::vector<std::string>& names() const { return events_.names; }
   const std::string& subject(const CausalTraceRow& row) const { return names()[row.subject]; }
   /// The phrase that the header has for the kind of an emitted record; empty if it has none.
   std::string_view phrase(const CausalTraceRow& row) const;
-  /// The body of a message or an emitted record, as JSON; that of an arrival is where it was sent.
+  /// The body of a message or an emitted record, as JSON. An arrival has the body of its departure.
   std::string_view text(const CausalTraceRow& row) const;
-  /// The same, valid only until the next glance() or effect(). Use it in a pass over all rows, because text() keeps
-  /// the texts around the row unpacked.
+  /// Like text(), but valid only until the next glance() or effect(). Use it in a pass over all rows, because text()
+  /// keeps the texts around the row unpacked.
   std::string_view glance(const CausalTraceRow& row) const;
   /// What the row does to its agent's process.
   FaultEffect effect(const CausalTraceRow& row) const;

@@ -12,10 +12,10 @@ namespace conclave {
 
 namespace {
 
-/// The header of a trace, and then the CausalEvents.
+/// This file holds the header of a trace, and then the CausalEvents.
 constexpr std::string_view kPackedEventsFile = "packed_events";
 
-/// Only the fields that TraceWriter writes for this kind of event.
+/// Sets only the fields that TraceWriter writes for this kind of event.
 CausalTraceRow row_of_event(const Event& event) {
   CausalTraceRow row{.time_ns = nanoseconds(event.time),
                      .number = event.number,
@@ -72,6 +72,7 @@ CausalTrace packed_trace(const std::filesystem::path& folder) {
   std::ifstream in(folder / kPackedEventsFile, std::ios::binary);
   in.exceptions(std::ios::failbit | std::ios::badbit);
   in.ignore(std::numeric_limits<std::streamsize>::max(), '\n');
+
   CausalEvents events;
   RawReader{in}(events);
   return {header, std::move(events)};

@@ -12,7 +12,7 @@ namespace conclave {
 
 std::unique_ptr<TraceSubstitute> make_event_packer(std::string header, const Roster& roster);
 
-/// What such a packer has left in the folder. Requires that a child of this process has written it.
+/// Reads the events that such a packer has left in the folder. Requires that a child of this process has written them.
 CausalTrace packed_trace(const std::filesystem::path& folder);
 
 }  // namespace conclave

@@ -23,6 +23,7 @@ std::size_t checked_zstd_size(std::size_t result) {
 void PackedTexts::append(std::string_view text) {
   open_ += text;
   if (open_.size() < kTextBlockBytes) return;
+
   if (!compressor_) compressor_.reset(ZSTD_createCCtx(), ZSTD_freeCCtx);
   std::string room(ZSTD_compressBound(open_.size()), '\0');
   const std::size_t packed = checked_zstd_size(

@@ -14,13 +14,13 @@ namespace conclave {
 
 class PackedTexts {
  public:
-  /// Of all texts together, unpacked. The next text begins there.
+  /// The unpacked size of all texts together. The next text begins there.
   std::uint64_t size() const { return (blocks_.empty() ? 0 : blocks_.back().end) + open_.size(); }
   void append(std::string_view text);
 
   /// One appended text, which stays valid until the next append(). Its block remains unpacked.
   std::string_view hold(std::uint64_t begin, std::size_t size) const;
-  /// The same, valid only until the next glance(). For a pass over all texts in their order.
+  /// Like hold(), but valid only until the next glance(). It suits a pass over all texts in their order.
   std::string_view glance(std::uint64_t begin, std::size_t size) const;
 
   void members(auto& each) { each(blocks_), each(open_); }
@@ -34,7 +34,7 @@ class PackedTexts {
     void unpack(std::string& into) const;
     void members(auto& each) { each(begin), each(end), each(packed); }
   };
-  /// Null for a text in `open_`.
+  /// Returns null for a text in `open_`.
   const Block* block_of(std::uint64_t begin) const;
 
   std::vector<Block> blocks_;

@@ -1,4 +1,4 @@
-// Values as their bytes, from one process to another of the same program. This is no format for stored files.
+// Passes values as their bytes from one process to another of the same program. This is no format for stored files.
 #pragma once
 
 #include <cstddef>

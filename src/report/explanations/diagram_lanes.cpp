@@ -19,6 +19,7 @@ std::vector<DiagramLane> diagram_lanes(const CausalTrace& trace, const Explanati
   const Roster& roster = trace.roster();
   std::set<std::uint32_t> single(story.agents.begin(), story.agents.end());
   for (const ExplanationStep& step : story.steps) single.insert(rows[step.row].agent);
+
   std::map<std::uint32_t, std::set<std::uint32_t>> sides;  // by agent: the colours of its arrows
   for (const std::uint32_t one : single) sides[one];
   for (const std::size_t row : story.decisions) sides[rows[row].agent];
@@ -35,6 +36,7 @@ std::vector<DiagramLane> diagram_lanes(const CausalTrace& trace, const Explanati
     if (lane == lanes.size()) lanes.emplace_back();
     lanes[lane].agents.push_back(one);
   }
+
   for (DiagramLane& lane : lanes) {
     const AgentId first = agent(lane.agents.front());
     lane.label = lane.agents.size() == 1 ? roster.name(first)

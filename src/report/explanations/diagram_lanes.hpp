@@ -14,7 +14,7 @@ struct DiagramLane {
   std::string label;
 };
 
-/// In the order of their first agents.
+/// Returns the lanes in the order of their first agents.
 std::vector<DiagramLane> diagram_lanes(const CausalTrace& trace, const Explanation& story);
 
 }  // namespace conclave

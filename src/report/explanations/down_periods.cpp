@@ -45,6 +45,7 @@ std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults
     const auto next = std::ranges::lower_bound(trace.process_faults(), from);
     return next == trace.process_faults().end() ? trace.rows().size() : *next;
   };
+
   for (std::size_t i = next_row(0); i < trace.rows().size(); i = next_row(i + 1)) {
     const CausalTraceRow& row = trace.rows()[i];
     const FaultEffect effect = trace.effect(row);
@@ -55,10 +56,12 @@ std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults
       open.erase(found);
       if (cause == FaultEffect::paused) paused--;
     };
+
     // The end of a pause has no event. It is over when the agent acts again, or when the scenario ends it.
     if (row.kind == EventKind::sent || effect == FaultEffect::paused) close(FaultEffect::paused);
     if (effect == FaultEffect::host_on) close(FaultEffect::host_off);
     if (is_process_restart(effect)) close(FaultEffect::crashed);
+
     if (effect != FaultEffect::host_off && effect != FaultEffect::crashed && effect != FaultEffect::paused) continue;
     if (!open.try_emplace({row.agent, effect}, periods.size()).second) continue;
     periods.push_back({row.agent, i, row.time_ns});
@@ -66,6 +69,7 @@ std::vector<DownPeriod> down_periods(const CausalTrace& trace, const KnownFaults
     paused++;
     periods.back().until_ns = nanoseconds(faults.planned_end(row));
   }
+
   backdate_pauses(trace, faults, periods);
   return periods;
 }

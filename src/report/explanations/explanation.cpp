@@ -15,12 +15,12 @@ namespace conclave {
 
 namespace {
 
-/// Records that begin something: when one of them shows a broken promise, it is the end that is missing.
+/// Records that begin a unit of work. If one of them is the evidence of a violation, the unit's end is missing.
 constexpr std::string_view kBeginnings[] = {"request_issued",  "message_submitted", "broadcast_started",
                                             "job_submitted",   "auction_opened",    "bundles_begun",
                                             "operation_begun", "gossip_published"};
 
-/// Pieces of evidence, and kinds of faults, that are told at most.
+/// The most pieces of evidence, and kinds of faults, that an explanation shows.
 constexpr std::size_t kEvidenceMax = 6;
 constexpr std::size_t kFaultKindsMax = 3;
 constexpr std::size_t kConsequenceArrowsMax = 40;
@@ -43,7 +43,7 @@ std::size_t earlier_equal(const CausalTrace& trace, std::size_t row) {
   return CausalTrace::kNone;
 }
 
-/// In order and without duplicates. Of too many, the first and the last ones.
+/// Sorts the evidence and removes duplicates. If there is too much, it keeps the first and the last rows.
 std::vector<std::size_t> chosen_evidence(const CausalTrace& trace, std::vector<std::size_t> rows) {
   if (rows.size() == 1 && !begins_work(trace, rows.front())) rows.push_back(earlier_equal(trace, rows.front()));
   std::erase(rows, CausalTrace::kNone);
@@ -53,7 +53,8 @@ std::vector<std::size_t> chosen_evidence(const CausalTrace& trace, std::vector<s
   return rows;
 }
 
-/// For the arrival of a bid, the event in which the bidder placed it: the message alone does not tell the price.
+/// For the arrival of a bid, returns the event in which the bidder placed it, because the message alone lacks the
+/// price.
 std::size_t placed_bid(const CausalTrace& trace, std::size_t arrival) {
   const CausalRows& rows = trace.rows();
   if (!rows[arrival].arrival()) return CausalTrace::kNone;
@@ -64,7 +65,8 @@ std::size_t placed_bid(const CausalTrace& trace, std::size_t arrival) {
   return CausalTrace::kNone;
 }
 
-/// The evidence, the faults that can have caused it, and the messages that led to it or came of it.
+/// Explains a failure by its evidence, the faults that can have caused it, and the messages that led to it or followed
+/// from it.
 class Telling {
  public:
   Telling(const CausalTrace& trace, const TracedFailure& check)
@@ -73,6 +75,7 @@ class Telling {
         evidence_(chosen_evidence(trace, check.evidence)),
         relevance_(rows_.size()) {
     for (const std::size_t row : evidence_) add_evidence(row);
+
     if (evidence_.empty()) {
       std::ranges::fill(relevance_, Relevance::possible);
     } else if (begins_work(trace, evidence_.back())) {
@@ -84,9 +87,11 @@ class Telling {
       for (std::size_t i = 0; i < evidence_.back(); i++)
         if (check.faults.is_needed_message(rows_[i])) raise(i, Relevance::direct);
     }
+
     for (std::size_t i = 0; i < rows_.size(); i++)
       if (relevance_[i] != Relevance::none && check.faults.need_of(rows_[i]) == KnownFaults::Need::ruled_out)
         relevance_[i] = Relevance::none;
+
     add_faults();
     for (const std::size_t arrival : way_) add(rows_[arrival].cause);
     for (const std::size_t arrival : arrows_) story_.add_arrow(trace, arrival);
@@ -111,10 +116,11 @@ class Telling {
       if (arrows_.insert(arrival).second) way_.push_back(arrival);
   }
 
-  /// For work that began at a row and had not ended by another one.
+  /// Rates the rows for work that began at one row and had not ended by another.
   void rate_consequences(std::size_t beginning, std::size_t until) {
     const std::vector<char> led = consequences(trace_, beginning);
-    std::map<std::uint32_t, std::size_t> down;  // agents that are down when the work begins, and since which row
+    // the agents that are down when the work begins, with the row since when
+    std::map<std::uint32_t, std::size_t> down;
     for (std::size_t i = 0; i < rows_[beginning].cause; i++) {
       const bool injected = rows_[i].kind == EventKind::emitted && trace_.subject(rows_[i]) == "fault_injected";
       const FaultEffect effect =
@@ -124,6 +130,7 @@ class Telling {
       if (injected && effect != FaultEffect::crashed) raise(i, Relevance::possible);
     }
     for (const auto& [agent, row] : down) raise(row, Relevance::direct);
+
     for (std::size_t i = rows_[beginning].cause; i < until; i++) {
       const bool fault = rows_[i].kind == EventKind::stopped || trace_.subject(rows_[i]) == "fault_injected";
       raise(i, led[i] ? Relevance::direct : fault ? Relevance::indirect : Relevance::possible);
@@ -132,17 +139,18 @@ class Telling {
     }
   }
 
-  /// For evidence that shows a violation by itself.
+  /// Rates the rows for evidence that shows a violation by itself.
   void rate_causes(const std::vector<std::uint32_t>& named) {
     const std::size_t last = evidence_.back();
     std::map<std::uint32_t, std::size_t> acted;  // the agents involved, and the last row at which each took part
-    std::set<std::size_t> inputs;                // of the steps in which they did
+    std::set<std::size_t> inputs;                // the inputs of the steps in which they took part
     std::size_t first = last;
     const auto involve = [&](std::size_t row) {
       acted[rows_[row].agent] = std::max(acted[rows_[row].agent], row);
       inputs.insert(rows_[row].input() ? row : rows_[row].cause);
       first = std::min(first, row);
     };
+
     for (const std::size_t row : evidence_) involve(row);
     for (const std::size_t arrival : arrows_) involve(rows_[arrival].cause);
     for (const std::uint32_t agent : named) acted.try_emplace(agent, last);
@@ -175,7 +183,7 @@ class Telling {
     }
   }
 
-  /// The first few arrivals of the messages that left in the same step as a row.
+  /// Adds arrows for the first few arrivals of the messages that left in the same step as a row.
   void show_sent_with(std::size_t row) {
     constexpr std::size_t kShownMax = 4;
     std::size_t shown = 0;
@@ -225,10 +233,12 @@ Explanation tell(const CausalTrace& trace, const TracedFailure& check) {
   Explanation story = stall                                      ? std::move(*stall)
                       : contradictory_decisions(trace, evidence) ? tell_of_decisions(trace, evidence[0], evidence[1])
                                                                  : Telling(trace, check).story();
+
   if (story.sentence.empty()) {
     story.sentence = check.detail;
     if (!story.sentence.ends_with('.')) story.sentence += '.';
   }
+
   if (story.stall)
     for (const auto* agents : {&check.agents, &check.mentioned})
       for (const std::uint32_t one : *agents)
@@ -247,6 +257,7 @@ std::optional<ExplanationStep> onset_of(const CausalTrace& trace, const KnownFau
 void Explanation::add_arrow(const CausalTrace& trace, std::size_t arrival) {
   // All lost messages have one colour, so their kinds need no key in the legend.
   if (trace.rows()[arrival].kind == EventKind::dropped) return arrows.push_back({arrival, UINT32_MAX});
+
   const std::string kind = spoken(trace.subject(trace.rows()[arrival]));
   const auto known = std::find(sides.begin(), sides.end(), kind);
   arrows.push_back({arrival, static_cast<std::uint32_t>(known - sides.begin())});

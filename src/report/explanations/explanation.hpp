@@ -16,10 +16,10 @@
 namespace conclave {
 
 struct ExplanationStep {
-  std::size_t row = 0;  ///< the event, or the first of those that are told together
+  std::size_t row = 0;  ///< the event, or the first of those that the step describes together
   std::string text;
-  std::string fault;  ///< what no correct run would have had here: `two_faced`, `lost`, `host off`; else empty
-  std::optional<std::int64_t> time_ns{};  ///< of something that has no event; `row` is then its first effect
+  std::string fault;                      ///< the fault that the step shows, such as `lost` or `host off`; else empty
+  std::optional<std::int64_t> time_ns{};  ///< set for something that has no event; `row` is then its first effect
 
   std::int64_t time_in(const CausalTrace& trace) const { return time_ns.value_or(trace.rows()[row].time_ns); }
 };
@@ -36,7 +36,7 @@ struct Stall {
   std::string unit;
   std::int64_t from_ns = 0;
   std::optional<std::int64_t> until_ns{};
-  std::vector<Wait> waits{};  ///< the long ones
+  std::vector<Wait> waits{};  ///< only the long waits
 };
 
 /// A message of the story, by the row of its arrival.
@@ -49,12 +49,12 @@ struct Explanation {
   std::string sentence;
   std::vector<ExplanationStep> steps;  ///< in the order of their times
   std::vector<ExplanationArrow> arrows;
-  std::vector<std::string> sides;      ///< told apart by colours: parts of a contradiction, or kinds of messages
-  std::vector<std::size_t> decisions;  ///< rows of those that no step tells of
+  std::vector<std::string> sides;      ///< one for each colour: the parts of a contradiction, or kinds of messages
+  std::vector<std::size_t> decisions;  ///< the rows of the decisions that no step describes
   std::vector<std::pair<std::string, std::string>> values;  ///< short names, and what they stand for
 
-  std::string work;                     ///< of a passing run: what the steps follow, such as `request`
-  std::vector<std::uint32_t> agents{};  ///< that the sentence names; each has a lane
+  std::string work;                     ///< for a passing run: the work that the steps follow, such as `request`
+  std::vector<std::uint32_t> agents{};  ///< the agents that the sentence names; each has a lane
   std::optional<Stall> stall{};
   bool is_slowest = false;  ///< whether the steps follow the slowest unit of `work` instead of the first
 
@@ -70,18 +70,18 @@ struct TracedFailure {
   std::vector<std::size_t> evidence;  ///< the rows that show the failure
   std::string detail;
   std::string name{};
-  std::vector<std::uint32_t> agents{};                         ///< of its subject
-  std::map<std::string, std::uint64_t, std::less<>> things{};  ///< of its subject
+  std::vector<std::uint32_t> agents{};                         ///< the agents of its subject
+  std::map<std::string, std::uint64_t, std::less<>> things{};  ///< the things of its subject
   KnownFaults faults{};
   std::optional<std::string> kind{};        ///< nothing in the results of earlier versions
   std::vector<std::uint32_t> mentioned{};   ///< the agents among its values
   std::optional<std::uint32_t> receiver{};  ///< its value `receiver`
 };
 
-/// Tells why a check has failed.
+/// Explains why a check has failed.
 Explanation tell(const CausalTrace& trace, const TracedFailure& check);
 
-/// The part of a story that is about work that was stuck or late. Nothing if the failure is of another kind.
+/// Explains work that was stuck or late. Returns nothing if the failure is of another kind.
 std::optional<Explanation> tell_of_stall(const CausalTrace& trace, const TracedFailure& check);
 
 class UnitProgress;
@@ -99,30 +99,32 @@ Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& che
 std::optional<ExplanationStep> onset_of(const CausalTrace& trace, const KnownFaults& faults,
                                         const ExplanationStep& step);
 
-/// The part of a story that is about two decisions on one slot that differ. `sides` are their rows.
+/// Explains two different decisions for one slot. `first` and `second` are their rows.
 Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::size_t second);
 
-/// How the first request, message, job or auction of a run went, from its beginning to its end. No steps if there is
-/// none.
+/// Follows the first request, message, job or auction of a run from its beginning to its end. The result has no steps
+/// if there is none.
 Explanation tell_of_first(const CausalTrace& trace);
 
-/// What held up the slowest unit of work of a run. It is tell_of_first() if the run has no unit with a latency.
+/// Explains what held up the slowest unit of work of a run. It is tell_of_first() if the run has no unit with a
+/// latency.
 Explanation tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults);
 
 /// The path on which the first gossip message from the row `from` on reached its last receiver. No steps if there is
 /// none.
 Explanation tell_of_gossip(const CausalTrace& trace, std::size_t from = 0);
 
-/// The messages that left in that time, and what was decided; no steps.
+/// Shows the messages that were sent in that period, and the decisions. The result has no steps.
 Explanation tell_of_time(const CausalTrace& trace, std::int64_t from_ns, std::int64_t until_ns);
 
-/// The arrivals that led to a row, the last first: `limit` at most, and none from before a timer.
+/// The arrivals that led to a row, the last first. There are at most `limit`, and none from before a timer.
 std::vector<std::size_t> way_to(const CausalTrace& trace, std::size_t row, std::size_t limit = 3);
 
-/// Rows that a row's step has led to, in messages and reactions.
+/// Marks the rows that a row's step has led to, through messages and reactions.
 std::vector<char> consequences(const CausalTrace& trace, std::size_t row);
 
-/// Which rows may have had a part in this one: all that its agent went through before, and what led to that elsewhere.
+/// Marks the rows that may have influenced this one: all earlier events of its agent, and whatever led to those at
+/// other agents.
 std::vector<char> causal_past(const CausalTrace& trace, std::size_t row);
 
 }  // namespace conclave

@@ -49,6 +49,7 @@ Agents quorum_of(std::string_view record) {
   const std::string_view first = LineFields::find(record, "group_first");
   std::uint32_t member = 0;
   for (const char c : first) member = member * 10 + static_cast<std::uint32_t>(c - '0');
+
   std::string_view words = LineFields::find(record, "voters");
   if (!words.empty()) words.remove_prefix(1);
   while (!words.empty() && words.front() != ']') {
@@ -71,6 +72,7 @@ Side side_of(const CausalTrace& trace, std::size_t decided) {
   side.digest = LineFields::find_text(record, "digest");
   side.slot = LineFields::find(record, "sequence");
   side.view = LineFields::find(record, "view");
+
   const std::vector<char> past = causal_past(trace, decided);
   for (std::size_t i = 0; i < decided; i++) {
     const CausalTraceRow& row = trace.rows()[i];
@@ -129,12 +131,14 @@ void add_arrows(const CausalTrace& trace, const Side& side, std::uint32_t number
       if (rows[i].kind == EventKind::sent) proposing.insert(i);
     }
   }
+
   for (std::size_t i = 0; i < counted; i++) {
     if (rows[i].kind != EventKind::delivered) continue;
     if (proposing.contains(rows[i].cause) && side.voters.contains(rows[i].agent)) proposals.emplace(rows[i].agent, i);
     const bool vote = rows[i].agent == rows[counted].agent && side.voters.contains(rows[i].peer);
     if (vote && (!side.proposed || rows[i].cause > *side.proposed)) votes[rows[i].peer] = i;
   }
+
   for (const auto& [agent, row] : proposals) arrows.push_back({row, number});
   for (const auto& [agent, row] : votes)
     if (!proposing.contains(rows[row].cause)) arrows.push_back({row, number});
@@ -163,6 +167,7 @@ ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const
   const std::size_t later = std::max(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
   const std::size_t earlier = std::min(sides[0].certified.value_or(0), sides[1].certified.value_or(0));
   const std::string who = agents_text(both, trace.roster());
+
   for (std::size_t i = earlier; i < later; i++) {
     const CausalTraceRow& row = trace.rows()[i];
     if (!both.contains(row.agent) || row.kind != EventKind::emitted || trace.subject(row) != "fault_injected") continue;
@@ -173,6 +178,7 @@ ExplanationStep step_of_both(const CausalTrace& trace, const Agents& both, const
                         effect == FaultEffect::restarted_from_disk ? "from a disk " : ""),
             std::string(LineFields::find_text(trace.text(row), "behaviour"))};
   }
+
   const std::string lie = lie_of(trace, *both.begin(), later);
   return {later, fmt::format("{} {} voted for both", who, both.size() > 1 ? "have" : "has"), lie};
 }
@@ -189,6 +195,7 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
     names.emplace(sides[i].digest, name);
     story.values.emplace_back(name, meaning_of(trace, sides[i].digest));
   }
+
   for (std::uint32_t i = 0; i < 2; i++) {
     const Side& side = sides[i];
     if (const auto row = last_configured(trace, side.certified.value_or(side.decided)))
@@ -207,10 +214,12 @@ Explanation tell_of_decisions(const CausalTrace& trace, std::size_t first, std::
     story.steps.push_back({side.decided, in_words(trace, rows[side.decided], names), {}});
     add_arrows(trace, side, i, story.arrows);
   }
+
   Agents both;
   std::set_intersection(sides[0].voters.begin(), sides[0].voters.end(), sides[1].voters.begin(), sides[1].voters.end(),
                         std::inserter(both, both.end()));
   if (!both.empty()) story.steps.push_back(step_of_both(trace, both, sides));
+
   const std::string one = trace.roster().name(agent(rows[sides[0].decided].agent));
   const std::string other = trace.roster().name(agent(rows[sides[1].decided].agent));
   const std::string_view view = view_word(trace.protocol_of(agent(rows[sides[0].decided].agent)));

@@ -27,16 +27,16 @@ struct AnomalyKind {
   Anomaly anomaly;
   std::string what{};
   std::string message{};    ///< the kind of message concerned
-  std::string behaviour{};  ///< of `injected`
+  std::string behaviour{};  ///< set for `injected`
   int entry = -1;           ///< The position of the fault that stops or restarts agents. Each has a step of its own.
   auto operator<=>(const AnomalyKind&) const = default;
 };
 
-/// The most relevant occurrences of one kind, which are told in one sentence.
+/// The most relevant occurrences of one kind, which one sentence describes.
 struct Occurrences {
   Relevance relevance = Relevance::none;
-  std::size_t first = 0;  ///< row
-  std::size_t last = 0;   ///< row
+  std::size_t first = 0;  ///< the row of the first occurrence
+  std::size_t last = 0;   ///< the row of the last one
   std::size_t count = 0;
   std::set<std::uint32_t> agents{};
   std::set<std::uint32_t> peers{};
@@ -74,6 +74,7 @@ std::optional<AnomalyKind> anomaly_of(const CausalTrace& trace, const CausalTrac
   if (row.kind == EventKind::delivered && row.amount > 0) return AnomalyKind{Anomaly::delayed};
   if (row.kind == EventKind::stopped) return AnomalyKind{Anomaly::host_off};
   if (row.kind != EventKind::emitted) return std::nullopt;
+
   const auto field = [&](std::string_view key) { return std::string(LineFields::find_text(trace.text(row), key)); };
   if (subject == "fault_injected") {
     const bool has_own_step = is_stop_or_restart(effect_of(field("what"))) && !row.faults.empty();
@@ -105,6 +106,7 @@ ExplanationStep message_step(const CausalTrace& trace, const AnomalyKind& kind, 
   const std::string name = found.messages.size() > 1 ? "" : fmt::format("“{}” ", spoken(*found.messages.begin()));
   const std::string subject = found.count > 1 ? fmt::format("{} {}messages {} are", found.count, name, route)
                                               : fmt::format("{}{} is", name, route);
+
   if (kind.anomaly == Anomaly::dropped) return {found.first, subject + " " + kind.what, "lost"};
   if (kind.anomaly == Anomaly::duplicated) return {found.first, subject + " duplicated", "duplicated"};
   return {found.first,
@@ -156,6 +158,7 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
   const std::string_view ending = is_one ? "s" : "";
   const std::string times = found.count > found.agents.size() ? fmt::format(" ({} times)", found.count) : "";
   const std::size_t row = found.first;
+
   switch (kind.anomaly) {
     case Anomaly::injected: {
       const bool is_named =
@@ -164,6 +167,7 @@ ExplanationStep step_of(const CausalTrace& trace, const AnomalyKind& kind, const
         const std::string name = is_named ? fmt::format("“{}” ", spoken(kind.message)) : "";
         return {row, fmt::format("{} {} {}messages{}", who, verb, name, times), kind.behaviour};
       }
+
       const std::string about = is_named ? " (" + spoken(kind.message) + ")" : "";
       const bool is_one_crash = found.count == 1 && effect_of(kind.what) == FaultEffect::crashed;
       const std::string place = is_one_crash ? place_of_crash(trace, row) : "";
@@ -201,6 +205,7 @@ std::vector<ExplanationStep> fault_steps(const CausalTrace& trace, const std::ve
     // Jitter delays every message, so a delay alone does not rule out the other faults.
     close_fault = close_fault || (relevance[i] > Relevance::possible && kind->anomaly < Anomaly::timed_out &&
                                   kind->anomaly != Anomaly::delayed);
+
     Occurrences& found = kinds[*kind];
     if (relevance[i] < found.relevance) continue;
     if (relevance[i] > found.relevance) found = {.relevance = relevance[i], .first = i};
@@ -212,6 +217,7 @@ std::vector<ExplanationStep> fault_steps(const CausalTrace& trace, const std::ve
     found.messages.insert(trace.subject(row));
     found.longest_delay_ns = std::max(found.longest_delay_ns, row.amount);
   }
+
   std::vector<const decltype(kinds)::value_type*> order;
   for (const auto& kind : kinds)
     if (kind.second.relevance > Relevance::possible || !close_fault) order.push_back(&kind);
@@ -220,6 +226,7 @@ std::vector<ExplanationStep> fault_steps(const CausalTrace& trace, const std::ve
     return std::tuple(anomaly < Anomaly::timed_out, anomaly != Anomaly::delayed, anomaly <= Anomaly::host_off,
                       kind->second.relevance, kind->second.count);
   });
+
   std::vector<ExplanationStep> steps;
   steps.reserve(order.size());
   for (const auto* kind : order) steps.push_back(step_of(trace, kind->first, kind->second));

@@ -24,8 +24,8 @@ constexpr std::size_t kForwardedArrowsMax = 4;
 
 /// What a peer did with one gossip message.
 struct Holder {
-  std::size_t acquired = 0;           ///< row
-  std::vector<std::size_t> copies{};  ///< the arrivals of those that it sent
+  std::size_t acquired = 0;           ///< the row at which it got the message
+  std::vector<std::size_t> copies{};  ///< the arrivals of the copies that it sent
 };
 
 std::map<std::uint32_t, Holder> holders_of(const CausalTrace& trace, const UnitProgress& message) {
@@ -38,6 +38,7 @@ std::map<std::uint32_t, Holder> holders_of(const CausalTrace& trace, const UnitP
     if (row.kind == EventKind::emitted && trace.subject(row) == "gossip_received" &&
         LineFields::find(trace.text(row), "id") == id)
       holders.try_emplace(row.agent, Holder{i});
+
     const auto sender = row.arrival() ? holders.find(row.peer) : holders.end();
     if (sender == holders.end() || row.cause == i) continue;
     const bool on_receipt = rows[row.cause].cause == rows[sender->second.acquired].cause;
@@ -51,10 +52,12 @@ std::vector<std::uint32_t> likely_neighbours(const CausalTrace& trace, const Tra
                                              const TracedUnit& message) {
   std::vector<std::uint32_t> peers = check.mentioned;
   std::erase(peers, message.owner);
+
   std::set<std::uint32_t> contacts;
   for (const CausalTraceRow& row : trace.rows())
     if (row.arrival() && (row.agent == *message.receiver || row.peer == *message.receiver))
       contacts.insert({row.agent, row.peer});
+
   for (const std::uint32_t contact : contacts)
     if (std::ranges::find(peers, contact) == peers.end()) peers.push_back(contact);
   std::erase(peers, *message.receiver);
@@ -66,6 +69,7 @@ std::vector<std::uint32_t> likely_neighbours(const CausalTrace& trace, const Tra
 Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& check, const UnitProgress& message) {
   Forwarding told;
   if (!message.unit().receiver) return told;
+
   const CausalRows& rows = trace.rows();
   const std::uint32_t missed = *message.unit().receiver;
   const std::string missed_name = trace.roster().name(agent(missed));
@@ -73,6 +77,7 @@ Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& che
   for (const std::uint32_t neighbour : likely_neighbours(trace, check, message.unit())) {
     const auto holder = holders.find(neighbour);
     if (holder == holders.end()) continue;
+
     const auto& [acquired, copies] = holder->second;
     std::set<std::uint32_t> receivers;
     std::optional<CausalTraceRow> to_missed;
@@ -82,6 +87,7 @@ Forwarding tell_of_forwarding(const CausalTrace& trace, const TracedFailure& che
       if (first && (receivers.size() <= kForwardedArrowsMax || rows[copy].agent == missed))
         told.arrivals.push_back(copy);
     }
+
     const std::string others = agents_text(receivers, trace.roster());
     const std::string sends = to_missed           ? "; " + in_words(trace, *to_missed)
                               : receivers.empty() ? ", and sends it to nobody"
@@ -109,6 +115,7 @@ Explanation tell_of_gossip(const CausalTrace& trace, std::size_t from) {
       last = i;
     }
   }
+
   Explanation story;
   if (last == CausalTrace::kNone) return story;
   story.work = "message";
@@ -119,6 +126,7 @@ Explanation tell_of_gossip(const CausalTrace& trace, std::size_t from) {
     if (previous == receipts.end() || previous->second >= row) break;
     row = previous->second;
   }
+
   story.steps.push_back({published, in_words(trace, rows[published]), {}});
   std::ranges::reverse(story.steps);
   return story;

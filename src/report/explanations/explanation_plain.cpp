@@ -104,6 +104,7 @@ class WorkFilter {
     if (request_) return belongs_to_request(at);
     if (key_.empty()) return led_[at];
     if (name != course_.end && course_.milestones.find(" " + name + " ") == std::string_view::npos) return false;
+
     // Each caller numbers its own conversations, and a provider's records name only the call.
     if (course_.field == "conversation") return row.agent == owner_ ? has_key(row) : led_[at] != 0;
     const auto differs = [](std::string_view value, std::string_view wanted) {
@@ -135,6 +136,7 @@ class WorkFilter {
       return has_key(trace_.rows()[at]) && (wanted.empty() || field(trace_.rows()[at], "task") == wanted);
     });
     if (end == CausalTrace::kNone) return;
+
     task_ = field(trace_.rows()[end], "task");
     bidder_ = field(trace_.rows()[end], "bidder");
     rule_ = opened_award_rule(trace_.text(trace_.rows()[first]));
@@ -215,6 +217,7 @@ void add_arrows(const CausalTrace& trace, const WorkFilter& work, Explanation& s
   for (std::size_t i = story.steps.front().row; i < story.steps.back().row && arrivals.size() <= kArrowsMax; i++)
     if (work.led_to(i) && trace.rows()[i].arrival() && trace.rows()[i].cause != i) arrivals.insert(i);
   if (arrivals.size() > kArrowsMax) arrivals.clear();
+
   for (const ExplanationStep& step : story.steps)
     for (const std::size_t arrival : way_to(trace, step.row))
       if (trace.rows()[arrival].cause > story.steps.front().row) arrivals.insert(arrival);
@@ -228,12 +231,14 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
   // Finding the steps reads the text of most records, so it begins only if the unit has an end.
   const std::size_t last = next_record(trace, first + 1, course.end, [&](std::size_t at) { return work.contains(at); });
   if (last == CausalTrace::kNone) return {};
+
   Explanation story;
   story.steps.push_back({first, in_words(trace, rows[first]), {}});
   ShortNames names;
   std::set<std::string_view> told(std::begin(kUntold), std::end(kUntold));
   told.insert(course.beginning);
   std::size_t steps_max = Explanation::kStepsMax;
+
   for (std::size_t i = first + 1; i <= last; i++) {
     if (rows[i].kind != EventKind::emitted) continue;
     if (work.is_failed_contract(rows[i]) || (work.is_bid_of_failed_contract(rows[i]) && i != work.second_bid())) {
@@ -254,6 +259,7 @@ Explanation tell_course(const CausalTrace& trace, const Course& course, std::siz
     if (i == last || (story.steps.size() + 1 < steps_max && told.insert(subject).second))
       story.steps.push_back({i, in_words(trace, rows[i], names), subject == "fault_injected" ? "fault" : ""});
   }
+
   if (course.milestones == kSuspicionRecords)
     add_unanswered_probe(trace, story);
   else
@@ -286,6 +292,7 @@ void add_contracts(const CausalTrace& trace, const Course& course, const UnitPro
   };
   std::erase_if(story.steps, is_of_other_task);
   std::erase_if(story.arrows, is_of_other_task);
+
   std::size_t opened = task.reached().front().row;
   for (const UnitProgress::Reached& reached : task.reached())
     if (reached.stage->record == course.beginning) opened = reached.row;
@@ -331,6 +338,7 @@ Explanation tell_of_slowest(const CausalTrace& trace, const KnownFaults& faults)
     story.sort_steps(trace);
     return story;
   }
+
   const std::optional<UnitProgress> message = slowest_beginning_with(trace, "gossip_published");
   if (!message) return tell_of_first(trace);
   Explanation story = tell_of_gossip(trace, message->unit().first);

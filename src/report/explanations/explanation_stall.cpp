@@ -22,7 +22,7 @@ namespace conclave {
 
 namespace {
 
-/// Waits that are explained, and the share of the unit's time that each but the longest must have.
+/// At most kWaitsMax waits are explained. Each but the longest must exceed 1 / kWaitShareLeast of the unit's time.
 constexpr std::size_t kWaitsMax = 2;
 constexpr std::int64_t kWaitShareLeast = 5;
 constexpr std::size_t kObstaclesMax = 4;
@@ -43,6 +43,7 @@ std::optional<TracedUnit> named_unit(const CausalTrace& trace, const WorkPath& p
     unit->number = std::to_string(thing->second);
     if (path.beginning().mark == WorkStage::Mark::each_attempt) unit->first = 0;
   }
+
   if (!unit || !path.has_receiver()) return unit;
   const auto other = std::ranges::find_if(check.agents, [&](std::uint32_t one) { return one != unit->owner; });
   unit->receiver = other != check.agents.end() ? *other : check.receiver.value_or(unit->owner);
@@ -55,6 +56,7 @@ std::optional<UnitProgress> stuck_unit(const CausalTrace& trace, const TracedFai
   const bool liveness = property == PropertyKind::liveness;
   const bool may_be_late = liveness || (property == PropertyKind::undeclared && check.evidence.size() == 1);
   const bool stuck = check.kind ? is_about_stuck_work(*check.kind) : liveness;
+
   for (const WorkPath& path : work_paths()) {
     if (checker && !path.family.empty() && checker->family != path.family && checker->family != "any") continue;
     std::optional<TracedUnit> unit;
@@ -83,6 +85,7 @@ std::vector<StageWait> long_waits(const CausalTrace& trace, const UnitProgress& 
     wait->length_ns += until_ns - rows[reached[i].row].time_ns;
     total_ns += until_ns - rows[reached[i].row].time_ns;
   }
+
   std::ranges::stable_sort(waits, std::greater(),
                            [&](const StageWait& wait) { return std::pair(wait.until == rows.size(), wait.length_ns); });
   std::size_t kept = std::min(waits.size(), kWaitsMax);
@@ -101,11 +104,13 @@ class StallTelling {
     story_.stall = Stall{.unit = unit.name(trace.roster()), .from_ns = rows_[first].time_ns};
     if (unit.receiver) story_.stall->unit += ", on its way to " + trace.roster().name(agent(*unit.receiver));
     if (progress.ended()) story_.stall->until_ns = rows_[last].time_ns;
+
     const std::vector<StageWait> waits = long_waits(trace, progress);
     for (const StageWait& wait : waits) add_wait(wait);
     if (rows_[first].time_ns < rows_[waits.front().from].time_ns) add_event(first);
     if (progress.ended()) add_event(last);
     if (!check.evidence.empty() && check.evidence.back() > waits.front().from) add_event(check.evidence.back());
+
     if (has_last_task_) {
       add_causal_chains();
     } else if (!forwarded_) {
@@ -122,7 +127,8 @@ class StallTelling {
       story_.steps.push_back({row, in_words(trace_, rows_[row]), {}});
   }
 
-  /// Direct evidence first. Weaker explanations are added only where there is none.
+  /// Returns the obstacles of a wait, with direct evidence first. Weaker explanations are added only where there is
+  /// none.
   std::vector<ExplanationStep> obstacles_of(const StageWait& wait) {
     const WaitObstacles between(trace_, check_, progress_, wait);
     std::vector<ExplanationStep> found;
@@ -130,6 +136,7 @@ class StallTelling {
       for (const ExplanationStep& step : steps)
         if (found.size() < kObstaclesMax && told_.insert(step.row).second) found.push_back(step);
     };
+
     if (wait.stage->record == "gossip_published") {
       const Forwarding forwarding = tell_of_forwarding(trace_, check_, progress_);
       add(forwarding.steps);
@@ -137,12 +144,14 @@ class StallTelling {
       forwarded_ = true;
     }
     if (wait.stage->queue) add(between.earlier_work());
+
     std::vector<ExplanationStep> faults = between.faults();
     if (!found.empty()) std::erase_if(faults, [](const ExplanationStep& step) { return step.fault.empty(); });
     add(between.unsettled_task());
     add(between.failed_attempts());
     add(faults);
     if (forwarded_) return found;
+
     add(between.slow_message());
     if (found.empty()) add(between.earlier_work());
     const std::vector<ExplanationStep> last = between.last_activity();
@@ -162,7 +171,7 @@ class StallTelling {
                        wait.stage->waits_for);
   }
 
-  /// The steps by which the unit got on despite its obstacles.
+  /// Adds the steps by which the unit advanced despite its obstacles.
   void add_progress(const StageWait& wait) {
     const WaitObstacles between(trace_, check_, progress_, wait);
     const std::vector<ExplanationStep> last_task = between.last_task();
@@ -178,7 +187,7 @@ class StallTelling {
       }
   }
 
-  /// The messages that led to the unit's steps. A job's first messages would show only its first instants.
+  /// Adds the messages that led to the unit's steps. A job's first messages would show only its first instants.
   void add_causal_chains() {
     for (const ExplanationStep& step : story_.steps)
       if (step.fault.empty())
@@ -190,6 +199,7 @@ class StallTelling {
     const bool open = wait.until == rows_.size();
     Stall::Wait told{std::string(wait.stage->waits_for), rows_[wait.from].time_ns, wait.length_ns, open};
     story_.steps.push_back({wait.from, wait_sentence(wait), {}});
+
     for (ExplanationStep& step : obstacles_of(wait)) {
       if (std::optional<ExplanationStep> onset = onset_of(trace_, check_.faults, step)) {
         if (std::ranges::find(story_.steps, onset->text, &ExplanationStep::text) == story_.steps.end())
@@ -199,11 +209,12 @@ class StallTelling {
       told.has_obstacle = true;
       story_.steps.push_back(std::move(step));
     }
+
     add_progress(wait);
     story_.stall->waits.push_back(std::move(told));
   }
 
-  /// The first few of each kind, without repetitions.
+  /// Adds the first few of the unit's messages of each kind, without retransmissions.
   void add_unit_messages(std::size_t first, std::size_t last_stage) {
     const TracedUnit& unit = progress_.unit();
     std::map<std::uint32_t, std::set<std::pair<std::uint32_t, std::uint32_t>>> shown;  // by kind: the two ends
@@ -241,6 +252,7 @@ Explanation tell_of_waits(const CausalTrace& trace, const KnownFaults& faults, c
   const TracedFailure no_failure{.faults = faults};
   Explanation story = StallTelling(trace, no_failure, unit).story();
   story.stall.reset();
+
   // A behaviour has a step for each kind of message that it alters, which would crowd out the unit's own steps.
   std::set<std::pair<std::uint32_t, std::string>> told;
   std::vector<ExplanationStep> steps;

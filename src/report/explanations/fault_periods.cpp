@@ -22,8 +22,8 @@ std::vector<TimeWindow> merged_periods(std::vector<TimeWindow> periods) {
   return merged;
 }
 
-/// By fault: from the sending of each affected message to its arrival or loss, or each action of a behaviour. The
-/// actions of a disk fault are its beginning and its end.
+/// Returns the periods of each fault's effects: from the sending of each affected message to its arrival or loss, or
+/// each action of a behaviour. The actions of a disk fault are its beginning and its end.
 std::vector<std::vector<TimeWindow>> fault_effect_periods(const CausalTrace& trace, const KnownFaults& faults) {
   std::vector<std::vector<TimeWindow>> effects(faults.size());
   std::map<std::pair<std::size_t, std::uint32_t>, std::size_t> open;  // by fault and agent
@@ -57,12 +57,14 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
   for (std::size_t i = 0; i < faults.size(); i++)
     found.push_back({faults[i].what, faults[i].name.empty() ? "outage" : faults[i].name, {}});
   found.push_back({"other downtime", "downtime", {}});
+
   for (const DownPeriod& period : down) {
     std::vector<std::size_t> sources = faults.sources_of(trace.rows()[period.row]);
     if (sources.empty()) sources.push_back(faults.size());
     for (const std::size_t source : sources)
       found[source].periods.push_back({Time(Duration(period.from_ns)), Time(Duration(period.until_ns))});
   }
+
   const std::vector<std::vector<TimeWindow>> effects = fault_effect_periods(trace, faults);
   for (std::size_t i = 0; i < faults.size(); i++) {
     // Under TCP a link fault drops segments, of which the trace has no event.
@@ -72,6 +74,7 @@ std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFau
     if (found[i].periods.empty() && in_force && nanoseconds(faults[i].window.from) <= trace.end_ns())
       found[i].periods = observed && trace.names_sources() ? effects[i] : std::vector{faults[i].window};
   }
+
   for (FaultPeriods& one : found) one.periods = merged_periods(std::move(one.periods));
   std::erase_if(found, [](const FaultPeriods& one) { return one.periods.empty(); });
   return found;

@@ -11,14 +11,14 @@
 namespace conclave {
 
 struct FaultPeriods {
-  std::string fault;                ///< `partition between seller and bidder`
-  std::string kind;                 ///< `partition`
-  std::vector<TimeWindow> periods;  ///< in order and apart; one that never ends lasts until kNever
+  std::string fault;                ///< such as `partition between seller and bidder`
+  std::string kind;                 ///< such as `partition`
+  std::vector<TimeWindow> periods;  ///< ascending and disjoint; one that never ends lasts until kNever
 };
 
-/// In the order of the scenario. A fault that takes agents down or stalls their disks lasts as long as that does. One
-/// with `when` has the times of its effects. Any other has its planned period, but a behaviour only if it has had an
-/// effect.
+/// Returns the faults in the order of the scenario. A fault that takes agents down or stalls their disks lasts as long
+/// as that does. One with `when` has the times of its effects. Any other has its planned period, but a behaviour only
+/// if it has had an effect.
 std::vector<FaultPeriods> fault_periods(const CausalTrace& trace, const KnownFaults& faults,
                                         std::span<const DownPeriod> down);
 

@@ -8,6 +8,7 @@ namespace conclave {
 
 KnownFaults::KnownFaults(const Value& resolved, const nlohmann::ordered_json& cause_test, const std::string& check) {
   for (ListedFault& fault : list_faults(resolved)) entries_.push_back({std::move(fault)});
+
   if (!cause_test.contains("checks") || cause_test.at("faults").size() != entries_.size()) return;
   for (const nlohmann::ordered_json& tested : cause_test.at("checks")) {
     if (tested.at("name") != check) continue;
@@ -25,6 +26,7 @@ KnownFaults::KnownFaults(const Value& resolved, const nlohmann::ordered_json& ca
 std::vector<std::size_t> KnownFaults::sources_of(const CausalTraceRow& row) const {
   std::vector<std::size_t> sources(row.faults.begin(), row.faults.end());
   std::erase_if(sources, [&](std::size_t source) { return source >= size(); });
+
   const auto reason = static_cast<DropReason>(row.reason);
   const bool off = row.kind == EventKind::dropped && (reason == DropReason::host_off || reason == DropReason::link_off);
   const Time at{Duration(row.time_ns)};

@@ -34,7 +34,7 @@ class KnownFaults {
 
   /// The link fault that dropped the message of a row; null unless exactly one has.
   const ListedFault* dropped_by(const CausalTraceRow& row) const;
-  /// Of the behaviour that emitted the row; kNever if it is unknown.
+  /// The planned end of the behaviour that emitted the row; kNever if it is unknown.
   Time planned_end(const CausalTraceRow& row) const;
 
  private:

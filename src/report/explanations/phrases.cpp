@@ -54,6 +54,7 @@ std::string show(char as, std::string_view value, const Roster& roster, const Sh
     case '#': return fmt::format("{:.2f}", static_cast<double>(whole(value)) / 1e6);
     default: break;
   }
+
   if (value == "null") return {};
   if (value.starts_with('"')) value = value.substr(1, value.size() - 2);
   const auto named = short_names.find(value);
@@ -74,7 +75,7 @@ std::string fill_phrase(std::string_view words, std::string_view json, const Ros
     words.remove_prefix(close + 1);
   }
   out += words;
-  return out.erase(out.find_last_not_of(' ') + 1);  // nothing was asked with it
+  return out.erase(out.find_last_not_of(' ') + 1);  // an empty last field leaves a trailing space
 }
 
 }  // namespace
@@ -88,8 +89,10 @@ std::string event_words(std::string_view name, std::string_view json, const Rost
   // Without writes or records there is nothing to count. An application, for one, keeps its state in files instead.
   if (name == DiskInterrupted::kName && value_at(json, "unsynced") == "0") return "stops, and loses its memory";
   if (name == DiskRecovered::kName && value_at(json, "records") == "0") return "restarts as a new process";
+
   const auto phrase = std::ranges::find(phrases(), name, &Phrase::record);
   if (phrase == phrases().end()) return "emits " + spoken(name);
+
   std::string words(phrase->words);
   constexpr std::string_view kNumberedView = "view {view}";
   if (const std::size_t at = words.find(kNumberedView); at != words.npos)

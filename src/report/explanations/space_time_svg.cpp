@@ -26,7 +26,7 @@ constexpr double kLeft = 120, kRight = 24, kNumbers = 60,  // room for numbers b
     kLegend = 26, kLane = 44, kBottom = 34, kNumberRadius = 9;
 constexpr double kLine = 24;  ///< height of a line of words
 constexpr std::size_t kColours = 12;
-/// More lanes than this stand closer together.
+/// With more lanes than this, they are drawn closer together.
 constexpr std::size_t kSpaciousLanesMax = 8;
 constexpr double kDenseLane = 30;
 
@@ -48,7 +48,7 @@ constexpr DiagramPalette kDarkPalette{"#15181b",
                                       {"#56b4e9", "#ff9248", "#2fc79a", "#e39cc6", "#f0c04a", "#b89cf0", "#7fe9f2",
                                        "#b9dc4a", "#7084ff", "#ff6bef", "#c79a73", "#bbb"}};
 
-/// Without CSS variables, which converters to PDF do not support.
+/// The rules use no CSS variables, which converters to PDF do not support.
 std::string colour_rules(const DiagramPalette& palette) {
   std::string rules;
   for (std::size_t side = 0; side < palette.sides.size(); side++)
@@ -68,7 +68,8 @@ std::string diagram_style() {
          colour_rules(kLightPalette) + "@media(prefers-color-scheme:dark){" + colour_rules(kDarkPalette) + "}";
 }
 
-/// To the microsecond, like the list of steps on the page: with fewer digits, close events late in a run look equal.
+/// Labels have microseconds, like the list of steps on the page. With fewer digits, close events late in a run would
+/// look equal.
 std::string time_label(std::int64_t time_ns) {
   const auto ns = static_cast<double>(time_ns);
   const bool is_short = time_ns > 0 && ns < 1e9;
@@ -78,13 +79,14 @@ std::string time_label(std::int64_t time_ns) {
   return number + (is_short ? " ms" : " s");
 }
 
-/// Where times stand on the picture.
+/// Maps times to horizontal positions.
 class TimeScale {
  public:
-  /// A time in which nothing happens is as long as `idle_ns` at most. Requires a time.
+  /// A period without events is drawn no longer than `idle_ns`. Requires at least one time.
   TimeScale(std::vector<std::int64_t> times, std::int64_t idle_ns, double width) : width_(width) {
     std::sort(times.begin(), times.end());
     times.erase(std::unique(times.begin(), times.end()), times.end());
+
     double length = 0;
     for (std::size_t i = 0; i < times.size(); i++) {
       const std::int64_t gap = i == 0 ? 0 : times[i] - times[i - 1];
@@ -143,6 +145,7 @@ class Drawing {
       if (lanes_.contains(period.agent) && period.from_ns <= scale_.places().rbegin()->first &&
           period.until_ns >= scale_.places().begin()->first)
         down_.push_back(period);
+
     lay_out_legend();
     double y = top() + kLane / 2 + 8;
     for (const DiagramLane& lane : shown_) {
@@ -159,6 +162,7 @@ class Drawing {
         width_, axis_ + 10 + (words_ ? kLine * static_cast<double>(story_.steps.size() + footer.size()) + 10 : 0),
         markup_text(story_.sentence), diagram_style());
     if (words_) write(0, 20, "sentence", story_.sentence);
+
     draw_legend();
     draw_downtimes();
     for (const DiagramLane& lane : shown_) draw_lane(lane);
@@ -167,6 +171,7 @@ class Drawing {
     for (const std::size_t at : story_.decisions)
       draw_decision(scale_.x(row(at).time_ns), lanes_.at(row(at).agent) - 8);
     for (std::size_t i = 0; i < story_.steps.size(); i++) draw_step(i);
+
     if (words_) write_steps();
     for (std::size_t i = 0; i < footer.size(); i++)
       write(footer[i].starts_with(' ') ? 10 : 0, line_y(story_.steps.size() + i), "", footer[i]);
@@ -187,7 +192,7 @@ class Drawing {
     return found;
   }
 
-  /// What the slowest message of the picture takes.
+  /// The transit time of the slowest message in the picture.
   static std::int64_t idle(const CausalTrace& trace, const Explanation& story) {
     std::int64_t slowest = 0;
     for (const ExplanationArrow& arrow : story.arrows) {
@@ -205,13 +210,14 @@ class Drawing {
     return fault == FaultClass::none ? "" : fault == FaultClass::benign ? "benign" : "faulty";
   }
 
-  /// The sides, then the signs and fault classes that occur, in as many rows as they need.
+  /// Lists the sides, then the signs and fault classes that occur, in as many rows as they need.
   void lay_out_legend() {
     for (const std::string& side : story_.sides) legend_.push_back({side, ""});
     if (legend_.size() > kColours) {
       legend_.resize(kColours);
       legend_.back().text = "others";
     }
+
     const auto lost = [&](const ExplanationArrow& arrow) { return row(arrow.row).kind == EventKind::dropped; };
     if (std::ranges::any_of(story_.arrows, lost)) legend_.push_back({"lost", "loss"});
     if (!story_.decisions.empty()) legend_.push_back({"decided", "decision"});
@@ -221,6 +227,7 @@ class Drawing {
     if (has("faulty")) legend_.push_back({trace_.has_fault_classes() ? "Byzantine" : "faulty", "faulty"});
     if (has("benign")) legend_.push_back({"benign fault", "benign"});
     if (!down_.empty()) legend_.push_back({"down", "shade"});
+
     double x = width_;
     for (LegendKey& key : legend_) {
       const double width = 46 + 7.5 * static_cast<double>(key.text.size());
@@ -304,6 +311,7 @@ class Drawing {
       free = x + 90;
       out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">{}</text>)", x, axis_, time_label(time_ns));
     }
+
     for (const double x : scale_.cuts())  // above the labels, which they would overlap
       out_ += fmt::format(R"(<text x="{:.1f}" y="{}" text-anchor="middle">⋯</text>)", x, axis_ - 14);
   }
@@ -313,10 +321,12 @@ class Drawing {
     const bool lost = arrival.kind == EventKind::dropped;
     const double x1 = scale_.x(row(arrival.cause).time_ns), y1 = lanes_.at(arrival.peer);
     const double x2 = scale_.x(arrival.time_ns), y2 = lanes_.at(arrival.agent);
+
     // Between shared lanes, hundreds of arrows would hide each other.
     if (shown_.size() < lanes_.size() &&
         !drawn_.emplace(std::lround(x1 / 2), std::lround(x2 / 2), y1, y2, arrow.side, lost).second)
       return;
+
     out_ += fmt::format(R"(<g class="{}"><title>{}</title><line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}"/>)",
                         lost ? "lost" : fmt::format("side{}", std::min<std::size_t>(arrow.side, kColours - 1)),
                         markup_text(in_words(trace_, arrival)), x1, y1, x2, y2);
@@ -327,7 +337,7 @@ class Drawing {
     return fmt::format(R"(<path class="cross" d="M{:.1f} {:.1f}m-5 -5l10 10m0 -10l-10 10"/>)", x, y);
   }
 
-  /// Numbers that would hide each other stand side by side.
+  /// Numbers that would hide each other are drawn side by side.
   void draw_step(std::size_t i) {
     const CausalTraceRow& event = row(story_.steps[i].row);
     const double y = lanes_.at(event.agent) - 12;
@@ -343,13 +353,13 @@ class Drawing {
   double width_;
   TimeScale scale_;
   std::vector<DiagramLane> shown_;
-  std::vector<DownPeriod> down_;                                                 ///< those in the picture
-  std::set<std::tuple<long, long, double, double, std::uint32_t, bool>> drawn_;  ///< arrows
+  std::vector<DownPeriod> down_;                                                 ///< the periods in the picture
+  std::set<std::tuple<long, long, double, double, std::uint32_t, bool>> drawn_;  ///< the arrows drawn so far
   std::vector<LegendKey> legend_;
   std::size_t legend_rows_ = 0;
-  std::map<std::uint32_t, double> lanes_;  ///< agent to the height of its line
-  std::map<std::uint32_t, double> taken_;  ///< agent to where the next number has room
-  double axis_ = 0;                        ///< height of the times below the lines
+  std::map<std::uint32_t, double> lanes_;  ///< by agent: the height of its line
+  std::map<std::uint32_t, double> taken_;  ///< by agent: the first free position for a number
+  double axis_ = 0;                        ///< the height of the time labels
   std::string out_;
 };
 
@@ -363,6 +373,7 @@ std::string draw(const CausalTrace& trace, const Explanation& story, std::span<c
 std::string draw_with_words(const CausalTrace& trace, const Explanation& story, std::span<const DownPeriod> down,
                             std::span<const std::string> causes) {
   if (story.steps.empty() && story.arrows.empty()) return {};
+
   std::stringstream text;
   if (!causes.empty()) text << "\nFaults and their effects:\n";
   for (const std::string& cause : causes) text << wrapped_line("• ", 2, cause, LineBreaks::between_words);

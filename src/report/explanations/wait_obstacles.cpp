@@ -22,6 +22,7 @@ std::vector<ExplanationStep> WaitObstacles::faults() const {
   const std::uint32_t waiting = unit.receiver.value_or(unit.owner);
   const std::size_t first = rows_[wait_.from].cause;
   const bool about_failure = unit.path->beginning().mark == WorkStage::Mark::failure;
+
   std::vector<Relevance> relevance(rows_.size());
   for (std::size_t i = 0; i < wait_.until; i++) {
     const CausalTraceRow& row = rows_[i];
@@ -31,6 +32,7 @@ std::vector<ExplanationStep> WaitObstacles::faults() const {
     // The loss of the unit's own message is told even if the check also fails without it.
     if (need == KnownFaults::Need::ruled_out && !(own && row.kind == EventKind::dropped && !row.ignored())) continue;
     if (about_failure && row.agent == unit.owner) continue;
+
     if (own)
       relevance[i] = Relevance::same_step;
     else if (i < first)
@@ -40,6 +42,7 @@ std::vector<ExplanationStep> WaitObstacles::faults() const {
     else
       relevance[i] = need == KnownFaults::Need::needed || !row.arrival() ? Relevance::indirect : Relevance::possible;
   }
+
   for (const DownPeriod& down : down_periods(trace_, check_.faults)) {
     const bool ruled_out = check_.faults.need_of(rows_[down.row]) == KnownFaults::Need::ruled_out;
     const bool is_subject = about_failure && down.agent == unit.owner;
@@ -63,6 +66,7 @@ std::vector<ExplanationStep> WaitObstacles::earlier_work() const {
     if (!last || span.end > last->end) last = &span;
   }
   if (!last) return {};
+
   const std::string other = last->unit.name(trace_.roster()), own = unit.name(trace_.roster());
   const std::string others = count > 1 ? fmt::format(" (the last of {} ahead of it)", count) : "";
   if (last->end == CausalTrace::kNone)
@@ -83,10 +87,12 @@ std::vector<ExplanationStep> WaitObstacles::slow_message() const {
       slowest = rows_[position = i];
   constexpr std::int64_t kShareOfWait = 4;
   if (!slowest || transit_ns(*slowest) <= wait_.length_ns / kShareOfWait) return {};
+
   std::int64_t fastest_ns = transit_ns(*slowest);
   for (const CausalTraceRow& row : rows_)
     if (row.kind == EventKind::delivered && row.agent == slowest->agent && row.peer == slowest->peer)
       fastest_ns = std::min(fastest_ns, transit_ns(row));
+
   std::string text =
       fmt::format("{}, {} after it was sent", in_words(trace_, *slowest), rounded(Duration(transit_ns(*slowest))));
   if (fastest_ns < transit_ns(*slowest) / 2)
@@ -107,6 +113,7 @@ std::vector<ExplanationStep> WaitObstacles::unsettled_task() const {
     if (name == "task_settled" && field("job") == progress_.unit().number) started.erase(field("task"));
   }
   if (started.empty()) return {};
+
   const std::size_t row = std::ranges::min_element(started, {}, [](const auto& task) { return task.second; })->second;
   const std::string task =
       trace_.subject(rows_[row]) == "task_started"
@@ -125,6 +132,7 @@ std::vector<ExplanationStep> WaitObstacles::failed_attempts() const {
     if (LineFields::find(trace_.text(rows_[i]), "job") == progress_.unit().number)
       attempts[LineFields::find_text(trace_.text(rows_[i]), "cause")].push_back(i);
   }
+
   std::vector<ExplanationStep> steps;
   for (const auto& [cause, found] : attempts) {
     const CausalTraceRow& first = rows_[found.front()];
@@ -148,6 +156,7 @@ std::vector<ExplanationStep> WaitObstacles::last_activity() const {
     if (!local || root < wait_.from) return {};
     return {{root, in_words(trace_, rows_[root]) + ", which ends the wait", {}}};
   }
+
   std::size_t last = CausalTrace::kNone;
   std::map<std::uint32_t, std::set<std::uint32_t>> senders;  // by kind of message
   for (std::size_t i = rows_[wait_.from].cause; i < rows_.size(); i++) {
@@ -156,6 +165,7 @@ std::vector<ExplanationStep> WaitObstacles::last_activity() const {
     if (!senders.contains(rows_[i].subject)) last = i;
     senders[rows_[i].subject].insert(rows_[i].agent);
   }
+
   if (last == CausalTrace::kNone) return {};
   return {{last,
            fmt::format("the protocol gets no further than the “{}” messages of {}", spoken(trace_.subject(rows_[last])),
@@ -189,6 +199,7 @@ std::vector<ExplanationStep> WaitObstacles::new_leader() const {
     has_timeout = has_timeout || name == "phase_timed_out";
     if (has_timeout && name == "view_entered") entered[row.agent] = i;
     if (name != "proposed" || !entered.contains(row.agent) || !progress_.in_slot(row)) continue;
+
     // If every replica proposes, the leader's block only commits the block that carries the request.
     if (traits_of(ProtocolKind::kName, trace_.protocol_of(agent(row.agent))).replica.every_replica_proposes) return {};
     const std::size_t view = entered.at(row.agent);
@@ -208,6 +219,7 @@ std::vector<ExplanationStep> WaitObstacles::last_task() const {
     return rows_[row].kind == EventKind::emitted && trace_.subject(rows_[row]) == record &&
            field(row, "job") == progress_.unit().number;
   };
+
   std::size_t settled = wait_.until;
   while (settled > wait_.from && !is_of_job(settled, "task_settled")) settled--;
   std::vector<ExplanationStep> steps;

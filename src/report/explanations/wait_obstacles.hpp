@@ -1,4 +1,4 @@
-// What stood between a unit of work and its next stage: lost messages, faults, earlier work or slow messages.
+// The obstacles between a unit of work and its next stage: lost messages, faults, earlier work or slow messages.
 #pragma once
 
 #include <cstddef>
@@ -27,9 +27,9 @@ class WaitObstacles {
 
   /// Injected faults and their symptoms, the most relevant first.
   std::vector<ExplanationStep> faults() const;
-  /// Of a job: a step for each cause for which attempts of its tasks ended without a result.
+  /// For a job, returns a step for each cause for which attempts of its tasks ended without a result.
   std::vector<ExplanationStep> failed_attempts() const;
-  /// Each of these has at most one step.
+  /// Each of the next three functions returns at most one step.
   std::vector<ExplanationStep> earlier_work() const;
   std::vector<ExplanationStep> slow_message() const;
   std::vector<ExplanationStep> unsettled_task() const;

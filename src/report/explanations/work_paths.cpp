@@ -44,13 +44,14 @@ std::uint32_t stage_owner(const CausalTrace& trace, const WorkStage& stage, cons
   return owner;
 }
 
-/// A list of tasks has several.
+/// The numbers of the units that the row marks. A list of tasks has several.
 std::vector<std::string> stage_numbers(const CausalTrace& trace, const WorkStage& stage, const CausalTraceRow& row) {
   if (stage.mark == StageMark::offer) return {std::to_string(row.message)};
   const auto value = [&](std::string_view key) { return value_at(trace.glance(row), key); };
   if (const std::size_t space = stage.number.find(' '); space != std::string_view::npos)
     return {fmt::format("{} {}", LineFields::find_text(trace.glance(row), stage.number.substr(0, space)),
                         value(stage.number.substr(space + 1)))};
+
   std::string_view written = value(stage.number);
   if (!written.starts_with('[')) return {std::string(written)};
   constexpr std::string_view kItem = R"({"number":)";
@@ -113,6 +114,7 @@ class SlowestUnit {
     OpenUnits& open = open_[key.first];
     const auto found = open.find(key.second);
     if (found == open.end() || !found->second.receivers.insert(row.agent).second) return;
+
     const CausalTraceRow first = trace_.rows()[found->second.row];
     if (const std::int64_t latency_ns = row.time_ns - first.time_ns; !slowest_ || latency_ns > longest_ns_) {
       longest_ns_ = latency_ns;
@@ -163,6 +165,7 @@ std::vector<UnitSpan> unit_spans(const CausalTrace& trace, const WorkPath& path)
       }
     }
   }
+
   for (UnitSpan& span : spans) span.unit.first = &path.beginning() == path.stages.data() ? span.begin : 0;
   return spans;
 }
@@ -182,6 +185,7 @@ UnitProgress::UnitProgress(const CausalTrace& trace, TracedUnit unit)
   const CausalRows& rows = trace.rows();
   const std::vector<WorkStage>& stages = unit_.path->stages;
   if (std::ranges::find(stages, StageMark::of_slot, &WorkStage::mark) != stages.end()) find_slot();
+
   for (std::size_t i = unit_.first; i < rows.size() && !ended(); i++) {
     if (led_[rows[i].cause] || carries_request(rows[i])) led_[i] = 1;
     if (rows[i].kind == EventKind::sent || rows[i].arrival()) continue;
@@ -194,6 +198,7 @@ UnitProgress::UnitProgress(const CausalTrace& trace, TracedUnit unit)
     if (!current || stage > current || (stage < current && stage->mark == StageMark::each_attempt))
       reached_.push_back({i, stage});
   }
+
   // A step can send before it emits the record.
   for (std::size_t i = 0; i < rows.size(); i++)
     if (led_[rows[i].cause]) led_[i] = 1;
@@ -218,6 +223,7 @@ bool UnitProgress::in_slot(const CausalTraceRow& row) const {
 
 bool UnitProgress::carries_request(const CausalTraceRow& row) const {
   if (row.kind != EventKind::sent || request_prefix_.empty()) return false;
+
   // In messages, the upper 16 bits of a request's number name its session.
   constexpr std::uint64_t kPlainNumberMask = (std::uint64_t{1} << 48) - 1;
   std::string_view body = trace_.glance(row);
@@ -231,10 +237,12 @@ bool UnitProgress::carries_request(const CausalTraceRow& row) const {
   return false;
 }
 
-/// The slot in which the request was executed, or else the first that was proposed in a step that sent the request.
+/// Finds the slot in which the request was executed, or else the first that was proposed in a step that sent the
+/// request.
 void UnitProgress::find_slot() {
   request_prefix_ = fmt::format(R"("client":{},"number":)", unit_.owner);
   std::from_chars(unit_.number.data(), unit_.number.data() + unit_.number.size(), request_number_);
+
   const CausalRows& rows = trace_.rows();
   const WorkStage& executed = *std::ranges::find(unit_.path->stages, "executed", &WorkStage::record);
   std::optional<std::size_t> proposal;
@@ -242,6 +250,7 @@ void UnitProgress::find_slot() {
     slot_ = LineFields::find(trace_.text(row), "sequence");
     digest_ = LineFields::find(trace_.text(row), "digest");
   };
+
   for (std::size_t i = 0; i < rows.size(); i++) {
     if (rows[i].kind != EventKind::emitted && rows[i].kind != EventKind::sent) continue;
     if (marks(executed, i)) return take(rows[i]);

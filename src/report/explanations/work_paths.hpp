@@ -26,7 +26,8 @@ struct TracedUnit {
 /// The unit that begins at a row, if one does.
 std::optional<TracedUnit> unit_beginning_at(const CausalTrace& trace, const WorkPath& path, std::size_t row);
 
-/// Every unit of a path in the order of their beginnings, with the row of its first end.
+/// A unit with the rows of its beginning and its first end. unit_spans() lists those of a path in the order of their
+/// beginnings.
 struct UnitSpan {
   TracedUnit unit;
   std::size_t begin = 0;

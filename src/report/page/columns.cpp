@@ -13,7 +13,7 @@ namespace conclave {
 
 namespace {
 
-/// Nearly twice as fast as level 3, and mostly smaller on the texts of a trace.
+/// This level of zstd is nearly twice as fast as level 3, and mostly gives smaller output on the texts of a trace.
 constexpr int kLevel = 1;
 
 Columns::Stream stream_of(std::string bytes) {
@@ -61,7 +61,8 @@ void Columns::add_text(std::string_view name, Stream text) {
 
 std::string Columns::pack(nlohmann::ordered_json about) const {
   about["columns"] = listed_;
-  // Names that users have given may hold anything: what is no UTF-8 is replaced, never an error.
+
+  // Users' names can hold any bytes, so invalid UTF-8 is replaced instead of being an error.
   std::vector<Stream> object;
   for (const auto& [key, value] : about.items()) {
     object.push_back(stream_of((object.empty() ? "{" : ",") + json_line(nlohmann::ordered_json(key)) + ":"));
@@ -70,7 +71,8 @@ std::string Columns::pack(nlohmann::ordered_json about) const {
   object.push_back(stream_of("}"));
   std::string head;
   for (int i = 0; i < 4; i++) head += static_cast<char>(total_size(object) >> 8 * i & 0xff);
-  // As a stream, so that neither the whole block nor the worst case of its compression is in memory.
+
+  // Compress as a stream, so that neither the whole block nor the worst case of its compression is in memory.
   const std::unique_ptr<ZSTD_CCtx, std::size_t (*)(ZSTD_CCtx*)> context(ZSTD_createCCtx(), ZSTD_freeCCtx);
   ZSTD_CCtx_setParameter(context.get(), ZSTD_c_compressionLevel, kLevel);
   ZSTD_CCtx_setPledgedSrcSize(context.get(), head.size() + total_size(object) + total_size(columns_));
@@ -84,6 +86,7 @@ std::string Columns::pack(nlohmann::ordered_json about) const {
       packed.append(buffer, 0, out.pos);
     }
   };
+
   const Sink sink = [&](std::string_view part) { compress(part, ZSTD_e_continue); };
   sink(head);
   for (const Stream& part : object) part.write(sink);

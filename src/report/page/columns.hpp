@@ -1,9 +1,9 @@
 // Tables for a page: columns of whole numbers and of texts behind a JSON object, all of it compressed.
 //
-// Unpacked, a block is: length of the object in bytes (4, the lowest first), the object, the columns one after the
-// other. The object's member `columns` lists them: name, how many values, how many bytes. A number is written as its
-// difference from the one before, zigzag, seven bits a byte, the lowest first; the eighth bit says that more follow.
-// Texts are one behind the other; a column of numbers beside them has their lengths.
+// An unpacked block has the length of the object in 4 little-endian bytes, then the object, and then the columns. The
+// object's member `columns` lists their names, kinds, numbers of values and sizes in bytes. A whole number is written
+// as its difference from the previous one, as a zigzag varint. Texts are concatenated, and a column of numbers has
+// their lengths.
 #pragma once
 
 #include <cstdint>
@@ -50,7 +50,8 @@ class Columns {
   void add_text(std::string_view name, Stream text);
   /// The member of the object with this key gets this JSON in place of its value.
   void substitute(std::string key, Stream json) { substitutes_.emplace(std::move(key), std::move(json)); }
-  /// The block as it is described above, compressed by zstd. `about` is an object; its member `columns` is overwritten.
+  /// Returns the block that is described above, compressed by zstd. `about` is an object; its member `columns` is
+  /// overwritten.
   std::string pack(nlohmann::ordered_json about) const;
 
  private:

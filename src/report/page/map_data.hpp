@@ -18,6 +18,7 @@ inline nlohmann::ordered_json map_data(const std::filesystem::path& folder) {
   const std::uintmax_t bytes = std::filesystem::file_size(folder / kMovementFile, missing);
   if (missing) return nullptr;
   if (bytes > kBytesMax) return "is larger than 16 MiB";
+
   std::ifstream stream(folder / kMovementFile);
   auto data = parse_json<nlohmann::ordered_json>(stream, BadJson::discarded);
   if (!data.contains("agents") || !data.contains("tasks")) return "is damaged";

@@ -49,6 +49,7 @@ std::vector<Time> plot_step_borders(std::vector<Time> offers, Time until, std::i
   CONCLAVE_ASSERT(!offers.empty() && wanted > 0);
   std::ranges::sort(offers);
   offers.erase(std::unique(offers.begin(), offers.end()), offers.end());
+
   Duration step = std::max(Duration(1), (until - offers.front() + Duration(wanted - 1)) / wanted);
   std::vector<Time> borders{offers.front()};
   for (std::size_t lag = 1; lag == 1 ? offers.size() > 2 : lag * kOfferCyclesMin <= offers.size(); lag++)
@@ -58,6 +59,7 @@ std::vector<Time> plot_step_borders(std::vector<Time> offers, Time until, std::i
       borders = cycle_borders(offers.front(), next_offer, *cycle, step);
       break;
     }
+
   while (borders.back() < until) borders.push_back(borders.back() + step);
   return borders;
 }

@@ -14,7 +14,7 @@ namespace conclave {
 
 struct ReportPage {
   std::string title;
-  std::string sentence;  ///< for who opens the page without scripts
+  std::string sentence;  ///< shown to a reader who opens the page without scripts
   std::string data;      ///< as Columns::pack() makes it
 };
 
@@ -27,7 +27,7 @@ struct RunResults {
   bool packed = false;   ///< a child of this process has just written the folder, with an event packer
 };
 
-/// Of a run, with its trace if it has one. Throws UserError.
+/// The page of a run, with its trace if it has one. Throws UserError.
 ReportPage report_of_run(const RunResults& run);
 struct TimeFrame {
   Duration from{};
@@ -35,7 +35,7 @@ struct TimeFrame {
 };
 /// The story of a run as an SVG drawing; in a time frame, all messages that left in it instead. Throws UserError.
 std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>& frame);
-/// Of two runs, which need traces: side by side, with the first event that differs. Throws UserError.
+/// The page of two runs side by side, with the first event that differs. Both need traces. Throws UserError.
 ReportPage report_of_two(const RunResults& a, const RunResults& b);
 
 }  // namespace conclave

@@ -1,5 +1,5 @@
-// What the report of a run shows: its results, and its trace as columns. That of two runs has neither's trace, but
-// where they part.
+// The data of a run's report: its results, and its trace as columns. The report of two runs has no trace, but shows
+// where they diverge.
 
 #include <fmt/format.h>
 
@@ -48,11 +48,11 @@ using Json = nlohmann::ordered_json;
 
 namespace {
 
-/// Rows of a trace that a page shows: beyond that, a share of the messages.
+/// The most rows of a trace that a page shows. Beyond that, it shows a share of the messages.
 constexpr std::size_t kRowsMax = 600'000;
 /// Emitted records that a page holds in whole kinds, the rarest kinds first. Only such kinds are plotted.
 constexpr std::size_t kWholeRecordsMax = 300'000;
-/// Messages of a drawing.
+/// The most messages in a drawing.
 constexpr std::size_t kPictureArrowsMax = 2000;
 constexpr std::uint32_t kHidden = ~std::uint32_t{0};
 
@@ -76,6 +76,7 @@ std::string read_text(const fs::path& file) {
 std::vector<bool> sampled_records(const CausalTrace& trace, std::size_t share) {
   std::vector<bool> sampled(trace.names().size());
   if (share == 1) return sampled;
+
   std::vector<std::pair<std::size_t, std::size_t>> counts(sampled.size());
   for (std::size_t name = 0; name < counts.size(); name++) counts[name].second = name;
   for (const CausalTraceRow& row : trace.rows()) counts[row.subject].first += row.kind == EventKind::emitted;
@@ -101,13 +102,14 @@ std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t sha
     else if (!rows[i].arrival())
       shown[i] = (kind == EventKind::sent ? sent : others)++ % share == 0;
   }
+
   for (const ExplanationStep& step : story.steps) shown[step.row] = shown[rows[step.row].cause] = 1;
   for (std::size_t i = 0; i < rows.size(); i++)
     if (shown[i] || shown[rows[i].arrival() ? rows[i].cause : i]) chosen.push_back(static_cast<std::uint32_t>(i));
   return chosen;
 }
 
-/// Of each row of the trace among those that are shown; kHidden for the others.
+/// The position of each row of the trace among those that are shown; kHidden for the others.
 std::vector<std::uint32_t> places_of(const CausalTrace& trace, const std::vector<std::uint32_t>& chosen) {
   std::vector<std::uint32_t> places(trace.rows().size(), kHidden);
   for (std::size_t i = 0; i < chosen.size(); i++) places[chosen[i]] = static_cast<std::uint32_t>(i);
@@ -123,7 +125,7 @@ void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std:
   std::size_t text_bytes = 0;
   for (const std::uint32_t at : chosen) {
     const CausalTraceRow row = trace.rows()[at];
-    // What led to a row may not be shown; then the row stands for itself.
+    // If a row's cause is not shown, the row becomes its own cause.
     const std::uint32_t cause = places[places[row.cause] == kHidden ? at : row.cause];
     const std::array<std::uint64_t, kNames.size()> values{static_cast<std::uint64_t>(row.time_ns),
                                                           row.agent,
@@ -142,6 +144,7 @@ void add_rows(Columns& columns, const CausalTrace& trace, const std::vector<std:
     for (std::size_t i = 0; i < values.size(); i++) numbers[i].add(values[i]);
     if (!row.arrival()) text_bytes += row.text_size;
   }
+
   for (std::size_t i = 0; i < kNames.size(); i++) columns.add(kNames[i], std::move(numbers[i]));
   const auto write_texts = [&trace, &chosen](const Columns::Sink& sink) {
     for (const std::uint32_t at : chosen)
@@ -163,7 +166,7 @@ Columns::Stream line_of_file(const fs::path& file) {
   return {fs::file_size(file) - 1, write};
 }
 
-/// `byzantine` is null if the trace does not tell.
+/// `byzantine` is null if the trace has no fault classes.
 Json roster_json(const CausalTrace& trace) {
   const Roster& roster = trace.roster();
   Json groups = Json::array(), faulty = Json::array(), byzantine = Json::array(), since = Json::array();
@@ -173,12 +176,14 @@ Json roster_json(const CausalTrace& trace) {
     if (traits_of(ProtocolKind::kName, protocol).replica.quorum != QuorumRule::undeclared)
       groups.back()["view_word"] = view_word(protocol);
   }
+
   for (const AgentId id : AgentRange{agent(0), roster.size()}) {
     if (!roster.honest(id)) faulty.push_back(index(id));
     if (!roster.truthful(id)) byzantine.push_back(index(id));
     if (!roster.truthful(id) && roster.truthful_at(id, kStartOfRun))
       since.push_back(Json::array({index(id), nanoseconds(roster.byzantine_since(id))}));
   }
+
   if (!trace.has_fault_classes()) byzantine = nullptr;
   return {{"groups", std::move(groups)},
           {"faulty", std::move(faulty)},
@@ -219,10 +224,11 @@ Json applicable_checks(const Json& verdict, const std::string& scenario) {
   return checks;
 }
 
-/// What held, when nothing was broken.
+/// The page's sentence for a run in which no check failed.
 std::string sentence_of_pass(const Json& checks) {
   if (checks.empty()) return "The scenario has no checks.";
   std::size_t untested = 0;
+
   for (const Json& check : checks) untested += check.value("kind", "") == "vacuous";
   const std::size_t held = checks.size() - untested;
   if (held == 0) return "No check was tested.";
@@ -241,6 +247,7 @@ std::string shown_detail(const Json& check) {
 /// The check with its subject in terms of the trace.
 TracedFailure traced_check(const Json& check, const CausalTrace& trace, const KnownFaults& faults) {
   TracedFailure failed{.detail = shown_detail(check), .name = check.at("name"), .faults = faults};
+
   const Json subject = check.value("subject", Json::object());
   for (const Json& event : subject.value("events", Json::array())) {
     const std::size_t row = trace.find(event.at("t"), event.at("agent"), event.at("n"));
@@ -251,6 +258,7 @@ TracedFailure traced_check(const Json& check, const CausalTrace& trace, const Kn
       failed.agents.push_back(index(*id));
   for (const auto& [thing, number] : subject.items())
     if (number.is_number_unsigned()) failed.things.emplace(thing, number.get<std::uint64_t>());
+
   if (check.contains("kind")) failed.kind = check.at("kind").get<std::string>();
   const Json values = check.value("values", Json::object());
   for (const auto& [key, value] : values.items())
@@ -281,7 +289,7 @@ struct ExplainedRun {
   Explanation story;
   std::vector<DownPeriod> down;
   std::vector<FaultPeriods> faults{};
-  std::string check{};  ///< the name of the one that is explained
+  std::string check{};  ///< the name of the check that is explained
 };
 
 /// A pause can begin before its event.
@@ -314,6 +322,7 @@ ExplainedRun explain_run(const Json& verdict, const std::string& scenario, const
   } else if (check) {
     run.story.sentence = shown_detail(*check);
   }
+
   if (check) run.check = check->value("name", "");
   if (check && stored_check_state(*check) == CheckState::vacuous)
     run.story.sentence = fmt::format("The check `{}` is untested: {}", run.check, run.story.sentence);
@@ -389,6 +398,7 @@ void add_console_texts(Json& verdict, const Value& resolved) {
     else
       checks[i]["applies"] = is_applicable_check(checks[i], resolved);
   }
+
   for (const char* key : {"warnings", "notes", "causes"})
     if (verdict.contains(key) && resolved.is_map() && !resolved.find("python"))
       for (Json& text : verdict[key]) text = shown_finding(text.get<std::string>());
@@ -422,7 +432,7 @@ std::vector<std::string> fault_effects(const Value& resolved) {
   return effects;
 }
 
-/// The point of no return, where the scenario says when it was; null elsewhere.
+/// The point of no return, if the scenario states it; otherwise null.
 Json lost_json(const Json& about, const Value& resolved, const CausalTrace& trace) {
   Diagnostics none;  // it has been read before
   const Value* from = expected(resolved, "lost_from");
@@ -437,7 +447,7 @@ Json lost_json(const Json& about, const Value& resolved, const CausalTrace& trac
   return lost;
 }
 
-/// What the folder of a run holds besides its trace. A packed run's outcome needs no check, and is left to be copied.
+/// Reads the results in a run's folder. A packed run's outcome needs no check, and is left to be copied.
 Json results_json(const RunResults& run) {
   if (!fs::exists(run.folder / kVerdictFile))
     throw UserError(fmt::format("{}: not the folder of a run: it has no {}", run.folder.native(), kVerdictFile));
@@ -464,7 +474,7 @@ Json totals_after_warm_up(const fs::path& folder) {
   return totals;
 }
 
-/// One side of a parting: the events that led there and the one that only this run has.
+/// One side of a divergence: the events that led to it, and the event that only this run has.
 Json side_json(const PartingSide& side, const CausalTrace& trace) {
   Json events = Json::array();
   const auto add = [&](const TraceEvent& event) {
@@ -486,6 +496,7 @@ ReportPage report_of_run(const RunResults& run) {
   const std::optional<CausalTrace> trace = trace_of(run);
   const ExplainedRun explained = explain_run(about["verdict"], about["scenario"], trace ? &*trace : nullptr);
   const Explanation& story = explained.story;
+
   Columns columns;
   if (run.packed) columns.substitute("outcome", line_of_file(run.folder / "outcome.json"));
   std::vector<std::uint32_t> chosen, places;
@@ -503,6 +514,7 @@ ReportPage report_of_run(const RunResults& run) {
     about["lost"] = lost_json(about, resolved, *trace);
     about["rows"] = {{"all", trace->rows().size()}, {"shown", chosen.size()}, {"share", share}, {"sampled", sampled}};
   }
+
   about["work_plots"] = work_plots(run.folder, about["verdict"], trace ? &*trace : nullptr);
   if (about["verdict"].contains("work_timing")) about["after_warm_up"] = totals_after_warm_up(run.folder);
   about["story"] = story_json(explained, trace, places);
@@ -510,6 +522,7 @@ ReportPage report_of_run(const RunResults& run) {
     about["main_figures"].push_back(main_figure_json(figure));
     about["main_figures"].back()["unit"] = unit_of_path(figure.path);
   }
+
   about["setup"] = run_setup(resolved);
   about["map"] = map_data(run.folder);
   about["effects"] = fault_effects(resolved);
@@ -528,6 +541,7 @@ std::string picture_of_run(const RunResults& run, const std::optional<TimeFrame>
         fmt::format("{} messages were sent in that interval, and at most {} can be drawn\n      = narrow it with "
                     "--from and --until",
                     story.arrows.size(), kPictureArrowsMax));
+
   Diagnostics none;  // it has been read before
   const std::vector<std::string> causes = fault_effects(parse_yaml(scenario, none).value_or(Value()));
   std::string picture = frame ? draw(trace, story, down) : draw_with_words(trace, story, down, causes);
@@ -542,6 +556,7 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
   std::uint64_t compared = 0;
   const std::optional<Parting> parting = find_parting(find_trace(a.folder), find_trace(b.folder), 0, compared);
   Json about{{"of", "two"}, {"runs", Json::array()}};
+
   for (const RunResults* run : {&a, &b}) {
     const std::optional<CausalTrace> trace = trace_of(*run);
     Json side = results_json(*run);
@@ -550,6 +565,7 @@ ReportPage report_of_two(const RunResults& a, const RunResults& b) {
     if (parting) side["parting"] = side_json(run == &a ? parting->a : parting->b, *trace);
     about["runs"].push_back(std::move(side));
   }
+
   const std::string sentence =
       parting ? fmt::format("The runs diverge at event {}; the {} before are equal.", parting->number, parting->number)
               : "The two runs are equal, event by event.";

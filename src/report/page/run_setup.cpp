@@ -16,7 +16,7 @@ namespace conclave {
 
 namespace {
 
-/// An empty value if there is no such key.
+/// Returns an empty value if there is no such key.
 const Value& setup_entry(const Value& map, std::string_view key) {
   static const Value none;
   const Value* found = map.is_map() ? map.find(key) : nullptr;
@@ -38,6 +38,7 @@ std::string setup_group(const Value& group) {
   std::string text = fmt::format("{} × {}", setup_entry(group, "count").text, setup_entry(group, "group").text);
   if (stack.empty()) return text;
   text += fmt::format(" `[{}]`", join_text(stack, ", "));
+
   const Value& mechanism = setup_entry(setup_entry(group, stack.back()), "mechanism");
   const std::string& chosen = mechanism.entries.empty() ? mechanism.text : mechanism.entries.front().key;
   return chosen.empty() ? text : fmt::format("{} with `{}`", text, chosen);
@@ -54,6 +55,7 @@ std::string setup_network(const Value& resolved) {
       if (const std::string& value = setup_entry(topology.value, key).text; !value.empty())
         parts.push_back(fmt::format("{} {}", key, value));
   }
+
   const Value& network = setup_entry(resolved, "network");
   if (setup_entry(network, "model").text == "flow") parts.emplace_back("flow model");
   if (setup_entry(network, "transport").text == "tcp") parts.emplace_back("TCP");

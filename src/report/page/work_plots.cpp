@@ -31,6 +31,7 @@ nlohmann::ordered_json records_by_step(const CausalTrace& trace, const std::vect
     of_name.resize(borders.size() - 1);
     of_name[step_containing(borders, at - Duration(1))]++;
   }
+
   std::map<std::string, std::vector<std::uint64_t>> by_name;
   for (std::size_t i = 0; i < counts.size(); i++)
     if (!counts[i].empty()) by_name.emplace(trace.names()[i], std::move(counts[i]));
@@ -47,6 +48,7 @@ Duration longest_standstill(const std::vector<WorkUnit>& units, Time until) {
     times.push_back(unit.ended);
     first_completion = std::min(first_completion, unit.ended);
   }
+
   std::ranges::sort(times);
   Duration longest{};
   for (std::size_t i = 1; i < times.size(); i++)
@@ -78,6 +80,7 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
       visit(unit);
     }
   });
+
   const WorkCount count = account.count(end);
   const Time until = account.active_until(end);
   std::vector<Time> offers(units.size());
@@ -90,6 +93,7 @@ nlohmann::ordered_json plots_of(const std::vector<WorkUnit>& units, Time end, co
       if (unit.state == WorkState::completed)
         latencies.push_back({nanoseconds(unit.ended), (unit.ended - unit.offered).count()});
   }
+
   auto records = trace ? records_by_step(*trace, borders) : nlohmann::ordered_json::object();
   return {{"steps", std::move(steps)}, {"latencies", std::move(latencies)}, {"records", std::move(records)}};
 }
@@ -100,16 +104,19 @@ nlohmann::ordered_json work_plots(const std::filesystem::path& folder, const nlo
                                   const CausalTrace* trace) {
   const std::filesystem::path file = folder / kWorkTableFile;
   if (std::error_code none; !verdict.contains("work_timing") || !std::filesystem::exists(file, none)) return {};
+
   const nlohmann::ordered_json& timing = verdict.at("work_timing");
   std::vector<std::string> kinds;
   for (const auto& [kind, figures] : timing.items()) kinds.push_back(kind);
   auto units = read_work_table(file, kinds);
+
   auto out = nlohmann::ordered_json::object();
   for (const std::string& kind : kinds) {
     const auto completed = std::ranges::count(units[kind], WorkState::completed, &WorkUnit::state);
     if (const auto& timed = timing.at(kind).at("latency_ns").at("count"); timed != completed)
       throw UserError(fmt::format("{}: damaged: it has {} completed units of `{}`, and the run had {}", file.native(),
                                   completed, kind, timed.get<std::uint64_t>()));
+
     const auto& figures = timing.at(kind);
     const auto& until_ns = figures.at(figures.contains("active_until_ns") ? "active_until_ns" : "until_ns");
     if (!units[kind].empty()) out[kind] = plots_of(units[kind], Time(Duration(until_ns.get<std::int64_t>())), trace);

@@ -55,9 +55,11 @@ void FinishedSteps::extend(RunRecord& run) const {
     if (marker == run.metrics.end()) continue;
     const double end = marker->value;
     run.metrics.erase(marker);
+
     const std::size_t steps = stored_step_count(run, series.time);
     const std::optional<Metric> last = stored_step(run, series.time, steps - 1);
     if (!last) continue;
+
     // A sweep that is still running can have stored this run after measure() has read the others.
     const std::size_t wanted =
         std::max(steps, series.steps_max.contains(run.point) ? series.steps_max.at(run.point) : 0);

@@ -44,7 +44,7 @@ class SweepTable {
     tally_.add(verdict, {run.point, run.seed});
   }
 
-  /// `60 runs at 12 points: 20 failed.`, or `8 of 60 runs are done, at 12 points: all passed so far.`
+  /// Returns `60 runs at 12 points: 20 failed.`, or `8 of 60 runs are done, at 12 points: all passed so far.`
   std::string summary(std::size_t points, const RunProgress& progress) const {
     const auto counted = [](std::size_t count, std::string_view noun) {
       return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
@@ -53,6 +53,7 @@ class SweepTable {
     const std::string start = fmt::format("{} at {}", partial ? progress.text() + "," : counted(points_.size(), "run"),
                                           counted(points, "point"));
     if (points_.empty()) return start + ".";
+
     const std::uint64_t failed = tally_.statuses.of(RunStatus::failed);
     std::vector<std::string> parts;
     if (failed > 0) parts.push_back(fmt::format("{} failed", failed));
@@ -170,7 +171,7 @@ class SweepPages {
     return notes;
   }
 
-  /// All but the single runs.
+  /// All data of the page except the single runs.
   Json data() {
     std::vector<std::string> titles, scenarios, notes = notes_;
     Json points = Json::array();
@@ -182,6 +183,7 @@ class SweepPages {
       const Json faults = sweep.plan.presentation.empty()
                               ? Json::object()
                               : parse_json<Json>(sweep.plan.presentation).value("faults", Json::object());
+
       for (const Point& point : sweep.plan.points) {
         add_once(scenarios, sweep.plan.scenario_of(point));
         const RunProgress own = sweep.progress.of_point(sweep.plan, points.size() - sweep.first_point);
@@ -197,6 +199,7 @@ class SweepPages {
         if (!own.complete() && !own.unknown)
           points.back()["planned"] = fmt::format("{}{}", own.at_most ? "at most " : "", own.planned);
       }
+
       for (const PointPrecision& each : sweep.precision)
         points[sweep.first_point + each.point]["precision"] =
             fmt::format("{}: {}", each.precision.reached ? "reached" : "not reached", each.text());
@@ -206,6 +209,7 @@ class SweepPages {
         notes.push_back(fmt::format("Warning: {}{}", prefix, warning));
       for (const std::string& note : sweep.plan.notes) notes.push_back(prefix + note);
     }
+
     for (std::string& missed : table_.missed_expectations()) notes.push_back(std::move(missed));
     const std::string title = join_text(titles, ", "), sentence = table_.summary(tried, progress);
     Json about{{"of", "sweep"}, {"title", title}, {"sentence", sentence}, {"notes", notes}};
@@ -228,7 +232,7 @@ class SweepPages {
   struct Part {
     std::filesystem::path database;
     SweepPlan plan;
-    std::size_t first_point = 0;  ///< among the points of all sweeps
+    std::size_t first_point = 0;  ///< the position of its first point among those of all sweeps
     std::vector<PointPrecision> precision{};
     ProgressTally progress{};
   };
@@ -286,7 +290,8 @@ class SweepPages {
     return list;
   }
 
-  /// For each point of a later design: the `baseline` point, and by metric the difference to it as on the console.
+  /// Lists each point of a later design with its `baseline` point, and by metric the difference to it as on the
+  /// console.
   Json differences() const {
     Json list = Json::array();
     const std::vector<const MetricSamples*> named = statistics_.metrics(false);
@@ -307,7 +312,8 @@ class SweepPages {
     return list;
   }
 
-  /// Each has a value in the stored unit, or null, for each point. Those of one name in several sweeps are joined.
+  /// Each reference has a value in the stored unit, or null, for each point. References of one name in several sweeps
+  /// are joined.
   Json references_of(const std::string& metric) const {
     Json list = Json::array();
     std::map<std::string, std::size_t> positions;
@@ -355,7 +361,7 @@ class SweepPages {
     return list;
   }
 
-  /// Each gets the `points` that its `where` selects.
+  /// Each figure gets the `points` that its `where` selects.
   Json figures() const {
     Json list = Json::array();
     for (const Part& declaring : sweeps_) {
@@ -380,12 +386,14 @@ class SweepPages {
     const Json metrics =
         sweep.plan.presentation.empty() ? Json::array() : parse_json<Json>(sweep.plan.presentation).at("metrics");
     for (const Json& metric : metrics) has_default_metrics_ = has_default_metrics_ || metric.value("optional", false);
+
     FinishedSteps steps(metrics);
     for (const std::string& name : steps.times()) step_times_.insert(name);
     if (!steps.times().empty())
       store.each_run([&](RunRecord&& run) {
         if (sweep.plan.includes(run)) steps.measure(run);
       });
+
     PrecisionTally precision;
     store.each_run([&](RunRecord&& run) {
       if (!sweep.plan.includes(run)) return;
@@ -396,6 +404,7 @@ class SweepPages {
       table_.add(run);
       statistics_.add(run);
     });
+
     sweep.precision = precision.points(sweep.plan);
     points_ += sweep.plan.points.size();
     sweeps_.push_back(std::move(sweep));
@@ -454,6 +463,7 @@ SweepDrawing figure_of_sweeps(const std::vector<StoredSweep>& sweeps, std::size_
   const Json& figures = data.at("figures");
   const Json figure = figures.empty() ? Json::object() : figures.at(position);
   SweepDrawing drawing = draw_figure(data, figure);
+
   for (std::string& note : pages.notes_on_settings(figure.value("where", "")))
     drawing.omissions.push_back(std::move(note));
   for (std::string& sentence : differing_metrics(sweeps)) drawing.omissions.push_back(std::move(sentence));

@@ -19,7 +19,7 @@ struct StoredSweep {
 /// Throws UserError.
 ReportPage report_of_sweeps(const std::vector<StoredSweep>& sweeps);
 
-/// Of the declared figures.
+/// The names of the declared figures.
 std::vector<std::string> figure_names(const std::vector<StoredSweep>& sweeps);
 /// The figure at a position of figure_names(), or the default one if there are none. Throws UserError.
 SweepDrawing figure_of_sweeps(const std::vector<StoredSweep>& sweeps, std::size_t position);
