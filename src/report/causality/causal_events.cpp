@@ -113,7 +113,10 @@ void CausalEventsBuilder::find_cause(CausalTraceRow& row) {
     state.has_gaps = state.has_gaps || row.message != state.sent.size();
     state.sent.push_back({at, row.subject});
   }
-  if (row.input()) state.last_input = at, state.last_input_ignored = false;
+  if (row.input()) {
+    state.last_input = at;
+    state.last_input_ignored = false;
+  }
 }
 
 /// Links an arrival to its departure. Returns false if the message has not left yet. An agent numbers its messages in

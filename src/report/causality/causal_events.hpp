@@ -21,7 +21,13 @@ struct CausalEvents {
   std::vector<std::vector<std::string>> behaviours;  ///< by agent: the behaviours that have injected a fault
   std::vector<std::uint32_t> process_faults;         ///< See CausalTrace::process_faults().
 
-  void members(auto& each) { each(rows), each(names), each(texts), each(behaviours), each(process_faults); }
+  void members(auto& each) {
+    each(rows);
+    each(names);
+    each(texts);
+    each(behaviours);
+    each(process_faults);
+  }
 };
 
 class CausalEventsBuilder {

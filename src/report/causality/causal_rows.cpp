@@ -72,8 +72,10 @@ CausalRows::Page CausalRows::packed(const Page& wide) {
   std::size_t bits = 0;
   for (std::size_t i = 0; i < kFields; i++) {
     std::uint64_t least = UINT64_MAX, most = 0;
-    for (std::size_t row = 0; row < kPageRows; row++)
-      least = std::min(least, value(row, i)), most = std::max(most, value(row, i));
+    for (std::size_t row = 0; row < kPageRows; row++) {
+      least = std::min(least, value(row, i));
+      most = std::max(most, value(row, i));
+    }
     const auto width = static_cast<std::size_t>(std::bit_width(most - least));
     if (bits % 8 + width > 64) bits += 8 - bits % 8;
     page.fields[i] = {least, width == 0 ? 0 : UINT64_MAX >> (64 - width), static_cast<std::uint8_t>(bits / 8),

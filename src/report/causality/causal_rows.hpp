@@ -85,7 +85,11 @@ class CausalRows {
   /// Fast only for a row near the end, or near the one that was replaced last.
   void replace(std::size_t position, const CausalTraceRow& row);
 
-  void members(auto& each) { each(size_), each(pages_), each(fault_sets_); }
+  void members(auto& each) {
+    each(size_);
+    each(pages_);
+    each(fault_sets_);
+  }
 
  private:
   static constexpr std::size_t kPageRows = 256, kFields = 14, kWordBytes = 8, kWideStride = kFields * kWordBytes;
@@ -110,7 +114,11 @@ class CausalRows {
     std::size_t stride = 0;
     std::string bytes{};
 
-    void members(auto& each) { each(fields), each(stride), each(bytes); }
+    void members(auto& each) {
+      each(fields);
+      each(stride);
+      each(bytes);
+    }
   };
 
   static Page widened(const Page& page);

@@ -45,35 +45,39 @@ class EventLine {
   void read(const LineFields& field, CausalTraceRow& row) {
     const std::string_view key = field.key();
     const std::uint64_t number = field.number().value_or(0);
-    if (key == "t")
-      row.time_ns = static_cast<std::int64_t>(number), members_++;
-    else if (key == "agent")
-      row.agent = static_cast<std::uint32_t>(number), members_++;
-    else if (key == "n")
-      row.number = number, members_++;
-    else if (key == "event")
+    if (key == "t") {
+      row.time_ns = static_cast<std::int64_t>(number);
+      members_++;
+    } else if (key == "agent") {
+      row.agent = static_cast<std::uint32_t>(number);
+      members_++;
+    } else if (key == "n") {
+      row.number = number;
+      members_++;
+    } else if (key == "event") {
       kind_ = field.text();
-    else if (key == "kind")
+    } else if (key == "kind") {
       subject_ = field.text();
-    else if (key == "body" || key == "record")
+    } else if (key == "body" || key == "record") {
       text_ = field.value();
-    else if (key == "reason")
+    } else if (key == "reason") {
       reason_ = field.text();
-    else if (key == "from")
+    } else if (key == "from") {
       row.peer = static_cast<std::uint32_t>(number);
-    else if (key == "to")
+    } else if (key == "to") {
       row.peer = field.number() ? static_cast<std::uint32_t>(number) : index(kNobody);
-    else if (key == "message" || key == "request" || key == "id")
+    } else if (key == "message" || key == "request" || key == "id") {
       row.message = number;
-    else if (key == "bytes" || key == "held_back_ns" || key == "timer")
+    } else if (key == "bytes" || key == "held_back_ns" || key == "timer") {
       row.amount = number;
-    else if (key == "completed")
+    } else if (key == "completed") {
       row.amount = field.value() == "true" ? 1 : 0;
-    else if (key == "copy")
+    } else if (key == "copy") {
       row.copy = static_cast<std::uint8_t>(std::min<std::uint64_t>(number, 255));
-    else if (key == "faults")
+    } else if (key == "faults") {
       for (const nlohmann::json& entry : nlohmann::json::parse(field.value(), nullptr, false))
         row.faults.add(entry.is_number_unsigned() ? entry.get<std::size_t>() : CausalTrace::kNone);
+    }
   }
 
   const bool complete_;
@@ -157,7 +161,11 @@ std::size_t CausalTrace::find(std::int64_t time_ns, std::uint32_t agent, std::ui
     const CausalTraceRow row = rows()[middle];
     const std::tuple place(row.time_ns, row.agent, row.number);
     if (place == wanted) return middle;
-    place < wanted ? low = middle + 1 : high = middle;
+    if (place < wanted) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
   }
   return kNone;
 }

@@ -23,7 +23,10 @@ class PackedTexts {
   /// Like hold(), but valid only until the next glance(). It suits a pass over all texts in their order.
   std::string_view glance(std::uint64_t begin, std::size_t size) const;
 
-  void members(auto& each) { each(blocks_), each(open_); }
+  void members(auto& each) {
+    each(blocks_);
+    each(open_);
+  }
 
  private:
   struct Block {
@@ -32,7 +35,11 @@ class PackedTexts {
     mutable std::string held{};
 
     void unpack(std::string& into) const;
-    void members(auto& each) { each(begin), each(end), each(packed); }
+    void members(auto& each) {
+      each(begin);
+      each(end);
+      each(packed);
+    }
   };
   /// Returns null for a text in `open_`.
   const Block* block_of(std::uint64_t begin) const;

@@ -81,10 +81,13 @@ std::vector<ExplanationStep> WaitObstacles::slow_message() const {
   };
   std::optional<CausalTraceRow> slowest;
   std::size_t position = 0;
-  for (std::size_t i = wait_.from + 1; i < wait_.until; i++)
+  for (std::size_t i = wait_.from + 1; i < wait_.until; i++) {
     if (rows_[i].kind == EventKind::delivered && progress_.led_to(i) &&
-        (!slowest || transit_ns(rows_[i]) > transit_ns(*slowest)))
-      slowest = rows_[position = i];
+        (!slowest || transit_ns(rows_[i]) > transit_ns(*slowest))) {
+      position = i;
+      slowest = rows_[i];
+    }
+  }
   constexpr std::int64_t kShareOfWait = 4;
   if (!slowest || transit_ns(*slowest) <= wait_.length_ns / kShareOfWait) return {};
 

@@ -97,10 +97,12 @@ std::vector<std::uint32_t> choose_rows(const CausalTrace& trace, std::size_t sha
   for (std::size_t i = 0; i < rows.size(); i++) {
     const EventKind kind = rows[i].kind;
     if (kind == EventKind::stopped || kind == EventKind::restarted ||
-        (kind == EventKind::emitted && !sampled[rows[i].subject]))
+        (kind == EventKind::emitted && !sampled[rows[i].subject])) {
       shown[i] = 1;
-    else if (!rows[i].arrival())
-      shown[i] = (kind == EventKind::sent ? sent : others)++ % share == 0;
+    } else if (!rows[i].arrival()) {
+      std::size_t& count = kind == EventKind::sent ? sent : others;
+      shown[i] = count++ % share == 0;
+    }
   }
 
   for (const ExplanationStep& step : story.steps) shown[step.row] = shown[rows[step.row].cause] = 1;
@@ -280,7 +282,10 @@ const Json* failed_check(const Json& checks) {
     const bool shows = !check.value("subject", Json::object()).value("events", Json::array()).empty();
     const bool is_undecided = check.value("cases", Json::object()).value("undecided", std::uint64_t{0}) > 0;
     const int worth = shows ? 4 : stored_check_state(check) == CheckState::violated ? 3 : is_undecided ? 2 : 1;
-    if (worth > best) found = &check, best = worth;
+    if (worth > best) {
+      found = &check;
+      best = worth;
+    }
   }
   return found;
 }
