@@ -17,9 +17,11 @@ export function assessments(title, trace, faults) {
     const estimates = bidders.get(name)?.estimates ?? new Map();
     bidders.set(name, { bidder, name, task, estimates: estimates.set(trace.time[row], reliability / 1e6), last: reliability });
   });
+
   const shown = [...bidders.values()].sort((a, b) => a.last - b.last).slice(0, LINES_MAX).sort((a, b) => a.bidder - b.bidder);
   const times = [...new Set(shown.flatMap(({ estimates }) => [...estimates.keys()]))].sort((a, b) => a - b);
   if (times.length < 2) return null;
+
   // An estimate holds until the next one, so the times of other bidders are no gaps.
   const lines = shown.map(({ name, estimates }) => ({ name, values: times.map((time) => estimates.get(time) ?? null), spansGaps: true }));
   return h("div", {},

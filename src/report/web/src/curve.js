@@ -72,11 +72,13 @@ function drawing(shown) {
   const starts = faultMarks(faults.starts, across, [left, right]);
   const [top, bottom, height] = [8, 258, 298].map((place) => place + starts.height);
   const up = (value) => Number((bottom - ((value - low) / (high - low)) * (bottom - top)).toFixed(1));
+
   const text = (px, py, words, more) => svg("text", { x: px, y: py, "font-size": 12, fill: "#333", ...more }, words);
   const shades = faults.spans.map(([begin, end]) => {
     const [a, b] = [across(Math.max(begin, from)), across(Math.min(end, until))];
     return b > a && svg("rect", { x: a, width: b - a, y: top, height: bottom - top, fill: "#b3261e", opacity: 0.12 });
   });
+
   const style = getComputedStyle(document.documentElement);
   const keys = lines.map((line, i) => ({ fill: style.getPropertyValue(colourOf(line, i)).trim(), text: line.name }));
   const curves = lines.map((line, i) => {
@@ -87,6 +89,7 @@ function drawing(shown) {
       dotsOf(line).map(place).map(([cx, cy]) => svg("circle", { cx, cy, r: 2.5, fill: stroke })),
     ];
   });
+
   const plot = svg("svg", { viewBox: `0 0 ${width} ${height}` }, shades,
     ticks(from, until, 6).map((value) => text(across(value), bottom + 18, tickLabel(value), { "text-anchor": "middle" })),
     yTicks.map((value) => [
@@ -115,6 +118,7 @@ function paintStarts(plot, starts, room) {
   const { ctx } = plot;
   const { left, top, width, height } = Object.fromEntries(Object.entries(plot.bbox).map(([key, value]) => [key, value / uPlot.pxRatio]));
   const { marks } = faultMarks(starts, (time) => left + plot.valToPos(time, "x"), [Math.floor(left), Math.ceil(left + width)], room);
+
   ctx.save();
   ctx.scale(uPlot.pxRatio, uPlot.pxRatio);
   Object.assign(ctx, { fillStyle: colour("--bad"), font: `${MARK_FONT_SIZE}px system-ui, sans-serif`, textAlign: "left", textBaseline: "alphabetic" });
@@ -173,6 +177,7 @@ export function curve(shown) {
   const { title, x, y, yUnit, lines } = shown;
   const holder = h("div", { role: "img", "aria-label": `${title}: ${y} against ${x.name}. The CSV file has the values.` });
   const key = h("div", {});
+
   let plot;
   const draw = () => {
     plot?.destroy();
@@ -180,6 +185,7 @@ export function curve(shown) {
     plot = new uPlot(plotOptions(drawn, Math.max(holder.clientWidth, 280)), [drawn.x.values, ...drawn.lines.map((line) => line.values)], holder);
     key.replaceChildren(legend(faultKeys(drawn)) || "");
   };
+
   let width = 0;
   new ResizeObserver(() => {
     if (holder.clientWidth === width) return;
@@ -187,6 +193,7 @@ export function curve(shown) {
     draw();
   }).observe(holder);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
+
   const column = (name, unit) => (unit ? `${name} [${unit}]` : name);
   const rows = () => [[column(x.name, x.unit), ...lines.map((line) => column(line.name, line.name === y && yUnit))],
     ...x.values.map((value, i) => [value, ...lines.map((line) => line.values[i])])];

@@ -13,7 +13,7 @@ const ALL_EDGES_MAX = 10;
 const [LEFT, TOP, COLUMN, ROW] = [120, 28, 40, 32];
 const [BLUE, GREEN, AMBER, RED, GREY] = ["#0072b2", "#008a65", "#a87400", "#b3261e", "#888"];
 
-/** By group: its last round, and a cell for each round and rank that has a block or a leader. */
+/** Returns for each group its last round, and a cell for each round and rank that has a block or a leader. */
 function dagsOf(trace) {
   const dags = new Map();
   const cell = (agent, round) => {
@@ -25,6 +25,7 @@ function dagsOf(trace) {
     if (!dag.cells.has(key)) dag.cells.set(key, { round, agent, blocks: new Map(), decisions: new Set(), seenTwice: false });
     return dag.cells.get(key);
   };
+
   trace.eachSaid(RECORDS, (row, said) => {
     const { blocks } = trace.subjectOf(row) === RECORDS[0] ? cell(trace.agent[row], said.round) : {};
     if (blocks && !blocks.has(said.digest)) blocks.set(said.digest, { ...said, time: trace.time[row] });
@@ -64,6 +65,7 @@ function drawWindow(trace, { group, rounds, cells }, firstRound, firstRank) {
   const ranks = Array.from({ length: Math.min(group.count, AUTHORS_MAX) }, (_, i) => firstRank + i);
   const x = (round) => LEFT + (round - firstRound + 0.5) * COLUMN;
   const y = (rank) => TOP + (rank - firstRank + 0.5) * ROW;
+
   const shown = columns.flatMap((round) => ranks.map((rank) => cells.get(`${round} ${rank}`) ?? [])).flat();
   const edges = shown.filter((cell) => cell.round > firstRound).flatMap((cell) =>
     [...new Set([...cell.blocks.values()].flatMap((block) => block.parents))].filter((rank) => ranks.includes(rank)).map((rank) => {
@@ -71,6 +73,7 @@ function drawWindow(trace, { group, rounds, cells }, firstRound, firstRank) {
       return (vote || group.count <= ALL_EDGES_MAX) && svg("line", { x1: x(cell.round), y1: y(cell.agent - group.first), x2: x(cell.round - 1), y2: y(rank),
         stroke: vote ? GREEN : GREY, "stroke-opacity": vote ? 0.55 : 0.3 });
     }));
+
   const [width, height] = [LEFT + columns.length * COLUMN + 10, TOP + ranks.length * ROW];
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": "sans-serif", "font-size": 11,
     "aria-label": `Blocks of ${group.name} in rounds ${firstRound} to ${columns[columns.length - 1]}` },
@@ -92,6 +95,7 @@ function dagFigure(trace, dag, title) {
   const cells = [...dag.cells.values()].sort((a, b) => a.round - b.round || a.agent - b.agent);
   const notable = cells.find(conflicting) ?? stalledCell(cells, trace.stuck) ??
     cells.find((cell) => equivocated(cell) || decided(cell, "skipped")) ?? cells[0];
+
   const holder = h("div", { class: "picture tree", tabindex: 0, role: "region", "aria-label": title });
   const status = h("output", {});
   const slider = (min, max, value) => h("input", { type: "range", min, max: Math.max(min, max), value: Math.max(min, Math.min(value, max)), oninput: () => show() });
@@ -105,6 +109,7 @@ function dagFigure(trace, dag, title) {
       wide && `ranks ${top} to ${top + AUTHORS_MAX - 1} of ${count(dag.group.count)} authors`].filter(Boolean).join(", ");
   };
   show();
+
   const rows = () => [["round", "author", "blocks", "requests", "leader", "equivocation"], ...cells.map((cell) =>
     [cell.round, trace.nameOf(cell.agent), [...cell.blocks.keys()].join(" "), [...cell.blocks.values()].map((block) => block.requests).join(" "),
       [...cell.decisions].join(" and "), equivocated(cell) ? "yes" : ""])];

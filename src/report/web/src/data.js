@@ -8,7 +8,7 @@ function bytesOf(base64) {
   return bytes;
 }
 
-/** Numbers, each written as its difference from the one before. */
+/** Decodes a column of numbers, each written as its difference from the previous one. */
 function numbers(bytes, size) {
   const values = new Float64Array(size);
   for (let i = 0, at = 0, last = 0; i < size; i++) {
@@ -29,6 +29,7 @@ export function unpack(base64) {
   const block = decompress(bytesOf(base64.trim()));
   const size = new DataView(block.buffer, block.byteOffset).getUint32(0, true);
   const about = JSON.parse(new TextDecoder().decode(block.subarray(4, 4 + size)));
+
   let at = 4 + size;
   const columns = {};
   for (const [name, type, values, length] of about.columns) {

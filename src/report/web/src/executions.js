@@ -15,7 +15,7 @@ export function cutOff(trace, bar, time = trace.runEnd, reason = "no end recorde
   Object.assign(bar, { until: Math.min(time, crash), bad: true, label: `${bar.name}, ${crash <= time ? "its agent went down" : reason}` });
 }
 
-/** In the order of their starts. */
+/** Returns the bars in the order of their starts. */
 export function executionBars(trace) {
   const bars = [];
   const created = new Map(); // by job and task
@@ -25,6 +25,7 @@ export function executionBars(trace) {
     const task = `${said.job} ${said.task}`;
     const bar = latest.get(`${agent} ${task}`);
     const begin = (name, spawned) => latest.set(`${agent} ${task}`, bars[bars.push({ row, agent, from: time, name, label: name, spawned }) - 1]);
+
     if (bar && bar.until === undefined && (record === "task_stopped" || record === "task_started")) cutOff(trace, bar, time, "stopped");
     if (record === "task_created") created.set(task, said);
     else if (record === "task_started") begin(taskName(said, created.get(task)), created.has(task));
@@ -34,6 +35,7 @@ export function executionBars(trace) {
     else if (bar.until === undefined)
       Object.assign(bar, { until: time }, record === "task_preempted" && { preempted: true, label: `${bar.name}, preempted` });
   });
+
   for (const bar of bars.filter((one) => one.until === undefined)) cutOff(trace, bar);
   return bars;
 }

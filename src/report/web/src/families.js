@@ -81,6 +81,7 @@ function holdings(trace, faults, tasks = []) {
 function holdingsChart(trace, faults, tasks) {
   const names = new Map(tasks.filter((task) => task.name !== "task").map((task) => [`${task.auctioneer} ${task.task}`, task.name]));
   const nameOf = (auctioneer, task) => names.get(`${trace.nameOf(auctioneer)} ${task}`) || `task ${task}`;
+
   const held = new Map();
   const bars = [];
   const rejected = new Set();
@@ -95,11 +96,12 @@ function holdingsChart(trace, faults, tasks) {
       held.set(key, bars[bars.length - 1]);
     } else if (bar) Object.assign(bar, { until: trace.time[row], label: `${bar.name}, ${said.reason}`, bad: !said.executed || rejected.has(key) });
   });
+
   for (const bar of held.values()) cutOff(trace, bar);
   return gantt("Task assignment over time", trace, bars, faults);
 }
 
-/** In the words of the console. Older results do not say whether their optimum is only a bound, so they get no comparison. */
+/** Describes the welfare in the words of the console. Older results do not say whether their optimum is only a bound, so they get no comparison. */
 function welfareText({ paid, welfare, gap, optimum_is_bound: isBound, optimum_of_bids: ofBids }) {
   const comparison = gap == null || isBound === undefined ? ""
     : `, ${(100 * (1 - gap)).toFixed(2)}% of ${isBound ? "its upper bound" : "the optimum"}${ofBids ? " (from the bids)" : ""}`;
@@ -112,9 +114,11 @@ function auction(outcome, { trace, faults, lead }) {
   // Each auctioneer numbers its own auctions and tasks.
   const auctioneer = new Set(tasks.map((task) => task.auctioneer)).size > 1 ? [{ name: "auctioneer", value: (row) => row.auctioneer }] : [];
   const scores = (bid, text) => Object.entries(bid.scores || {}).map(([name, value]) => `${name} ${text(value)}`).join(", ");
+
   let paid = 0;
   const payments = [];
   trace?.eachSaid(["bidder_paid"], (row, said) => payments.push([trace.time[row], (paid += said.amount / 1e6)]));
+
   return section("Auctions",
     outcome.welfare != null && h("p", {}, welfareText(outcome)),
     lead(holdings(trace, faults, tasks)),
@@ -180,7 +184,7 @@ function hierarchy(outcome, { trace, faults, lead, failed }) {
     shortenedNote(outcome, "jobs", "jobs"));
 }
 
-/** How many worked at the same time. */
+/** Plots the number of agents that were busy at the same time. */
 function load(bars, faults) {
   const parts = 120;
   const part = bars.reduce((end, bar) => Math.max(end, bar.until), 1) / parts;
@@ -193,6 +197,7 @@ function load(bars, faults) {
     for (let i = Math.floor(from / part); i < parts && i * part < until; i++)
       busy[i] += (Math.min(until, (i + 1) * part) - Math.max(from, i * part)) / part;
   }
+
   return h("div", { class: "figures" }, curve({
     title: "Busy agents",
     x: timeAxis(busy.map((_, i) => seconds((i + 0.5) * part))),
@@ -239,6 +244,7 @@ function maelstrom(outcome, { trace, faults, work, lead }) {
   const ended = operations.filter((one) => one.until !== undefined);
   const ends = (end) => ended.filter((one) => one.end === end).map((one) => one.until).sort((a, b) => a - b);
   const bar = (one) => ({ ...one, until: one.until ?? trace.runEnd, label: `${one.name} ${one.argument}: ${one.end}`, bad: one.end !== "ok" });
+
   return section("Operations",
     h("div", { class: "figures" },
       !work && points("Operation latency", "latency", ended.map((one) => [one.until, (one.until - one.from) / 1e6]), faults, "ms"),
@@ -285,6 +291,7 @@ export function families(outcomes, trace, faults, work, failed) {
     leading = h("div", { class: "lead" }, pictures);
     return null;
   };
+
   const present = Object.keys(VIEWS).filter((family) => family in outcomes);
   const sections = new Map(present.map((family) => [family, VIEWS[family](outcomes[family], { trace, faults, work, lead, failed })]));
   return { leading, others: Object.entries(outcomes).map(([family, outcome]) => sections.get(family) ?? section(`Outcome: ${family}`, facts(outcome))) };

@@ -18,12 +18,14 @@ const throughout = (period, end) => period[0] === 0 && neverEnds(period, end);
 export function faultIntervals(faults = [], end = 0) {
   const timed = faults.filter(({ periods }) => !throughout(periods[0], end));
   const all = timed.flatMap(({ periods }) => periods).filter((period) => !neverEnds(period, end)).map((period) => [...period]).sort((a, b) => a[0] - b[0]);
+
   const spans = [];
   for (const span of all) {
     const last = spans[spans.length - 1];
     if (last && span[0] <= last[1]) last[1] = Math.max(last[1], span[1]);
     else spans.push(span);
   }
+
   const starts = timed.slice(0, FAULTS_MAX).flatMap(({ fault, kind, periods }) => periods.filter((period, i) => i === 0 || neverEnds(period, end))
     .map(([time]) => ({ time, label: fault.length > LABEL_LENGTH_MAX ? kind : fault })));
   return { spans, starts: starts.sort((a, b) => a.time - b.time) };
@@ -53,6 +55,7 @@ export function faultTimeline(faults, trace, changes = []) {
   const list = (noun, all) => all.length > 0 && [
     h("ul", { class: `timeline ${noun}s`, "aria-label": `${noun} timeline` }, all.slice(0, FAULTS_MAX).map(row)),
     all.length > FAULTS_MAX && h("p", { class: "note" }, `The first ${FAULTS_MAX} of ${count(all.length)} ${noun}s are listed.`)];
+
   return section(changes.length ? "Timeline of faults and member changes" : "Fault timeline",
     h("p", { class: "quiet" }, `The timeline covers the whole run of ${duration(end)}. In the plots, a line marks the start of a fault, and a temporary fault is also shaded.`),
     list("fault", faults), list("change", changes.map(changeInterval)));

@@ -21,6 +21,7 @@ export function faultMarks(starts, across, [left, right], heightMax = ROWS_MAX *
   for (const { time, label } of starts) {
     const x = Math.round(across(time));
     if (x < left || x > right || marks.some((mark) => mark.x === x && mark.label === label)) continue;
+
     const width = label.length * CHARACTER_WIDTH;
     const labelX = x + GAP + width <= right ? x + GAP : Math.max(x - GAP - width, 0);
     const free = [...rows, -Infinity].findIndex((end) => end + GAP < Math.min(x, labelX));
@@ -28,6 +29,7 @@ export function faultMarks(starts, across, [left, right], heightMax = ROWS_MAX *
     if (hasRoom) rows[free] = Math.max(x, labelX + width);
     marks.push(hasRoom ? { x, label, labelX, row: free } : { x, label: "…", labelX: x + GAP });
   }
+
   const height = rows.length * ROW;
   return { height, marks: marks.map((mark) => ({ ...mark, rise: mark.row === undefined ? 0 : height - mark.row * ROW })) };
 }

@@ -1,7 +1,7 @@
 // A figure with its title, which can be saved: the drawing as SVG, its numbers as CSV.
 import { csv, h, save } from "./dom.js";
 
-/** `drawing` gives the text of an SVG, `rows` the lines of a table, the names of its columns first. */
+/** `drawing` gives the text of an SVG, and `rows` the rows of a table, with the names of its columns first. */
 export function figure(title, { drawing, rows }, ...content) {
   const file = title.toLowerCase().replace(/[^a-z0-9]+/g, "_");
   const button = (label, about, act) => h("button", { type: "button", "aria-label": `${title}: save ${about}`, onclick: act }, label);

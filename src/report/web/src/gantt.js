@@ -42,6 +42,7 @@ function layOut(lanes, bars, chartTop) {
     lane.agents.forEach((agent, i) => places.set(agent, [lane, i]));
     top += lane.height;
   }
+
   return (bar) => {
     const [lane, i] = places.get(bar.agent);
     const strip = (SHARED_LANE - 6) / lane.agents.length;
@@ -52,6 +53,7 @@ function layOut(lanes, bars, chartTop) {
 /** `bars` are { agent, from, until, name, label } and keys of BAR_KINDS, times in ns; `faults` are those of fault_intervals.js. */
 export function gantt(title, trace, bars, faults = NO_FAULTS) {
   if (!bars.some((bar) => bar.until > bar.from)) return null;
+
   const shown = bars.slice(0, BARS_MAX);
   const lanes = lanesOf(trace, [...new Set(shown.map((bar) => bar.agent))].sort((a, b) => a - b));
   const end = Math.max(...shown.map((bar) => bar.until), 1);
@@ -62,6 +64,7 @@ export function gantt(title, trace, bars, faults = NO_FAULTS) {
   const chartTop = TOP + starts.height;
   const place = layOut(lanes, shown, chartTop);
   const bottom = lanes.reduce((sum, lane) => sum + lane.height, chartTop);
+
   const bar = (one) => {
     const [top, height] = place(one);
     const length = x(one.until) - x(one.from);
@@ -75,10 +78,12 @@ export function gantt(title, trace, bars, faults = NO_FAULTS) {
         svg("text", { x: (x(one.from) + 4).toFixed(1), y: top + 12, style: "fill: #fff", "pointer-events": "none" }, one.name),
     ];
   };
+
   const downtimes = downtimeBands(trace, lanes).filter((band) => band.from < end).map(({ lane, from, until, top, bottom: below }) => svg("rect", {
     class: "down", x: x(from), width: x(until) - x(from), y: lanes[lane].top + 3 + top * (lanes[lane].height - 6),
     height: (below - top) * (lanes[lane].height - 6), fill: "#777", opacity: 0.4,
   }));
+
   const drawing = svg("svg", {
     xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${bottom + 24}`, role: "img", "aria-label": title, "font-family": "sans-serif", "font-size": 12,
   },
@@ -89,6 +94,7 @@ export function gantt(title, trace, bars, faults = NO_FAULTS) {
     shown.map(bar),
     markElements(starts.marks, chartTop, bottom),
     timeTicks(0, end, isNarrow() ? 5 : 8).map(([time, label]) => svg("text", { x: x(time), y: bottom + 18, "text-anchor": "middle" }, label)));
+
   const rows = () => [["agent", "from [ns]", "until [ns]", "task"], ...bars.map((one) => [trace.nameOf(one.agent), one.from, one.until, one.label])];
   const keys = [...BAR_KINDS.filter((kind) => shown.some((one) => kindOf(one) === kind)), ...(downtimes.length ? [{ fill: "#c9c9c9", text: "agent down" }] : []),
     ...(faults.spans.some(([from]) => from < end) ? [FAULT_KEY] : [])];

@@ -50,6 +50,7 @@ function shared(trace, agents, count) {
 /** Lanes { agents, fault, name, label } for ascending agents. Those of the set `opened` are split more finely. */
 export function lanesOf(trace, agents, opened = new Set()) {
   if (agents.length <= SINGLE_LANES_MAX) return agents.map((agent) => laneOf(trace, [agent]));
+
   const single = prominent(trace, agents);
   const others = agents.filter((agent) => !single.has(agent));
   const parts = [
@@ -57,6 +58,7 @@ export function lanesOf(trace, agents, opened = new Set()) {
     ...shared(trace, others.filter((agent) => opened.has(agent)), SHARED_LANES),
     ...shared(trace, others.filter((agent) => !opened.has(agent)), opened.size ? SHARED_LANES / 2 : SHARED_LANES),
   ];
+
   const rank = (part) => (single.has(part[0]) ? 0 : opened.has(part[0]) ? 1 : trace.troubleOf(part[0]) ? 2 : 3);
   parts.sort((a, b) => trace.groupOf(a[0]).first - trace.groupOf(b[0]).first || rank(a) - rank(b) || a[0] - b[0]);
   return parts.map((part) => laneOf(trace, part));

@@ -38,6 +38,7 @@ function frameAround(places) {
   const scale = SIZE / (Math.max(high[0] - low[0], high[1] - low[1]) || 1);
   const [width, height] = [0, 1].map((axis) => (high[axis] - low[axis]) * scale + 2 * MARGIN);
   const pixel = ([x, y]) => [1.5 * MARGIN + (x - low[0]) * scale, height - MARGIN - (y - low[1]) * scale].map((value) => +value.toFixed(1));
+
   const labels = (axis, position) => ((high[axis] - low[axis]) * scale > 2 * MARGIN ? ticks(low[axis], high[axis], 5) : [low[axis]])
     .map((value) => svg("text", { fill: "#555", ...position(pixel([value, value])[axis]) }, tickLabel(value)));
   const drawing = svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${SIZE + 2 * MARGIN} ${height}`, role: "img", "aria-label": "Agents, tracks, links and tasks", "font-family": "sans-serif", "font-size": 11 },
@@ -52,6 +53,7 @@ function trackMap({ agents, tasks, end_ns }) {
   const changes = [...agents.map(({ track }) => track.at(-1)[0]), ...tasks.map((task) => task.done_ns ?? task.marked_ns)];
   const end = changes.reduce((a, b) => Math.max(a, b)) || end_ns;
   const trail = agents.length > WHOLE_TRACKS_MAX ? end / 50 : end;
+
   const [scene, status] = [drawing.appendChild(svg("g")), h("span", { role: "status" })];
   const line = (places) => `M${places.map(pixel).join("L")}`;
   const show = (time) => {
@@ -73,8 +75,10 @@ function trackMap({ agents, tasks, end_ns }) {
     status.textContent = [`at ${duration(time)}`, agents[0].range && (links ? counted(links.length, "link") : "too many links to draw"),
       tasks.length && `${count(known.filter(isDone).length)} of ${counted(known.length, "task")} done`].filter(Boolean).join(" · ");
   };
+
   const slider = h("input", { type: "range", min: 0, max: STEPS, value: STEPS, oninput: () => show(end * (slider.value / STEPS)) });
   show(end);
+
   const rows = () => [["agent", "time_ns", "x", "y"], ...agents.flatMap(({ agent, track }) => track.map((point) => [agent, ...point]))];
   const keys = [`Circles are agents, with their tracks${trail < end ? ` of the last ${duration(trail)}` : ""}.`,
     agents[0].range && "Dashed lines join agents that are in range of each other.", tasks.length > 0 && "Squares are tasks, filled when done."].filter(Boolean);

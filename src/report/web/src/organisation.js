@@ -5,7 +5,7 @@ import { savedDrawing, sentences } from "./saved_drawing.js";
 import { BENIGN, NOBODY } from "./trace.js";
 import { counted, moment } from "./units.js";
 
-/** Who reported to whom at a moment: a map from member to manager. `joined` are { time, member, manager }, in order. */
+/** Returns a map from each member to its manager at a moment. `joined` are { time, member, manager }, in order. */
 export function membersAt(joined, left, time) {
   const members = new Map();
   const events = [...joined, ...left].sort((a, b) => a.time - b.time);
@@ -33,6 +33,7 @@ function levelsFrom(top, reports) {
 function fold(roots, reports, notable) {
   const kept = new Set(notable); // and their managers
   for (const member of levelsFrom(roots, reports).flat().reverse()) if (reports.get(member)?.some((one) => kept.has(one))) kept.add(member);
+
   const drawn = new Map();
   let leaves = roots.length;
   for (let level = roots, whole = true; level.length; level = level.flatMap((member) => drawn.get(member))) {
@@ -40,6 +41,7 @@ function fold(roots, reports, notable) {
     whole &&= (leaves += added) <= LEAVES_MAX;
     for (const member of level) drawn.set(member, (reports.get(member) ?? []).filter((one) => whole || kept.has(one)));
   }
+
   const hidden = (member) => levelsFrom((reports.get(member) ?? []).filter((one) => !drawn.has(one)), reports);
   return { drawn, hidden };
 }
@@ -64,6 +66,7 @@ function drawTree(trace, members, off) {
   const reports = new Map();
   for (const [member, manager] of members) reports.set(manager, [...(reports.get(manager) || []), member]);
   const roots = [...members.keys()].filter((member) => members.get(member) === NOBODY || !members.has(members.get(member)));
+
   const places = new Map();
   let next = 0;
   const notable = [...members.keys()].filter((member) => trace.troubleOf(member)).slice(0, LEAVES_MAX / 2);
@@ -81,12 +84,14 @@ function drawTree(trace, members, off) {
     return x;
   };
   for (const root of roots) place(root, 0);
+
   const step = Math.max(25, Math.min(120, (isNarrow() ? 300 : 1000) / Math.max(next, 1)));
   const levels = levelsFrom(roots, reports);
   const [width, height] = [Math.max(LEVEL_LABEL_WIDTH + next * step + 20, 300), levels.length * LEVEL_HEIGHT + 10];
   const [across, down] = [(column) => LEVEL_LABEL_WIDTH + (column + 0.5) * step, (level) => level * LEVEL_HEIGHT + 26];
   const at = (member) => [across(places.get(member)[0]), down(places.get(member)[1])];
   const drawn = [...places.keys()];
+
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, width, height, role: "img", "font-family": "sans-serif", "font-size": 11,
     "aria-label": `${members.size} members below ${roots.map((root) => trace.nameOf(root)).join(", ")}` },
     levels.map((level, i) => [
@@ -115,6 +120,7 @@ export function organisation(trace) {
   trace.eachSaid(["member_joined"], (row, said) => joined.push({ time: trace.time[row], member: trace.agent[row], manager: said.manager }));
   trace.eachSaid(["place_left"], (row) => left.push({ time: trace.time[row], member: trace.agent[row] }));
   if (!joined.length) return null;
+
   const outages = [];
   for (const row of trace.rowsOf((one) => trace.is(one, "stopped") || trace.is(one, "restarted")))
     outages.push([trace.time[row], trace.agent[row], trace.is(row, "stopped")]);
@@ -123,6 +129,7 @@ export function organisation(trace) {
     if (/^recovered/.test(said.what)) outages.push([trace.time[row], trace.agent[row], false]);
   });
   const changes = [...new Set([...joined, ...left].map((one) => one.time).concat(outages.map(([time]) => time)))].sort((a, b) => a - b);
+
   const holder = h("div", { class: "picture tree whole", tabindex: 0, role: "region", "aria-label": "organisation" });
   const status = h("output", {});
   let members;
@@ -135,6 +142,7 @@ export function organisation(trace) {
   };
   const slider = h("input", { type: "range", min: 0, max: changes.length - 1, value: changes.length - 1, oninput: () => show(changes[slider.value]) });
   show(changes[changes.length - 1]);
+
   const rows = () => [["member", "reports to"], ...[...members].map((pair) => pair.map((agent) => trace.nameOf(agent)))];
   const saved = () => savedDrawing(`Reporting structure ${status.textContent}`, holder.firstChild, sentences([
     `Red members are ${trace.byzantine ? "Byzantine" : "faulty"}, amber ones have a benign fault, and hollow ones are down.`,

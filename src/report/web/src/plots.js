@@ -51,7 +51,7 @@ function roundSteps(series) {
   return starts.map((start) => ({ at_s: start, length_s: starts[1] }));
 }
 
-/** Points in the order of their times, or nothing: a curve through one point says nothing. */
+/** Plots points in the order of their times. Returns null for fewer than two. */
 export function points(title, name, found, faults, yUnit) {
   if (found.length < 2) return null;
   found.sort((a, b) => a[0] - b[0]);
@@ -91,7 +91,7 @@ function isDiagonal({ latencies, steps }) {
   return span(latencies.map(([end, latency]) => end - latency)) <= OFFERS_SHARE_MAX * span(latencies.map(([end]) => end));
 }
 
-/** From the offer to the completion. `work` is one kind of the work ledger (src/report/page/work_plots.hpp). */
+/** Plots the time from each offer to its completion. `work` is one kind of the work ledger (src/report/page/work_plots.hpp). */
 export function latencyPlot(title, work, faults) {
   if (isDiagonal(work)) return null;
   if (work.latencies) return points(title, "latency", work.latencies.map(([end, latency]) => [end, latency / 1e6]), faults, "ms");

@@ -11,11 +11,13 @@ export function routeMap(trace) {
   trace.eachSaid(["bundles_begun"], (row, said) => said.worth.journey && journeys.set(trace.agent[row], said.worth.journey));
   trace.eachSaid(["bundle_agreed"], (row, said) => routes.set(trace.agent[row], said.tasks));
   if (!journeys.size) return null;
+
   const size = 440;
   const at = (place) => [20 + (place.x / 1e6) * (size - 40), size - 20 - (place.y / 1e6) * (size - 40)];
   const places = journeys.values().next().value.places;
   const taken = new Map();
   for (const [agent, tasks] of routes) for (const task of tasks) taken.set(task, [...(taken.get(task) || []), agent]);
+
   const drawing = svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${size} ${size}`, role: "img", "aria-label": "Tasks on the map, with the routes of agents", "font-family": "sans-serif", "font-size": 11 },
     [...routes].map(([agent, tasks], i) => {
       const { home, shuttle } = journeys.get(agent);
@@ -35,6 +37,7 @@ export function routeMap(trace) {
         svg("title", {}, `task ${i + 1}: ${holders.map((agent) => trace.nameOf(agent)).join(" and ") || "unassigned"}`)),
       svg("text", { x: x + 6, y: y - 5 }, String(i + 1))];
     }));
+
   const rows = () => [["task", "x", "y", "assigned to"], ...places.map((place, i) =>
     [i + 1, place.x / 1e6, place.y / 1e6, (taken.get(i + 1) || []).map((agent) => trace.nameOf(agent)).join(" and ")])];
   const keys = ["Squares are the agents' homes.", "Red tasks are assigned more than once, and white tasks are unassigned."];

@@ -132,6 +132,7 @@ function firstRequests(work) {
   const [REQUESTS_MAX, LATENCIES_MAX] = [3, 8];
   const all = (work?.latencies ?? []).map(([ended, latency]) => ({ from: ended - latency, until: ended, latency }));
   if (!all.length) return null;
+
   // The very first ones may wait for an election.
   const median = all.map(({ latency }) => latency).sort((a, b) => a - b)[(all.length - 1) >> 1];
   const usual = all.filter(({ latency }) => latency <= 2 * median).sort((a, b) => a.from - b.from).slice(0, REQUESTS_MAX);
@@ -145,6 +146,7 @@ export function runReport(about) {
   const failed = verdict.verdict === "fail";
   const trace = about.roster && new Trace(about);
   const faults = faultIntervals(about.faults, trace?.end);
+
   let pick = () => {};
   let view;
   let details;
@@ -168,18 +170,21 @@ export function runReport(about) {
     pick(row);
     view.canvas.scrollIntoView({ block: "center" });
   };
+
   const { movement: travel, ...outcomes } = about.outcome;
   const { leading, others } = families(about.map ? outcomes : about.outcome, trace, faults, plottedWork(about), failed);
   const map = about.map && travel && movement(travel, about.map, faults);
   const work = workSections(about, trace, faults);
   const notes = (verdict.notes ?? []).map((note) => h("p", { class: "quiet" }, `Note: ${withUnits(note).replace(/^assumed: /, "the run assumes ")}`));
   const steps = causes(story, verdict.verdict === "pass", goTo);
+
   // A Gantt chart shows where late work lost its time. Without a chart, the picture of an agreement or an auction is its pattern of messages.
   const leadsWithSteps = steps && (failed ? !(story.stuck && leading?.querySelector(".bar"))
     : !leading && ["request", "broadcast", "auction", "auctioned"].includes(story.work.split(" ")[0]));
   const [first, second] = leadsWithSteps ? [h("div", { class: "lead" }, steps), leading] : [leading, steps];
   const evidence = [failed && faultEffects(about.effects), possibleCauses(verdict), about.lost && noReturn(about.lost)];
   const results = [work.main, instancesSection(verdict.instances), notes];
+
   const head = [
     h("p", { class: "title" }, verdict.title),
     h("h1", {}, badge(verdict), " ", withMicro(story.sentence)),
@@ -187,6 +192,7 @@ export function runReport(about) {
     failed && failureSummary(about),
     verdict.warnings.map((warning) => h("p", { class: "note" }, `Warning: ${withUnits(warning)}`)),
   ];
+
   const body = [
     first,
     failed ? [leadsWithSteps ? [evidence, second] : [second, evidence], results, map] : [results, evidence, map, second],

@@ -13,6 +13,7 @@ export const legend = (keys) => keys.length > 0 &&
 export function savedDrawing(title, drawing, keys) {
   const [, , drawnWidth, drawnHeight] = drawing.getAttribute("viewBox").split(" ").map(Number);
   const width = Math.ceil(Math.max(drawnWidth, ...[{ text: title }, ...keys].map(({ text }) => text.length * CHARACTER_WIDTH + 2 * MARGIN)));
+
   let [x, y] = [MARGIN, TOP + drawnHeight + LINE];
   const entries = keys.map(({ fill, text }) => {
     const indent = fill ? 16 : 0;
@@ -22,6 +23,7 @@ export function savedDrawing(title, drawing, keys) {
     x += length + MARGIN;
     return [fill && svg("rect", { x: left, y: y - 10, width: 11, height: 11, fill, stroke: "#999", "stroke-width": 0.5 }), svg("text", { x: left + indent, y }, text)];
   });
+
   const height = keys.length ? y + MARGIN : TOP + drawnHeight;
   const size = { "font-size": drawing.getAttribute("font-size") };
   return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${width} ${height}`, width, height, "font-family": "sans-serif", "font-size": 12 },

@@ -64,10 +64,12 @@ export class SpaceTime {
       if (faults && trace.kind[row] !== DROPPED && !trace.faulty.has(trace.peer[row]) && !trace.copy[row]) return false;
       return !agents || (agents.has(trace.agent[row]) && agents.has(trace.peer[row]));
     });
+
     this.arrange(Array.from({ length: trace.agents }, (_, agent) => agent).filter((agent) => !agents || agents.has(agent)), opened);
     this.marks = Uint32Array.from(trace.rowsOf((row) => this.lanes.has(trace.agent[row]) && this.markOf(row)));
     this.signs = Array.from(this.marks, (row) => SIGNS[this.markOf(row)]);
     this.seen = new Uint32Array(this.rows.length);
+
     this.height = TOP + 30 + Math.max(Math.min(this.shown.length * 34, 620), this.shown.length * 17, 120);
     this.canvas.style.height = `${this.height}px`;
     this.draw();
@@ -80,6 +82,7 @@ export class SpaceTime {
     this.bands = downtimeBands(this.trace, this.shown);
     const shared = this.shown.filter((lane) => lane.agents.length > 1);
     this.left = shared.length ? LEFT_OF_SHARED : LEFT;
+
     const split = h("select", { onchange: () => this.choose({ opened: new Set(shared[split.value].agents) }) },
       h("option", { value: "" }, "choose a lane"), shared.map((lane, i) => h("option", { value: i }, lane.label)));
     this.laneList.replaceChildren(...[
@@ -89,7 +92,7 @@ export class SpaceTime {
     ].filter(Boolean));
   }
 
-  /** What stands on the line of an agent: faults, outages, decisions. */
+  /** The kind of mark that a row gets on its agent's line: a fault, an outage or a decision. */
   markOf(row) {
     const kind = KINDS[this.trace.kind[row]];
     if (kind === "stopped" || kind === "restarted") return kind;
@@ -134,7 +137,7 @@ export class SpaceTime {
     return low;
   }
 
-  /** The arrivals whose way crosses the window. */
+  /** The arrivals whose arrows cross the visible period. */
   inSight() {
     const { trace, rows, seen } = this;
     const end = this.position(rows, this.until + trace.slowest + 1);
@@ -160,11 +163,13 @@ export class SpaceTime {
     canvas.height = this.height * scale;
     const pen = canvas.getContext("2d");
     pen.scale(scale, scale);
+
     const style = getComputedStyle(canvas);
     const colour = (name) => style.getPropertyValue(name).trim();
     this.paintFrame(pen, colour);
     const rows = this.inSight();
     this.drawn = rows.length <= ARROWS_MAX ? rows.slice() : [];
+
     pen.beginPath();
     pen.rect(this.left - 6, 0, this.width, this.height); // messages from before the view would cross the names
     pen.clip();
@@ -174,6 +179,7 @@ export class SpaceTime {
     else this.paintDensity(pen, colour, rows);
     this.paintMarks(pen, colour);
     if (this.selected !== null) this.paintSelected(pen, colour);
+
     const shown = `${count(rows.length)} messages from ${moment(this.from)} to ${moment(this.until)}`;
     this.status.textContent = this.drawn.length || !rows.length ? shown : `${shown}, shown as density; zoom in to see single messages`;
   }
@@ -192,6 +198,7 @@ export class SpaceTime {
       pen.fillStyle = colour(agentStyle(lane.fault)[1]);
       pen.fillText(lane.label, this.left - 8, y, this.left - 10);
     }
+
     pen.textAlign = "center";
     pen.fillStyle = colour("--quiet");
     for (const [time, label] of timeTicks(this.from, this.until, this.width / 130)) {
@@ -221,7 +228,7 @@ export class SpaceTime {
     pen.globalAlpha = 1;
   }
 
-  /** From where to where an arrival's arrow goes. That of a lost message ends at its intended receiver. */
+  /** The ends of an arrival's arrow. The arrow of a lost message ends at its intended receiver. */
   wayOf(row) {
     const { trace } = this;
     const x1 = this.x(trace.time[trace.cause[row]]);
@@ -231,7 +238,7 @@ export class SpaceTime {
     return [x1, y1, x2, y2];
   }
 
-  /** How many messages come to the average agent of each lane in each few pixels. */
+  /** Shades each lane by the messages that its average agent receives in each few pixels. */
   paintDensity(pen, colour, rows) {
     const { trace } = this;
     const step = 3;
@@ -239,6 +246,7 @@ export class SpaceTime {
     const lanes = this.shown.length;
     const counts = new Uint32Array(cells * lanes);
     const lost = new Uint32Array(cells * lanes);
+
     const firstCell = new Uint32Array(trace.agents);
     for (const [agent, lane] of this.lanes) firstCell[agent] = lane * cells;
     const scale = (this.width - this.left - 8) / (this.until - this.from) / step;
@@ -249,6 +257,7 @@ export class SpaceTime {
       counts[cell]++;
       if (trace.kind[row] === DROPPED) lost[cell]++;
     }
+
     const { room } = this;
     const density = (cell) => counts[cell] / this.shown[Math.floor(cell / cells)].agents.length;
     const most = counts.reduce((highest, _, cell) => Math.max(highest, density(cell)), 0);
@@ -292,6 +301,7 @@ export class SpaceTime {
       pen.lineTo(x2, y2);
       pen.stroke();
     }
+
     pen.lineWidth = 1;
     if (!this.lanes.has(trace.agent[selected])) return;
     pen.beginPath();
@@ -311,7 +321,7 @@ export class SpaceTime {
     this.show(around - (around - this.from) * factor, around + (this.until - around) * factor);
   }
 
-  /** Shows a row in the middle, with as much around it as is seen now, or as little as its message needs. */
+  /** Selects a row, and centres the view on it if it is out of sight. */
   select(row) {
     this.selected = row;
     const time = this.trace.time[row];
@@ -348,6 +358,7 @@ export class SpaceTime {
     const { canvas } = this;
     const pointers = new Map();
     let moved = 0;
+
     canvas.addEventListener("pointerdown", (event) => {
       canvas.setPointerCapture(event.pointerId);
       pointers.set(event.pointerId, event.offsetX);
@@ -373,11 +384,13 @@ export class SpaceTime {
       if (row !== null) this.picked(row);
     });
     canvas.addEventListener("pointercancel", (event) => pointers.delete(event.pointerId));
+
     canvas.addEventListener("wheel", (event) => {
       if (!event.ctrlKey && !event.shiftKey && document.activeElement !== canvas) return; // the page scrolls
       event.preventDefault();
       this.zoom(event.deltaY > 0 ? 1.25 : 0.8, this.timeAt(event.offsetX));
     }, { passive: false });
+
     canvas.addEventListener("keydown", (event) => {
       const part = (this.until - this.from) / 5;
       const actions = {
@@ -394,11 +407,12 @@ export class SpaceTime {
       event.preventDefault();
       actions[event.key]();
     });
+
     new ResizeObserver(() => this.draw()).observe(canvas);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.draw());
   }
 
-  /** What is seen now, as a drawing. */
+  /** The current view as the text of an SVG file. */
   toSvg() {
     const { trace } = this;
     const text = (x, y, words, more = {}) => svg("text", { x, y, ...more }, words);
@@ -407,6 +421,7 @@ export class SpaceTime {
       text(this.left - 8, this.y(agent) + 4, label, { "text-anchor": "end" }),
     ]);
     const shades = this.shades().map(([x, y, width, height]) => svg("rect", { class: "down", x, y, width, height, opacity: 0.2 }));
+
     const style = getComputedStyle(this.canvas);
     const arrows = this.drawn.map((row) => {
       const [x1, y1, x2, y2] = this.wayOf(row).map((value) => value.toFixed(1));
@@ -415,13 +430,14 @@ export class SpaceTime {
       return [svg("line", { x1, y1, x2, y2, stroke, "stroke-dasharray": lost ? "4 3" : null },
         svg("title", {}, `${moment(trace.time[row])}: ${trace.describe(row)}`)), lost && svg("path", { d: cross(x2, y2), stroke })];
     });
+
     const axis = timeTicks(this.from, this.until, this.width / 130).map(([time, label]) =>
       text(this.x(time), this.height - 8, label, { "text-anchor": "middle", fill: "#555" }));
     return svg("svg", { xmlns: "http://www.w3.org/2000/svg", viewBox: `0 0 ${this.width} ${this.height}`, "font-family": "sans-serif", "font-size": 12 },
       svg("rect", { width: "100%", height: "100%", fill: "white" }), shades, lines, arrows, axis).outerHTML;
   }
 
-  /** `replica, client[0..2]`: a set of agents; null for everybody. */
+  /** Parses a text such as `replica, client[0..2]` into a set of agents; null means all. */
   agentsCalled(text) {
     if (!text.trim()) return null;
     const chosen = new Set();
@@ -437,7 +453,7 @@ export class SpaceTime {
     return chosen;
   }
 
-  /** The picture with what steers it. */
+  /** The section with the diagram and its controls. */
   view(share) {
     const option = (kind) => h("option", { value: this.trace.names[kind] }, this.trace.names[kind].replaceAll("_", " "));
     const agents = h("input", {
@@ -448,6 +464,7 @@ export class SpaceTime {
         if (agents.reportValidity()) this.choose({ agents: set });
       },
     });
+
     const button = (label, title, act) => h("button", { type: "button", title, onclick: act }, label);
     const legend = this.kinds.slice(0, COLOURS.length).map((kind, i) => h("span", { class: "key" },
       h("i", { style: `background: var(${COLOURS[i]})` }),
@@ -456,6 +473,7 @@ export class SpaceTime {
       const [sign, ink] = agentStyle(fault);
       return h("span", { class: "class", style: `color: var(${ink})` }, sign + fault);
     });
+
     return section(
       "Space-time diagram",
       share > 1 && h("p", { class: "note" }, `The trace is too large to show in full. The diagram has 1 in ${share} messages, each with all its arrivals.`),

@@ -14,6 +14,7 @@ function sweepOf(about) {
   const runs = Array.from(columns.point, (point, index) => ({ index, point, seed: seeds[index], result: about.results[columns.result[index]] }));
   const runsByPoint = points.map(() => []);
   for (const run of runs) runsByPoint[run.point].push(run);
+
   const axes = axesOf(about);
   return {
     ...axes,
@@ -41,6 +42,7 @@ function pointsSection(sweep) {
     estimates.some(partial) && {
       name: `runs with ${name}`, value: (point) => estimates[point].size, show: (point) => `${estimates[point].size} of ${runs(point)}` },
   ];
+
   return section("Points", command, table([
     ...sweep.parameterColumns((point) => point),
     { name: "runs", value: runs, show: (point) => (points[point].planned ? `${runs(point)} of ${points[point].planned}` : runs(point)) },
@@ -76,12 +78,13 @@ const correlationSection = (rows) => section("Sampled parameters", table([
   { name: "rank correlation, with its 95% interval", value: (row) => row.value, show: (row) => row.text },
 ], rows, "correlations"));
 
-/** For a sweep that declares none. Numbers, time series and distributions each need a figure of their own. */
+/** The figures of a sweep that declares none. Numbers, time series and distributions each need a figure of their own. */
 function defaultFigures(sweep, about) {
   const numbers = sweep.metrics.filter((metric) => !metric.entry_of);
   const { x, y } = firstPlot(sweep, sweep.parameters); // of the figure with controls
   const hasFurther = sweep.hasNamedMetrics && !sweep.hasDefaultMetrics && !about.sensitivity && numbers.some((metric) => metric !== x && metric !== y);
   const hasLines = sweep.parameters.some((axis) => axis.named || axis.sampled) || (hasFurther && sweep.parameters.length > 0);
+
   const curves = sweep.series.filter(({ isTime, shape }) => isTime || shape === "histogram").map(({ name }) => ({ x: { metric: name } }));
   const steps = sweep.series.filter(({ shape }) => shape === "steps");
   if (steps.length > 0 && !steps.some(({ isTime }) => isTime)) curves.push({ y: steps.map(({ name }) => ({ metric: name })) });

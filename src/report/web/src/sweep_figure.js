@@ -50,6 +50,7 @@ function zoomablePlot(view, description, zoom) {
     const box = element.getBoundingClientRect();
     return (clientX - box.left) / box.width;
   };
+
   let from = null;
   return h("div", {
     class: "picture",
@@ -85,6 +86,7 @@ class SweepFigure {
       logX: toggle("logX"),
       logY: toggle("logY"),
     };
+
     const { x, y, along, logX, logY } = this.controls;
     this.alongLabel = h("label", {}, "for each value of ", along);
     this.switches = h("div", { class: "tools", role: "group", "aria-label": "lines" });
@@ -129,6 +131,7 @@ class SweepFigure {
     for (const name of ["logX", "logY"]) controls[name].checked = state[name];
     controls.logX.disabled = !state.x.numeric;
     this.alongLabel.hidden = !isMetric(state.x);
+
     const [min, max] = state.range ?? [];
     const view = viewOf(sweep, {
       points: sweep.all, along: state.along, hidden: [...state.hidden],
@@ -167,6 +170,7 @@ export function figureSection(sweep, declared) {
     const { tools, switches, holder } = new SweepFigure(sweep);
     return [tools, holder, switches];
   };
+
   const first = firstPlot(sweep, sweep.parameters);
   const showsFirst = ({ x, ys }) => x?.name === first.x.name && ys.some(({ name }) => name === first.y.name);
   if (!declared.some((each) => showsFirst(choicesOf(sweep, each)))) return section("Metrics", parts());

@@ -36,6 +36,7 @@ function summary(sweep, title, causesOf, name) {
       if (runs[runs.length - 1] !== run) runs.push(run);
     }
   }
+
   const rows = [...groups.values()].sort((a, b) => b.runs.length - a.runs.length);
   const command = h("div", {});
   const example = rows.some((group) => group.kind && group.runs.length > 1) &&
@@ -60,6 +61,7 @@ function byRun(sweep) {
     value: (run) => texts(run).join(" | "),
     show: (run) => h("div", {}, texts(run).map((text) => h("div", {}, withCode(text)))),
   };
+
   const command = h("div", {});
   const untested = runs.some(failed) &&
     h("p", { class: "quiet" }, "A sweep does not test which faults a failure needs. The command that reproduces a run does.");
@@ -71,6 +73,7 @@ function byRun(sweep) {
     list("warnings", (run) => run.result.warnings),
     { name: "reproduce", value: (run) => sweep.commandOf(run), show: (run) => commandButton(sweep.commandOf(run), command) },
   ].filter(Boolean), runs, "runs");
+
   // The sections above have each cause once, so a long list would mostly repeat them.
   return runs.length > 0 && [untested, runs.length <= UNFOLDED_RUNS_MAX ? [command, listed]
     : h("details", {}, h("summary", {}, `Show the ${count(runs.length)} runs`), command, listed)];

@@ -21,6 +21,7 @@ export function table(all, rows, name) {
     const keys = rows.slice(0, ROWS_MAX).map((row) => keyOf(column, row)).filter((key) => key != null);
     return [column, keys.length && keys.every((key) => typeof key === "number") ? "number" : null];
   }));
+
   const chosen = () => {
     const kept = wanted
       ? rows.filter((row) => columns.some((column) => String(column.value(row) ?? "").toLowerCase().includes(wanted)))
@@ -33,6 +34,7 @@ export function table(all, rows, name) {
       return sign * String(x ?? "").localeCompare(String(y ?? ""), "en", { numeric: true });
     });
   };
+
   const draw = () => {
     const found = chosen();
     const cell = (column, row) => {
@@ -43,6 +45,7 @@ export function table(all, rows, name) {
     status.textContent =
       found.length > ROWS_MAX ? `first ${ROWS_MAX} of ${count(found.length)} rows; the CSV file has all` : `${count(found.length)} rows`;
   };
+
   const head = columns.map((column) => {
     const cell = h("th", { scope: "col", class: alignments.get(column) }, h("button", {
       type: "button",
@@ -55,6 +58,7 @@ export function table(all, rows, name) {
     }, column.name));
     return cell;
   });
+
   draw();
   const asCsv = () => csv([all.map(({ name, unit }) => (unit ? `${name} [${unit}]` : name)), ...chosen().map((row) => all.map((column) => column.value(row)))]);
   return h("div", {},

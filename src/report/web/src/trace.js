@@ -1,4 +1,4 @@
-// The events of a run, and what caused what.
+// The events of a run, with the cause of each.
 import { duration } from "./units.js";
 
 export const NOBODY = 4294967295;
@@ -10,7 +10,7 @@ const REASONS = ["lost because a host is down", "lost because a link is down", "
 
 const decoder = new TextDecoder();
 
-/** A trace keeps bytes outside ASCII each as a character of its own: puts them together again. */
+/** Decodes the texts in a value as UTF-8, because a trace keeps each byte outside ASCII as a character of its own. */
 function readable(value) {
   if (typeof value === "string") {
     if (!/[\x80-\xff]/.test(value)) return value;
@@ -32,11 +32,13 @@ export class Trace {
     this.names = about.names;
     /** The kinds of records of which the page has only a share. No plot may count or pair them. */
     this.sampled = new Set(about.names.filter((_, i) => about.rows.sampled[i]));
+
     this.groups = about.roster.groups;
     this.faulty = new Set(about.roster.faulty);
     /** Null for an older trace, which does not tell Byzantine from benignly faulty agents. */
     this.byzantine = about.roster.byzantine && new Set(about.roster.byzantine);
     this.byzantineSince = new Map(about.roster.byzantine_since);
+
     /** The work that a liveness failure is about, or null. */
     this.stuck = about.story.stuck;
     this.leaders = new Set(about.leaders);
@@ -44,6 +46,7 @@ export class Trace {
     /** By agent: the periods [from, until] in which it was crashed, paused or on a host that was off. */
     this.down = new Map(about.down.map(([agent]) => [agent, []]));
     for (const [agent, from, until] of about.down) this.down.get(agent).push([from, until ?? Infinity]);
+
     this.size = this.time.length;
     this.agents = this.groups.reduce((sum, group) => sum + group.count, 0);
     this.textAt = new Float64Array(this.size);
@@ -52,6 +55,7 @@ export class Trace {
       if (!this.arrival(i)) at += this.text_size[i];
     }
     this.end = this.size ? this.time[this.size - 1] : 0;
+
     /** Arrivals, in the order in which they came. */
     this.arrivals = Uint32Array.from(this.rowsOf((i) => this.arrival(i) && this.cause[i] !== i));
     this.slowest = this.arrivals.reduce((most, i) => Math.max(most, this.time[i] - this.time[this.cause[i]]), 0);
@@ -75,6 +79,7 @@ export class Trace {
     const idle = (row) => !this.is(row, "emitted") || (layered && /^(message_|buffer_level$|retransmitted$)/.test(this.subjectOf(row)));
     let row = this.size - 1;
     while (row >= 0 && idle(row)) row--;
+
     const open = Object.entries(verdict.work ?? {}).some(([kind, counts]) => counts.open > 0 && !(layered && kind === "messages"));
     const lastRecord = row < 0 ? 0 : this.time[row];
     const last = Math.max(lastRecord, open || lastRecord === 0 ? this.lastArrival : 0, ...story.steps.map((step) => step.time));
@@ -89,7 +94,7 @@ export class Trace {
     return this.byzantine.has(agent) ? "Byzantine" : BENIGN;
   }
 
-  /** The same, but an agent that was only down in an outage counts as benignly faulty. */
+  /** Like faultOf(), but an agent that was only down in an outage counts as benignly faulty. */
   troubleOf(agent) {
     return this.faultOf(agent) || (this.down.has(agent) ? BENIGN : "");
   }
@@ -116,14 +121,14 @@ export class Trace {
     return this.names[this.subject[row]];
   }
 
-  /** How people call an agent: `replica[3]`. */
+  /** The name of an agent, such as `replica[3]`. */
   nameOf(agent) {
     if (agent === NOBODY) return "none";
     const group = this.groupOf(agent);
     return group ? `${group.name}[${agent - group.first}]` : String(agent);
   }
 
-  /** The body of a message, or what an agent has said. */
+  /** The body of a message, or the fields of an emitted record. */
   record(row) {
     const at = this.arrival(row) ? this.cause[row] : row;
     if (!this.text_size[at] || this.arrival(at)) return {};
@@ -136,21 +141,21 @@ export class Trace {
     return names.every((name) => !this.sampled.has(name));
   }
 
-  /** Calls visit(row, record) for all that agents have said under one of these names. */
+  /** Calls visit(row, record) for each emitted record with one of these names. */
   eachSaid(names, visit) {
     const wanted = new Set(names.map((name) => this.names.indexOf(name)));
     for (let i = 0; i < this.size; i++)
       if (this.kind[i] === KIND.emitted && wanted.has(this.subject[i])) visit(i, this.record(i));
   }
 
-  /** What the row has led to: the arrivals of a message, the reactions to an input. */
+  /** The rows that this one caused: the arrivals of a message, or the reactions to an input. */
   effects(row) {
     const found = [];
     for (let i = 0; i < this.size && found.length < 200; i++) if (this.cause[i] === row && i !== row) found.push(i);
     return found;
   }
 
-  /** A few words: `replica[1] sends prepare to all`. */
+  /** Describes a row in a few words: `replica[1] sends prepare to all`. */
   describe(row) {
     const who = this.nameOf(this.agent[row]);
     const what = this.subjectOf(row).replaceAll("_", " ");

@@ -42,11 +42,13 @@ function parameterAxis(parameter, texts) {
   const positions = {};
   values.forEach((text, rank) => (positions[`=${text}`] = rank));
   const ranks = texts.map((text) => positions[`=${text}`]);
+
   const quantities = values.map(parseQuantity);
   const has = (wanted) => quantities.some((each) => each.unit === wanted && each.value > 0);
   const numeric = quantities.every(Boolean) && !(has("%") && has("")); // counts and shares have no common scale
   const middle = quantities[quantities.length >> 1];
   const { unit, factor } = !numeric ? { unit: "", factor: 1 } : inSuitableUnit(middle);
+
   return shownAs({
     ...parameter, isParameter: true, named: parameter.names.length > 0, numeric, varies: values.length > 1, texts, values, ranks, factor,
     unit: (unit || (/workload\.rate$/.test(parameter.path) ? "/s" : "")).replace(/^\//, "1/").replace(/^us$/, "µs"),
@@ -67,7 +69,7 @@ function seriesOf(metrics) {
   return { name, label: label.slice(0, label.lastIndexOf("[")), unit, factor, shape, median, isTime, is_duration, entries };
 }
 
-/** Of the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
+/** Builds the axes from the data of report_sweep_data.cpp. `all` leaves out the points that the search for a limit has skipped. */
 export const axesOf = ({ points, parameters, metrics, correlations, has_named_metrics: hasNamedMetrics, has_default_metrics: hasDefaultMetrics }) => ({
   points,
   hasNamedMetrics,

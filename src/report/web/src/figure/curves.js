@@ -18,6 +18,7 @@ function timelineCurve(x, y, point) {
   const placeOf = (index) => (x.entries ? places[index] ?? null : index);
   const runsOf = ({ estimates }) => estimates[point][0];
   const steps = x.isTime ? x.entries.filter((entry) => runsOf(entry) === runsOf(x.entries[0])).length - 1 : Infinity;
+
   const corners = [];
   entriesAt(y, point).estimates.forEach((estimate, i) => {
     const { index } = y.entries[i];
@@ -53,6 +54,7 @@ export function curveChoices(sweep, x, ys, points) {
     const others = sweep.series.filter(({ name, shape }) => name !== across.name && shape === (across.shape ?? shape) && shape !== "histogram");
     return { kind: "timeline", curveOf: timelineCurve, x: axis({ ...across, isParameter: true }), ys: (ys ?? others).map(axis) };
   }
+
   const ends = points.flatMap((point) => pooled(x, point)).map(([end]) => end).sort((a, b) => a - b);
   const { unit, factor } = inSuitableUnit({ value: ends[ends.length >> 1], unit: "ns", factor: 1 });
   const log = x.log ?? (x.min !== 0 && x.target !== 0 && ends[ends.length - 1] >= 50 * ends[0]);

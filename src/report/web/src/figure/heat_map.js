@@ -60,6 +60,7 @@ export function colourBarOf(view, top, width, colours) {
   const steps = [];
   for (let i = 0; i < BAR_STEPS; i++)
     steps.push(node("rect", { x: left + i * step, y: top + 6, width: right - left - i * step, height: 10, fill: colourAt((i + 0.5) / BAR_STEPS) }));
+
   const marks = scale.marks.filter((_, i) => scale.marks.length <= 6 || i % 2 === 0);
   const element = node("g", { class: "colour-bar", "text-anchor": "middle" }, steps,
     marks.map(([value, label]) => [

@@ -26,11 +26,13 @@ export function linesOf(sweep, { points, along: given, panels, series: chosen })
   const size = (...axes) => combinations(points, axes.filter(Boolean)).length;
   const free = sweep.parameters.filter(({ path }) => !(along.paths ?? [along.path]).includes(path) && path !== panels?.path);
   const series = chosen ?? DESIGN_PATHS.map((path) => free.find((axis) => axis.path === path)).find(Boolean);
+
   const [others, tied] = [[], []];
   for (const axis of free) {
     if (size(panels, series, ...others, axis) === size(panels, series, ...others)) continue;
     (size(axis, along) === size(along) && (size(axis) === size(along) || !along.numeric) ? tied : others).push(axis);
   }
+
   const variants = [];
   combinations(points, others).forEach((group, rank) => group.forEach((point) => (variants[point] = rank)));
   const naming = series ? [series, ...others] : others;
@@ -58,10 +60,12 @@ export function firstPlot(sweep, parameters) {
   const numeric = parameters.filter((axis) => axis.numeric && axis.varies);
   const withPath = (pattern) => numeric.find((axis) => pattern.test(axis.path));
   const withUnit = (...units) => varying.filter((metric) => units.includes(metric.stored_unit));
+
   const load = numeric.find((axis) => /^1\//.test(axis.unit)) ?? withPath(/workload\.every$/) ?? withPath(/workload|client/);
   const latency = preferred(withUnit("ns", "s"), /^work_timing.*latency.*p50/, /latency|median|p50/);
   const throughput = preferred(withUnit("1/s"), /completed_per_s/, /throughput|done/);
   if (load && latency && throughput) return { y: latency, x: throughput, along: load };
+
   const category = parameters.find((axis) => axis.varies && !DESIGN_PATHS.includes(axis.path));
   const along = numeric[0] ?? category ?? parameters.find((axis) => axis.varies) ?? parameters[0];
   return { y: preferred(varying, /^work_timing.*latency.*p50/) ?? sweep.metrics[0], x: along, along };

@@ -59,6 +59,7 @@ function spacedMarks(axis, across) {
   const marks = across.marks.map(([value, label]) => [value, axis.numeric ? [label] : wrapped(label, across.step - 4)]);
   const half = ([, rows]) => largest(rows.map(widthOf)) / 2 + (axis.numeric ? 2 : -3);
   const fit = (some) => some.every((mark, i) => i === 0 || across.at(mark[0]) - half(mark) >= across.at(some[i - 1][0]) + half(some[i - 1]));
+
   if (!axis.numeric && !fit(marks)) {
     // Names that are a little too wide alternate between two levels. Only wider ones are turned.
     if (marks.every((mark) => half(mark) <= across.step / 2 + MARGIN)) {
@@ -68,9 +69,11 @@ function spacedMarks(axis, across) {
     }
     return { marks: across.marks.map(([value, label]) => [value, wrapped(label, 140)]), upright: true };
   }
+
   let stride = 1;
   const thinned = () => marks.filter((_, i) => i % stride === 0);
   while (!fit(thinned())) stride++;
+
   // A parameter's last value shows the end of its range, so it displaces the labels that it would overlap.
   const kept = thinned();
   const last = marks[marks.length - 1];
@@ -194,6 +197,7 @@ function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, wid
   const sign = (shape) => (at) => node("path", { d: `M${at}${shape}`, stroke: colours.ink, "stroke-width": 0.7, fill: "none" });
   const references = panels.flatMap((panel) => panel.references)
     .map((reference) => ({ name: reference.name, ...referenceStyleOf({ ...reference, style: undefined }, numeric, colours) }));
+
   const entries = [
     ...chosen.filter((line) => (line.name || references.length > 0) && kind !== "heat map").map((line) => {
       const { stroke, marker, pen } = styleOf(line, colours, numeric);
@@ -207,6 +211,7 @@ function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, wid
     ...[...SIGNS, HOLLOW]
       .filter(([property]) => drawn.some((point) => point[property])).map(([, name, shape]) => [name, 14, sign(shape)]),
   ];
+
   const rows = [];
   for (const [name, size, symbol] of entries) {
     const words = wrapped(name, width - size - 18);
@@ -216,6 +221,7 @@ function legendOf({ kind, isCurves, chosen, drawn, panels, x, xs, ys }, top, wid
     row.entries.push({ at: row.width, size, symbol, words });
     row.width += room;
   }
+
   let bottom = top;
   const elements = rows.map((row) => {
     const [left, y] = [(width - row.width) / 2 + 8, bottom + ROW];
@@ -232,11 +238,13 @@ function layoutOf({ xs, ys, panels }, width, height) {
   const bottom = top + height;
   const pointsOf = (axis) => panels.filter(({ x, y }) => x === axis || y === axis)
     .flatMap((panel) => panel.lines.concat(panel.references)).flatMap((line) => line.points);
+
   const verticals = ys.map((y) => {
     const up = scaleOf(y, pointsOf(y).map((point) => point.y), bottom, top);
     const title = wrapped(y.title, height + 16);
     return { up, title, margin: ROW * title.length + largest(up.marks.map(([, label]) => widthOf(label))) + 14 };
   });
+
   const [left, right] = [Math.ceil(largest(verticals.map(({ margin }) => margin))), width - MARGIN];
   const horizontals = xs.map((x) => {
     const across = scaleOf(x, pointsOf(x).map((point) => point.x), left, right);
@@ -254,6 +262,7 @@ function panelOf(view, panel, layout, colours) {
   const horizontal = layout.horizontals[view.xs.indexOf(panel.x)];
   const { across } = horizontal;
   const { up, title, margin } = layout.verticals[view.ys.indexOf(panel.y)];
+
   const rule = (x1, y1, x2, y2) => node("line", { x1, y1, x2, y2, stroke: colours.grid });
   const turned = (x, y, content) => node("g", { transform: `translate(${tenths(x)} ${tenths(y)}) rotate(-90)` }, content);
   const gap = numeric ? 0 : Math.min(12, (0.8 * across.step) / panel.lines.length);
@@ -261,6 +270,7 @@ function panelOf(view, panel, layout, colours) {
   const drawnLine = (line, i) => (view.colour ? cellsOf(view, line.points, across, up, signsOf)
     : view.isCurves ? curveOf(line, across, up, colours)
     : lineOf(line, { across, up, numeric: numeric && view.kind !== "scatter", shift: gap * (i - (panel.lines.length - 1) / 2) }, colours));
+
   return [
     textRows((left + right) / 2, ROW + 1, wrapped(panel.title ?? "", layout.width - 70)),
     node("g", { class: "x-axis" }, horizontal.marks.map(([value, rows]) => {
@@ -293,6 +303,7 @@ export function plot(view, colours, size = {}) {
   const bar = view.colour && colourBarOf(view, below, width, colours);
   const legend = legendOf(view, bar ? bar.bottom : below, width, colours);
   const height = legend.bottom + 4;
+
   const tree = node("svg", {
     xmlns: "http://www.w3.org/2000/svg", width: `${tenths(width * POINTS_PER_UNIT)}pt`, height: `${tenths(height * POINTS_PER_UNIT)}pt`,
     viewBox: `0 0 ${width} ${height}`, "font-family": "Helvetica, Arial, sans-serif", "font-size": 12, fill: colours.ink,

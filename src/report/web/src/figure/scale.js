@@ -16,10 +16,12 @@ function rangeOf(axis, estimates) {
     low = Math.min(low, axis.log ? Math.max(from, mean / 2) : from);
     high = Math.max(high, until);
   }
+
   if (axis.bounded && estimates.every(({ mean }) => mean >= 0)) low = Math.max(low, 0);
   if (axis.bounded && axis.unit === "%" && estimates.every(({ mean }) => mean <= 100)) high = Math.min(high, 100);
   if (low > high) [low, high] = [axis.min ?? axis.max ?? 1, axis.min ?? axis.max ?? 10];
   if (!axis.numeric) return [axis.min ?? low - 0.5, axis.max ?? high + 0.5];
+
   [low, high] = [axis.min ?? low, axis.max ?? Math.max(high, axis.min ?? high)];
   const factor = low === high ? 2 : (high / low) ** 0.06;
   const margin = low === high ? Math.abs(low) / 2 || 1 : 0.06 * (high - low);
@@ -45,11 +47,13 @@ export function scaleOf(axis, estimates, start, end) {
   const [from, span] = [forth(low), forth(high) - forth(low)];
   const unclipped = (value) => start + ((forth(value) - from) / span) * (end - start);
   const at = (value) => tenths(unclipped(Math.min(Math.max(value, low), high)));
+
   const own = grouped(axis.numeric && !axis.isParameter ? [] : estimates.map(({ mean }) => mean), String).map(([mean]) => mean).sort((a, b) => a - b);
   const apart = own.every((value, i) => groupedTickLabel(value).length <= 6 && (i === 0 || at(value) - at(own[i - 1]) >= TICK_GAP / 1.5));
   const wanted = Math.min(8, Math.abs(end - start) / TICK_GAP);
   const values = !axis.numeric || (axis.isParameter && own.length <= TICKED_VALUES_MAX && apart) ? own
     : (axis.log ? logarithmicTicks : ticks)(low, high, wanted);
+
   return {
     contains: (value) => value >= low && value <= high,
     /** A value outside the range is put on its edge. */

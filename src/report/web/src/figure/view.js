@@ -32,6 +32,7 @@ export function choicesOf(sweep, figure) {
   const points = (figure.points ?? sweep.all).filter((point) => !sweep.points[point].skipped);
   const [series, panels] = [parameter(figure.series), parameter(figure.panels)];
   const shared = { points, series, panels, title: figure.title, columns: figure.columns, marks: figure.marks };
+
   const numbers = sweep.metrics.filter((metric) => !metric.entry_of);
   if (named.length ? named.every(seriesOf) : sweep.series.length > 0 && !numbers.length) {
     const given = (axis) => ({ ...seriesOf(axis), ...axis });
@@ -40,15 +41,18 @@ export function choicesOf(sweep, figure) {
     if (!curves.ys.length) return { problem: "a timeline needs a second series as its `y`" };
     return { ...shared, ...curves, along: unordered(sweep, []), omittedMetrics: named.length ? 0 : omittedCount(sweep, numbers, [curves.x, ...curves.ys]) };
   }
+
   const absent = named.find((axis) => !source(axis));
   if (absent) return { problem: `the figure needs \`${absent.metric ?? absent.parameter}\`, which no run has as a single number` };
   if (!sweep.metrics.length || !sweep.parameters.length) return { problem: "a figure needs a parameter, and a run with a metric" };
+
   const declared = (axis) => shownAs(source(axis), axis);
   const scaled = (axis) => ({ ...axis, bounded: true, log: axis.log ?? suitsLogarithm(axis, points) });
   if (figure.colour) {
     const [x, y] = [figure.x, figure.y[0]].map((axis) => cellAxis(declared(axis), points));
     return { ...shared, kind: "heat map", x, ys: [y], colour: scaled(declared(figure.colour)), along: unordered(sweep, sweep.parameters) };
   }
+
   const free = sweep.parameters.filter((axis) =>
     axis !== series && axis !== panels && points.some((point) => axis.ranks[point] !== axis.ranks[points[0]]));
   const first = firstPlot(sweep, figure.along ? [parameter(figure.along)] : free.length ? free : sweep.parameters);
@@ -104,6 +108,7 @@ export function viewOf(sweep, choices) {
   const chosen = lines.filter(({ number }) => number < LINES_MAX && !hidden.includes(number));
   const panelOf = (point) => panels?.ranks[point];
   const parts = grouped(points, panelOf);
+
   const omitted = [];
   const omission = ({ estimates, log, min, max }, point) => {
     const { mean } = estimates[point];
@@ -115,6 +120,7 @@ export function viewOf(sweep, choices) {
     if (reason) omitted.push(reason);
     return !reason || (reason === OUTSIDE && kind === "lines" && !omission(across, point)); // its line runs up to the frame
   };
+
   const pointsIn = (own, across, y) => (curveOf
     ? own.slice(0, 1).flatMap((point) => curveOf(across, y, point))
     : own.filter((point) => isDrawn(point, across, y)).map((point) => plottedPoint(sweep, point, across, y, choices)));
@@ -128,6 +134,7 @@ export function viewOf(sweep, choices) {
     references: curveOf || colour ? [] : referenceLines(sweep, linesIn(part), across, y, (reason) => omitted.push(reason)),
   }))));
   const drawn = plots.flatMap((plot) => plot.lines).flatMap((line) => line.points);
+
   const omissions = [
     ...grouped(omitted, String).map((alike) => `Not drawn: ${counted(alike.length, "point")} ${alike[0]}.`),
     ...((colour ?? x).references ?? []).filter(({ name }) => !plots.some((plot) => plot.references.some((drawn) => drawn.name === name)))
@@ -138,6 +145,7 @@ export function viewOf(sweep, choices) {
     points.some((point) => sweep.points[point].planned) && "Some runs of these points are not done yet.",
     ...(curveOf ? curveOmissions(sweep, points, x, ys) : []),
   ].filter(Boolean);
+
   const caption = [
     meansSentence(drawn, choices),
     kind === "lines" && plots.some(({ y, lines: own }) => y.log && own.some((line) => line.points.some((point) => point.y.low <= 0))) &&
@@ -151,6 +159,7 @@ export function viewOf(sweep, choices) {
     tied.length > 0 && `Along with ${along.name}, the points differ in ${tied.join(", ")}.`,
     ...omissions,
   ].filter(Boolean).join(" ");
+
   const inRow = furtherXs.length ? furtherXs.length + 1 : parts.length > 1 ? parts.length : plots.length;
   const columns = Math.min(choices.columns ?? (inRow === 4 ? 2 : Math.min(inRow, 3)), plots.length);
   return { kind, isCurves: Boolean(curveOf), title: choices.title, x, xs: [x, ...furtherXs], ys, colour,
