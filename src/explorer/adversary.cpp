@@ -339,8 +339,8 @@ std::vector<AttackedInstance> attacked_instances(const Scenario& scenario, const
     if (!instances.has_several()) break;
     const bool has_first = std::ranges::any_of(instance.groups, is_first);
     if (!has_first) all.push_back({&scenario.groups[std::ranges::max(instance.groups, {}, precedence)], 0});
-    for (const std::size_t group : instance.groups)
-      (has_first ? all.front() : all.back()).agents |= agents_of(scenario.groups[group]);
+    AttackedInstance& entry = has_first ? all.front() : all.back();
+    for (const std::size_t group : instance.groups) entry.agents |= agents_of(scenario.groups[group]);
   }
 
   for (const GroupSection& group : scenario.groups) {
