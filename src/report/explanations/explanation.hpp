@@ -1,5 +1,9 @@
-// An explanation: the few events that a violation depends on, or the path of one request, with the messages between
-// them.
+// An explanation consists of the few events that account for a verdict, with the messages between them.
+//
+// For a violation of safety, these are the conflicting events and the faults that led to them. For a violation of
+// liveness, they are the waits of the stuck unit of work. A passing run follows its first unit that ended, or its
+// slowest one if it has faults. A failure detector's run always explains its first detection. If the necessary faults
+// suffice for a failure, the other faults are left out, unless they lost a message of the stuck unit.
 #pragma once
 
 #include <cstddef>
