@@ -33,6 +33,7 @@ void CausalRows::store(std::size_t position, const CausalTraceRow& row) {
     faults = fault_numbers_.try_emplace({row.faults.begin(), row.faults.end()}, fault_sets_.size()).first->second;
     if (faults == fault_sets_.size()) fault_sets_.push_back(row.faults);
   }
+
   const std::array<std::uint64_t, kFields> values{static_cast<std::uint64_t>(row.time_ns),
                                                   row.number,
                                                   row.message,
@@ -66,18 +67,22 @@ CausalRows::Page CausalRows::packed(const Page& wide) {
   const auto value = [bytes = wide.bytes.data()](std::size_t row, std::size_t field) {
     return word_at(bytes + row * kWideStride + kWordBytes * field);
   };
+
   Page page;
   std::size_t bits = 0;
   for (std::size_t i = 0; i < kFields; i++) {
     std::uint64_t least = UINT64_MAX, most = 0;
-    for (std::size_t row = 0; row < kPageRows; row++)
-      least = std::min(least, value(row, i)), most = std::max(most, value(row, i));
+    for (std::size_t row = 0; row < kPageRows; row++) {
+      least = std::min(least, value(row, i));
+      most = std::max(most, value(row, i));
+    }
     const auto width = static_cast<std::size_t>(std::bit_width(most - least));
     if (bits % 8 + width > 64) bits += 8 - bits % 8;
     page.fields[i] = {least, width == 0 ? 0 : UINT64_MAX >> (64 - width), static_cast<std::uint8_t>(bits / 8),
                       static_cast<std::uint8_t>(bits % 8)};
     bits += width;
   }
+
   const std::size_t stride = page.stride = (bits + 7) / 8;
   page.bytes.resize(kPageRows * stride + kWordBytes);
   for (std::size_t i = 0; i < kFields; i++) {

@@ -21,19 +21,20 @@ std::optional<Kind> find_name(std::string_view text, int kinds) {
   return std::nullopt;
 }
 
-/// What one line of a trace says.
+/// The fields of one line of a trace.
 class EventLine {
  public:
   explicit EventLine(std::string_view line) : complete_(line.ends_with('}')) {
     for (LineFields fields(line); fields.next();) read(fields, row_);
   }
 
-  /// False if the line is no event of so many agents.
+  /// Returns false if the line is no valid event of a run with this many agents.
   bool add_to(CausalEventsBuilder& builder, std::uint32_t agents) {
     const auto kind = find_name<EventKind>(kind_, kEventKinds);
     if (!complete_ || members_ < 3 || !kind || row_.agent >= agents) return false;
     row_.kind = *kind;
     if (row_.arrival() && row_.peer >= agents) return false;
+
     if (const auto reason = find_name<DropReason>(reason_, kDropReasons))
       row_.reason = static_cast<std::uint8_t>(*reason);
     builder.add(row_, row_.kind == EventKind::emitted ? LineFields::find_text(text_, "name") : subject_, text_);
@@ -44,35 +45,39 @@ class EventLine {
   void read(const LineFields& field, CausalTraceRow& row) {
     const std::string_view key = field.key();
     const std::uint64_t number = field.number().value_or(0);
-    if (key == "t")
-      row.time_ns = static_cast<std::int64_t>(number), members_++;
-    else if (key == "agent")
-      row.agent = static_cast<std::uint32_t>(number), members_++;
-    else if (key == "n")
-      row.number = number, members_++;
-    else if (key == "event")
+    if (key == "t") {
+      row.time_ns = static_cast<std::int64_t>(number);
+      members_++;
+    } else if (key == "agent") {
+      row.agent = static_cast<std::uint32_t>(number);
+      members_++;
+    } else if (key == "n") {
+      row.number = number;
+      members_++;
+    } else if (key == "event") {
       kind_ = field.text();
-    else if (key == "kind")
+    } else if (key == "kind") {
       subject_ = field.text();
-    else if (key == "body" || key == "record")
+    } else if (key == "body" || key == "record") {
       text_ = field.value();
-    else if (key == "reason")
+    } else if (key == "reason") {
       reason_ = field.text();
-    else if (key == "from")
+    } else if (key == "from") {
       row.peer = static_cast<std::uint32_t>(number);
-    else if (key == "to")
+    } else if (key == "to") {
       row.peer = field.number() ? static_cast<std::uint32_t>(number) : index(kNobody);
-    else if (key == "message" || key == "request" || key == "id")
+    } else if (key == "message" || key == "request" || key == "id") {
       row.message = number;
-    else if (key == "bytes" || key == "held_back_ns" || key == "timer")
+    } else if (key == "bytes" || key == "held_back_ns" || key == "timer") {
       row.amount = number;
-    else if (key == "completed")
+    } else if (key == "completed") {
       row.amount = field.value() == "true" ? 1 : 0;
-    else if (key == "copy")
+    } else if (key == "copy") {
       row.copy = static_cast<std::uint8_t>(std::min<std::uint64_t>(number, 255));
-    else if (key == "faults")
+    } else if (key == "faults") {
       for (const nlohmann::json& entry : nlohmann::json::parse(field.value(), nullptr, false))
         row.faults.add(entry.is_number_unsigned() ? entry.get<std::size_t>() : CausalTrace::kNone);
+    }
   }
 
   const bool complete_;
@@ -85,6 +90,7 @@ CausalEvents read_causal_events(const std::filesystem::path& trace, std::uint32_
   LineReader lines(trace);
   std::string_view line;
   lines.next(line);  // the header
+
   CausalEventsBuilder builder(agents);
   while (lines.next(line))
     if (!EventLine(line).add_to(builder, agents)) lines.fail("damaged: it is no event");
@@ -106,6 +112,7 @@ CausalTrace::CausalTrace(const TraceReader& header, CausalEvents events)
   const nlohmann::json phrases = header.header().value("phrases", nlohmann::json::object());
   for (const auto& [kind, words] : phrases.items())
     if (words.is_string()) phrases_[kind] = words.get<std::string>();
+
   // The header does not list agents that a fault chooses during the run, or that restart with their state.
   for (const AgentId id : AgentRange{agent(0), roster_.size()})
     if (roster_.honest(id) || (roster_.truthful(id) && header.suspects().contains(id)))
@@ -154,7 +161,11 @@ std::size_t CausalTrace::find(std::int64_t time_ns, std::uint32_t agent, std::ui
     const CausalTraceRow row = rows()[middle];
     const std::tuple place(row.time_ns, row.agent, row.number);
     if (place == wanted) return middle;
-    place < wanted ? low = middle + 1 : high = middle;
+    if (place < wanted) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
   }
   return kNone;
 }

@@ -19,14 +19,18 @@ void store_verdict(const RunVerdict& verdict, RunRecord& run) {
                                                       : name_of(verdict.status);
   run.reason = table_line(verdict.reason);
   if (!verdict.has_result()) return;
+
   run.verdict = verdict.status == RunStatus::passed ? "pass" : "fail";
   run.fingerprint = verdict.fingerprint;
   run.decisions_fingerprint = verdict.decisions_fingerprint;
+
   for (const CheckVerdict& check : verdict.checks)
     if (check.state != CheckState::holds)
       run.failed_checks.push_back({check.name, table_line(check.detail), table_line(check.reworded), check.state});
-  for (const RunAdvisory& advisory : verdict.advisories)
-    (advisory.level == AdvisoryLevel::note ? run.notes : run.warnings).push_back(table_line(advisory.text));
+  for (const RunAdvisory& advisory : verdict.advisories) {
+    auto& texts = advisory.level == AdvisoryLevel::note ? run.notes : run.warnings;
+    texts.push_back(table_line(advisory.text));
+  }
   for (const ExpectationResult& missed : verdict.missed_expectations())
     run.missed_expectations.push_back({missed.name, {table_line(missed.detail())}});
 }
