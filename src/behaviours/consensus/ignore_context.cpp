@@ -1,8 +1,9 @@
-// Ignore context: an honest replica to which the data context of its group means nothing. As a leader it proposes what
-// the others must refuse, and as a backup it votes for such a proposal.
+// Ignore context: an otherwise honest replica that ignores its group's validity predicate (the data context). As a
+// leader it proposes requests that the others must refuse, and as a backup it votes for such a proposal.
 //
-// It is the protocol itself without its context, so it needs to know nothing of how one proposes. For the whole run it
-// is made without one; for a period, the context is suspended during each step.
+// The behaviour runs the protocol itself without its context, so it need not know how that protocol proposes. A fault
+// that lasts for the whole run creates the protocol without a context. A fault with a period suspends the context
+// during each step.
 
 #include <optional>
 #include <utility>
@@ -30,10 +31,12 @@ class IgnoreContext final : public Behaviour {
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
     if (!acts(view)) return forward(view, input, out);
+
     const WithoutContext meanwhile;
     const bool whole_run = window().from == kStartOfRun && window().until == kNever;
     if (whole_run && !refuses_valid_ && std::holds_alternative<Start>(input)) replace_inner(another_inner());
     if (!std::exchange(begun_, true)) inject(out, "orders anything");
+
     const auto* message = refuses_valid_ ? std::get_if<Message>(&input) : nullptr;
     std::optional<InvertedContext> inverted;
     if (message && message->body->innermost().meaning().role == MessageRole::request) inverted.emplace();

@@ -1,4 +1,4 @@
-// How equivocating replicas divide their group. All that have the same `share` compute the same division.
+// How equivocating replicas divide their group. All those with the same `share` compute the same division.
 #pragma once
 
 #include <algorithm>
@@ -24,7 +24,8 @@ class RivalCamps {
       : group_(deployment.group.agents), camps_(group_.count, Camp::first) {
     const Stake stake(deployment.group);
     const Stream order(deployment.seed, "rival camps");
-    std::vector<std::pair<std::uint64_t, std::uint32_t>> honest;  // a random key, and the rank
+
+    std::vector<std::pair<std::uint64_t, std::uint32_t>> honest;  // Each entry is a random key and a rank.
     std::uint64_t honest_weight = 0, accomplice_weight = 0;
     for (std::uint32_t rank = 0; rank < group_.count; rank++) {
       const AgentId id = group_[rank];
@@ -57,7 +58,7 @@ class RivalCamps {
 
  private:
   AgentRange group_;
-  std::vector<Camp> camps_;  ///< by rank
+  std::vector<Camp> camps_;  ///< The index is the rank.
   bool can_fork_ = false;
 };
 

@@ -18,18 +18,20 @@ inline bool repeat_last_request(FieldReference list) {
   });
   list.type->shape.show(list.address, read);
   if (!last || last->meaning().role != MessageRole::request) return false;
+
   FieldCallback write(
       [&](std::string_view, FieldReference element) { element.type->shape.set_record(element.address, last); });
   list.type->shape.append(list.address, write);
   return true;
 }
 
-/// A copy of the proposal whose first list of requests repeats one. The parts that `self` has signed are signed again.
-/// Returns nullptr if there is no such list outside the statements of other agents. The protocol may reject the copy,
-/// for example if the proposal also names the digest of its batch.
+/// Returns a copy of the proposal whose first list of requests repeats one. The parts that `self` has signed are signed
+/// again. Returns nullptr if there is no such list outside the statements of other agents. The protocol may reject the
+/// copy, for example if the proposal also names the digest of its batch.
 inline RecordPtr with_repeated_request(const Record& proposal, Crypto& crypto, AgentId self) {
   const AgentId signer = signature_of(proposal).signer;
   if (signer != kNobody && signer != self) return nullptr;
+
   const std::shared_ptr<Record> copy = proposal.type->make(&proposal);
   bool changed = false;
   FieldCallback change([&](std::string_view, FieldReference field) {
@@ -41,6 +43,7 @@ inline RecordPtr with_repeated_request(const Record& proposal, Crypto& crypto, A
         changed = shape.set_record(field.address, rival);
   });
   proposal.type->show(*copy, change);
+
   if (!changed) return nullptr;
   return signer == self ? crypto.sign_again(*copy) : copy;
 }

@@ -27,11 +27,13 @@ RivalValues::RivalValues(std::string_view name, const Deployment& deployment, co
                          std::optional<Probability> share)
     : Behaviour(name, deployment, options) {
   if (!share || !orders_client_requests(deployment.group.protocol)) return;
+
   for (const PlannedFault& fault : deployment.roster.planned_faults(deployment.self))
     if (fault.behaviour == name) planned_windows_.push_back(fault.window);
   hears_own_camp_ = traits_of(ProtocolKind::kName, deployment.group.protocol).replica.every_replica_proposes;
   const bool may_get_requests = hears_own_camp_ || deployment.roster.groups().size() > 1;
   if (!may_get_requests || planned_windows_.size() > kRivalFaultsMax) return;
+
   const bool is_selective = !options.kinds.types.empty() || options.when;
   alters_messages_ = !camps_.emplace(name, *share, deployment).can_fork() || is_selective;
   hears_own_camp_ = hears_own_camp_ && !is_selective;
@@ -46,6 +48,7 @@ void RivalValues::on_input(const View& view, const Input& input, Outbox& out) {
     second_ = another_inner();
     second_random_ = view.random;
   }
+
   if (const auto* message = std::get_if<Message>(&input)) {
     hear(view, *message, out);
   } else {
@@ -53,6 +56,7 @@ void RivalValues::on_input(const View& view, const Input& input, Outbox& out) {
     if (!std::holds_alternative<TimerFired>(input) && !std::holds_alternative<WorkFinished>(input))
       step_second(view, input, out);
   }
+
   offer_variant(view, out);
   spares_proposal_ = false;
 }
@@ -73,6 +77,7 @@ void RivalValues::on_work(const View& view, const WorkFinished& finished, Outbox
 void RivalValues::hear(const View& view, const Message& message, Outbox& out) {
   const Camp camp = camps_->of(message.from);
   const auto is_open = [&](const TimeWindow& planned) { return planned.contains(view.now); };
+
   // Outside its own window, this layer leaves an envelope to the agent's fault that acts now.
   if (const auto* wrapped = message.body->as<Collusion>();
       wrapped && (acts(view) || std::ranges::none_of(planned_windows_, is_open))) {
@@ -81,7 +86,9 @@ void RivalValues::hear(const View& view, const Message& message, Outbox& out) {
     const Message inner{message.from, wrapped->body};
     return wrapped->face == 0 ? step_first(view, inner, out) : step_second(view, inner, out);
   }
+
   if (acts(view) && camp == Camp::clients) return hear_request(view, message, out);
+
   note_proposal(message.from, *message.body);
   const bool divided = hears_own_camp_ && acts(view);
   if (!divided || camp != Camp::second) step_first(view, message, out);
@@ -110,17 +117,22 @@ void RivalValues::step_first(const View& view, const Input& input, Outbox& out) 
 
 void RivalValues::step_second(const View& view, const Input& input, Outbox& out) {
   if (view.now >= window().until) return;
+
   stepping_second_ = true;
   View without_disk = view;  // the disk belongs to the first instance
   without_disk.disk = nullptr;
+
   // The second instance takes no simulated time, so the replica keeps its pace, also before the fault begins.
   out.spend(view.crypto.take_spent());
   const Duration spent = out.spent();
+
   std::swap(view.random, *second_random_);
   forward(*second_, without_disk, input, out);
   std::swap(view.random, *second_random_);
+
   view.crypto.take_spent();
   out.spend(spent - out.spent());
+
   if (!own_proposals_.empty()) abandon_variant(view, out);
 }
 
@@ -136,6 +148,7 @@ void RivalValues::offer_variant(const View& view, Outbox& out) {
   if (!proposal || !withheld_ || refuses_variants_ || hears_own_camp_) return;
   const RecordPtr rival = with_repeated_request(*proposal->body, view.crypto, view.self);
   if (!rival) return;
+
   variant_ = Send{Recipients::range(view.peers), rival};
   step_second(view, Message{view.self, rival}, out);
 }
@@ -144,6 +157,7 @@ void RivalValues::send_variant_if_voted(const View& view, const Meaning& vote, O
   if (!variant_ || vote.role != MessageRole::vote) return;
   const Meaning proposal = variant_->body->meaning();
   if (vote.view != proposal.view || vote.slot != proposal.slot) return;
+
   send_to_camp(view, *variant_, Camp::second, out);
   variant_.reset();
   withheld_.reset();
@@ -165,8 +179,10 @@ void RivalValues::on_effect(const View& view, const Effect& wanted, Outbox& out)
 void RivalValues::on_first_effect(const View& view, const Effect& wanted, Outbox& out) {
   // A protocol whose messages declare no roles shows by this event that the replica leads.
   if (emitted_as<Proposed>(wanted) && acts(view)) swaps_requests_ = true;
+
   const auto* send = std::get_if<Send>(&wanted);
   if (!send || !acts(view)) return out.put(wanted);
+
   if (has_proposal_role(*send->body) && !(unanswered_ && unanswered_->body == send->body)) {
     note_proposal(view.self, *send->body);
     swaps_requests_ = strikes(view, *send->body);
@@ -186,12 +202,15 @@ void RivalValues::on_second_effect(const View& view, const Effect& wanted, Outbo
       unanswered_.reset();
       if (variant_) return own_proposals_.push_back(send);
     }
+
     if (!own_proposals_.empty()) abandon_variant(view, out);
     send_variant_if_voted(view, send.body->meaning(), out);
+
     if (sync_time_ > Duration::zero() && send.body->meaning().role == MessageRole::vote && !held_votes_.full())
       return out.set_timer(timer(kHeldVote, held_votes_.add(send)), sync_time_);
     send_to_camp(view, send, Camp::second, out);
   };
+
   std::visit(
       Overload{
           on_send,
@@ -204,7 +223,7 @@ void RivalValues::on_second_effect(const View& view, const Effect& wanted, Outbo
             out.cancel_timer(timer(kOfSecondInstance, number));
           },
           [&](const Compute& compute) { out.compute(work(0, second_work_.number_of(compute.key)), compute.flops); },
-          [](const Transfer&) {},  // those of the first instance reach both camps
+          [](const Transfer&) {},  // The transfers of the first instance reach both camps.
           [&](const Emit& emit) { on_second_event(view, emit, out); }},
       wanted);
 }
@@ -212,10 +231,12 @@ void RivalValues::on_second_effect(const View& view, const Effect& wanted, Outbo
 /// Only proposals and votes enter the trace. The other events would repeat those of the first instance.
 void RivalValues::on_second_event(const View& view, const Emit& emit, Outbox& out) {
   if (!acts(view)) return;
+
   if (const auto* refused = emit.event->as<ProposalRefused>(); refused && variant_ && refused->proposer == view.self) {
     refuses_variants_ = true;
     abandon_variant(view, out);
   }
+
   const auto* voted = emit.event->as<Voted>();
   const auto* proposed = emit.event->as<Proposed>();
   if (proposed) own_value_ = proposed->digest;
@@ -228,16 +249,20 @@ void RivalValues::send_to_camp(const View& view, const Send& send, Camp camp, Ou
   const auto envelope = [&] {
     return share(Collusion{.face = static_cast<std::uint8_t>(camp == Camp::second), .body = send.body});
   };
+
   if (send.to.is_one() && send.to.only() == view.self) return out.send(view.self, envelope());
   if (send.body->as<Collusion>()) return camp == Camp::first ? out.put(send) : void();  // of another fault of the agent
+
   std::vector<AgentId> receivers, accomplices;
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     const Camp theirs = camps_->of(to);
     if (theirs == Camp::accomplices) accomplices.push_back(to);
     if (theirs == camp || theirs == Camp::clients) receivers.push_back(to);
   });
+
   if (!accomplices.empty()) out.multicast(std::move(accomplices), envelope());
   if (receivers.empty()) return;
+
   const bool alters =
       camp == Camp::second && alters_messages_ && !has_proposal_role(*send.body) && strikes(view, *send.body);
   const RecordPtr lie = alters ? altered_message(view, *send.body) : nullptr;

@@ -35,7 +35,7 @@ class RivalValues : public Behaviour {
   RivalValues(std::string_view name, const Deployment& deployment, const MessageOptions& options,
               std::optional<Probability> share);
 
-  /// on_effect() requires it.
+  /// This class's on_effect() may be called only if this is true.
   bool runs_two_instances() const { return camps_.has_value(); }
   void on_input(const View& view, const Input& input, Outbox& out) override;
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override;
@@ -90,12 +90,12 @@ class RivalValues : public Behaviour {
   void send_to_camp(const View& view, const Send& send, Camp camp, Outbox& out);
 
   std::optional<RivalCamps> camps_;
-  std::vector<TimeWindow> planned_windows_;  ///< of all the agent's faults with this name
+  std::vector<TimeWindow> planned_windows_;  ///< The periods of all the agent's faults with this name.
   /// If every replica proposes, each instance hears only its camp, so that their blocks have different parents.
   bool hears_own_camp_ = false;
 
   std::unique_ptr<Protocol> second_;
-  std::optional<Random> second_random_;  ///< a copy of the agent's stream, which the second instance must not advance
+  std::optional<Random> second_random_;  ///< A copy of the agent's stream, which the second instance must not advance.
   KeyNumbers<TimerKey> second_timers_;
   KeyNumbers<WorkKey> second_work_;
   /// The second instance has no disk. Its votes wait for the time of a sync, or its camp would always decide first.
@@ -103,16 +103,16 @@ class RivalValues : public Behaviour {
   PutOff<Send> held_votes_;
   bool stepping_second_ = false;
 
-  std::optional<WithheldRequest> withheld_;  ///< from the second instance
-  std::optional<Send> unanswered_;           ///< the first instance's proposal of this step, until it has a rival
-  std::optional<Send> variant_;              ///< waits for the vote of the second instance
+  std::optional<WithheldRequest> withheld_;  ///< The request that the second instance has not received yet.
+  std::optional<Send> unanswered_;           ///< The first instance's proposal of this step, until it has a rival.
+  std::optional<Send> variant_;              ///< The rival proposal that waits for the vote of the second instance.
   /// The second instance can learn the request from the variant, and propose it before it votes. That proposal waits
   /// until the end of the step, or until a vote shows which of the two the instance supports.
   std::vector<Send> own_proposals_;
-  std::optional<Digest> own_value_;  ///< that the second instance has proposed last
-  bool spares_proposal_ = false;     ///< the fault does not apply to the proposal of this step
-  bool swaps_requests_ = false;      ///< the next request overtakes the withheld one
-  bool refuses_variants_ = false;    ///< the protocol has refused one, for example because of its batch size
+  std::optional<Digest> own_value_;  ///< The value that the second instance has proposed last.
+  bool spares_proposal_ = false;     ///< The fault does not apply to the proposal of this step.
+  bool swaps_requests_ = false;      ///< The next request overtakes the withheld one.
+  bool refuses_variants_ = false;    ///< The protocol has refused a variant, for example because of its batch size.
   bool alters_messages_ = false;
 };
 

@@ -40,6 +40,7 @@ class RequiredSlots {
       slots_.clear();
       events_.clear();
     }
+
     if (has_requests != has_executions_ || sequence <= highest()) return;
     slots_.push_back({.sequence = sequence, .at = event.time});
     events_.emplace_back(event);
@@ -93,6 +94,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   void observe(const Event& event) override {
     changes_.observe(event);
     if (timeline_.observe(event) || roster_.excuses_for_good(event.agent)) return;
+
     if (const auto* decided = event.record->as<Decided>()) {
       lagging_.on_decided(event, decided->sequence);
       slots_of(event.agent).add(decided->sequence, event, false);
@@ -127,6 +129,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
   Verdict conclude(const RunEnd& end) override {
     CaseCounts cases;
     for (const auto& [first, slots] : groups_) judge_group(roster_.group_of(first), slots, end, cases);
+
     const std::uint64_t judged = cases.held + cases.violated + followers_;
     if (violation_) return with_cases(violation_.verdict(judged), cases);
     if (!long_lag_.empty()) return untested(cases);
@@ -184,6 +187,7 @@ class ReplicaCatchUp final : public Checker, public LimitedDemand, public OwnDea
 
   void judge_group(const Group& group, const RequiredSlots& slots, const RunEnd& end, CaseCounts& cases) {
     const std::vector<Member> members = lagging_.members(group, slots.all(), end.at);
+
     for (const AgentId id : group.agents) {
       const auto member = std::ranges::lower_bound(members, id, {}, &Member::id);
       if (lagging_.reached(id) >= slots.highest())

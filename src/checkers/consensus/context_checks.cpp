@@ -31,7 +31,7 @@ class RequestJudge {
     EventPlace issued;
     std::uint64_t number = 0;
     const NamedProposal* proposal = nullptr;
-    /// It is empty if the request is valid.
+    /// Why the context refuses the request. It is empty if the request is valid.
     std::string reason;
   };
 
@@ -43,14 +43,17 @@ class RequestJudge {
   std::optional<Judgement> observe(const Event& event) {
     if (const auto* attached = event.record->as<ProposalAttached>())
       attached_bytes_[event.agent] = attached->operation_bytes;
+
     const auto* issued = event.record->as<RequestIssued>();
     const ProposingClients::ClientGroup* group = issued ? clients_.find(event.agent) : nullptr;
     const DataContext* context = group ? context_of(*group->replicas) : nullptr;
     if (!context) return std::nullopt;
+
     const NamedProposal* proposal = group->proposals.empty() ? nullptr : &group->proposals.of_request(issued->request);
     const std::optional<std::uint32_t> bytes =
         proposal ? attached_bytes_[event.agent] : scheduled_bytes(event.agent, issued->request);
     if (!bytes) return std::nullopt;
+
     const RequestFacts request{event.agent, issued->request, *bytes, proposal ? &proposal->digest : nullptr};
     return Judgement{event, issued->request, proposal, context->refusal(request)};
   }
@@ -107,6 +110,7 @@ class ExternalValidity final : public Checker {
         invalid_.try_emplace(digest, std::move(*request));
       }
     }
+
     const auto* executed = event.record->as<Executed>();
     if (!executed || !scope_.covers(event.agent)) return;
     if (const auto valid = valid_.find(digest_hash(executed->request_digest)); valid != valid_.end())
@@ -123,9 +127,11 @@ class ExternalValidity final : public Checker {
       (is_invalid ? cases.violated : cases.excused)++;
       if (is_invalid && (!first || each.second.at.time < first->second.at.time)) first = &each;
     }
+
     std::uint64_t judged = invalid_.size();
     for (const auto& [hash, is_executed] : valid_) judged += is_executed;
     cases.held = judged - cases.violated;
+
     if (first) return with_cases(violation(invalid_.at(first->first), first->second, judged), cases);
     std::string detail =
         fmt::format("{}, {} of them invalid and not executed", counted(judged, "request"), invalid_.size());
@@ -192,6 +198,7 @@ class JustifiedRefusal final : public Checker {
     if (!open) return void(cases_.excused++);
     const RequestJudge::Judgement& request = open.mapped();
     if (!request.reason.empty() && request.reason == refusal.reason) return void(cases_.held++);
+
     cases_.violated++;
     violation_.note(fmt::format("{} was refused at {:.6f} s with the reason `{}`, although {}", judge_.name_of(request),
                                 seconds(event.time), refusal.reason,

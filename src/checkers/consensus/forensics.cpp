@@ -1,10 +1,10 @@
-// Forensics: when agreement is broken because more than t of 3t + 1 replicas lie, what honest replicas have received
-// names at least t + 1 of them, with evidence that convinces a third party, and nobody honest. With 2t + 1 liars and
-// more nothing can be promised. What cannot be proven is reported as that. A replica that has lost its state counts as
-// Byzantine here, because it can contradict itself. In a group with stake, all these numbers are weights. If
-// members change, they are those of the disputed slot.
+// Forensics: if agreement is violated because more than t of 3t + 1 replicas are Byzantine, the messages that honest
+// replicas have received convict at least t + 1 of them and no honest one, with evidence that convinces a third party.
+// With 2t + 1 or more Byzantine replicas nothing is guaranteed. Misbehaviour that cannot be proven is reported as
+// unproven. A replica that has lost its state counts as Byzantine here, because it can contradict itself. In a group
+// with stake, all these numbers are weights. If members change, they are those of the disputed slot.
 //
-// It knows no protocol: each says itself how to read its messages (words/consensus/forensics.hpp).
+// The checker knows no protocol. Each protocol defines how its messages are read (words/consensus/forensics.hpp).
 
 #include "words/consensus/forensics.hpp"
 
@@ -58,6 +58,7 @@ class Forensics final : public Checker {
   void observe(const Event& event) override {
     changes_.observe(event);
     if (!case_ || !case_->replicas().contains(event.agent)) return;
+
     Case& group = *case_;
     if (event.kind == EventKind::sent) {
       if (event.peer == kNobody || group.replicas().contains(event.peer))
@@ -66,6 +67,7 @@ class Forensics final : public Checker {
     } else if (event.kind == EventKind::emitted) {
       const auto* decided = event.record->as<Decided>();
       if (decided && roster_.truthful(event.agent)) group.decide(*decided, event);
+
       if (recovers_from_disk(event)) group.recovered.insert(event.agent);
       if (FaultTimeline::loses_state(event)) lost_state_.insert(event.agent);
       const auto* fault = event.record->as<FaultInjected>();
@@ -84,6 +86,7 @@ class Forensics final : public Checker {
       broken.judged = decisions;
       return with_cases(std::move(broken), {.held = 1});
     }
+
     if (decisions == 0) return {true, "nothing was judged: no honest replica has decided anything", decisions};
     return {.detail = fmt::format("{} decisions agree, so there is nobody to convict", decisions),
             .judged = decisions,
@@ -109,22 +112,25 @@ class Forensics final : public Checker {
     const Group* group;
     std::uint32_t truthful;
     std::unique_ptr<Investigation> investigation;
-    std::map<std::pair<AgentId, std::uint64_t>, UnderWay> under_way{};  ///< by sender and number
-    std::map<std::uint64_t, Decision> open{};                           ///< slots that not all have decided
-    std::uint64_t settled = 0;  ///< all honest replicas have decided up to here, and alike
+    /// The key is the sender and the message's number.
+    std::map<std::pair<AgentId, std::uint64_t>, UnderWay> under_way{};
+    std::map<std::uint64_t, Decision> open{};  ///< The slots that not all honest replicas have decided.
+    std::uint64_t settled = 0;                 ///< All honest replicas have decided the same values up to this slot.
     std::uint64_t decisions = 0;
-    std::optional<Dispute> dispute{};  ///< the first one
-    std::vector<AgentId> stopped{};    ///< truthful replicas that have crashed permanently
-    std::set<AgentId> recovered{};     ///< from disk: they may repeat their decisions
+    std::optional<Dispute> dispute{};  ///< The first slot that was decided with two values.
+    std::vector<AgentId> stopped{};    ///< The truthful replicas that have crashed permanently.
+    std::set<AgentId> recovered{};  ///< The replicas that have restarted from disk, and so may repeat their decisions.
 
     AgentRange replicas() const { return group->agents; }
     void decide(const Decided& decided, const Event& event) {
       const bool may_repeat = recovered.contains(event.agent);
       decisions += !may_repeat;
-      if (decided.sequence <= settled) return;  // decided again after a restart
+      if (decided.sequence <= settled) return;  // A replica decides the slot again after a restart.
+
       Decision& first = open.try_emplace(decided.sequence, Decision{decided.digest, event}).first->second;
       decisions += first.deciders.add(replicas().rank(event.agent), replicas().count) && may_repeat;
       if (first.digest != decided.digest && !dispute) dispute = Dispute{decided.sequence, first.at, event};
+
       while (!dispute && !open.empty() && open.begin()->first == settled + 1 && is_final(open.begin()->second)) {
         investigation->settle(++settled, open.begin()->second.digest);
         open.erase(open.begin());
@@ -146,11 +152,12 @@ class Forensics final : public Checker {
     return count;
   }
 
-  /// What one honest replica has received, the transcripts hold: later copies add nothing.
+  /// A message is evidence once one honest replica has received it, so later copies add nothing.
   void receive(const Event& event, Case& group) {
     if (!roster_.truthful(event.agent)) return;
     const auto sent = group.under_way.find({event.peer, event.message});
     if (sent == group.under_way.end()) return;
+
     const bool arrived = event.kind == EventKind::delivered;
     if (arrived) group.investigation->read(sent->second.message);
     if (arrived || sent->second.to_one) group.under_way.erase(sent);
@@ -164,8 +171,10 @@ class Forensics final : public Checker {
     const std::uint64_t t = stake.most_faulty();
     std::uint64_t liars = 0, convicted = 0;
     for (const AgentId replica : group.replicas()) liars += innocent(replica) ? 0 : weight(replica);
+
     Verdict verdict{true, fmt::format("slot {} of {} was decided twice; ", dispute.slot, group.group->name)};
     verdict.subject = {{}, {{"slot", dispute.slot}}, {dispute.first, dispute.second}};
+
     std::string guilty;
     for (const Accused& accusation : group.investigation->accusations()) {
       if (!court_.proves(accusation)) continue;
@@ -178,11 +187,13 @@ class Forensics final : public Checker {
                 {},
                 verdict.subject};
     }
+
     verdict.detail += guilty.empty() ? "nobody is proven guilty" : "proven guilty: " + guilty;
     if (stake.weighted() && !guilty.empty())
       verdict.detail += ", with a stake of " + stake_text(convicted, stake.total());
     const std::string unproven = group.investigation->unproven(dispute.slot);
     if (!unproven.empty()) verdict.detail += "; " + unproven;
+
     if (liars <= t || liars > 2 * t) {
       verdict.detail += stake.weighted()
                             ? "; nothing is promised with a Byzantine stake of " + stake_text(liars, stake.total())

@@ -51,7 +51,8 @@ class NullifiedViews final : public Checker {
  private:
   struct GroupViews {
     NumberSet finalized, nullified;
-    std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> parents;  ///< of skipping blocks, until notarized
+    /// The parent view of each block that skips views, until the block is notarized.
+    std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> parents;
   };
 
   /// An honest voter has seen the nullifications before it voted, so their events precede this one.

@@ -21,23 +21,23 @@ namespace conclave {
 
 class RequestHistory final : public Observer {
  public:
-  using Name = std::pair<AgentId, std::uint64_t>;  ///< the client, and its number for the request
+  using Name = std::pair<AgentId, std::uint64_t>;  ///< The client, and its number for the request.
 
   /// A client that restarts can issue a request again. Flags take a whole column, so that rows have no padding.
   struct Issue {
     Time first_at = kStartOfRun;
-    PackedPlace at{EventPlace()};  ///< the latest
+    PackedPlace at{EventPlace()};  ///< The latest issue.
     std::uint64_t read_only = 0;
     std::uint64_t has_previous = 0;
-    std::uint64_t previous = 0;  ///< the client's latest completed request at that time
+    std::uint64_t previous = 0;  ///< The client's latest completed request at that time.
   };
   /// The first execution of a request with one result.
   struct Execution {
     PackedPlace at;
-    std::uint64_t order;  ///< see observed()
+    std::uint64_t order;  ///< The value of observed() at this event.
     std::uint64_t slot;
-    std::uint64_t position;  ///< within the slot
-    ShortDigest value;       ///< of the slot
+    std::uint64_t position;  ///< The request's position within the slot.
+    ShortDigest value;       ///< The value of the slot.
     ShortDigest result;
   };
   struct Completion {
@@ -62,7 +62,7 @@ class RequestHistory final : public Observer {
 
   /// A count of events that grows with each issue, execution and completion. It orders those of one instant.
   std::uint64_t observed() const { return observed_; }
-  /// One for each result, in the order in which they happened.
+  /// Returns the first execution with each result, in the order in which they happened.
   std::vector<Execution> executions(const Name& request) const;
   std::optional<Execution> execution(const Name& request, const ShortDigest& result) const;
   /// Calls visit(client, execution) for each result of each request.
@@ -72,7 +72,7 @@ class RequestHistory final : public Observer {
       client.second.executions.each([&](std::uint64_t, const Execution& first) { visit(client.first, first); });
     for (const auto& [request, other] : other_results_) visit(request.first, other);
   }
-  /// In the order in which they happened, including the repeated ones.
+  /// All completions in the order in which they happened, including the repeated ones.
   const PackedTable<Completion>& completions() const { return completions_; }
   /// The key of a request's first completion in completions(). Requires one.
   std::uint64_t first_completion(const Name& request) const {

@@ -44,7 +44,7 @@ class SafetyScope {
 
   const Roster& roster_;
   std::uint32_t agents_;
-  std::vector<bool> only_omits_;  ///< by agent
+  std::vector<bool> only_omits_;  ///< The index is the agent's number.
 };
 
 }  // namespace conclave

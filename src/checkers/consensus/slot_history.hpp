@@ -44,6 +44,7 @@ class SlotHistory final : public Observer {
   void observe(const Event& event) override {
     if (!scope_.covers(event.agent)) return;
     if (const auto* executed = event.record->as<Executed>()) note(event.agent, executed->sequence, executed->digest);
+
     const auto* decided = event.record->as<Decided>();
     if (!decided) return;
     Slot& slot = note(event.agent, decided->sequence, decided->digest);

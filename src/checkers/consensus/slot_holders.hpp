@@ -36,6 +36,7 @@ class SlotHolders {
     const Replica& known = replicas_[replica];
     if (known.reached >= slot || supporters.contains(roster_.group_of(replica).agents.rank(replica)))
       return Holding::shown;
+
     // With a second supporter, the protocol reports the votes of followers.
     if (supporters.count() > 1) return Holding::never;
     return sees_deliveries_ && known.last_heard < issued ? Holding::never : Holding::unknown;
@@ -43,13 +44,13 @@ class SlotHolders {
 
  private:
   struct Replica {
-    std::uint64_t reached = 0;       ///< the highest slot
-    std::optional<Time> last_heard;  ///< from another member of its group
+    std::uint64_t reached = 0;       ///< The highest slot that the replica has reached.
+    std::optional<Time> last_heard;  ///< The latest delivery from another member of its group.
   };
 
   const Roster& roster_;
   AgentTable<Replica> replicas_;
-  bool sees_deliveries_ = false;  ///< most runs do without them
+  bool sees_deliveries_ = false;  ///< Most runs do not show deliveries to the checker.
 };
 
 }  // namespace conclave

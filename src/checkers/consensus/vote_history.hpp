@@ -34,7 +34,7 @@ class VoteHistory final : public Observer {
     std::uint64_t view, slot;
     ShortDigest value;
     std::uint32_t rank;
-    EventPlace certified_at;  ///< first
+    EventPlace certified_at;  ///< The first certificate that names the voter.
   };
 
   explicit VoteHistory(const RunFacts& facts) : roster_(facts.roster) {}
@@ -56,27 +56,29 @@ class VoteHistory final : public Observer {
   struct Statement {
     std::uint64_t view;
     ShortDigest value;
-    std::uint64_t number;  ///< within its phase
+    std::uint64_t number;  ///< The statement's number within its phase.
     PackedPlace certified_at{EventPlace()};
   };
   /// The voters of a statement among 64 consecutive ranks.
   struct VoterWord {
     std::uint64_t cast = 0;
-    std::uint64_t named = 0;  ///< by any certificate
+    std::uint64_t named = 0;  ///< The voters that any certificate names.
   };
   struct Phase {
-    PackedTable<Statement> first;  ///< by slot; most slots have no other statement
-    std::multimap<std::pair<std::uint64_t, std::uint64_t>, Statement> later;  ///< by slot and view
-    PackedTable<VoterWord> voters;                                            ///< by word_key()
-    std::map<AgentId, NumberSet> remembered;  ///< the statements of each replica since it last lost its state
+    PackedTable<Statement> first;  ///< The first statement of each slot. Most slots have no other.
+    /// The other statements, by slot and view.
+    std::multimap<std::pair<std::uint64_t, std::uint64_t>, Statement> later;
+    PackedTable<VoterWord> voters;            ///< The key is word_key().
+    std::map<AgentId, NumberSet> remembered;  ///< The statements of each replica since it last lost its state.
 
-    /// Adds it if it is new. The reference lasts until the next call.
+    /// Returns the statement, and adds it if it is new. The reference is valid until the next call.
     Statement& statement(std::uint64_t slot, std::uint64_t view, const Digest& digest);
   };
   struct GroupVotes {
     Phase proposals;
     std::map<std::string, Phase> phases;
-    std::array<std::pair<const std::string, Phase>*, 8> recent{};  ///< A cache of them, by the lengths of their names.
+    /// A cache of `phases`, indexed by the length of the name.
+    std::array<std::pair<const std::string, Phase>*, 8> recent{};
 
     Phase& phase(const std::string& name);
   };

@@ -33,7 +33,7 @@ class BroadcastOffers final : public Observer {
   }
 
   const FaultTimeline& timeline() const { return timeline_; }
-  /// By the first agent of each group: how many broadcast their workload.
+  /// The number of agents of each group that broadcast their workload. The key is the group's first agent.
   const std::map<AgentId, std::uint32_t>& origins() const { return origins_; }
   /// A broadcast that serves no request is offered when it starts.
   Time offered(AgentId origin, std::uint64_t number, Time started) const {

@@ -33,7 +33,7 @@ class LaggingReplicas {
     AgentId id = kNobody;
     /// The position of the first slot that it lacks, or the number of slots if it lacks none.
     std::size_t first_missing = 0;
-    /// Since when it has been behind as a member; kNever if it lacks no slot.
+    /// The time since which it has been behind as a member; kNever if it lacks no slot.
     Time behind_since = kNever;
   };
   /// The replicas of one group that have stayed behind.
@@ -68,8 +68,8 @@ class LaggingReplicas {
   /// lacked them only for a moment, as when a run is stopped under load. That excuse does not hold if the run has
   /// `settled`, which means that it has completed its requests and ended by itself.
   std::optional<Lag> lag(const Group& group, std::span<const ExecutedSlot> slots, Time end, bool settled) const;
-  /// When the member has been behind for `within`, on a DeadlineClock that its downtimes and ended excuses interrupt;
-  /// kNever if it is not. A member that is still down is taken to return at `now`.
+  /// Returns the time at which the member has been behind for `within`, on a DeadlineClock that its downtimes and ended
+  /// excuses interrupt; kNever if it is not behind. A member that is still down is taken to return at `now`.
   Time deadline(const Member& member, Duration within, Time earliest_start, Time now) const;
 
  private:
