@@ -84,7 +84,8 @@ void RivalValues::hear(const View& view, const Message& message, Outbox& out) {
     if (!wrapped->body) return;
     note_proposal(message.from, *wrapped->body);
     const Message inner{message.from, wrapped->body};
-    return wrapped->face == 0 ? step_first(view, inner, out) : step_second(view, inner, out);
+    if (wrapped->face == 0) return step_first(view, inner, out);
+    return step_second(view, inner, out);
   }
 
   if (acts(view) && camp == Camp::clients) return hear_request(view, message, out);
@@ -173,7 +174,11 @@ void RivalValues::abandon_variant(const View& view, Outbox& out) {
 // Effects.
 
 void RivalValues::on_effect(const View& view, const Effect& wanted, Outbox& out) {
-  stepping_second_ ? on_second_effect(view, wanted, out) : on_first_effect(view, wanted, out);
+  if (stepping_second_) {
+    on_second_effect(view, wanted, out);
+  } else {
+    on_first_effect(view, wanted, out);
+  }
 }
 
 void RivalValues::on_first_effect(const View& view, const Effect& wanted, Outbox& out) {
@@ -251,7 +256,11 @@ void RivalValues::send_to_camp(const View& view, const Send& send, Camp camp, Ou
   };
 
   if (send.to.is_one() && send.to.only() == view.self) return out.send(view.self, envelope());
-  if (send.body->as<Collusion>()) return camp == Camp::first ? out.put(send) : void();  // of another fault of the agent
+  if (send.body->as<Collusion>()) {
+    // Another fault of the agent has made this envelope.
+    if (camp == Camp::first) out.put(send);
+    return;
+  }
 
   std::vector<AgentId> receivers, accomplices;
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {

@@ -124,7 +124,8 @@ class ExternalValidity final : public Checker {
     const std::pair<const Digest, Execution>* first = nullptr;
     for (const auto& each : unexplained_) {
       const bool is_invalid = invalid_.contains(each.first);
-      (is_invalid ? cases.violated : cases.excused)++;
+      std::uint64_t& count = is_invalid ? cases.violated : cases.excused;
+      count++;
       if (is_invalid && (!first || each.second.at.time < first->second.at.time)) first = &each;
     }
 
@@ -195,9 +196,16 @@ class JustifiedRefusal final : public Checker {
   void on_refusal(const Event& event, const RefusalAccepted& refusal) {
     refusals_++;
     const auto open = open_.extract({event.agent, refusal.request});
-    if (!open) return void(cases_.excused++);
+    if (!open) {
+      cases_.excused++;
+      return;
+    }
+
     const RequestJudge::Judgement& request = open.mapped();
-    if (!request.reason.empty() && request.reason == refusal.reason) return void(cases_.held++);
+    if (!request.reason.empty() && request.reason == refusal.reason) {
+      cases_.held++;
+      return;
+    }
 
     cases_.violated++;
     violation_.note(fmt::format("{} was refused at {:.6f} s with the reason `{}`, although {}", judge_.name_of(request),

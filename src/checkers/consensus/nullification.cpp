@@ -67,8 +67,12 @@ class NullifiedViews final : public Checker {
   }
 
   void on_ended(const Event& event, std::uint64_t view, bool finalized) {
-    (finalized ? finalized_ : nullified_) += (finalized ? views_.finalized : views_.nullified).insert(view);
-    if (!(finalized ? views_.nullified : views_.finalized).contains(view)) return;
+    NumberSet& views = finalized ? views_.finalized : views_.nullified;
+    std::uint64_t& count = finalized ? finalized_ : nullified_;
+    count += views.insert(view);
+
+    const NumberSet& opposite_views = finalized ? views_.nullified : views_.finalized;
+    if (!opposite_views.contains(view)) return;
     fail(event, view,
          fmt::format("saw a {} of the {} view {}", finalized ? "finalization" : "nullification",
                      finalized ? "nullified" : "finalized", view));
