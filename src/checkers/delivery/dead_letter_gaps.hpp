@@ -57,7 +57,7 @@ class GapRule {
     for (const auto& [policy, count] : dead_letters_) all += count;
     return all;
   }
-  /// For the end of a verdict that holds; empty if no dead letter mattered.
+  /// The clauses for the end of a verdict that holds. The text is empty if no dead letter mattered.
   std::string clauses() const {
     std::string all;
     if (skips_ > 0) all = fmt::format("; {} delivered past a dead letter", skips_);
@@ -83,7 +83,7 @@ class GapRule {
   DeliveryOrder order_;
   std::map<AfterDeadLetter, std::uint64_t> dead_letters_;
   std::uint64_t skips_ = 0;
-  bool names_option_ = false;  ///< some of the skips were those of a layer with this option
+  bool names_option_ = false;  ///< Some of the skips were those of a layer with this option.
 };
 
 /// Dead letters by lane, which is a conversation or a key. A lane ends when its author loses its state. So it spans
@@ -123,15 +123,17 @@ class LaneGaps {
   }
 
  private:
-  using Key = std::tuple<AgentId, std::uint64_t, AgentId, std::uint32_t>;  ///< author, first life, receiver and lane
+  /// The author, its first life, the receiver and the lane.
+  using Key = std::tuple<AgentId, std::uint64_t, AgentId, std::uint32_t>;
 
   Key key_of(const MessageName& message, AgentId to, std::uint32_t lane) const {
     return {message.author, first_life(message), to, lane};
   }
 
   DeliveryPolicies policies_;
-  std::map<AgentId, std::uint64_t> current_;  ///< the first life of each durable author since it last lost its state
-  std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> first_lives_;  ///< the same, for each of their lives
+  std::map<AgentId, std::uint64_t> current_;  ///< The first life of each durable author since it last lost its state.
+  /// The value that `current_` had in each life of such an author.
+  std::map<std::pair<AgentId, std::uint64_t>, std::uint64_t> first_lives_;
   std::map<Key, std::set<MessageName>> gaps_;
 };
 
@@ -145,6 +147,7 @@ class HeldCopies {
     if (!applies_to(event.agent)) return;
     const DeliveryPolicy& policy = policies_.of(event.agent);
     lanes_.observe(event);
+
     const auto* submitted = event.record->as<MessageSubmitted>();
     if (!submitted) return;
     Position& position = positions_[{event.agent, submitted->life, submitted->number}];
@@ -162,6 +165,7 @@ class HeldCopies {
     const auto known = positions_.find(message);
     if (known == positions_.end()) return false;
     const Position& position = known->second;
+
     bool blocked = position.lane && lanes_.has_gap(message, to, *position.lane);
     for (const MessageName& required : position.required) blocked = blocked || missing_.contains({required, to});
     if (given_up && position.lane) lanes_.add(message, to, *position.lane);
@@ -171,14 +175,15 @@ class HeldCopies {
 
  private:
   struct Position {
-    std::optional<std::uint32_t> lane;  ///< nothing if the order is that of the dependencies
+    std::optional<std::uint32_t> lane;  ///< It is empty if the order is that of the dependencies.
     std::vector<MessageName> required;
   };
 
   DeliveryPolicies policies_;
   LaneGaps lanes_;
   std::map<MessageName, Position> positions_;
-  std::set<std::pair<MessageName, AgentId>> missing_;  ///< dead letters and their dependants, each with its receiver
+  /// The dead letters and their dependants, each with its receiver.
+  std::set<std::pair<MessageName, AgentId>> missing_;
 };
 
 }  // namespace conclave

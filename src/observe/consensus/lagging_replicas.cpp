@@ -96,6 +96,7 @@ std::vector<LaggingReplicas::Member> LaggingReplicas::members(const Group& group
                                                               Time end) const {
   const std::vector<ConfigurationPeriod> periods = changes_.periods(group);
   const Time last = end - Duration(1);
+
   std::vector<Member> all;
   for (const AgentId id : group.agents) {
     const Time joined = start_of_membership(periods, group.agents.rank(id));
@@ -151,6 +152,7 @@ std::optional<LaggingReplicas::Lag> LaggingReplicas::lag(const Group& group, std
     longest = member.first_missing;
     found.last = member.id;
   }
+
   if (found.replicas.empty()) return std::nullopt;
   found.first_missing_slot = slots[longest].sequence;
   for (const ExecutedSlot& slot : slots.subspan(longest)) found.missing_requests += slot.requests;

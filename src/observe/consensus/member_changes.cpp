@@ -32,10 +32,12 @@ void MemberChanges::observe(const Event& event) {
   timeline_.observe(event);
   replicas_[index(event.agent)].last_event = event;
   if (event.kind != EventKind::emitted) return;
+
   const Group& group = roster_.group_of(event.agent);
   if (!group.plan) return;
   GroupProgress& progress = groups_.at(group.agents.first);
   if (!progress.only_crashes && !roster_.truthful(event.agent)) return;
+
   Replica& replica = replicas_[index(event.agent)];
   if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) replica = {.uses = {}, .last_event = event};
   dispatch<Voted, Decided, Checkpointed, LogRecovered, StageConfigured>(
@@ -99,6 +101,7 @@ void MemberChanges::each(Time end, const WorkAccount::Visit& visit) const {
 
 std::vector<ConfigurationPeriod> MemberChanges::periods(const Group& group) const {
   if (!group.plan) return {{0, Stake(group), {kStartOfRun, kNever}}};
+
   std::vector<ConfigurationPeriod> all;
   for (Time from = kStartOfRun; from != kNever;) {
     const auto number = static_cast<std::uint32_t>(all.size());
@@ -112,6 +115,7 @@ std::vector<ConfigurationPeriod> MemberChanges::periods(const Group& group) cons
 std::map<AgentId, std::string> MemberChanges::absences(const Group& group, Time end) const {
   std::uint64_t needed = last_decision(group).value_or(Decision{}).slot;
   for (const AgentId id : group.agents) needed = std::max(needed, used_by(id).slot);
+
   std::map<AgentId, std::string> absent;
   for (const AgentId id : group.agents) {
     if (!timeline_.live(id, end))
@@ -129,12 +133,14 @@ MemberChanges::Wait MemberChanges::wait_of(const WorkUnit& change, Time end) con
   if (number > 1 && completion(group, number - 1) == kNever) return {{}, fmt::format("change {}", number - 1)};
   if (stage_for(group, last_decision(group).value_or(Decision{}).slot + 1).stage >= 2 * number)
     return {{}, fmt::format("a replica that uses configuration {}, which is decided (`StageConfigured`)", number)};
+
   // A delayed change is decided by the old members alone. Any other may also wait for its newcomers to catch up.
   const PlanStage old = 2 * number - 2, deciding = progress_of(group).delay > 0 ? old : old + 1;
   const std::map<AgentId, std::string> absent = absences(group, end);
   VoteSet present;
   for (const AgentId id : group.agents)
     if (!absent.contains(id)) present.add(group.agents.rank(id), group.agents.count);
+
   Wait wait;
   std::vector<std::string> names;
   for (const auto& [id, reason] : absent) {
@@ -149,6 +155,7 @@ MemberChanges::Wait MemberChanges::wait_of(const WorkUnit& change, Time end) con
     names.push_back(fmt::format("{} ({})", roster_.name(id), reason));
     if (const EventPlace& last = replicas_[index(id)].last_event; last.agent == id) wait.events.push_back(last);
   }
+
   std::ranges::stable_sort(wait.events, {}, &EventPlace::time);
   wait.text =
       names.empty() ? "a quorum of " + stage_text(change.started == kNever ? old : deciding) : join_text(names, ", ");

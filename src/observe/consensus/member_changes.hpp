@@ -37,9 +37,9 @@ class MemberChanges final : public Observer {
     EventPlace at;
   };
   struct Wait {
-    std::vector<AgentId> replicas;     ///< that are missing; empty if the events single out none
-    std::string text;                  ///< "replica[3] (down)"
-    std::vector<EventPlace> events{};  ///< the last one of each replica that the text names
+    std::vector<AgentId> replicas;     ///< The replicas that are missing. It is empty if the events single out none.
+    std::string text;                  ///< A description such as "replica[3] (down)".
+    std::vector<EventPlace> events{};  ///< The last event of each replica that the text names.
   };
 
   explicit MemberChanges(const RunFacts& facts);
@@ -64,20 +64,20 @@ class MemberChanges final : public Observer {
   const Decision* decision_of(const Group& group, PlanStage stage) const;
   /// The last stage that was decided at least the protocol's `change_delay` slots before this one.
   StageInLog stage_for(const Group& group, std::uint64_t slot) const;
-  /// Of the highest slot.
+  /// The first decision of the highest slot.
   const std::optional<Decision>& last_decision(const Group& group) const { return progress_of(group).last; }
 
  private:
   struct Replica {
     StageInLog uses;
     EventPlace last_event;
-    std::uint64_t reached = 0;  ///< the highest slot that it has voted for, decided or installed
+    std::uint64_t reached = 0;  ///< The highest slot that it has voted for, decided or installed.
   };
   struct GroupProgress {
     std::uint64_t delay;
     bool only_crashes;
     std::map<PlanStage, Decision> decided{};
-    std::vector<Time> reached_at{kStartOfRun};  ///< by stage: the first use of it or of a later one
+    std::vector<Time> reached_at{kStartOfRun};  ///< For each stage, the first use of it or of a later one.
     std::optional<Decision> last{};
   };
 
@@ -89,12 +89,12 @@ class MemberChanges final : public Observer {
 
   const Roster& roster_;
   FaultTimeline timeline_;
-  std::map<AgentId, GroupProgress> groups_;  ///< those with a plan, by their first agents
-  std::vector<Replica> replicas_;            ///< by agent
+  std::map<AgentId, GroupProgress> groups_;  ///< The groups with a plan, by their first agents.
+  std::vector<Replica> replicas_;            ///< The index is the agent's number.
   WorkAccount account_;
 };
 
-/// "configuration 1", or "joint configuration 0 and 1".
+/// Returns a text such as "configuration 1" or "joint configuration 0 and 1".
 std::string stage_text(PlanStage stage);
 
 }  // namespace conclave

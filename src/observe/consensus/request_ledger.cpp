@@ -35,6 +35,7 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
   if (!roster_.truthful(event.agent)) return {};
   if (event.kind == EventKind::requested) return {on_requested(event), {}};
   if (event.kind != EventKind::emitted) return {};
+
   if (const auto* queued = event.record->as<RequestQueued>()) {
     const Name name{event.agent, queued->request};
     const Time offered =
@@ -43,12 +44,13 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
     const auto [known, fresh] = incomplete_.try_emplace(name, Entry{name, offered, {}, event});
     return {fresh ? &known->second : nullptr, {}};
   }
+
   if (const auto* issued = event.record->as<RequestIssued>()) {
     const Name name{event.agent, issued->request};
     clients_.try_emplace(event.agent);
     const auto [known, fresh] = incomplete_.try_emplace(name, Entry{name, event.time, {}, event});
     Entry& request = known->second;
-    if (!request.issued) {  // a read is issued again if it has to be ordered
+    if (!request.issued) {  // A read is issued again if it has to be ordered.
       request.issued = event.time;
       request.event = event;
       request.read = issued->read_only;
@@ -56,6 +58,7 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
     request.lost = false;
     return {fresh ? &request : nullptr, {}};
   }
+
   if (const auto* completed = event.record->as<RequestCompleted>())
     if (const auto request = incomplete_.extract({event.agent, completed->request})) return {nullptr, request.mapped()};
   if (const auto* refusal = event.record->as<RefusalAccepted>()) incomplete_.erase({event.agent, refusal->request});
@@ -65,14 +68,17 @@ RequestLedger::Change RequestLedger::observe(const Event& event) {
 const RequestLedger::Entry* RequestLedger::on_requested(const Event& event) {
   const auto workload = workloads_.find(roster_.group_of(event.agent).agents.first);
   if (workload == workloads_.end()) return nullptr;
+
   Client& client = clients_[event.agent];
   if (client.last_number == 0) client.offers = offer_schedule(estimate_, event.agent);
   const std::uint64_t steps = event.message - client.last_number;
+
   // A busy client takes up a request later than the workload offers it.
   const bool scheduled = client.last_number > 0 && workload->second.requests > 0;
   client.last_offered =
       scheduled ? std::min(event.time, client.last_offered + repeated(workload->second.every, steps)) : event.time;
   if (client.offers.requests > 0) client.last_offered = std::min(event.time, client.offers.at(event.message));
+
   client.last_number = event.message;
   skipped_ += steps - 1;
   const Name name{event.agent, event.message};
@@ -113,6 +119,7 @@ RequestLedger::Unseen RequestLedger::unseen(Time end) const {
       if (offers.requests == 0 && client.last_number > 0)
         offers = {client.last_offered - repeated(workload.every, client.last_number - 1), workload.every,
                   workload.requests};
+
       const std::uint64_t count = std::max(offers.before(end), client.last_number) - client.last_number;
       const std::uint64_t lost =
           timeline_.down(id, end) ? count : offers.lost(timeline_.downtimes(id), client.last_number, end);

@@ -27,18 +27,18 @@ class RequestLedger {
   /// The events that an observer must pass to observe().
   static constexpr EventKinds kInterests = FaultTimeline::kInterests | EventKinds{EventKind::requested};
 
-  using Name = std::pair<AgentId, std::uint64_t>;  ///< the client and its number for the request
+  using Name = std::pair<AgentId, std::uint64_t>;  ///< The client and its number for the request.
   struct Entry {
     Name name;
     Time offered;
     std::optional<Time> issued;
-    EventPlace event;   ///< that issued it, or else that offered it
-    bool lost = false;  ///< its client was crashed when it was offered, or has restarted without it
-    bool read = false;  ///< it was first issued as a read
+    EventPlace event;   ///< The event that issued the request, or else the one that offered it.
+    bool lost = false;  ///< Its client was crashed when it was offered, or has restarted without it.
+    bool read = false;  ///< It was first issued as a read.
   };
   /// What an event meant for a request.
   struct Change {
-    const Entry* offered = nullptr;  ///< valid until the next event
+    const Entry* offered = nullptr;  ///< The pointer is valid until the next event.
     std::optional<Entry> completed;
   };
 
@@ -54,8 +54,8 @@ class RequestLedger {
   bool abandoned(const Entry& request) const { return request.lost || clients_.at(request.name.first).stopped; }
   /// Requests that were offered before `end` and have caused no event.
   struct Unseen {
-    std::uint64_t lost = 0;     ///< the client's host was off
-    std::uint64_t waiting = 0;  ///< the client was busy
+    std::uint64_t lost = 0;     ///< The number of requests whose client's host was off.
+    std::uint64_t waiting = 0;  ///< The number of requests whose client was busy.
   };
   Unseen unseen(Time end) const;
   /// True if the agent is a client in a closed loop.
@@ -66,17 +66,18 @@ class RequestLedger {
   bool has_closed_loop() const { return !closed_loops_.empty(); }
 
  private:
-  /// Of a group of clients that is no closed loop.
+  /// The workload of a group of clients that is no closed loop.
   struct Workload {
     Duration every;
-    std::uint64_t requests;  ///< of each agent
+    std::uint64_t requests;  ///< The number of requests of each agent.
   };
   struct Client {
-    std::uint64_t last_number = 0;  ///< that the workload has offered
+    std::uint64_t last_number = 0;  ///< The latest request that the workload has offered.
     Time last_offered{};
-    OfferSchedule offers{};  ///< from its first request on; has no requests if the estimate does not know them
+    /// It is set at the first request, and has no requests if the estimate does not know them.
+    OfferSchedule offers{};
     bool crashed = false;
-    bool stopped = false;  ///< permanently
+    bool stopped = false;  ///< The client has stopped permanently.
   };
 
   const Entry* on_requested(const Event& event);
@@ -85,11 +86,11 @@ class RequestLedger {
   const Roster& roster_;
   const NetworkEstimate& estimate_;
   FaultTimeline timeline_;
-  std::map<AgentId, Workload> workloads_;  ///< by the first agent of the group
-  std::set<AgentId> closed_loops_;         ///< likewise
+  std::map<AgentId, Workload> workloads_;  ///< The key is the first agent of the group.
+  std::set<AgentId> closed_loops_;         ///< The first agents of the groups that are closed loops.
   std::map<AgentId, Client> clients_;
   std::map<Name, Entry> incomplete_;
-  std::uint64_t skipped_ = 0;  ///< numbers that a workload has passed without an event
+  std::uint64_t skipped_ = 0;  ///< The count of request numbers that a workload has passed without an event.
 };
 
 }  // namespace conclave

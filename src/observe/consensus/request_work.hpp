@@ -28,9 +28,9 @@ class RequestWork final : public Observer {
   void observe(const Event& event) override;
 
   const WorkAccount& account() const { return account_; }
-  /// The requests whose client was cooperative at their offer. None of them is marked as in flight.
+  /// Visits the requests whose client was cooperative at their offer. None of them is marked as in flight.
   void each(Time end, const WorkAccount::Visit& visit) const;
-  /// In the order of time.
+  /// The completed requests, in the order of their completion.
   const PackedTable<Completed>& completed() const { return completed_; }
   const RequestLedger& clients() const { return clients_; }
   const FaultTimeline& timeline() const { return clients_.timeline(); }
@@ -63,7 +63,7 @@ class RequestWork final : public Observer {
   std::map<AgentId, Loop> loops_;  ///< The closed loops without a declared period, by the first agent of their group.
   PackedTable<Completed> completed_;
   std::vector<WorkUnit> refused_;
-  /// When Byzantine clients issued the requests that no schedule of offers shows.
+  /// The times at which Byzantine clients issued the requests that no schedule of offers shows.
   std::map<RequestLedger::Name, Time> of_byzantine_clients_;
   Duration worst_{};
   WorkAccount account_;

@@ -17,7 +17,7 @@ namespace conclave {
   return chain({}, words[0], words[1], words[2], words[3]).low;
 }
 
-/// The bytes that messages show, and the hash of all.
+/// Keeps the bytes of a digest that messages show, and a hash of all its bytes.
 class ShortDigest {
  public:
   [[gnu::always_inline]] explicit ShortDigest(const Digest& digest) : hash_(digest_hash(digest)) {
@@ -29,7 +29,7 @@ class ShortDigest {
   bool operator<(const ShortDigest& other) const {
     return shown_ != other.shown_ ? shown_ < other.shown_ : hash_ < other.hash_;
   }
-  /// As Digest::text().
+  /// Returns the same text as Digest::text().
   std::string text() const {
     std::string out;
     append_hex(out, shown_.data(), shown_.size());

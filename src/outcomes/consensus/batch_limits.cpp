@@ -26,6 +26,7 @@ std::string timers_to_keep(const NetworkEstimate& estimate, const Group& group) 
 void BatchLimits::observe(const Event& event, const BatchLimitChanged& change) {
   const Group& group = roster_.group_of(event.agent);
   if (!configured_option<ByteCount>(estimate_, group, "batch_bytes")) return;  // The replica is part of a layer.
+
   Reduction& reduction =
       groups_.try_emplace(group.agents.first, Reduction{.from = event.time, .smallest = change}).first->second;
   if (change.bytes < reduction.smallest.bytes) reduction.smallest = change;
@@ -47,11 +48,13 @@ std::vector<Advisory> BatchLimits::notes() const {
         reduction.still_reduced.empty() ? "until " + rounded(reduction.last_change_at - kStartOfRun) : "on");
     const std::string replicas = counted(reduction.replicas.size(), "replica"), size = rounded_bytes(smallest.bytes),
                       usual = rounded_bytes(smallest.usual_bytes);
+
     NamedValues values{{"option", option},
                        {"value_bytes", smallest.bytes},
                        {"usual_bytes", smallest.usual_bytes},
                        {"from_ns", reduction.from}};
     if (reduction.still_reduced.empty()) values.emplace_back("until_ns", reduction.last_change_at);
+
     if (smallest.applied)
       notes.emplace_back("batches_reduced",
                          fmt::format("{}, {} limited batches to as little as {} instead of {}, after a timeout on a "

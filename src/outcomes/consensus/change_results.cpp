@@ -20,6 +20,7 @@ nlohmann::ordered_json change_results(const MemberChanges& changes, const Roster
     const Group& group = changes.group_of(change);
     const auto stage = static_cast<PlanStage>(2 * change.number);
     const Stake &before = group.plan->stake(stage - 2), &after = group.plan->stake(stage);
+
     nlohmann::ordered_json out{{"group", group.name}, {"change", change.number}};
     for (const char* list : {"added", "removed", "reweighted", "awaits"}) out[list] = nlohmann::ordered_json::array();
     for (std::uint32_t rank = 0; rank < group.agents.count; rank++) {
@@ -27,10 +28,12 @@ nlohmann::ordered_json change_results(const MemberChanges& changes, const Roster
       const char* list = before.weight(rank) == 0 ? "added" : after.weight(rank) == 0 ? "removed" : "reweighted";
       out[list].push_back(roster.name(group.agents[rank]));
     }
+
     out["total"] = after.total();
     out["quorum"] = group.plan->quorum(after);
     out["at_ns"] = nanoseconds(change.offered);
     if (const auto* decision = changes.decision_of(group, stage)) out["slot"] = decision->slot;
+
     if (change.state == WorkState::completed)
       out["latency_ns"] = (change.ended - change.offered).count();
     else

@@ -33,6 +33,7 @@ ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimelin
 void ConsensusDiagnosis::observe(const Event& event) {
   std::uint64_t& reached = reached_[event.agent];
   if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
+
   const auto note_leader = [&](Replicas& replicas) { replicas.led_from = std::min(replicas.led_from, event.time); };
   dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut, ViewEntered>(
       *event.record,
@@ -127,6 +128,7 @@ std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccoun
     first_offer = std::min(first_offer, request.offered);
     longest_wait = std::max(longest_wait, std::min(request.ended, end) - request.offered);
   });
+
   std::vector<std::string> causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
@@ -158,14 +160,14 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
                                            RunCauses& causes) const {
   const Stake& stake = members.stake;
   std::uint64_t byzantine = 0;
-  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // of the weight that is down
+  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // The changes of the weight that is down.
   for (const AgentId id : group.agents) {
     const std::uint64_t weight = stake.weight(group.agents.rank(id));
     if (roster_.is_attacker(id)) {
       byzantine += weight;
       continue;
     }
-    Time counted_until = members.window.from;  // an agent's periods can overlap
+    Time counted_until = members.window.from;  // An agent's downtimes can overlap.
     for (const Downtime& downtime : timeline_.downtimes(id)) {
       if (downtime.window.until <= counted_until || downtime.window.from >= members.window.until) continue;
       changes[std::max(downtime.window.from, counted_until)] += static_cast<std::int64_t>(weight);
@@ -173,6 +175,7 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
       counted_until = downtime.window.until;
     }
   }
+
   std::int64_t down = 0, most_down = 0;
   Time since = members.window.from;
   for (const auto& [at, change] : changes) {
@@ -256,6 +259,7 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
   const auto& slots = replicas.first_executed;
   const Duration grace = std::max<Duration>(2 * leader_timeout(estimate_, group), std::chrono::seconds(1));
   const Stake stake = changes_.periods(group).back().stake;
+
   std::uint32_t behind = 0;
   AgentId last = kNobody;
   for (const AgentId id : group.agents) {
@@ -266,6 +270,7 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
     if (end - std::max(lacked->at, timeline_.up_since(id, end)) < grace) continue;
     if (behind++ == 0 || reached_[id] < reached_[last]) last = id;
   }
+
   if (behind == 0) return;
   causes.push_back({fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
                                 reached_[last], replicas.highest_executed,

@@ -49,11 +49,12 @@ class ConsensusDiagnosis {
     Time at;
   };
   struct Replicas {
-    std::map<std::uint64_t, Election> elections;                  ///< by term
-    std::set<std::pair<std::uint64_t, std::uint64_t>> timed_out;  ///< views, with the slot if views count per slot
-    PackedTable<Execution> first_executed;                        ///< slots in ascending order
+    std::map<std::uint64_t, Election> elections;  ///< The key is the term.
+    /// The views that have timed out, each with its slot if views count per slot.
+    std::set<std::pair<std::uint64_t, std::uint64_t>> timed_out;
+    PackedTable<Execution> first_executed;  ///< The first execution of each slot, in ascending order.
     std::uint64_t highest_executed = 0;
-    Time led_from = kNever;  ///< the first sign of a leader
+    Time led_from = kNever;  ///< The time of the first sign of a leader.
   };
 
   std::uint64_t quorum(const Group& group, const ConfigurationPeriod& members) const;
@@ -72,9 +73,9 @@ class ConsensusDiagnosis {
   const NetworkEstimate& estimate_;
   const FaultTimeline& timeline_;
   const MemberChanges& changes_;
-  const Connectivity* connectivity_;    ///< may be null
-  std::map<AgentId, Replicas> groups_;  ///< by their first agents
-  AgentTable<std::uint64_t> reached_;   ///< by agent: the last slot that its state includes
+  const Connectivity* connectivity_;    ///< It may be null.
+  std::map<AgentId, Replicas> groups_;  ///< The key is the first agent of the group.
+  AgentTable<std::uint64_t> reached_;   ///< The last slot that each agent's state includes.
   std::set<std::pair<AgentId, Time>> disk_recoveries_;
 };
 

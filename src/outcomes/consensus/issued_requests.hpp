@@ -15,7 +15,7 @@ namespace conclave {
 
 class IssuedRequests {
  public:
-  using Name = std::pair<AgentId, std::uint64_t>;  ///< the client and its number for the request
+  using Name = std::pair<AgentId, std::uint64_t>;  ///< The client and its number for the request.
 
   void issue(const Event& event, const RequestIssued& issued);
   /// Returns the period from its issue to its first execution, if the request was open and has been executed.
@@ -38,11 +38,11 @@ class IssuedRequests {
     Name name;
     Time issued;
     bool read_only = false;
-    std::optional<Time> executed{};  ///< for the first time
+    std::optional<Time> executed{};  ///< The time of its first execution.
     bool completed = false;
   };
   using ByDigest = std::map<std::uint64_t, Unsettled>;  ///< The keys are the hashes of the digests.
-  /// Enough to recognise a settled request, if replicas that have lost their state execute it in another slot.
+  /// The data that identifies a settled request, which replicas that have lost their state can execute in another slot.
   struct Row {
     Time issued;
     std::uint64_t digest_tag = 0;
@@ -54,7 +54,7 @@ class IssuedRequests {
 
   ByDigest unsettled_;
   std::map<Name, Digest> open_;
-  std::map<AgentId, PackedTable<Row>> rows_;  ///< by client and number
+  std::map<AgentId, PackedTable<Row>> rows_;  ///< Each client's table has the request's number as its key.
   std::uint64_t issued_ = 0;
   std::uint64_t completed_ = 0;
   std::uint64_t refused_ = 0;

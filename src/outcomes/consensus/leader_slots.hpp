@@ -20,6 +20,7 @@ class LeaderSlots {
     std::uint64_t& highest = highest_[group];
     if (decided.sequence <= highest) return;
     highest = decided.sequence;
+
     Count& count = decided.committed ? committed_ : skipped_;
     (decided.direct ? count.direct : count.indirect)++;
   }

@@ -87,6 +87,7 @@ std::vector<ProposalResults::Offer> ProposalResults::offers(Time end) const {
     if (has_proposals(unit.owner)) by_request.try_emplace(request, Offer{unit.offered, request, unit.count});
   });
   for (const auto& [request, issue] : issued_) by_request.try_emplace(request, Offer{issue.at, request, 1});
+
   std::vector<Offer> all;
   all.reserve(by_request.size());
   for (const auto& [request, offer] : by_request) all.push_back(offer);
@@ -124,6 +125,7 @@ OrderedJson ProposalResults::row(const Key& request, const AddSupport& support) 
                   {"consensus_reached", fate.slot.has_value()},
                   {"reason", fate.slot ? OrderedJson() : OrderedJson(reason_of(request))},
                   {"round_id", fate.slot ? OrderedJson(*fate.slot) : OrderedJson()}};
+
   const auto known = fate.slot ? slots_.find({group.agents.first, *fate.slot}) : slots_.end();
   const Slot& slot = known == slots_.end() ? kNoSlot : known->second;
   if (fate.slot) {
@@ -132,6 +134,7 @@ OrderedJson ProposalResults::row(const Key& request, const AddSupport& support) 
   } else {
     support(out, group, fate.refused_after_slot + 1, fate.refusers);
   }
+
   OrderedJson& detected = out["byzantine_detected"] = OrderedJson::array();
   for (const auto& [accused, offence] : fate.slot ? slot.accused : fate.proposers)
     detected.push_back({{"agent", roster_.name(accused)}, {"type", kOffenceNames[static_cast<std::size_t>(offence)]}});
@@ -146,6 +149,7 @@ void ProposalResults::add_results(OrderedJson& out, Time end, const ResultDetail
   out["proposals_offered"] = counts.offered;
   out["proposals_decided"] = counts.decided;
   out["proposals_refused"] = counts.refused;
+
   const std::size_t most = std::max(detail.entries_most("proposals", kUsualRows), clients_.proposals());
   OrderedJson rows = OrderedJson::array();
   for (const Offer& offer : offered)
@@ -160,6 +164,7 @@ void ProposalResults::add_figures(SummaryFigures& figures, Time end) const {
   const std::uint64_t open = counts.offered - counts.decided - counts.refused;
   figures.add_key(fmt::format("{}: {} decided, {} refused{}", counted(counts.offered, "proposal"), counts.decided,
                               counts.refused, open > 0 ? fmt::format(", {} open", open) : ""));
+
   for (const Offer& offer : offered) {
     const Fate& fate = fate_of(offer.first);
     if (!fate.refused || fate.slot) continue;

@@ -40,17 +40,19 @@ DurationSummary RequestSummary::latency_of(bool reads) const {
   return DurationSummary(std::move(chosen));
 }
 
-/// Null while no request has completed.
+/// Describes the requests that completed in the second half of the work. It is null if there are none.
 OrderedJson RequestSummary::settled_json(Time end) const {
   if (work_->completed().empty()) return {};
   const Time first = account().offer_period(end).from;
   const Time last = work_->completed().get(work_->completed().size() - 1)->at;
   const Time middle = first + (last - first) / 2;
+
   std::vector<Duration> took;
   work_->completed().each([&](std::uint64_t, const Completed& request) {
     if (request.at > middle) took.push_back(request.latency);
   });
   if (took.empty()) return {};
+
   const DurationSummary latency(std::move(took));
   const double per_second = static_cast<double>(latency.count) / seconds(last - middle);
   return {{"from_ns", nanoseconds(middle)},
@@ -67,7 +69,7 @@ void RequestSummary::add_figures(OrderedJson& out, Time end) const {
   out["read_latency_ns"] = summary_or_null(reads);
   out["write_latency_ns"] = summary_or_null(latency_of(false));
   out["client_wait_ns"] = summary_or_null(account().summary(WorkSpan::wait, end));
-  out["client_waits_unmeasured"] = 0;  // a released key
+  out["client_waits_unmeasured"] = 0;  // The key has been released, so it stays.
   out["requests_settled"] = settled_json(end);
 }
 
@@ -75,6 +77,7 @@ void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
   if (work_->completed().empty()) return;
   const DurationSummary all = account().latency(end), reads = latency_of(true);
   const Duration longest_wait = account().summary(WorkSpan::wait, end).max;
+
   const std::string latency = fmt::format("request latency {} median, {} worst", rounded(all.p50), rounded(all.max));
   if (const std::string_view kind = bundled_work(); !kind.empty()) {
     const std::string bundle = fmt::format("a request is a bundle of {} from when it is proposed", kind);
@@ -87,6 +90,7 @@ void RequestSummary::add_latencies(SummaryFigures& figures, Time end) const {
   } else {
     figures.add(latency);
   }
+
   if (reads.count > 0) figures.add_key(fmt::format("read latency {} median", rounded(reads.p50)));
   if (reads.count > 0 && reads.count < all.count)
     figures.add_key(fmt::format("write latency {} median", rounded(latency_of(false).p50)));
@@ -111,7 +115,8 @@ RunCauses RequestSummary::causes(Time end) const {
   Duration longest{};
   account().each(end, [&](const WorkUnit& request) {
     if (request.state == WorkState::completed) {
-      waited += request.started - request.offered > request.ended - request.started;  // the larger part of its latency
+      // A request counts if its wait in the client is the larger part of its latency.
+      waited += request.started - request.offered > request.ended - request.started;
       longest = std::max(longest, request.started - request.offered);
     } else if (request.state == WorkState::open && request.taken_up && request.started == kNever) {
       waiting++;

@@ -26,7 +26,7 @@ class RequestSummary {
   const WorkAccount& account() const { return work_->account(); }
   /// Adds the latencies of all requests, of reads and of writes, the wait in the client, and the settled throughput.
   void add_figures(nlohmann::ordered_json& out, Time end) const;
-  /// For the console; adds nothing if no request has completed.
+  /// Adds the latencies to the console's summary, unless no request has completed.
   void add_latencies(SummaryFigures& figures, Time end) const;
   /// The causes that lie with the clients.
   RunCauses causes(Time end) const;

@@ -41,9 +41,11 @@ void RetriedRequests::add(AgentId client, TimeWindow open, Time executed) {
   if (after == clients_.begin()) return;
   Clients& clients = std::prev(after)->second;
   if (!clients.group->agents.contains(client)) return;
+
   const Duration latency = open.until - open.from;
   clients.fastest = std::min(clients.fastest, latency);
   clients.latency_ns += static_cast<double>(latency.count());
+
   const Duration rest = latency % clients.retry;
   if (latency > clients.retry && rest < clients.retry / 4 && executed > open.until - rest && cut_at_ <= open.from)
     clients.candidates.push_back(open);
@@ -61,6 +63,7 @@ std::vector<Time> RetriedRequests::returns() const {
 std::optional<Advisory> RetriedRequests::note() const {
   for (const auto& [first, clients] : clients_) {
     if (clients.candidates.size() < kRetriedLeast || clients.fastest >= clients.retry) continue;
+
     const std::vector<Time> ends = returns();
     std::uint64_t retried = 0;
     Duration waited{};
@@ -71,6 +74,7 @@ std::optional<Advisory> RetriedRequests::note() const {
       retried++;
       waited += latency - rest;
     }
+
     const double percent = 100 * static_cast<double>(waited.count()) / clients.latency_ns;
     if (retried < kRetriedLeast || percent < kRetriedPercentLeast) continue;
     const std::string path = timer_path(*clients.group, clients.option);

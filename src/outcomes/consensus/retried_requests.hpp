@@ -35,8 +35,8 @@ class RetriedRequests {
     std::string_view option;
     Duration retry{};
     Duration fastest = Duration::max();
-    double latency_ns = 0;                 ///< of all their requests together
-    std::vector<TimeWindow> candidates{};  ///< the requests that completed soon after a whole number of periods
+    double latency_ns = 0;                 ///< The sum of the latencies of all their requests.
+    std::vector<TimeWindow> candidates{};  ///< The requests that completed soon after a whole number of periods.
   };
 
   /// The ends of all downtimes, in ascending order.
@@ -44,8 +44,8 @@ class RetriedRequests {
 
   const Roster& roster_;
   const FaultTimeline& faults_;
-  std::map<AgentId, Clients> clients_;  ///< by the first agent of the group
-  Time cut_at_ = kStartOfRun;           ///< when a partition or link outage last dropped a message
+  std::map<AgentId, Clients> clients_;  ///< The key is the first agent of the group.
+  Time cut_at_ = kStartOfRun;           ///< The last time at which a partition or link outage dropped a message.
 };
 
 }  // namespace conclave

@@ -12,7 +12,7 @@ namespace conclave {
 
 namespace {
 
-/// Weights written out at most; the resolved scenario has all.
+/// The most weights that the results list by default. The resolved scenario has all of them.
 constexpr std::size_t kWeightsListed = 10'000;
 
 nlohmann::ordered_json stake_of_group(const Group& group, const ConfigurationPeriod& members, const Roster& roster,
@@ -23,6 +23,7 @@ nlohmann::ordered_json stake_of_group(const Group& group, const ConfigurationPer
                              {"quorum", crashes ? stake.total() / 2 + 1 : stake.quorum()},
                              {"tolerated", group.plan ? group.plan->tolerated(stake) : tolerated_stake(group)}};
   if (!crashes) out["witness"] = stake.witness();
+
   const auto add = [&](const std::string& name, const auto& predicate) {
     const std::uint64_t weight = weight_in(group, members, predicate);
     out[name] = weight;
@@ -31,6 +32,7 @@ nlohmann::ordered_json stake_of_group(const Group& group, const ConfigurationPer
   add("faulty", [&](AgentId id) { return !roster.honest(id); });
   add("byzantine", [&](AgentId id) { return roster.is_attacker(id); });
   add("accused", [&](AgentId id) { return accused.contains(id); });
+
   nlohmann::ordered_json weights = nlohmann::ordered_json::array();
   const std::size_t listed = std::min<std::size_t>(stake.members(), detail.entries_most("weights", kWeightsListed));
   for (std::uint32_t rank = 0; rank < listed; rank++) weights.push_back(stake.weight(rank));

@@ -13,7 +13,7 @@
 namespace conclave {
 
 /// The weights, the thresholds and the faulty shares of each group with stake, by the group's name. `accused` are the
-/// agents that an honest one has accused. If members change, these are of the last configuration in use.
+/// agents that an honest one has accused. If members change, the results describe the last configuration in use.
 nlohmann::ordered_json stake_results(const Roster& roster, const MemberChanges& changes,
                                      const std::set<AgentId>& accused, const ResultDetail& detail);
 

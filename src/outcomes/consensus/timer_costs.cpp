@@ -22,9 +22,9 @@ namespace {
 /// A timer gets a note from this many stalls on, if they make up this share of the time with open requests.
 constexpr std::uint64_t kStallsForNote = 3;
 constexpr double kStalledPercentForNote = 20;
-/// A leader timeout gets it for fewer stalls if they alone make up this share.
+/// A leader timeout gets the note for fewer stalls if they alone make up this share.
 constexpr double kStalledPercentOfFew = 50;
-/// A leader timeout of this length gets it for any stall.
+/// A leader timeout of this length gets the note for any stall.
 constexpr Duration kLongLeaderTimeout = std::chrono::seconds(5);
 
 /// A protocol can have a timeout of its own for each phase, which is named after it.
@@ -81,6 +81,7 @@ void TimerCosts::observe(const Event& event) {
     has_losses_ = true;
     return;
   }
+
   GroupCosts* costs = costs_of(event.agent);
   if (!costs || costs->retry.option.empty() || event.copy != 0 || event.amount != costs->retry.name) return;
   const Cost& cost = cost_of(*costs, costs->retry.option);
@@ -137,13 +138,16 @@ TimerCosts::Cost& TimerCosts::cost_of(GroupCosts& costs, std::string_view option
 void TimerCosts::charge(GroupCosts& costs, std::string_view option, AgentId id, Time now) const {
   Cost& cost = cost_of(costs, option);
   cost.expiries++;
+
   const Time stalled_since = std::max(costs.progressed_at, open_since_);
   if (!open_ || now == stalled_since || now - stalled_since < cost.length / 2) return;
+
   const bool is_first = cost.stalls.empty() || cost.stalls.back().charged.until <= stalled_since;
   // The stall can begin before the timer is set. Later expiries follow each other, and may have backed off.
   const Duration most = is_first && cost.length > Duration::zero() ? cost.length : Duration::max();
   if (is_first)
     cost.stalls.push_back({.charged = {stalled_since, stalled_since}, .proposed = proposed_at_ > stalled_since});
+
   Stall& stall = cost.stalls.back();
   const Time charged_until = costs.is_retry(option) ? stall.charged.until : std::exchange(costs.timed_out_at, now);
   const Duration own = now - std::max(charged_until, stalled_since);
@@ -194,10 +198,10 @@ nlohmann::ordered_json TimerCosts::value() const {
   return all;
 }
 
-/// Agents retransmit in vain if nothing is missing, and while they wait for a leader's timeout. Only a client's retry
-/// helps long after a fault, because it goes to other replicas, which is useless once a leader has proposed. A stall
-/// that never ends shows no effect of any timer, and no timer can shorten one without a quorum. A timeout that replaces
-/// a sound leader is too short rather than too long.
+/// Sums the stalls that the timer explains. A retransmission is spurious if nothing is missing, and while the agents
+/// wait for a leader's timeout. Only a client's retry helps long after a fault, because it goes to other replicas,
+/// which is useless once a leader has proposed. A stall that never ends shows no effect of any timer, and no timer can
+/// shorten one without a quorum. A timeout that replaces a sound leader is too short rather than too long.
 TimerCosts::Blame TimerCosts::blame(const GroupCosts& costs, std::string_view option, const Cost& cost) const {
   const bool of_replicas = costs.executed > 0;
   Blame sum{.option = option};
@@ -219,6 +223,7 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
   const auto percent = [&](Duration waited) {
     return 100 * static_cast<double>(waited.count()) / static_cast<double>(busy.count());
   };
+
   for (const bool of_retries : {false, true})
     for (const auto& [first, costs] : groups_) {
       Blame most;
@@ -235,6 +240,7 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
         if (each.stalled > most.stalled) most = each;
       }
       if (most.stalls == 0 || (percent(together) < kStalledPercentForNote && !has_long_stall)) continue;
+
       const std::string path = timer_path(*costs.group, most.option);
       const Duration length = costs.by_option.find(most.option)->second.length;
       const bool has_repeats = seconds(most.waited) > 1.01 * static_cast<double>(most.stalls) * seconds(length);
@@ -244,6 +250,7 @@ std::optional<Advisory> TimerCosts::note(Time end) const {
           fmt::format("the timer `{}`{} {}, which accounts for {:.0f}% of the time in which requests waited", path,
                       value, expiries_in_words(most.stalls, most.waited, has_repeats), percent(most.waited)),
           {{"option", path}, {"stalls", most.stalls}, {"waited_ns", most.waited}, {"busy_ns", busy}});
+
       if (most.stalls < kStallsForNote && percent(most.stalled) >= kStalledPercentOfFew)
         note.values.emplace_back("bottleneck", fmt::format("the wait for `{}`", path));
       else if (most.stalls >= kStallsForNote && !of_retries)

@@ -44,7 +44,7 @@ class TimerCosts {
   /// Takes the `timer` and `dropped` events of all agents.
   void observe(const Event& event);
   void on_emitted(const Event& event);
-  /// Whether any request is open from now on.
+  /// Notes whether any request is open from now on.
   void set_open(bool open, Time now);
   /// True if a message was dropped, or a fault has done more than to delay one, so that a retry could help.
   bool has_losses() const { return has_losses_; }
@@ -55,34 +55,34 @@ class TimerCosts {
 
  private:
   struct Stall {
-    TimeWindow charged;              ///< from its start to the timer's last expiry in it
-    bool proposed = false;           ///< a replica made a proposal in it, before the timer's first expiry
-    AgentId witness = kNobody;       ///< an agent whose timer expired in it
-    bool has_faulty_leader = false;  ///< the witness waited for a leader that was down or Byzantine
-    bool after_loss = false;         ///< something was lost in it, or within one timer before it
-    bool delayed = false;            ///< a fault delayed a message or a step in that time, which no retry shortens
-    Duration own{};                  ///< the part of `charged` that no other leader timeout was charged with before
-    Duration waited{};               ///< the part of `own` after the timer was set
+    TimeWindow charged;              ///< The period from the stall's start to the timer's last expiry in it.
+    bool proposed = false;           ///< A replica made a proposal in the stall, before the timer's first expiry.
+    AgentId witness = kNobody;       ///< An agent whose timer expired in the stall.
+    bool has_faulty_leader = false;  ///< The witness waited for a leader that was down or Byzantine.
+    bool after_loss = false;         ///< Something was lost in the stall, or within one timer before it.
+    bool delayed = false;            ///< A fault delayed a message or a step in that time, which no retry shortens.
+    Duration own{};                  ///< The part of `charged` that no other leader timeout was charged with before.
+    Duration waited{};               ///< The part of `own` after the timer was set.
   };
   /// The stalls that only one timer explains.
   struct Blame {
     std::string_view option;
     std::uint64_t stalls = 0;
-    Duration stalled{};  ///< their length, which decides whether there is a note
+    Duration stalled{};  ///< Their total length, which decides whether there is a note.
     Duration waited{};
   };
   struct Cost {
-    Duration length{};  ///< of the timer before any backoff
+    Duration length{};  ///< The length of the timer before any backoff.
     std::uint64_t expiries = 0;
     Duration waited{};
-    std::vector<Stall> stalls{};  ///< in the order of time
+    std::vector<Stall> stalls{};  ///< The stalls in the order of time.
   };
   struct GroupCosts {
     const Group* group = nullptr;
     RetryTimerTraits retry{};
-    std::uint64_t executed = 0;  ///< the highest slot
+    std::uint64_t executed = 0;  ///< The highest executed slot.
     Time progressed_at{};
-    Time timed_out_at{};  ///< when a leader timeout was last charged
+    Time timed_out_at{};  ///< The last time at which a leader timeout was charged.
     std::map<std::string, Cost, std::less<>> by_option{};
 
     bool is_retry(std::string_view option) const;
@@ -99,16 +99,16 @@ class TimerCosts {
   const NetworkEstimate& estimate_;
   const FaultTimeline& timeline_;
   const ConsensusDiagnosis& diagnosis_;
-  std::map<AgentId, GroupCosts> groups_;        ///< by their first agent
-  AgentTable<Time> executed_at_;                ///< by agent
-  AgentTable<std::optional<AgentId>> leaders_;  ///< the last leader that each replica has followed
-  std::optional<Time> lost_at_;                 ///< the last loss, apart from drops at a host that was off
+  std::map<AgentId, GroupCosts> groups_;        ///< The key is the first agent of the group.
+  AgentTable<Time> executed_at_;                ///< The time of each agent's latest execution.
+  AgentTable<std::optional<AgentId>> leaders_;  ///< The last leader that each replica has followed.
+  std::optional<Time> lost_at_;                 ///< The last loss, apart from drops at a host that was off.
   std::optional<Time> delayed_at_;
   Time proposed_at_{};
   bool has_losses_ = false;
   bool open_ = false;
   Time open_since_{};
-  Duration busy_{};  ///< the time with open requests before `open_since_`
+  Duration busy_{};  ///< The time with open requests before `open_since_`.
 };
 
 }  // namespace conclave

@@ -29,6 +29,7 @@ void TwinProposals::observe(const Event& event) {
   const Record& record = *event.record;
   if (const auto* fault = record.as<FaultInjected>()) on_fault(event.agent, *fault);
   if (const auto* proposed = record.as<Proposed>()) on_proposed(event.agent, *proposed);
+
   if (attackers_.empty() || !roster_.truthful(event.agent)) return;
   if (const auto* voted = record.as<Voted>(); voted && !has_rivals_) on_honest_vote(event.agent, *voted);
   if (const auto* certified = record.as<Certified>()) on_honest_certificate(event.agent, *certified);
@@ -43,7 +44,9 @@ void TwinProposals::observe(const Event& event) {
 void TwinProposals::on_fault(AgentId replica, const FaultInjected& fault) {
   const bool is_twin = starts_second_face(fault);
   if (!is_twin && (fault.what != "equivocated" || attackers_.contains(replica))) return;
-  if (!is_twin && !traits_of(BehaviourKind::kName, fault.behaviour).fault.alters_fields) return;  // such as `collude`
+  // A behaviour such as `collude` alters no field.
+  if (!is_twin && !traits_of(BehaviourKind::kName, fault.behaviour).fault.alters_fields) return;
+
   has_twins_ = has_twins_ || is_twin;
   if (attackers_.insert(replica).second && is_twin == has_twins_) behaviour_ = fault.behaviour;
 }
@@ -61,7 +64,8 @@ void TwinProposals::on_proposed(AgentId leader, const Proposed& proposed) {
 void TwinProposals::on_honest_vote(AgentId replica, const Voted& voted) {
   has_votes_ = true;
   const auto slot = slots_.find({voted.sequence, voted.view});
-  if (slot == slots_.end() || voted.digest == Digest()) return;  // zeros are a vote for no value
+  if (slot == slots_.end() || voted.digest == Digest()) return;  // A digest of zeros is a vote for no value.
+
   Values& values = slot->second;
   if (values.voted.try_emplace(voted.phase, voted.digest).first->second == voted.digest) return;
   has_rivals_ = values.certified.empty();
@@ -84,9 +88,11 @@ std::optional<Advisory> TwinProposals::note() const {
                                 "did not decide both. Another seed or `conclave explore` may find a fork",
                                 behaviour_, roster_.group_of(*attackers_.begin()).name),
                     {{"replicas", attackers_.size()}});
+
   const bool has_led = std::ranges::any_of(attackers_, [&](AgentId id) { return leaders_.contains(id); });
   if (has_rivals_ || late_votes_ > 0 || (proposals_differ_ && !has_votes_)) return std::nullopt;
   if (!has_led && !(has_twins_ && has_proposals_)) return std::nullopt;
+
   const std::string_view reason =
       !has_led            ? "None was the leader"
       : proposals_differ_ ? "Two values were proposed, but the second one came too late"

@@ -28,12 +28,13 @@ class TwinProposals {
   std::optional<Advisory> note() const;
 
  private:
-  using Slot = std::pair<std::uint64_t, std::uint64_t>;  ///< the sequence number and the view
+  using Slot = std::pair<std::uint64_t, std::uint64_t>;  ///< The sequence number and the view.
   struct Values {
-    Digest proposed;                                         ///< first
-    std::map<std::string, Digest, std::less<>> voted{};      ///< by phase: the first vote of an honest replica
-    std::map<std::string, Digest, std::less<>> certified{};  ///< likewise the first certificate
-    std::set<AgentId> late_voters{};                         ///< for the rival, after that certificate
+    Digest proposed;                                     ///< The first proposed value.
+    std::map<std::string, Digest, std::less<>> voted{};  ///< The first vote of an honest replica in each phase.
+    /// The first certificate of an honest replica in each phase.
+    std::map<std::string, Digest, std::less<>> certified{};
+    std::set<AgentId> late_voters{};  ///< The replicas that have voted for the rival, and not seen a certificate since.
   };
 
   void on_fault(AgentId replica, const FaultInjected& fault);
@@ -42,18 +43,18 @@ class TwinProposals {
   void on_honest_certificate(AgentId replica, const Certified& certified);
 
   const Roster& roster_;
-  std::set<AgentId> attackers_;              ///< that have started a second instance or equivocated
-  std::set<AgentId> leaders_;                ///< the faulty replicas that have proposed
-  std::string behaviour_;                    ///< of the latest attacker
-  std::map<Slot, Values> slots_;             ///< the latest ones of those leaders
-  std::map<std::uint64_t, Digest> decided_;  ///< the first honest decision of the latest sequence numbers
+  std::set<AgentId> attackers_;              ///< The replicas that have started a second instance or equivocated.
+  std::set<AgentId> leaders_;                ///< The faulty replicas that have proposed.
+  std::string behaviour_;                    ///< The behaviour of the latest attacker.
+  std::map<Slot, Values> slots_;             ///< The latest slots of those leaders.
+  std::map<std::uint64_t, Digest> decided_;  ///< The first honest decision of each recent sequence number.
   /// A late vote counts unless its replica then adopts the certificate, as it does where replicas forward them.
   std::uint64_t late_votes_ = 0;
-  bool has_twins_ = false;      ///< they do nothing unless one of them leads
-  bool has_proposals_ = false;  ///< a protocol without leaders has none
-  bool has_votes_ = false;      ///< the protocol reports them
+  bool has_twins_ = false;      ///< An attacker has started a twin, which has no effect unless it leads.
+  bool has_proposals_ = false;  ///< A protocol without leaders has no proposals.
+  bool has_votes_ = false;      ///< The protocol reports its votes.
   bool proposals_differ_ = false;
-  bool has_rivals_ = false;  ///< honest replicas have voted for both values, or one has proof of both
+  bool has_rivals_ = false;  ///< Honest replicas have voted for both values, or one has proof of both.
   bool has_rival_quorums_ = false;
   bool has_forked_ = false;
 };

@@ -12,7 +12,8 @@
 
 namespace conclave {
 
-/// Empty if the protocol has no such option of this type, or if the option has no value.
+/// Returns a scalar option of the group's protocol. It is empty if the protocol has no such option of this type, or if
+/// the option has no value.
 template <class T>
 std::optional<T> configured_option(const NetworkEstimate& estimate, const Group& group, std::string_view option) {
   const Value* options = estimate.options(group.name, group.protocol);
@@ -31,7 +32,7 @@ inline std::string_view leader_timeout_option(std::string_view protocol) {
   return declared.empty() ? "timeout" : declared;
 }
 
-/// The same for a group, whose `timeout_propose` takes precedence if it has one.
+/// The option after which the group replaces a silent leader. `timeout_propose` takes precedence if the group has it.
 inline std::string_view leader_timeout_option(const NetworkEstimate& estimate, const Group& group) {
   const bool separate = configured_option<Duration>(estimate, group, "timeout_propose").has_value();
   return separate ? "timeout_propose" : leader_timeout_option(group.protocol);

@@ -86,6 +86,7 @@ std::optional<DataContextChoice> ParamType<DataContextChoice>::read(const Value&
     params_detail::wrong_type(value, "a data context such as `any` or `payload_max: { bytes: 1KiB }`", diagnostics);
     return std::nullopt;
   }
+
   const std::string& wanted = with_options ? value.entries[0].key : value.text;
   const Location at = with_options ? value.entries[0].at : value.at;
   if (!DataContextCatalog::has(wanted)) {
@@ -93,6 +94,7 @@ std::optional<DataContextChoice> ParamType<DataContextChoice>::read(const Value&
                       suggestion(wanted, DataContextCatalog::names()));
     return std::nullopt;
   }
+
   const Value options = with_options ? value.entries[0].value : Value::map(at);
   return DataContextChoice{deployed_context(DataContextCatalog::configure(wanted, options, diagnostics))};
 }

@@ -32,6 +32,7 @@ struct ParamType<WrittenProposalFacts> {
       params_detail::wrong_type(value, "facts with their values, such as `{ region: eu }`", diagnostics);
       return std::nullopt;
     }
+
     WrittenProposalFacts facts;
     for (const Value::Entry& entry : value.entries) {
       if (entry.value.is_scalar())
@@ -147,12 +148,14 @@ std::string ParamType<ProposalList>::schema() {
 std::optional<ProposalList> ParamType<ProposalList>::read(const Value& value, Diagnostics& diagnostics) {
   auto written = ParamType<std::vector<WrittenProposal>>::read(value, diagnostics);
   if (!written) return std::nullopt;
+
   auto content = std::make_shared<ProposalList::Content>();
   for (WrittenProposal& proposal : *written) {
     const Digest digest = digest_of_proposal(proposal);
     content->positions.emplace(digest, content->proposals.size());
     content->proposals.push_back({std::move(proposal.name), std::move(proposal.facts.all), digest});
   }
+
   ProposalList list;
   list.content_ = std::move(content);
   return list;

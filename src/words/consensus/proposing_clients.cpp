@@ -24,6 +24,7 @@ const Value* context_in(std::string_view protocol, const Value& options) {
   constexpr std::string_view kOption = "context";
   const Value* value = options.is_map() ? options.find(kOption) : nullptr;
   if (!value || value->text == DataContextCatalog::built_in_name(DataContextChoice().chosen.name)) return nullptr;
+
   const ComponentInfo* info = find_component(ProtocolKind::kName, protocol);
   const auto selects_context = [&](const ParamTable::Param& param) {
     return param.name == kOption && param.type == ParamType<DataContextChoice>::name();
@@ -42,6 +43,7 @@ ProposingClients::ProposingClients(const Roster& roster, const NetworkEstimate& 
     proposals_ += clients.proposals.all().size();
     groups_.emplace(group.agents.first, std::move(clients));
   };
+
   if (replicas) {
     for (const Group* group : estimate.groups_naming(roster, *replicas)) add(*group);
   } else {

@@ -11,8 +11,8 @@
 
 namespace conclave {
 
-/// The digest binds the refusal to the bytes that the replica has judged, so that of an altered copy counts for
-/// nothing.
+/// The digest binds the refusal to the bytes that the replica has judged, so the refusal of an altered copy does not
+/// count.
 struct ConsensusRefusal : RecordOf<ConsensusRefusal> {
   static constexpr std::string_view kName = "consensus_refusal";
   /// The number of the request on the wire, which includes its session.
