@@ -42,23 +42,21 @@ void MemberChanges::observe(const Event& event) {
   if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) replica = {.uses = {}, .last_event = event};
   dispatch<Voted, Decided, Checkpointed, LogRecovered, StageConfigured>(
       *event.record, [&](const auto& record) { replica.reached = std::max(replica.reached, record.sequence); });
-  dispatch<Decided, StageConfigured, ChangeDecided>(
-      *event.record, Overload{
-                         [&](const Decided& decided) {
-                           if (!progress.last || progress.last->slot < decided.sequence)
-                             progress.last = {decided.sequence, event};
-                         },
-                         [&](const StageConfigured& used) {
-                           if (used.stage > group.plan->last_stage()) return;
-                           replica.uses = {used.stage, used.sequence};
-                           if (used.stage >= progress.reached_at.size())
-                             progress.reached_at.resize(used.stage + 1, event.time);
-                         },
-                         [&](const ChangeDecided& change) {
-                           if (change.stage > 0 && change.stage <= group.plan->last_stage())
-                             progress.decided.try_emplace(change.stage, Decision{change.sequence, event});
-                         },
-                     });
+
+  dispatch_to(
+      *event.record,
+      [&](const Decided& decided) {
+        if (!progress.last || progress.last->slot < decided.sequence) progress.last = {decided.sequence, event};
+      },
+      [&](const StageConfigured& used) {
+        if (used.stage > group.plan->last_stage()) return;
+        replica.uses = {used.stage, used.sequence};
+        if (used.stage >= progress.reached_at.size()) progress.reached_at.resize(used.stage + 1, event.time);
+      },
+      [&](const ChangeDecided& change) {
+        if (change.stage > 0 && change.stage <= group.plan->last_stage())
+          progress.decided.try_emplace(change.stage, Decision{change.sequence, event});
+      });
 }
 
 const MemberChanges::Decision* MemberChanges::decision_of(const Group& group, PlanStage stage) const {

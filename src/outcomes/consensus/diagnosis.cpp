@@ -35,35 +35,33 @@ void ConsensusDiagnosis::observe(const Event& event) {
   if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
 
   const auto note_leader = [&](Replicas& replicas) { replicas.led_from = std::min(replicas.led_from, event.time); };
-  dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut, ViewEntered>(
+  dispatch_to(
       *event.record,
-      Overload{
-          [&](const Voted& voted) {
-            if (voted.sequence == 0 && voted.phase == "election")
-              replicas_of(event.agent).elections[voted.view].candidates.insert(voted.digest);
-          },
-          [&](const Certified& certified) {
-            if (certified.sequence != 0 || certified.phase != "election") return;
-            replicas_of(event.agent).elections[certified.view].won = true;
-            note_leader(replicas_of(event.agent));
-          },
-          [&](const ViewEntered& entered) {
-            if (reached == 0 && entered.leader != kNobody) note_leader(replicas_of(event.agent));
-          },
-          [&](const Executed& executed) {
-            if (std::exchange(reached, executed.sequence) == executed.sequence) return;
-            Replicas& replicas = replicas_of(event.agent);
-            if (!replicas.first_executed.empty() && replicas.highest_executed >= reached) return;
-            replicas.first_executed.push_back({reached, event.time});
-            replicas.highest_executed = reached;
-            note_leader(replicas);
-          },
-          [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
-          [&](const PhaseTimedOut& timeout) {
-            const bool rounds_per_slot = replica_traits(roster_.group_of(event.agent)).rounds_per_slot;
-            if (timeout.phase != "fetch")
-              replicas_of(event.agent).timed_out.emplace(timeout.view, rounds_per_slot ? timeout.sequence : 0);
-          },
+      [&](const Voted& voted) {
+        if (voted.sequence == 0 && voted.phase == "election")
+          replicas_of(event.agent).elections[voted.view].candidates.insert(voted.digest);
+      },
+      [&](const Certified& certified) {
+        if (certified.sequence != 0 || certified.phase != "election") return;
+        replicas_of(event.agent).elections[certified.view].won = true;
+        note_leader(replicas_of(event.agent));
+      },
+      [&](const Executed& executed) {
+        if (std::exchange(reached, executed.sequence) == executed.sequence) return;
+        Replicas& replicas = replicas_of(event.agent);
+        if (!replicas.first_executed.empty() && replicas.highest_executed >= reached) return;
+        replicas.first_executed.push_back({reached, event.time});
+        replicas.highest_executed = reached;
+        note_leader(replicas);
+      },
+      [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
+      [&](const PhaseTimedOut& timeout) {
+        const bool rounds_per_slot = replica_traits(roster_.group_of(event.agent)).rounds_per_slot;
+        if (timeout.phase != "fetch")
+          replicas_of(event.agent).timed_out.emplace(timeout.view, rounds_per_slot ? timeout.sequence : 0);
+      },
+      [&](const ViewEntered& entered) {
+        if (reached == 0 && entered.leader != kNobody) note_leader(replicas_of(event.agent));
       });
 }
 

@@ -22,7 +22,8 @@ class LeaderSlots {
     highest = decided.sequence;
 
     Count& count = decided.committed ? committed_ : skipped_;
-    (decided.direct ? count.direct : count.indirect)++;
+    std::uint64_t& slots = decided.direct ? count.direct : count.indirect;
+    slots++;
   }
 
   bool empty() const { return highest_.empty(); }

@@ -53,7 +53,10 @@ void ProposalResults::observe_replica(const Event& event) {
     highest = std::max(highest, decided->sequence);
   } else if (const auto* executed = event.record->as<Executed>(); executed && has_proposals(executed->client)) {
     Fate& fate = fates_[executed->request_digest];
-    if (!fate.slot) fate.slot = executed->sequence, fate.value = executed->digest;
+    if (!fate.slot) {
+      fate.slot = executed->sequence;
+      fate.value = executed->digest;
+    }
   } else if (const auto* refused = event.record->as<ProposalRefused>(); refused && has_proposals(refused->proposer)) {
     Fate& fate = fates_[refused->digest];
     if (fate.reason.empty()) fate.reason = refused->reason;

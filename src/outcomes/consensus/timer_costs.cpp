@@ -98,7 +98,11 @@ TimerCosts::GroupCosts* TimerCosts::costs_of(AgentId id) {
 
 void TimerCosts::set_open(bool open, Time now) {
   if (std::exchange(open_, open) == open) return;
-  open ? void(open_since_ = now) : void(busy_ += now - open_since_);
+  if (open) {
+    open_since_ = now;
+  } else {
+    busy_ += now - open_since_;
+  }
 }
 
 void TimerCosts::on_emitted(const Event& event) {
@@ -124,7 +128,8 @@ void TimerCosts::on_emitted(const Event& event) {
   } else if (const auto* entered = record.as<ViewEntered>(); entered && index(entered->leader) < roster_.size()) {
     leaders_[event.agent] = entered->leader;
   } else if (const auto* fault = record.as<FaultInjected>()) {
-    (only_delays(fault->what) ? delayed_at_ : lost_at_) = event.time;
+    std::optional<Time>& latest = only_delays(fault->what) ? delayed_at_ : lost_at_;
+    latest = event.time;
     has_losses_ = has_losses_ || lost_at_;
   }
 }

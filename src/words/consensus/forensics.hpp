@@ -37,7 +37,10 @@ class Investigation {
   /// Returns one accusation, with evidence, for each culprit.
   virtual std::vector<Accused> accusations() = 0;
   /// Briefly describes misbehaviour at this slot that cannot be proven; empty if there is none.
-  virtual std::string unproven(std::uint64_t slot) const { return static_cast<void>(slot), std::string(); }
+  virtual std::string unproven(std::uint64_t slot) const {
+    static_cast<void>(slot);
+    return {};
+  }
 
  protected:
   Court& court() const { return court_; }
