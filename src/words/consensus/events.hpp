@@ -131,7 +131,7 @@ struct Checkpointed : RecordOf<Checkpointed> {
 
 /// Ways to break a consensus protocol.
 enum class Offence : std::uint8_t {
-  invalid_signature,         ///< A signature that does not verify.
+  invalid_signature,         ///< a signature that does not verify
   inconsistent_attestation,  ///< a vote for a value that was not proposed
   equivocation,              ///< two different statements where one is allowed
   replay,                    ///< an old statement, sent again where it is no longer valid
