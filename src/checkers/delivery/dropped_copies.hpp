@@ -47,14 +47,15 @@ class DroppedCopies {
   static constexpr Duration kDuplicateWait = std::chrono::seconds(1);
 
   struct Transmission {
-    std::uint64_t number;  ///< the engine's
+    std::uint64_t number;  ///< The engine's number of the message.
     MessageName message;
-    std::uint32_t receivers;  ///< that it has yet to reach
+    std::uint32_t receivers;  ///< The number of receivers that it has yet to reach.
   };
 
   static bool transmits_once(const NetworkEstimate& estimate, const Group& group) {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
-    if (!protocol || !estimate.options(group.name, group.protocol)) return false;  // the stack is not known
+    if (!protocol || !estimate.options(group.name, group.protocol)) return false;  // The stack is not known.
+
     const auto names_messages = [](const ComponentInfo* info) {
       return info->traits.delivery.retransmissions == Retransmissions::none && info->traits.serves == kMessagesWork;
     };
@@ -62,6 +63,7 @@ class DroppedCopies {
     const auto never_repeats = [](const ComponentInfo* layer) {
       return layer->traits.delivery.retransmissions == Retransmissions::none;
     };
+
     const auto layers = stack_layers(estimate, group);
     return (names_messages(protocol) || std::ranges::any_of(layers, names_messages)) &&
            std::ranges::all_of(layers, never_repeats);
@@ -83,12 +85,13 @@ class DroppedCopies {
     std::deque<Transmission>& sent = sender->second;
     const auto found = std::ranges::lower_bound(sent, event.message, {}, &Transmission::number);
     if (found == sent.end() || found->number != event.message) return;
+
     if (const Time from = lost_from(event); from != kNever) lost_from_[{found->message, event.agent}] = from;
     found->receivers--;
     while (!sent.empty() && sent.front().receivers == 0) sent.pop_front();
   }
 
-  /// kNever if the receiver has the message.
+  /// Returns the time from which the copy counts as lost, or kNever if the receiver has the message.
   Time lost_from(const Event& arrival) const {
     const Time now = arrival.time;
     if (arrival.kind == EventKind::delivered)
@@ -98,7 +101,7 @@ class DroppedCopies {
   }
 
   const FaultTimeline* faults_;
-  std::map<AgentId, std::deque<Transmission>> in_transit_;  ///< by sender, in ascending order
+  std::map<AgentId, std::deque<Transmission>> in_transit_;  ///< Each sender's transmissions, in ascending order.
   std::map<std::pair<MessageName, AgentId>, Time> lost_from_;
 };
 

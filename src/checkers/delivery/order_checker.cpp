@@ -121,6 +121,7 @@ void OrderChecker::on_submitted(AgentId author, const MessageSubmitted& message)
   const Lane lane{lane_of(message), !scope_.covers(author, message.conversation)};
   if (message.to.count == 1 && index(message.to.first) < last_.size())
     last_[index(message.to.first)].prefetch({author, lane.id, message.life});  // The receipt usually follows soon.
+
   if (!ledger_->has_entered() || (lane.id == 0 && !lane.is_exempt)) return;
   CONCLAVE_ASSERT(lanes_.size(author, message.life) < message.number);
   while (lanes_.size(author, message.life) + 1 < message.number) lanes_.push_back(author, message.life, {});
@@ -138,15 +139,18 @@ void OrderChecker::on_received(const Event& event, const MessageName& message) {
   const std::optional<std::uint32_t> lane = open_lane(message);
   if (!lane) return;
   received_++;
+
   if (const auto gap = gaps_.pass(message, event.agent, *lane))
     if (const auto why = rule_.violation(message.author))
       fail(fmt::format("{} was handed {} at {:.6f} s without {} of the same {}, {}", roster().name(event.agent),
                        text(message), seconds(event.time), text(*gap), what_, *why),
            about(event, message));
+
   LastMessages::Last& last = last_[index(event.agent)].of({message.author, *lane, gaps_.first_life(message)});
   compared_ += last.number > 0;
   if (std::tie(message.life, message.number) > std::tie(last.life, last.number))
     return void(last = {message.life, message.number, event.time, event.number});
+
   Subject both = about(event, message);
   both.events.insert(both.events.begin(), place_of(last.at, event.agent, last.event));
   fail(fmt::format("{} was handed {} at {:.6f} s, after message {} of the same {}{}", roster().name(event.agent),

@@ -37,6 +37,7 @@ class AuthorLists {
     Head& head = heads_[index(author)];
     if (buffer_.size() >= std::min(kBufferedMax, heads_.size() * kChainMax / 2)) flush_all();
     if (head.buffered == kChainMax) flush(author);
+
     buffer_.push_back({row, author, std::exchange(head.newest, static_cast<std::uint32_t>(buffer_.size()))});
     head.buffered++;
     head.size++;

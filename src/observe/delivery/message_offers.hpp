@@ -26,7 +26,7 @@ class MessageOffers {
     if (const auto* submitted = event.record->as<MessageSubmitted>()) on_submitted(event, *submitted);
   }
 
-  /// From the offer to the submission; zero for a message that serves no request.
+  /// The time from the offer to the submission. It is zero for a message that serves no request.
   Duration wait(const MessageName& message) const { return Waits(*this).of(message); }
 
   /// Gives wait() for many messages, with one search for consecutive ones of an author. It is valid until the next
@@ -56,8 +56,8 @@ class MessageOffers {
 
  private:
   struct Sender {
-    std::uint64_t request = 0;  ///< the latest that it has served or skipped
-    std::uint64_t owed = 0;     ///< messages of that request
+    std::uint64_t request = 0;  ///< The latest request that it has served or skipped.
+    std::uint64_t owed = 0;     ///< The number of that request's messages that it has yet to submit.
   };
 
   /// A sender serves the requests that it has taken up in their order. After a pause there can be several.
@@ -68,6 +68,7 @@ class MessageOffers {
       sender.owed = sizes_.messages_per_request(event.agent);
       served_.add(event.agent, sender.request);
     }
+
     if (sender.owed == 0) return;
     sender.owed--;
     const Duration waited = event.time - offers_.offered(event.agent, sender.request);
@@ -79,8 +80,9 @@ class MessageOffers {
   const TrafficOffers sizes_;
   OfferLog offers_;
   ServedRequests served_;
-  std::vector<Sender> senders_;                                               ///< by agent
-  std::map<std::pair<AgentId, std::uint64_t>, PackedTable<Duration>> waits_;  ///< by author and life, if any waited
+  std::vector<Sender> senders_;  ///< The index is the agent's number.
+  /// The waits of the messages that have waited, by author and life.
+  std::map<std::pair<AgentId, std::uint64_t>, PackedTable<Duration>> waits_;
 };
 
 }  // namespace conclave

@@ -23,19 +23,19 @@ class MessageWork final : public Observer {
   bool reads_record(const RecordType& kind) const override;
   void observe(const Event& event) override;
 
-  /// Has the copies between honest agents.
+  /// The account has the copies between honest agents.
   const WorkAccount& account() const { return account_; }
   const FaultTimeline& timeline() const { return timeline_; }
-  /// Has the copies of all agents.
+  /// The book has the copies of all agents.
   const CopyBook<Copy>& book() const { return ledger_->book(); }
-  /// During a MessageReceived, MessageSettled or MessageAtRisk: its copy as it was before. Nothing if that was never
-  /// submitted.
+  /// During a MessageReceived, MessageSettled or MessageAtRisk, this is the copy as it was before the event. It is
+  /// empty if that copy was never submitted.
   const std::optional<Copy>& before() const { return ledger_->before(); }
   WorkUnit unit_of(const MessageName& message, AgentId to, const Copy& copy) const;
-  /// The same for deadlines. An undelivered copy that its sender has on disk starts again with each restart from that
-  /// disk, so the sender does not lose it.
+  /// Like unit_of(), but for deadlines. An undelivered copy that its sender has on disk starts again with each restart
+  /// from that disk, so the sender does not lose it.
   WorkUnit resumed_unit_of(const MessageName& message, AgentId to, const Copy& copy) const;
-  /// The copies that workloads offered to any agent, and that it never submitted.
+  /// Visits the copies that workloads offered to any agent, and that it never submitted.
   void each_unsubmitted(Time end, const WorkAccount::Visit& visit) const { offers_.each_unsubmitted(end, visit); }
 
  private:
@@ -47,7 +47,7 @@ class MessageWork final : public Observer {
   WorkView<MessageLedger> ledger_;
   FaultTimeline timeline_;
   MessageOffers offers_;
-  std::vector<bool> carries_;  ///< by agent: its copies are the messages of another family
+  std::vector<bool> carries_;  ///< True for each agent whose copies are the messages of another family.
   /// An end at which no copy is unsubmitted. The results list the units many times, and finding that out visits every
   /// request. Each event resets it.
   mutable std::optional<Time> all_submitted_at_;

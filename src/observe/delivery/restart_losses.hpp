@@ -60,7 +60,7 @@ class RestartLosses {
   }
 
   std::uint64_t accepted() const { return accepted_; }
-  /// Copies that a durable sender never synced, because it stopped or the run ended.
+  /// The number of copies that a durable sender never synced, because it stopped or the run ended.
   std::uint64_t not_accepted() const {
     std::uint64_t count = 0;
     work_->book().each([&](const MessageName& message, AgentId, const MessageWork::Copy& copy) {
@@ -68,7 +68,7 @@ class RestartLosses {
     });
     return count;
   }
-  /// Copies that were at risk when their receiver stopped, and have not reached it again.
+  /// The number of copies that were at risk when their receiver stopped, and have not reached it again.
   std::uint64_t lost() const {
     std::uint64_t count = 0;
     for (const auto& [receiver, messages] : interrupted_) count += messages.size();
@@ -78,7 +78,7 @@ class RestartLosses {
     const auto own = interrupted_.find(receiver);
     return own != interrupted_.end() && own->second.contains(message);
   }
-  /// Deliveries of a copy that an earlier process of the same receiver had delivered.
+  /// The number of deliveries of a copy that an earlier process of the same receiver had delivered.
   std::uint64_t repeated() const { return repeated_; }
 
  private:
@@ -104,12 +104,12 @@ class RestartLosses {
   }
 
   const MessageWork* work_;
-  std::vector<bool> durable_;        ///< by agent
-  std::vector<bool> records_first_;  ///< likewise
+  std::vector<bool> durable_;        ///< True for each agent whose reliable layer is durable.
+  std::vector<bool> records_first_;  ///< True for each agent with `record: before_step`.
   bool applies_ = false;
-  std::map<AgentId, std::set<MessageName>> at_risk_;      ///< in the present process of each receiver
-  std::map<AgentId, std::set<MessageName>> interrupted_;  ///< at risk in an earlier one
-  /// By receiver and number: the messages of the handlers that wait.
+  std::map<AgentId, std::set<MessageName>> at_risk_;  ///< The messages at risk in the present process of each receiver.
+  std::map<AgentId, std::set<MessageName>> interrupted_;  ///< The messages that were at risk in an earlier process.
+  /// The message of each handler that waits, by the receiver and the handler's number.
   std::map<AgentId, std::map<std::uint64_t, MessageName>> handled_;
   std::uint64_t accepted_ = 0;
   std::uint64_t repeated_ = 0;

@@ -22,7 +22,8 @@ class TrafficOffers {
   /// Copies that the workload offered and their sender never submitted.
   struct Unsent {
     std::uint64_t copies = 0;
-    std::uint64_t lost = 0;  ///< of them: offered while the sender was crashed or its host was off
+    /// The copies among them that were offered while the sender was crashed or its host was off.
+    std::uint64_t lost = 0;
   };
 
   explicit TrafficOffers(const RunFacts& facts) : backlog_(facts), senders_(facts.roster.size()) {
@@ -30,11 +31,13 @@ class TrafficOffers {
       if (traits_of(ProtocolKind::kName, group.protocol).serves != "messages") continue;
       const Value* options = facts.estimate.options(group.name, group.protocol);
       if (!options) continue;
+
       const Value *named = options->find("to"), *pattern = options->find("pattern"), *burst = options->find("burst");
       const Group* target = named ? facts.roster.find(named->text) : nullptr;
       const AgentRange to = (target ? *target : group).agents;
       Diagnostics already_checked;
       const std::uint64_t messages = burst ? ParamType<std::uint32_t>::read(*burst, already_checked).value_or(1) : 1;
+
       for (const AgentId id : group.agents) {
         const std::uint64_t others = to.count - (to.contains(id) ? 1U : 0U);
         if (others == 0) continue;
@@ -50,8 +53,9 @@ class TrafficOffers {
     if (backlog_.observe(event)) sender.owed += sender.burst;
     if (event.kind != EventKind::emitted || sender.owed == 0) return event.time;
     if (is_process_restart(fault_effect(event)))
-      sender.owed = sender.burst;  // only the request of this step can still be served
+      sender.owed = sender.burst;  // Only the request of this step can still be served.
     if (!event.record->as<MessageSubmitted>()) return event.time;
+
     sender.owed--;
     sender.submitted++;
     const Time offered = backlog_.schedule(event.agent).counts_from(backlog_.last(event.agent), event.time);
@@ -77,14 +81,14 @@ class TrafficOffers {
 
  private:
   struct Sender {
-    std::uint64_t burst = 0;      ///< messages for each request
-    std::uint64_t receivers = 0;  ///< of each message
-    std::uint64_t owed = 0;       ///< messages of the requests that it has taken up, and not submitted yet
-    std::uint64_t submitted = 0;  ///< for requests
+    std::uint64_t burst = 0;      ///< The number of messages for each request.
+    std::uint64_t receivers = 0;  ///< The number of receivers of each message.
+    std::uint64_t owed = 0;       ///< The messages of the requests that it has taken up, and not submitted yet.
+    std::uint64_t submitted = 0;  ///< The messages that it has submitted for requests.
   };
 
   OfferBacklog backlog_;
-  std::vector<Sender> senders_;  ///< by agent
+  std::vector<Sender> senders_;  ///< The index is the agent's number.
 };
 
 }  // namespace conclave

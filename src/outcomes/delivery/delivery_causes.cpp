@@ -54,10 +54,10 @@ void add_by_reason(const std::map<std::string, std::uint64_t>& counts, std::stri
 struct DeliveryCauses::MissingCopies {
   std::uint64_t receiver_down = 0;
   std::uint64_t cut_off = 0;
-  std::uint64_t sender_failed = 0;  ///< it is down, or has lost its state
+  std::uint64_t sender_failed = 0;  ///< The sender is down, or has lost its state.
   std::uint64_t offered_while_down = 0;
-  std::uint64_t not_submitted = 0;                ///< its sender was busy or paused
-  std::map<std::string, std::uint64_t> given_up;  ///< by reason
+  std::uint64_t not_submitted = 0;                ///< The sender was busy or paused.
+  std::map<std::string, std::uint64_t> given_up;  ///< The key is the reason.
   std::uint64_t others = 0;
 
   bool all_due_to_downtime() const {
@@ -140,6 +140,7 @@ void DeliveryCauses::add_retransmissions(RunCauses& clauses) const {
     repeated += sender.retransmissions;
     all += sender.retransmissions + std::max(sender.copies, sender.highest_token);
   }
+
   if (repeated < kRetransmissionsLeast) return;
   if (const double share = static_cast<double>(repeated) / static_cast<double>(all); share >= kRetransmittedShare)
     clauses.push_back(
@@ -159,6 +160,7 @@ DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
                                  is_unreachable(copy.owner, copy.peer, end)
                              ? "no attempt was acknowledged by a receiver that stayed down or cut off"
                              : reason->second]++;
+
     if (copy.state != WorkState::open) return;
     const bool lost = lost_by_owner(copy, timeline, end).has_value();
     if (copy.started == kNever) {
@@ -185,6 +187,7 @@ void DeliveryCauses::add_lost_majority(const Group& group, Time end, RunCauses& 
     elects = elects || agents_[index(id)].elects;
   }
   if (!elects || group.agents.count - restarted.size() >= crash_quorum(group.agents.count)) return;
+
   TimeWindow stopped{kStartOfRun, kNever};
   work_->account().each(end, [&](const WorkUnit& copy) {
     if (!group.agents.contains(copy.owner) || !group.agents.contains(copy.peer)) return;
@@ -192,6 +195,7 @@ void DeliveryCauses::add_lost_majority(const Group& group, Time end, RunCauses& 
     if (copy.state == WorkState::completed) stopped.from = std::max(stopped.from, copy.started);
   });
   if (!open || std::ranges::none_of(restarted, [&](AgentId id) { return timeline.lost_state(id, stopped); })) return;
+
   for (const ComponentInfo* layer : stack_layers(*estimate_, group))
     if (layer->traits.stack.role == StackRole::total_order)
       clauses.push_back(
@@ -209,7 +213,8 @@ void DeliveryCauses::add_missing_predecessor(Time end, RunCauses& clauses) const
     return agents_[index(id)].buffered > 0 && !timeline.down(id, end) && !timeline.lost_state(id, {}) &&
            waits_for_other_senders(*estimate_, roster_->group_of(id));
   };
-  std::map<AgentId, WorkUnit> lost;  // by receiver
+
+  std::map<AgentId, WorkUnit> lost;  // The first missing copy of a sender that is down, by receiver.
   std::map<AgentId, std::uint64_t> waiting;
   work_->account().each_listed(end, [&](const WorkUnit& copy) {
     if (copy.state != WorkState::open || copy.started == kNever || !is_blocked(copy.peer)) return;
@@ -218,6 +223,7 @@ void DeliveryCauses::add_missing_predecessor(Time end, RunCauses& clauses) const
     else
       waiting[copy.peer]++;
   });
+
   const auto first = std::ranges::find_if(lost, [&](const auto& entry) { return waiting.contains(entry.first); });
   if (first == lost.end()) return;
   const auto& [receiver, copy] = *first;
@@ -235,6 +241,7 @@ RunCauses DeliveryCauses::clauses(Time end) const {
   for (const Group& group : roster_->groups()) add_lost_majority(group, end, clauses);
   const bool gaps_matter = clauses.empty() && !missing.all_due_to_downtime();
   if (held_ > drained_ && missing.sender_failed > 0) add_missing_predecessor(end, clauses);
+
   const auto add = [&](std::uint64_t count, std::string_view rest, std::string_view unit = "message") {
     if (count > 0) clauses.push_back({fmt::format("{} {}s {}", count, unit, rest)});
   };
@@ -247,12 +254,14 @@ RunCauses DeliveryCauses::clauses(Time end) const {
   for (const auto& [reason, count] : missing.given_up)
     by_count.emplace(count, fmt::format("never arrived: {}", explained(reason)));
   for (const auto& [count, rest] : by_count) add(count, rest);
+
   // The events of a layer also count its control messages and repeated copies, so these are not called messages.
   add_by_reason(dead_letters_, "given up", clauses);
   if (gaps_matter)
     for (const std::string& reason : skipped_)
       clauses.push_back({"an ordering layer skipped sequence numbers because " + reason});
   add_by_reason(refused_, "rejected", clauses);
+
   add(too_old_, "were discarded because they arrived after their number had been skipped (`window`, `naks`)",
       "transmission");
   add(no_room_, "found no room at their receiver (`buffer`, `window`)", "transmission");

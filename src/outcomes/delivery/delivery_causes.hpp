@@ -26,18 +26,18 @@ class DeliveryCauses {
   /// The author has been told that a copy was given up.
   void given_up(AgentId author, const MessageSettled& settled);
   static bool reads_record(const RecordType& kind);
-  /// Takes any emitted event, and needs those with such a record.
+  /// Accepts any emitted event, and needs those for which reads_record() is true.
   void observe(const Event& event);
-  /// One clause for each kind of evidence; see Outcome::causes().
+  /// Returns one clause for each kind of evidence; see Outcome::causes().
   RunCauses clauses(Time end) const;
 
  private:
   struct Agent {
-    std::uint64_t copies = 0;         ///< that it submitted
-    std::uint64_t highest_token = 0;  ///< a lower bound on the messages of its reliable layer
+    std::uint64_t copies = 0;         ///< The number of copies that it has submitted.
+    std::uint64_t highest_token = 0;  ///< A lower bound on the number of its reliable layer's messages.
     std::uint64_t retransmissions = 0;
     std::int64_t buffered = 0;  ///< The messages that its ordering layers have buffered and not released.
-    bool elects = false;        ///< it has entered a view of a consensus protocol
+    bool elects = false;        ///< It has entered a view of a consensus protocol.
   };
   struct MissingCopies;
 
@@ -53,16 +53,18 @@ class DeliveryCauses {
   const Roster* roster_;
   const NetworkEstimate* estimate_;
   const MessageWork* work_;
-  const Connectivity* connectivity_;  ///< may be null
+  const Connectivity* connectivity_;  ///< It may be null.
   std::vector<Agent> agents_;
   /// The reason for each copy of the workload, by author, life, number and receiver.
   std::map<std::tuple<AgentId, std::uint64_t, std::uint64_t, AgentId>, std::string> given_up_;
-  std::map<std::string, std::uint64_t> dead_letters_;  ///< of agents whose protocols report no copies
-  /// Of the latest dead letter, by sender, receiver and state. It can carry any number of the workload's copies.
+  /// Counts by reason, for the agents whose protocols report no copies.
+  std::map<std::string, std::uint64_t> dead_letters_;
+  /// The reason of the latest dead letter, by sender, receiver and state. That dead letter can carry any number of the
+  /// workload's copies.
   std::map<std::tuple<AgentId, AgentId, std::string>, std::string> reasons_;
   /// The copies that were given up only because of an earlier dead letter, by sender and token.
   std::set<std::pair<AgentId, std::uint64_t>> dependants_;
-  std::set<std::string> skipped_;  ///< the explained reasons
+  std::set<std::string> skipped_;  ///< The explanations of the gaps that ordering layers have skipped.
   std::map<std::string, std::uint64_t> refused_;
   std::uint64_t too_old_ = 0;
   std::uint64_t no_room_ = 0;

@@ -27,6 +27,7 @@ std::vector<RetrySchedule> RetrySchedule::of(const RunFacts& facts) {
     const auto jitter = option_in<BackoffJitter>(options, "jitter");
     const auto attempts = option_in<std::uint32_t>(options, "attempts");
     if (!timeout || !cap || !factor || !jitter || !attempts) continue;
+
     all.push_back({.group = group.name,
                    .adaptive = option_in<std::string>(options, "timer") == "adaptive",
                    .timeout = *timeout,
@@ -45,6 +46,7 @@ OrderedJson RetrySchedule::value() const {
   OrderedJson waits = OrderedJson::array();
   for (std::uint32_t i = 0; i < std::min(attempts, kListedWaits); i++)
     waits.push_back(without_jitter.next(state, timeout, 0).count());
+
   return {{"timer", adaptive ? "adaptive" : "fixed"},
           {"timeout_ns", timeout.count()},
           {"least_ns", adaptive ? OrderedJson(least.count()) : OrderedJson()},

@@ -14,18 +14,18 @@ namespace conclave {
 struct RetrySchedule {
   std::string group;
   bool adaptive = false;
-  Duration timeout{};  ///< of an adaptive timer: until its first measurement
-  Duration least{};    ///< of an adaptive timer
+  Duration timeout{};  ///< An adaptive timer uses it until its first measurement.
+  Duration least{};    ///< The minimum of an adaptive timer.
   Backoff backoff;
   std::uint32_t attempts = 0;
   std::optional<Duration> deadline;
   std::optional<Factor> budget;
 
-  /// One for each group whose reliable layer has the options of the built-in ones.
+  /// Returns one schedule for each group whose reliable layer has the options of the built-in ones.
   static std::vector<RetrySchedule> of(const RunFacts& facts);
 
   OrderedJson value() const;
-  /// For the console.
+  /// Returns a sentence for the console.
   std::string summary() const;
 };
 

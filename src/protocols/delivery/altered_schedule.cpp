@@ -40,10 +40,11 @@ struct ObservedSchedule {
 
   const Group* group;
   const LayerCatalog::Chosen* layer;
-  bool is_fixed = true;  ///< false if only `factor` is stated, and the first wait is measured or derived
-  std::map<std::uint32_t, Waits> waits{};      ///< by the number of the attempt before the wait
-  std::uint32_t waits_max = 0;                 ///< the most waits that one message has completed
-  std::uint32_t fewest_attempts = UINT32_MAX;  ///< of a message that was given up for lack of an answer
+  bool is_fixed = true;  ///< False if only `factor` is stated, and the first wait is measured or derived.
+  std::map<std::uint32_t, Waits> waits{};  ///< The key is the number of the attempt before the wait.
+  std::uint32_t waits_max = 0;             ///< The most waits that one message has completed.
+  /// The fewest attempts of a message that was given up for lack of an answer.
+  std::uint32_t fewest_attempts = UINT32_MAX;
   std::uint64_t unacknowledged_max = 0;
 
   bool given(std::string_view option) const { return is_given(*layer->written, option); }
@@ -57,11 +58,13 @@ struct ScheduleDeviations {
 ScheduleDeviations deviations_of(const ObservedSchedule& observed, const ReliableOptions& options,
                                  const RunFacts& facts) {
   ScheduleDeviations found{.late = observed.fewest_attempts < options.attempts};
+
   // A busy sender or a wrong clock shifts attempts too, so the times would prove nothing.
   const AgentsEstimate senders = facts.estimate.of(observed.group->agents);
   if (senders.handling + senders.sign + senders.verify + senders.sync > Duration() ||
       !facts.estimate.perfect_clocks() || options.jitter == BackoffJitter::decorrelated)
     return found;
+
   constexpr std::int64_t kToleratedPart = 10;
   for (const auto& [attempt, waits] : observed.waits) {
     const Duration wait = scheduled_wait(options, attempt, options.cap), tolerance = wait / kToleratedPart;
@@ -76,8 +79,9 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
   const Value* resolved = facts.estimate.options(observed.group->name, observed.layer->name);
   if (!resolved) return;
   ReliableOptions options = reliable_options_in(*resolved);
-  if (options.timer == RetryTimer::adaptive) options.timeout = options.least;  // no first wait is shorter
+  if (options.timer == RetryTimer::adaptive) options.timeout = options.least;  // No first wait is shorter.
   const ScheduleDeviations deviations = deviations_of(observed, options, facts);
+
   std::vector<std::string> names, settings;
   const auto add = [&](bool has_altered, std::string_view option) {
     if (!has_altered || observed.given(option) || (!observed.is_fixed && option != "cap")) return;
@@ -92,6 +96,7 @@ void note_altering_defaults(const ObservedSchedule& observed, const RunFacts& fa
   add(options.deadline && observed.fewest_attempts < UINT32_MAX, "attempts");
   add(deviations.early, "exact_schedule");
   if (names.empty()) return;
+
   const std::string path = fmt::format("agents.{}.{}", observed.group->name, observed.layer->name);
   notes.push_back({"altered_schedule",
                    fmt::format("defaults altered the retry schedule of `{}`: {}{}", path, join_text(settings, ", "),
@@ -105,6 +110,7 @@ class AlteredSchedules final : public LayerWarningSource {
     const ComponentInfo& info = *find_component(LayerKind::kName, layer.name);
     if (std::ranges::count(info.params->params(), "exact_schedule", &ParamTable::Param::name) == 0 || !layer.written)
       return;
+
     ObservedSchedule observed{&group, &layer};
     const auto given = [&observed](std::string_view option) { return observed.given(option); };
     observed.is_fixed = states_schedule(reliable_options_in(layer.options), given);
@@ -120,6 +126,7 @@ class AlteredSchedules final : public LayerWarningSource {
   void observe(const Event& event) override {
     if (event.kind == EventKind::stopped || (event.record && event.record->as<FaultInjected>()))
       faulty_.insert(event.agent);
+
     if (!event.record) return;
     if (const auto* held = event.record->as<DeliveryHeld>()) return on_answer(event, held->sequence);
     if (const auto* ack = event.record->as<DeliveryAck>()) return on_ack(event, *ack);
@@ -179,8 +186,9 @@ class AlteredSchedules final : public LayerWarningSource {
 
   std::vector<ObservedSchedule> schedules_;
   bool needs_times_ = false;
-  std::set<AgentId> faulty_;                                                     ///< their faults can shift attempts
-  std::map<std::tuple<AgentId, AgentId, std::uint64_t>, LastAttempt> attempts_;  ///< by sender, receiver and number
+  std::set<AgentId> faulty_;  ///< The agents whose faults can shift attempts.
+  /// The key is the sender, the receiver and the sequence number.
+  std::map<std::tuple<AgentId, AgentId, std::uint64_t>, LastAttempt> attempts_;
 };
 
 const bool registered = add_warning_source<AlteredSchedules>("altered_schedule", "delivery");

@@ -23,7 +23,7 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
   std::uint64_t epoch = 0;
   std::uint32_t lane = 0;
   std::uint64_t first = 0;
-  std::uint64_t below = 0;  ///< the first number after the dead letters
+  std::uint64_t below = 0;  ///< The first number after the dead letters.
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("lane", self.lane);

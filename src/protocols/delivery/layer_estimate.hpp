@@ -23,19 +23,19 @@ class LayerEstimate {
   /// The size of a message with the largest payload of any workload.
   std::uint64_t message_bytes() const { return message_.bytes; }
 
-  /// A small message and its reply on idle links. No reply can be expected sooner. One step of the receiver handles the
-  /// message and sends the reply, and the sender's steps lie outside its timer.
+  /// The time for a small message and its reply on idle links. No reply can be expected sooner. One step of the
+  /// receiver handles the message and sends the reply, and the sender's steps lie outside its timer.
   Duration round_trip() const {
     PathEstimate links = path_;
     links.senders.handling = links.receivers.handling = Duration::zero();
     return std::min(links.round_trip() + path_.receivers.handling, kLongestDuration);
   }
-  /// A reply to a message that is queued with `messages` - 1 others of the largest payload.
+  /// The time until the reply to a message that is queued with `messages` - 1 others of the largest payload.
   Duration round_trip_behind(std::uint64_t messages) const {
     return std::max(path_.broadcast(message_, messages), path_.fan_in(message_, messages)) + path_.reversed().message();
   }
-  /// A reply from an agent to which all others have just sent a message. The queue of a periodic workload must drain
-  /// within one period, which bounds this figure if the agents do not in fact share a receiver.
+  /// The time until the reply from an agent to which all others have just sent a message. The queue of a periodic
+  /// workload must drain within one period, which bounds this figure if the agents do not in fact share a receiver.
   Duration round_trip_after_fan_in(std::uint64_t messages_each = 1) const {
     const AgentsEstimate& all = path_.receivers;
     const Duration queued = round_trip_behind((std::max(all.count, 2u) - 1) * messages_each);

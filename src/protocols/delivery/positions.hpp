@@ -46,8 +46,8 @@ struct StoredRange {
 struct DeliveryResumed : RecordOf<DeliveryResumed> {
   static constexpr std::string_view kName = "delivery_resumed";
   std::uint64_t epoch = 0;
-  bool defers = false;              ///< a delivery waits until its position is durable
-  std::vector<StoredRange> ranges;  ///< the ranges of each set are in ascending order
+  bool defers = false;              ///< A delivery waits until its position is durable.
+  std::vector<StoredRange> ranges;  ///< The ranges of each set are in ascending order.
   static void fields(auto&, auto&) {}
 };
 

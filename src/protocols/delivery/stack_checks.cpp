@@ -16,7 +16,8 @@
 namespace conclave {
 namespace {
 
-/// A layer that numbers or relays messages, other than one reliable layer and one of `fifo`, `per_key` and `dag`.
+/// Returns the first layer that numbers or relays messages, other than one reliable layer and one of `fifo`, `per_key`
+/// and `dag`. Returns null if there is none.
 const ComponentInfo* unsupported_layer(const Deployment& deployment) {
   bool reliable = false, ordered = false;
   for (const ComponentInfo* layer : stack_layers(deployment.estimate, deployment.group)) {
@@ -111,6 +112,7 @@ void note_inner_order_at_restart(const Deployment& deployment, Derivation& deriv
   for (const ComponentInfo* layer : stack_layers(deployment.estimate, deployment.group))
     if (is_ordering_layer(layer)) names.emplace_back(layer->name);
   if (names.size() < 2) return;
+
   std::string layers = fmt::format("`{}`", names.front());
   for (std::size_t i = 1; i < names.size(); i++)
     layers += fmt::format("{} `{}`", i + 1 < names.size() ? "," : " and", names[i]);

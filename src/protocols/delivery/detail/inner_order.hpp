@@ -1,4 +1,9 @@
 // A second ordering layer inside an ordering layer.
+//
+// The outer layer passes a DeliveryForgotten inwards if it has carried the envelope of another ordering layer. Under a
+// total order, an author may exchange no message with the receiver that has lost its state. So `sequencer` tells all
+// authors, and `atomic_broadcast` makes the notice from the member's request to rejoin. An inner `fifo` or `per_key`
+// that sends negative acknowledgements needs no notice, and only passes it on.
 #pragma once
 
 #include <utility>
@@ -41,8 +46,8 @@ bool restarts_with_inner_order(const Deployment& deployment);
 /// themselves, and the answer to a NAK would give its message a second place in the total order.
 bool has_reliable_sequencer(const Deployment& deployment);
 
-/// For a reliable layer. It notes that a restart can lose the messages which an inner ordering layer buffers.
-/// The run keeps the note only if a planned restart of the group loses state.
+/// A reliable layer calls this to note that a restart can lose the messages which an inner ordering layer buffers. The
+/// run keeps the note only if a planned restart of the group loses state.
 void note_inner_order_at_restart(const Deployment& deployment, Derivation& derivation);
 
 }  // namespace conclave

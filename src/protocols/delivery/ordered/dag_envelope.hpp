@@ -15,7 +15,7 @@ struct DagEnvelope : RecordOf<DagEnvelope> {
   static constexpr std::string_view kName = "dag_envelope";
   std::uint64_t epoch = 0;
   std::uint64_t sequence = 0;
-  std::uint64_t all_up_to = 0;  ///< the message requires all numbers up to this one
+  std::uint64_t all_up_to = 0;  ///< The message requires all numbers up to this one.
   /// The numbers that the message requires besides those up to `all_up_to`.
   std::vector<std::uint64_t> requires_before;
   RecordPtr body;

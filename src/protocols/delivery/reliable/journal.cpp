@@ -25,6 +25,7 @@ std::vector<Effect> with_waiting_handlers(std::span<const Effect> effects) {
   std::set<std::uint64_t> returning;
   for (const Effect& effect : effects)
     if (const auto* returned = emitted_as<HandlerReturned>(effect)) returning.insert(returned->handler);
+
   std::vector<Effect> kept;
   RecordPtr delivery;
   for (const Effect& effect : effects) {
@@ -131,6 +132,7 @@ void DeliveryJournal::commit(const View& view, const Outbox& step, WorkKey key, 
   std::span<const Effect> effects = step.effects();
   std::vector<Effect> filtered;
   if (std::ranges::any_of(effects, is_of_handler)) effects = filtered = with_waiting_handlers(effects);
+
   bool gives_up = false;
   for (const Effect& effect : effects) {
     if (!is_transactional(effect)) continue;
@@ -142,9 +144,11 @@ void DeliveryJournal::commit(const View& view, const Outbox& step, WorkKey key, 
       out.emit(MessageAtRisk{.message = delivery->message});
     changes_.events.push_back(share(std::move(stored)));
   }
+
   Disk disk(view, out);
   write(disk, key, gives_up);
   out.spend(step.spent());
+
   for (const Effect& effect : effects) {
     const auto* send = std::get_if<Send>(&effect);
     if (send && may_overtake_sync(*send->body))
@@ -160,16 +164,19 @@ void DeliveryJournal::commit(const View& view, const Outbox& step, WorkKey key, 
 void DeliveryJournal::write(Disk& disk, WorkKey key, bool gives_up) {
   const bool needs_sync = std::exchange(recovering_, false) || !changes_.ranges.empty() || !changes_.events.empty();
   if (!needs_sync && changes_.attempted.empty() && changes_.settled.empty() && changes_.released.empty()) return;
+
   changes_.epoch = epoch_;
   const auto transaction = share(std::exchange(changes_, DeliveryTransaction()));
   apply(*transaction);
   disk.write(RecordPtr(transaction));
+
   if (needs_sync) {
     Unsynced waiting{std::exchange(recovered_events_, {}), std::exchange(after_sync_, {}), gives_up};
     waiting.events.insert(waiting.events.end(), transaction->events.begin(), transaction->events.end());
     unsynced_.push_back(std::move(waiting));
     unsynced_give_ups_ += gives_up ? 1 : 0;
   }
+
   compact_if_long(disk);
   if (!needs_sync) return;
   disk.barrier();
@@ -179,13 +186,15 @@ void DeliveryJournal::write(Disk& disk, WorkKey key, bool gives_up) {
 void DeliveryJournal::compact_if_long(Disk& disk) {
   const std::size_t entries = outbox_.size() + inbox_.size() + sets_.size() + handlers_.size() + unsynced_.size();
   if (disk.records() <= entries + kSpareRecords) return;
+
   DeliveryTransaction snapshot;
   snapshot.epoch = epoch_;
   snapshot.ranges = ranges();
   for (const auto& [place, copy] : outbox_) snapshot.accepted.push_back(copy);
   for (const auto& [place, copy] : inbox_) snapshot.held.push_back(copy);
   for (const auto& [number, stored] : handlers_)
-    if (stored->as<StoredEvent>()->traced) snapshot.events.push_back(stored);  // the others follow
+    // The other events follow from `unsynced_`.
+    if (stored->as<StoredEvent>()->traced) snapshot.events.push_back(stored);
   for (const Unsynced& waiting : unsynced_)
     snapshot.events.insert(snapshot.events.end(), waiting.events.begin(), waiting.events.end());
   disk.compact({share(std::move(snapshot))});
@@ -196,6 +205,7 @@ DeliveryJournal::Continuation DeliveryJournal::on_synced(Outbox& out) {
   Unsynced synced = std::move(unsynced_.front());
   unsynced_.pop_front();
   unsynced_give_ups_ -= synced.gives_up ? 1 : 0;
+
   for (const RecordPtr& record : synced.events) {
     const auto* stored = record->as<StoredEvent>();
     stored->traced = true;

@@ -4,6 +4,17 @@
 //
 // A transaction also contains the events that it makes true, such as the delivery of a message. They stand for the
 // application's own writes, and enter the trace when the transaction is durable.
+//
+// The design has these reasons:
+//
+// - Only the reliable layer uses the disk, because a power failure could separate the records of several layers. The
+// ordering layer reports its positions as ranges (positions.hpp), so a snapshot needs no query to another layer.
+// - A restart keeps the epoch, so peers need no new message and see only losses.
+// - A delivery behind a barrier would be lost after a process kill, which keeps the record but not what waits for it.
+// Emitting it again at each recovery would make every checker, including those of users, tell replays from duplicates.
+// - `durable` does not follow from `disk`, because the protocol inside may be the user of the disk.
+//
+// As a cost, a multicast is stored and sent as separate copies.
 #pragma once
 
 #include <cstdint>
@@ -28,7 +39,7 @@ struct StoredCopy {
   AgentId peer = kNobody;
   std::uint64_t sequence = 0;
   std::uint32_t attempts = 0;
-  std::uint32_t answered = 0;  ///< attempts that do not count towards the limit
+  std::uint32_t answered = 0;  ///< The attempts that do not count towards the limit.
   Time submitted{};
   RecordPtr body{};
   static void fields(auto& self, auto& field) {
@@ -55,12 +66,12 @@ struct DeliveryTransaction : RecordOf<DeliveryTransaction> {
   static constexpr std::string_view kName = "delivery_transaction";
   std::uint64_t epoch = 0;
   std::vector<StoredRange> ranges;
-  std::vector<StoredCopy> accepted;   ///< the messages that enter the outbox
-  std::vector<StoredCopy> attempted;  ///< the messages of the outbox that have new counts of attempts
-  std::vector<StoredCopy> settled;    ///< the messages that leave the outbox
-  std::vector<StoredCopy> held;       ///< the messages that enter the inbox, where they wait for their turn
-  std::vector<StoredCopy> released;   ///< the messages that leave the inbox
-  std::vector<RecordPtr> events;      ///< each entry is a StoredEvent
+  std::vector<StoredCopy> accepted;   ///< The messages that enter the outbox.
+  std::vector<StoredCopy> attempted;  ///< The messages of the outbox that have new counts of attempts.
+  std::vector<StoredCopy> settled;    ///< The messages that leave the outbox.
+  std::vector<StoredCopy> held;       ///< The messages that enter the inbox, where they wait for their turn.
+  std::vector<StoredCopy> released;   ///< The messages that leave the inbox.
+  std::vector<RecordPtr> events;      ///< Each entry is a StoredEvent.
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("ranges", self.ranges);
@@ -79,7 +90,7 @@ class DeliveryJournal {
   using StoredCopies = std::map<std::pair<AgentId, std::uint64_t>, StoredCopy>;
   /// What may happen once a transaction is durable.
   struct Continuation {
-    std::vector<StoredRange> sendable;  ///< the messages of the outbox that may be sent
+    std::vector<StoredRange> sendable;  ///< The messages of the outbox that may be sent.
     /// The messages for the protocol inside, each with its sender.
     std::vector<std::pair<AgentId, RecordPtr>> deliveries;
   };
@@ -89,7 +100,7 @@ class DeliveryJournal {
 
   /// Replays the records that earlier processes left. If there are none, a new epoch begins at `start`.
   void recover(std::span<const RecordPtr> records, std::uint64_t start);
-  /// These four give the state after the last commit.
+  /// These four functions give the state after the last commit.
   std::uint64_t epoch() const { return epoch_; }
   const StoredCopies& outbox() const { return outbox_; }
   const StoredCopies& inbox() const { return inbox_; }
@@ -137,10 +148,10 @@ class DeliveryJournal {
   std::map<std::uint64_t, RecordPtr> handlers_;
   DeliveryTransaction changes_;
   Continuation after_sync_;
-  std::vector<RecordPtr> recovered_events_;  ///< the events from the disk that the trace does not show yet
-  bool recovering_ = false;                  ///< the recovered records may not be durable, so they need a sync
-  std::deque<Unsynced> unsynced_;            ///< there is one entry for each requested sync, oldest first
-  std::uint64_t unsynced_give_ups_ = 0;      ///< the number of entries in `unsynced_` that give a message up
+  std::vector<RecordPtr> recovered_events_;  ///< The events from the disk that the trace does not show yet.
+  bool recovering_ = false;                  ///< The recovered records may not be durable, so they need a sync.
+  std::deque<Unsynced> unsynced_;            ///< There is one entry for each requested sync, oldest first.
+  std::uint64_t unsynced_give_ups_ = 0;      ///< The number of entries in `unsynced_` that give a message up.
 };
 
 }  // namespace conclave

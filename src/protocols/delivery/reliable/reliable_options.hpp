@@ -156,7 +156,7 @@ class InitialCredit {
 
  private:
   std::uint32_t own_;
-  std::vector<std::pair<AgentRange, std::uint32_t>> others_;  ///< the groups whose credit differs
+  std::vector<std::pair<AgentRange, std::uint32_t>> others_;  ///< The groups whose credit differs.
 };
 
 }  // namespace conclave
