@@ -148,8 +148,10 @@ void OrderChecker::on_received(const Event& event, const MessageName& message) {
 
   LastMessages::Last& last = last_[index(event.agent)].of({message.author, *lane, gaps_.first_life(message)});
   compared_ += last.number > 0;
-  if (std::tie(message.life, message.number) > std::tie(last.life, last.number))
-    return void(last = {message.life, message.number, event.time, event.number});
+  if (std::tie(message.life, message.number) > std::tie(last.life, last.number)) {
+    last = {message.life, message.number, event.time, event.number};
+    return;
+  }
 
   Subject both = about(event, message);
   both.events.insert(both.events.begin(), place_of(last.at, event.agent, last.event));

@@ -164,13 +164,16 @@ DeliveryCauses::MissingCopies DeliveryCauses::missing_copies(Time end) const {
     if (copy.state != WorkState::open) return;
     const bool lost = lost_by_owner(copy, timeline, end).has_value();
     if (copy.started == kNever) {
-      (lost ? missing.offered_while_down : missing.not_submitted) += copy.count;
+      std::uint64_t& unsubmitted = lost ? missing.offered_while_down : missing.not_submitted;
+      unsubmitted += copy.count;
     } else if (timeline.down(copy.peer, end)) {
       missing.receiver_down++;
     } else if (lost || timeline.down(copy.owner, end)) {
       missing.sender_failed++;
+    } else if (is_cut_off(copy.owner, copy.peer, end)) {
+      missing.cut_off++;
     } else {
-      (is_cut_off(copy.owner, copy.peer, end) ? missing.cut_off : missing.others)++;
+      missing.others++;
     }
   });
   return missing;

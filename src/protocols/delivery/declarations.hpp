@@ -104,7 +104,11 @@ class Declarations {
     if (notice.state == "delivered") return;
     const Lane to{notice.to, lane};
     if (policy_ != AfterDeadLetter::skip) return discard(to, number, number + 1, timer, out);
-    notice.attempts > 0 ? say(to, number, number + 1, out) : say_later(to, number, number + 1, timer, out);
+    if (notice.attempts > 0) {
+      say(to, number, number + 1, out);
+    } else {
+      say_later(to, number, number + 1, timer, out);
+    }
   }
   /// Handles a notice about a declaration, and schedules it again if it was given up. Returns false for other notices.
   bool hear(const DeliveryNotice& notice, TimerKey timer, Outbox& out) {
