@@ -32,7 +32,8 @@ struct ParamType<AbsenceLength> {
     Value* mean = value.is_map() ? value.find("mean") : &value;
     Diagnostics reported_below;
     const bool is_zero = mean && ParamType<Duration>::read(*mean, reported_below) == Duration::zero();
-    if (is_zero) mean->text = "1s";  // the other keys must still be valid
+    if (is_zero) mean->text = "1s";  // The other keys must still be valid.
+
     const std::optional<RandomDuration> random = Random::read(value, diagnostics);
     if (!random) return std::nullopt;
     return is_zero ? AbsenceLength() : AbsenceLength{random};
@@ -52,7 +53,7 @@ struct Absences {
   RandomDuration up;
   RandomDuration down;
   Stream draws;
-  Time returned;  ///< the end of the previous absence
+  Time returned;  ///< The end of the previous absence.
   Time until;
   std::uint64_t periods = 0;
 

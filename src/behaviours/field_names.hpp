@@ -17,13 +17,14 @@
 
 namespace conclave {
 
-/// Also those of the structures within a record. It appends an element to each list in order to see them.
+/// Collects the names of a record's fields, including those of the structures within it. It appends an element to each
+/// list in order to see that element's fields.
 class NestedFieldNames final : public codec::FieldVisitor {
  public:
   NestedFieldNames(std::vector<std::string>& names, int depth) : names_(names), depth_(depth) {}
 
   void visit(std::string_view name, void* field, const codec::FieldType& type) override {
-    constexpr int kDepthMax = 6;  // a structure can contain a list of itself
+    constexpr int kDepthMax = 6;  // A structure can contain a list of itself.
     if (type.signature || depth_ > kDepthMax) return;
     if (!name.empty()) names_.emplace_back(name);
     NestedFieldNames inner(names_, depth_ + 1);
@@ -45,6 +46,7 @@ inline bool check_field_name(const std::string& name, std::string_view option, s
     type.show(*type.make(nullptr), collector);
   }
   if (std::ranges::find(known, name) != known.end()) return true;
+
   const std::string near = nearest(name, known);
   diagnostics.warn("unknown_name",
                    fmt::format("{} changes nothing, because no message has a field `{}`{}", subject, name,
@@ -53,13 +55,15 @@ inline bool check_field_name(const std::string& name, std::string_view option, s
   return false;
 }
 
-/// The messages of Maelstrom nodes and of protocols in Python can hold JSON, whose keys are known only during the run.
+/// Checks each name, unless a protocol's messages can hold JSON, whose keys are known only during the run. That applies
+/// to Maelstrom nodes and to protocols in Python.
 inline void check_field_names(std::span<const std::string> names, std::string_view behaviour, const Roster& roster,
                               Diagnostics& diagnostics) {
   for (const Group& group : roster.groups()) {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol);
     if (!protocol || protocol->family == "maelstrom" || !protocol->source.empty()) return;
   }
+
   for (const std::string& name : names)
     check_field_name(name, fmt::format("faults.{}.fields", behaviour),
                      fmt::format("an entry of the `fields` of `{}`", behaviour), diagnostics);

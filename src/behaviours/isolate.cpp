@@ -71,14 +71,17 @@ class Isolate final : public Behaviour {
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {
     const std::optional<Outgoing> message = outgoing(view, wanted);
     if (!message || direction_ == IsolatedDirection::incoming || !acts(view)) return out.put(wanted);
+
     std::vector<AgentId> kept;
     each_receiver(view, wanted, [&](AgentId to) {
       if (!drops(view, to, *message->body)) kept.push_back(to);
     });
     if (kept.size() == message->count) return out.put(wanted);
+
     inject(out, effect_text(FaultEffect::cut_off), message->body->type->name, message->peer,
            message->count - kept.size());
     if (!kept.empty()) out.multicast(std::move(kept), message->body);
+
     // The sender of a transfer learns of its failure, as it does when a link is cut.
     if (const auto* transfer = std::get_if<Transfer>(&wanted)) {
       if (failed_.empty()) out.set_timer(timer(0), failure_delay_);
@@ -108,8 +111,8 @@ class Isolate final : public Behaviour {
 
   const IsolatedDirection direction_;
   const Duration failure_delay_;
-  std::vector<AgentRange> peers_;  ///< empty for all
-  std::vector<WorkKey> failed_;    ///< dropped transfers that are yet to be reported
+  std::vector<AgentRange> peers_;  ///< The list is empty if the agent is cut off from all peers.
+  std::vector<WorkKey> failed_;    ///< The dropped transfers that are yet to be reported.
 };
 
 const bool registered = BehaviourCatalog::add<Isolate>(

@@ -13,7 +13,7 @@
 
 namespace conclave {
 
-/// Agents by the names that people call them by, in the order written. Reports those that do not exist.
+/// Resolves names such as `replica[2]`, in their order. With `diagnostics`, it reports the agents that do not exist.
 inline std::vector<AgentId> named_agents(const std::vector<std::string>& names, const Roster& roster,
                                          Diagnostics* diagnostics = nullptr, const Value* written = nullptr) {
   std::vector<AgentId> found;

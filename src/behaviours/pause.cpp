@@ -1,5 +1,5 @@
-// Pause: stands still for a while, as a process that is stopped or a machine that swaps. What comes meanwhile waits,
-// and is handled in order when it goes on; nothing is lost, but every promise about time may be broken.
+// Pause: the agent stops for a while, like a suspended process or a machine that swaps. Its inputs wait, and are
+// handled in order when it resumes. Nothing is lost, but any assumption about time may be violated.
 
 #include "host/stop.hpp"
 

@@ -1,9 +1,8 @@
-// What is told of messages and their delivery: the vocabulary shared by delivery layers, what runs inside them, their
-// checkers and their outcome.
+// The events about messages and their delivery. Delivery layers, the protocols inside them, their checkers and their
+// outcome share them.
 //
-// Two names of a message must be told apart. The true one is given by who wrote it, inside of all layers, and is what
-// checkers go by. The one that a layer gives it (epoch and sequence number) is what the layer goes by, and may be
-// wrong: that is what is being checked.
+// A message has two names. Its author gives it the true name, inside all layers, and checkers use that. A layer gives
+// it an epoch and a sequence number for its own use. That second name may be wrong, which is what the checkers test.
 #pragma once
 
 #include <algorithm>
@@ -19,8 +18,8 @@
 
 namespace conclave {
 
-/// The true name of a message. An author that has lost its memory numbers from 1 again, in another life: the time of
-/// its start in nanoseconds.
+/// The true name of a message. An author that has lost its state numbers from 1 again, in a new incarnation. `life` is
+/// the time at which that incarnation started, in nanoseconds.
 struct MessageName {
   AgentId author = kNobody;
   std::uint64_t life = 0;
@@ -49,7 +48,7 @@ struct Addressees {
     if (to.as_list()) return {kNobody, 0, *to.as_list()};
     return {to.as_range().first, to.as_range().count, {}};
   }
-  /// Calls visit(receiver) for each but the author, in ascending order.
+  /// Calls visit(receiver) for each receiver except the author, in ascending order.
   template <class Visit>
   void each(AgentId author, Visit&& visit) const {
     if (list.empty()) {
@@ -86,7 +85,7 @@ struct MessageSubmitted : RecordOf<MessageSubmitted> {
   }
 };
 
-/// The layers have handed a message over to whom it was for.
+/// The layers have delivered a message to its receiver.
 struct MessageReceived : RecordOf<MessageReceived> {
   static constexpr std::string_view kName = "message_received";
   static constexpr bool kDecision = true;
@@ -98,7 +97,7 @@ struct MessageReceived : RecordOf<MessageReceived> {
   }
 };
 
-/// The author has been told what became of the copy for one receiver: what it believes from now on.
+/// The author has been notified of the outcome of the copy for one receiver.
 struct MessageSettled : RecordOf<MessageSettled> {
   static constexpr std::string_view kName = "message_settled";
   std::uint64_t life = 0;
@@ -117,7 +116,7 @@ struct MessageSettled : RecordOf<MessageSettled> {
   }
 };
 
-/// The author has asked what has become of the copy for one receiver, and this is the answer.
+/// The author has queried the state of the copy for one receiver, and this is the answer.
 struct MessageAsked : RecordOf<MessageAsked> {
   static constexpr std::string_view kName = "message_asked";
   std::uint64_t life = 0;
@@ -134,7 +133,7 @@ struct MessageAsked : RecordOf<MessageAsked> {
   }
 };
 
-/// A layer sends a message once more.
+/// A layer retransmits a message.
 struct Retransmitted : RecordOf<Retransmitted> {
   static constexpr std::string_view kName = "retransmitted";
   std::uint64_t token = 0;  ///< the copy's token in the layer's ledger
@@ -166,7 +165,7 @@ struct DeadLettered : RecordOf<DeadLettered> {
   }
 };
 
-/// A message came that does not follow the numbering of its sender.
+/// A message has arrived that contradicts the numbering of its sender.
 struct SequenceViolation : RecordOf<SequenceViolation> {
   static constexpr std::string_view kName = "sequence_violation";
   std::string kind;  ///< the kind is `duplicate`, `regression`, `stale_epoch`, `equivocation` or `beyond_window`
@@ -183,7 +182,7 @@ struct SequenceViolation : RecordOf<SequenceViolation> {
   }
 };
 
-/// A layer does not take part in something, and says why.
+/// A layer rejects a message, and gives the reason.
 struct DeliveryRefused : RecordOf<DeliveryRefused> {
   static constexpr std::string_view kName = "delivery_refused";
   AgentId from = kNobody;
@@ -196,7 +195,7 @@ struct DeliveryRefused : RecordOf<DeliveryRefused> {
   }
 };
 
-/// A buffer of a layer is fuller than it ever was.
+/// A buffer of a layer has reached a new high-water mark.
 struct BufferLevel : RecordOf<BufferLevel> {
   static constexpr std::string_view kName = "buffer_level";
   std::string buffer;
@@ -211,7 +210,7 @@ struct BufferLevel : RecordOf<BufferLevel> {
   }
 };
 
-/// A message came before its turn and waits for it.
+/// A message has arrived out of order, and is buffered until its turn.
 struct MessageHeld : RecordOf<MessageHeld> {
   static constexpr std::string_view kName = "message_held";
   AgentId from = kNobody;
@@ -228,7 +227,7 @@ struct MessageHeld : RecordOf<MessageHeld> {
   }
 };
 
-/// Messages that waited have had their turn.
+/// Buffered messages have been released in order.
 struct MessagesDrained : RecordOf<MessagesDrained> {
   static constexpr std::string_view kName = "messages_drained";
   AgentId from = kNobody;
@@ -249,7 +248,7 @@ struct MessagesDrained : RecordOf<MessagesDrained> {
   }
 };
 
-/// Numbers that will never come are passed over.
+/// An ordering layer skips numbers that will never arrive.
 struct GapSkipped : RecordOf<GapSkipped> {
   static constexpr std::string_view kName = "gap_skipped";
   AgentId from = kNobody;

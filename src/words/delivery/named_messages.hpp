@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// A message that carries a label, and is what protocols of this family are made of.
+/// A message of the protocol `traffic`. It carries its own name and its ordering constraints.
 struct TrafficItem : RecordOf<TrafficItem> {
   static constexpr std::string_view kName = "traffic_item";
   std::uint64_t life = 0;

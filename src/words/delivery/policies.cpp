@@ -45,6 +45,7 @@ DeliveryPolicy DeliveryPolicy::of(const NetworkEstimate& estimate, const Group& 
     policy.order = resumable_order(layer->name);
     policy.after_dead_letter = option_in<AfterDeadLetter>(options, "after_dead_letter").value_or(AfterDeadLetter::skip);
   }
+
   const ComponentInfo* reliable = layer_with(estimate, group, StackRole::reliability);
   const Value* options = reliable ? estimate.options(group.name, reliable->name) : nullptr;
   policy.deduplicates = reliable && !reliable->traits.delivery.delivers_duplicates;
@@ -58,10 +59,12 @@ DeliveryPolicy DeliveryPolicy::of(const NetworkEstimate& estimate, const Group& 
 std::string durable_guarantees(const Roster& roster, const NetworkEstimate& estimate) {
   const auto is_durable = [&](const Group& group) { return DeliveryPolicy::of(estimate, group).durable; };
   if (std::ranges::none_of(roster.groups(), is_durable)) return {};
+
   std::string clauses;
   for (const Group& group : roster.groups()) {
     const DeliveryPolicy policy = DeliveryPolicy::of(estimate, group);
     if (!policy.durable) clauses += risk_of_volatile_group(roster, estimate, group);
+
     // The guarantee follows from the options of the receiver.
     if (!policy.durable || !may_receive_messages(roster, estimate, group)) continue;
     clauses += fmt::format("; across restarts, `{}` {}", group.name, guarantee_across_restarts(policy));

@@ -46,7 +46,7 @@ struct DeliveryPolicy {
   RecordAt record = RecordAt::with_step;
   /// The order of a layer `fifo`, `per_key` or `dag`. Other layers count as none.
   DeliveryOrder order = DeliveryOrder::none;
-  bool labelled = false;  ///< the protocol's messages name their dependencies
+  bool labelled = false;  ///< The protocol's messages name their dependencies.
   AfterDeadLetter after_dead_letter = AfterDeadLetter::skip;
 
   static DeliveryPolicy of(const NetworkEstimate& estimate, const Group& group);
@@ -61,7 +61,8 @@ struct DeliveryPolicy {
 /// The order that a layer keeps, if that layer can store its positions and wait for a dead letter; otherwise none.
 DeliveryOrder resumable_order(std::string_view layer);
 
-/// For the end of a verdict: one clause with the guarantee of each durable group. Empty if there is no such group.
+/// Returns one clause with the guarantee of each durable group, for the end of a verdict. The text is empty if there is
+/// no such group.
 std::string durable_guarantees(const Roster& roster, const NetworkEstimate& estimate);
 
 }  // namespace conclave

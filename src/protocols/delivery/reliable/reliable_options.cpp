@@ -32,8 +32,10 @@ Duration receipt_sync_time(const Deployment& deployment) {
 void derive_exact_schedule(ReliableOptions& options, const Derivation& derivation) {
   const auto given = [&derivation](std::string_view option) { return derivation.given(option); };
   if (!states_schedule(options, given)) return;
+
   if (!given("jitter")) options.jitter = BackoffJitter::none;
   if (!given("congestion_control") && !given("pace") && !given("window_bytes")) options.congestion_control = false;
+
   if (!given("factor")) return;
   // Liveness bounds are multiples of `cap`, so it is no longer than the schedule needs. A run that reaches one of these
   // limits has the note `altered_schedule`.
@@ -56,11 +58,13 @@ void derive_attempts(ReliableOptions& options, const Derivation& derivation) {
 void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Duration syncs, Derivation& derivation) {
   const bool timeout_given = derivation.given("timeout");
   if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;
+
   const Duration loaded = repeated(estimate.round_trip_behind(kQueuedMessages) + syncs, 2) + estimate.path().repair();
   const Duration initial = std::max(loaded, repeated(estimate.round_trip_after_fan_in() + syncs, 2));
   const bool fixed = options.timer == RetryTimer::fixed;
   if (!fixed) {
-    derivation.at_least("timeout", options.timeout, initial);  // a short one is corrected by the first measurement
+    // The first measurement corrects a timeout that is too short.
+    derivation.at_least("timeout", options.timeout, initial);
   } else if (options.jitter == BackoffJitter::equal) {
     derivation.at_least(
         "timeout", options.timeout, initial, repeated(estimate.round_trip(), 2),
@@ -82,11 +86,13 @@ void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Du
                             ? "an acknowledgement takes that long, so every message is retransmitted"
                             : "an acknowledgement takes that long, so messages are retransmitted until one arrives");
   }
+
   // Flows share a link, so no message of a fan-in of bursts arrives before the others. The first measurement corrects
   // this timeout, and it must not raise `cap`, which also bounds the recovery from loss.
   const Duration bursts = repeated(estimate.round_trip_after_fan_in(estimate.burst()), 2);
   if (!fixed && estimate.burst() > 1)
     derivation.at_least("timeout", options.timeout, std::min({bursts, options.cap, kBurstTimeoutMax}));
+
   if (options.deadline)
     derivation.at_least("deadline", *options.deadline, Duration::zero(), estimate.round_trip(),
                         "an acknowledgement takes that long, so messages expire although they arrive");
@@ -97,6 +103,7 @@ void derive_window_bytes(ReliableOptions& options, const LayerEstimate& estimate
   __extension__ using Wide = unsigned __int128;
   constexpr std::uint64_t kMebibyte = 1u << 20;
   constexpr std::uint64_t kMebibytesMax = 1u << 20;
+
   const auto round_trip_ns = static_cast<std::uint64_t>(estimate.path().round_trip().count());
   const Wide in_transit = Wide{estimate.path().senders.bandwidth.bits_per_second} * round_trip_ns / 8 / 1'000'000'000;
   const Wide wanted = 2 * in_transit + Wide{kQueuedMessages} * estimate.message_bytes();

@@ -20,7 +20,7 @@
 namespace conclave {
 namespace {
 
-/// The name under which checkers know the message inside these envelopes; nothing if it has none.
+/// Returns the name under which checkers know the message inside these envelopes, if it has one.
 std::optional<MessageName> true_name(AgentId author, const Record& envelope) {
   for (const Record* message = &envelope; message; message = message->enclosed()) {
     if (const auto* item = message->as<TrafficItem>()) return MessageName{author, item->life, item->number};
@@ -53,12 +53,14 @@ void ReliableLayer::on_work(const View& view, const WorkFinished&, Outbox& out) 
   if (!journal_) return;
   const View inner = without_disk(view);
   const DeliveryJournal::Continuation next = journal_->on_synced(out);
+
   for (const StoredRange& range : next.sendable) {
     Outgoing& stream = outgoing_to(range.peer);
     stream.pending.note_stored(range.below);
     send_untried(inner, range.peer, stream, range.below - range.first, step_);
   }
   for (const auto& [from, body] : next.deliveries) forward(inner, Message{from, body}, step_);
+
   settle(inner, kNobody, step_);
   commit(view, out);
 }
@@ -69,6 +71,7 @@ void ReliableLayer::store_message(AgentId to, std::uint64_t sequence, const Pend
   journal_->changes().accepted.push_back(
       {.peer = to, .sequence = sequence, .submitted = pending.submitted, .body = pending.body()});
   journal_->after_sync().sendable.push_back(number);
+
   const std::optional<MessageName> message = true_name(kNobody, *pending.body());
   if (!message) return;
   MessageAccepted accepted;
@@ -85,7 +88,7 @@ void ReliableLayer::store_floor(AgentId from, Incoming& incoming, std::uint64_t 
   journal_->changes().ranges.push_back({StoredSet::received, from, 0, incoming.epoch, 1, floor});
 }
 
-/// hand_over() for a durable layer.
+/// Does the work of hand_over() for a durable layer.
 bool ReliableLayer::hand_over_durably(const View& view, const Place& place, const RecordPtr& body, Outbox& out) {
   const auto [from, sequence] = place;
   // An ordering layer must record its position first, so it defers the delivery itself.
@@ -96,6 +99,7 @@ bool ReliableLayer::hand_over_durably(const View& view, const Place& place, cons
     forward(view, Message{from, body}, out);
   }
   if (std::exchange(declined_, false)) return false;
+
   const std::uint64_t epoch = incoming_.find(index(from))->epoch;
   journal_->changes().ranges.push_back({StoredSet::received, from, 0, epoch, sequence, sequence + 1});
   if (held_.contains(place)) journal_->changes().held.push_back({.peer = from, .sequence = sequence, .body = body});
@@ -108,6 +112,7 @@ bool ReliableLayer::store_for_order(AgentId self, const RecordPtr& body, Outbox&
     journal_->changes().ranges.push_back(position->range);
     return true;
   }
+
   const auto* deferred = body->as<DeliveryDeferred>();
   if (!deferred) return false;
   report_risk(deferred->from, *deferred->message, out);
@@ -124,12 +129,14 @@ void ReliableLayer::recover(const View& view, std::span<const RecordPtr> records
   // A receiver that acknowledges early may have forgotten messages. Its senders must then tell it where to continue.
   life_ = policy.acknowledge == AcknowledgeAt::before_sync ? start : epoch_;
   if (!records.empty()) restarted_ = view.now;
+
   const std::vector<StoredRange> ranges = journal_->ranges();
   for (const StoredRange& range : ranges) {
     if (range.set == StoredSet::submitted) restore_outbox(range);
     if (range.set == StoredSet::received) restore_receipts(range);
     if (range.set == StoredSet::dead) dead_letters_->add(range);
   }
+
   if (policy.order != DeliveryOrder::none) {
     DeliveryResumed resumed;
     resumed.epoch = epoch_;
@@ -139,12 +146,14 @@ void ReliableLayer::recover(const View& view, std::span<const RecordPtr> records
     greet_order(view, out);
   }
   forward(view, Start{}, out);
+
   for (const RecordPtr& started : journal_->unfinished_handlers()) {
     const RecordPtr& delivery = started->as<HandlerStarted>()->delivery;
     if (delivery && policy.record == RecordAt::after_step) out.put(Emit{delivery});
     forward(view, Message{view.self, started}, out);
   }
   for (const auto& [place, copy] : journal_->inbox()) hand_over(view, place, copy.body, out);
+
   // The ordering layer may have lost declarations that it had not sent yet, so it declares all gaps again.
   for (const StoredRange& range : ranges)
     if (ordered_ && range.set == StoredSet::submitted)
@@ -159,6 +168,7 @@ void ReliableLayer::restore_outbox(const StoredRange& submitted) {
   const auto oldest = outbox.lower_bound({to, 0});
   const bool any = oldest != outbox.end() && oldest->second.peer == to;
   const std::uint64_t first = any ? oldest->second.sequence : submitted.below;
+
   Outgoing& stream = outgoing_to(to);
   stream.pending.restore(first, submitted.below);
   for (std::uint64_t sequence = first; sequence < submitted.below; sequence++) {
@@ -167,6 +177,7 @@ void ReliableLayer::restore_outbox(const StoredRange& submitted) {
       stream.pending.restore_ended();
       continue;
     }
+
     const RecordPtr& body = stored->second.body;
     stream.pending.submit({body, options_.congestion_control ? departures_.size_of(*body) : 0});
     Pending& pending = stream.pending[sequence];
@@ -177,6 +188,7 @@ void ReliableLayer::restore_outbox(const StoredRange& submitted) {
     accepted_++;
     if (options_.deadline) await(to, stream, sequence, pending.submitted + *options_.deadline);
   }
+
   journal_->after_sync().sendable.push_back({StoredSet::submitted, to, 0, epoch_, first, submitted.below});
 }
 

@@ -18,7 +18,7 @@ constexpr std::size_t kBundlesUnderWayMax = 64;
 
 }  // namespace
 
-/// Large enough that the leader needs 10% of its time to order the bundles of authors with saturated links.
+/// Returns a size so large that the leader needs 10% of its time to order the bundles of authors with saturated links.
 std::uint64_t AtomicBroadcast::full_bundle_bytes(const Options& options, const Deployment& deployment) {
   const AgentRange members = deployment.group.agents;
   const std::uint32_t others = std::max(members.count - 1, 1u);
@@ -54,6 +54,7 @@ void AtomicBroadcast::submit(const View& view, Outbox& out) {
   Bundle bundle;
   bundle.author = view.self;
   bundle.number = ++number_;
+
   const std::uint64_t limit = batch_bytes_ / std::max(view.peers.count - 1, 1u);
   std::uint64_t bytes = 0;
   for (; !written_.empty() && bytes < full_bytes_; written_.pop_front()) {
@@ -62,10 +63,12 @@ void AtomicBroadcast::submit(const View& view, Outbox& out) {
     bundle.messages.push_back(std::move(written_.front().message));
   }
   written_bytes_ -= bytes;
+
   const BundlePtr shared = share(std::move(bundle));
   log_.store(shared);
   receipts_.sent(shared);
   out.broadcast(view.peers, shared);
+
   asked_.push_back(view.crypto.sign(ClientRequest{.client = view.self, .number = number_}));
   out.emit(RequestIssued{.request = number_, .digest = asked_.back()->digest()});
   request_due_ = true;

@@ -66,14 +66,16 @@ std::vector<BundleName> BundleLog::isolated_gaps() const {
 }
 
 void BundleLog::deliver(const OrderedBundle& ordered) {
-  CONCLAVE_ASSERT(ordered.index > delivered_);  // the total order is that of the indices
+  CONCLAVE_ASSERT(ordered.index > delivered_);  // The total order is that of the indices.
   const BundleName name = ordered.bundle->name();
   // The replicas never execute a request after a later one of the same author.
   stored_.erase(stored_.lower_bound({name.author, 0}), stored_.upper_bound(name));
   latest_[name.author] = name.number;
   delivered_ = ordered.index;
+
   history_.push_back(ordered);
   history_by_author_[name.author].push_back(ordered.bundle);
+
   if (history_.size() <= history_max_) return;
   floor_ = history_.front().index;
   history_by_author_[history_.front().bundle->author].pop_front();

@@ -14,11 +14,13 @@ namespace {
 /// stable.
 Duration time_in_spare_capacity(const PathEstimate& path) {
   constexpr std::uint64_t kMessageHeaderBytes = 64;
-  constexpr std::int64_t kPercentMax = 600;  // of used to unused capacity
+  constexpr std::int64_t kPercentMax = 600;  // The limit on the ratio of used to unused capacity.
+
   const AgentsEstimate& members = path.senders;
   const std::uint64_t others = members.count - 1;
   const Duration used = members.transmission(others * (members.payload_bytes + kMessageHeaderBytes));
   if (used >= members.every) return Duration::zero();
+
   const auto percent = static_cast<std::uint64_t>(std::min<double>(
       kPercentMax, 100 * static_cast<double>(used.count()) / static_cast<double>((members.every - used).count())));
   return repeated(members.transmission(others * (kEntryBytes + kEntryReplyBytes + 2 * path.header_bytes)), percent) /
@@ -73,15 +75,17 @@ void AtomicBroadcast::check(const Options& options, const Deployment&, const Val
 }
 
 void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Derivation& derivation) {
-  constexpr std::uint64_t kOverheadBytes = 600;  // of a bundle, its log entry and their acknowledgements
+  constexpr std::uint64_t kOverheadBytes = 600;  // The overhead of a bundle, its log entry and their acknowledgements.
   const AgentRange members = deployment.group.agents;
   const PathEstimate path = deployment.estimate.unheld().between(members, members);
+
   // A heartbeat may queue behind one bundle of every member.
   const std::uint64_t bytes = path.senders.payload_bytes + kOverheadBytes;
   const Duration loaded = path.all_to_all({.bytes = bytes, .signatures = 1}) + path.message();
   const Duration before = options.election_timeout;
   derivation.at_least("election_timeout", options.election_timeout, repeated(loaded, 4), path.round_trip(),
                       "a vote takes that long, so elections time out before they can be won");
+
   // Ordering bundles of a third of the timeout gets half of the spare capacity. Heartbeats and reports get a quarter.
   const Duration spare = time_in_spare_capacity(path);
   derivation.at_least("election_timeout", options.election_timeout, repeated(spare, std::uint64_t{6} * members.count));
@@ -90,12 +94,14 @@ void AtomicBroadcast::derive(Options& options, const Deployment& deployment, Der
   if (options.heartbeat > plain_heartbeat ||
       (derivation.given("heartbeat") && options.heartbeat >= options.election_timeout / 2))
     derivation.at_least("election_timeout", options.election_timeout, repeated(options.heartbeat, 4));
+
   if (options.election_timeout > before) {
     derivation.at_least("heartbeat", options.heartbeat, options.election_timeout / 10);
     derivation.at_least("retry", options.retry, repeated(options.election_timeout, 2));
   }
   if (!derivation.given("heartbeat") && options.heartbeat >= options.election_timeout)
     options.heartbeat = std::max(Duration(1), options.election_timeout / 2);
+
   derivation.at_least("retry", options.retry, Duration::zero(), repeated(path.round_trip(), 2),
                       "ordering a request takes that long, so each one is repeated");
 }

@@ -28,21 +28,24 @@ std::unique_ptr<Protocol> AtomicBroadcast::make_replica(const Options& options, 
   written.set("election_timeout", ParamType<Duration>::write(options.election_timeout));
   written.set("election_spread", ParamType<Duration>::write(options.election_timeout));
   written.set("heartbeat", ParamType<Duration>::write(options.heartbeat));
-  written.set("pre_vote", Value::scalar("true"));  // a member that returns from a partition does not depose the leader
+  written.set("pre_vote", Value::scalar("true"));  // A member that returns from a partition must not depose the leader.
+
   Diagnostics none;
   auto raft = ProtocolCatalog::configure(ProtocolCatalog::built_in_name("raft"), written, none);
   std::vector<std::string> warned_by_derive;
-  Derivation(deployment, "atomic_broadcast", warned_by_derive).apply("raft", raft);  // options that the layer hides
+  // It derives the options that the layer hides.
+  Derivation(deployment, "atomic_broadcast", warned_by_derive).apply("raft", raft);
   return raft.make(deployment);
 }
 
 /// Gives the replica an input and carries out its effects. Its decisions are delivered by settle().
 void AtomicBroadcast::consult(const View& view, const Input& input, Outbox& out) {
   Outbox wanted;
-  View without_disk = view;  // the disk belongs to the protocol inside
+  View without_disk = view;  // The disk belongs to the protocol inside.
   without_disk.disk = nullptr;
   replica_->step(without_disk, input, wanted);
   out.spend(wanted.spent());
+
   const auto* message = std::get_if<Message>(&input);
   const bool request = message && message->body->as<ClientRequest>();
   for (const Effect& effect : wanted.effects()) {
@@ -90,12 +93,15 @@ void AtomicBroadcast::on_replica_send(const View& view, const Send& send, bool a
     if (answers_request) reply->client == view.self ? on_reply(*reply, out) : out.put(send);
     return;
   }
+
   if (const auto* reply = send.body->as<RaftAppendEntriesReply>(); reply && reply->success && rejoining_)
     rejoining_->matched = std::max(rejoining_->matched, reply->match);
+
   const auto* append = send.body->as<RaftAppendEntries>();
   const bool periodic = append ? append->entries.empty() || append->previous_index < committed_
                                : send.body->as<RaftRequestVote>() != nullptr;
   if (!periodic) return out.put(send);
+
   std::vector<AgentId> receivers;
   send.to.each(view.self, [&](AgentId to, std::uint32_t) {
     if (admits_periodic(view, to)) receivers.push_back(to);
@@ -114,10 +120,12 @@ void AtomicBroadcast::on_consensus(const View& view, const Message& message, Out
   const auto* append = message.body->as<RaftAppendEntries>();
   if (append) note_committed(message.from, append->commit);
   if (!append && requester_of(*message.body) == kNobody) return to_replica(view, message.from, message.body, out);
+
   if (rejoining_ && !rejoining_->terms.complete && append) {
     if (leader_ != message.from) follow(message.from);
     return;
   }
+
   if (!blocked_.contains(message.from)) {
     if (missing_in(*message.body).empty()) return to_replica(view, message.from, message.body, out);
     out.set_timer(timer(kBlocked, index(message.from)), fetch_after_);
@@ -176,6 +184,7 @@ void AtomicBroadcast::unblock(const View& view, Outbox& out) {
       entry = blocked_.erase(entry);
       continue;
     }
+
     if (blocked.messages.size() < before) {
       blocked.requested = false;
       blocked.since = view.now;
@@ -189,11 +198,13 @@ void AtomicBroadcast::unblock(const View& view, Outbox& out) {
 void AtomicBroadcast::on_blocked_timer(const View& view, AgentId sender, Outbox& out) {
   const auto blocked = blocked_.find(sender);
   if (blocked == blocked_.end()) return;
+
   BundleRequest request;
   for (const RecordPtr& message : blocked->second.messages)
     for (const BundleName& name : missing_in(*message))
       if (!is_expected(view, name, blocked->second.since)) request.names.push_back(name);
   if (request.names.empty()) return out.set_timer(timer(kBlocked, index(sender)), fetch_after_);
+
   std::sort(request.names.begin(), request.names.end());
   request.names.erase(std::unique(request.names.begin(), request.names.end()), request.names.end());
   if (std::exchange(blocked->second.requested, true)) {

@@ -47,6 +47,7 @@ void Receipts::transmitted(const DeliveryNotice& notice, const Bundle& bundle) {
     notices_.insert(notices_.end(), early_.begin(), early_.end());
     early_.clear();
   }
+
   const auto copy = open_.find({notice.to, bundle.number});
   if (copy == open_.end()) return;
   copy->second.attempts = notice.attempts;
@@ -73,6 +74,7 @@ Receipts::Copies::iterator Receipts::end(Copies::iterator copy, std::string_view
   const AgentId receiver = copy->first.first;
   const bool early = state == kDelivered && !confirms_;
   if (early && early_.size() >= kEarlyConfirmationsMax) return open_.erase(copy);
+
   for (const BundledMessage& message : copy->second.bundle->messages) {
     if (!message.to.contains(receiver)) continue;
     DeliveryNotice notice;

@@ -122,10 +122,12 @@ void AtomicBroadcast::on_catch_up_timer(const View& view, Outbox& out) {
   }
 }
 
-/// Asks the authors, and then the members after them, in case an author is down. False if the history is needed.
+/// Asks the authors, and then the members after them, in case an author is down. Returns false if the history is
+/// needed.
 bool AtomicBroadcast::request_isolated_gaps(const View& view, Outbox& out) {
   constexpr std::uint32_t kRequestsMax = 2;
   if (catch_up_.named == kRequestsMax || catch_up_.tried > 0) return false;
+
   std::map<AgentId, BundleRequest> requests;
   for (const BundleName& name : log_.isolated_gaps()) {
     if (is_expected(view, name, catch_up_.since)) continue;
@@ -133,6 +135,7 @@ bool AtomicBroadcast::request_isolated_gaps(const View& view, Outbox& out) {
     requests[asks_author ? name.author : next_member(view, name.author)].names.push_back(name);
   }
   if (requests.empty()) return false;
+
   catch_up_.named++;
   for (auto& [source, request] : requests) out.send(source, share(std::move(request)));
   out.set_timer_after_send(timer(kCatchUp), fetch_after_);
@@ -164,6 +167,7 @@ void AtomicBroadcast::request_history(const View& view, Outbox& out) {
     if (is_streaming(view, author, catch_up_.since))
       held.push_back({{author, member(view, author).streamed + 1}, std::numeric_limits<std::uint64_t>::max()});
   std::ranges::sort(held, {}, &BundleRange::first);
+
   out.send(catch_up_.source, share(HistoryRequest{.after = log_.delivered(), .held = std::move(held)}));
   out.set_timer_after_send(timer(kCatchUp), options_.election_timeout);
 }
@@ -176,6 +180,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
   if (repeated_request || request.after >= log_.delivered() || has_backlog_to(view, from)) return;
   asker.served_after = request.after;
   asker.served_at = view.now + view.backlog();
+
   BundleHistory answer{.after = std::max(request.after, log_.floor()), .through = log_.delivered(), .bundles = {}};
   const std::deque<OrderedBundle>& history = log_.history();
   auto next = std::partition_point(history.begin(), history.end(),
@@ -194,6 +199,7 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
     held ? answer.emptied.push_back(ordered.index) : note_supplied(view, from, *ordered.bundle);
     answer.bundles.push_back(std::move(ordered));
   }
+
   out.send(from, share(std::move(answer)));
 }
 
@@ -202,12 +208,14 @@ void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shar
   if (!resumed() || history->through <= log_.delivered()) return;
   for (const OrderedBundle& ordered : history->bundles)
     if (ordered.bundle && !view.peers.contains(ordered.bundle->author)) return;  // The message is corrupted.
+
   if (history->after > log_.delivered()) {
     if (!catch_up_.armed || catch_up_.from != log_.delivered()) return;
     if (!catch_up_.beyond_gap || history->after < catch_up_.beyond_gap->after) catch_up_.beyond_gap = history;
     if (from == catch_up_.source) try_next_source(view, out);
     return;
   }
+
   apply(view, *history, out);
   if (!history->more || log_.delivered() < history->through) return;
   catch_up_ = {.armed = true, .from = log_.delivered(), .source = from, .beyond_gap = {}};
@@ -217,19 +225,21 @@ void AtomicBroadcast::on_history(const View& view, AgentId from, const std::shar
 /// Every other member has been asked, and none has supplied the next bundle.
 void AtomicBroadcast::skip_gap(const View& view, Outbox& out) {
   const std::shared_ptr<const BundleHistory> history = std::move(catch_up_.beyond_gap);
-  report(view, out);  // the next report no longer covers the bundles before the gap
+  report(view, out);  // The next report no longer covers the bundles before the gap.
   GapSkipped gap;
   gap.from = catch_up_.source;
   gap.first = log_.delivered() + 1;
   gap.last = history->after;
   gap.reason = "no member has them any more";
   out.emit(std::move(gap));
+
   log_.skip_to(history->after);
   skipped_ = to_report_ = history->after;
   owe_report_to_all(view);
   maybe_skipped_ = number_;
   report_armed_ = true;
   out.set_timer(timer(kReport), options_.heartbeat);
+
   apply(view, *history, out);
 }
 
@@ -239,12 +249,14 @@ void AtomicBroadcast::apply(const View& view, const BundleHistory& history, Outb
     if (ordered.bundle && ordered.index > log_.delivered() &&
         !std::ranges::binary_search(history.emptied, ordered.index))
       log_.store(ordered.bundle);
+
   for (OrderedBundle ordered : history.bundles) {
     if (!ordered.bundle || ordered.index <= log_.delivered()) continue;
     if (std::ranges::binary_search(history.emptied, ordered.index)) ordered.bundle = log_.find(ordered.bundle->name());
-    if (!ordered.bundle) return;  // it is on its way, or the member has lost its state since it asked
+    if (!ordered.bundle) return;  // The bundle is on its way, or the member has lost its state since it asked.
     hand_over(view, ordered, out);
   }
+
   catch_up_ = {};
   log_.advance_to(history.through);
 }
@@ -280,6 +292,7 @@ void AtomicBroadcast::owe_report_to_all(const View& view) {
 
 void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const RejoinAnswer& answer) {
   if (!rejoining_ || Time(answer.sent) < rejoining_->since) return;
+
   const auto count = [&](Census& census) {
     census.voters[from] = answer.voter;
     std::uint32_t voters = 0;
@@ -287,6 +300,7 @@ void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const Rej
     const std::uint32_t n = view.peers.count;
     return census.complete = voters > n - crash_quorum(n) || census.voters.size() + 1 == n;
   };
+
   note_committed(from, answer.delivered);
   if (!rejoining_->positions.complete) {
     if (answer.position.delivered > rejoining_->position.delivered) rejoining_->position = answer.position;
@@ -299,6 +313,7 @@ void AtomicBroadcast::on_rejoin_answer(const View& view, AgentId from, const Rej
       skipped_ = rejoining_->position.skipped;
     }
   }
+
   // A candidate discards its votes after at most twice the election timeout.
   const bool elections_over = Time(answer.sent) >= rejoining_->since + repeated(options_.election_timeout, 2);
   if (rejoining_->terms.complete || !elections_over) return;

@@ -64,6 +64,7 @@ class DelayedAcks {
   void send(AgentRange peers, const Take& take, const Make& make, Outbox& out) {
     due_ = kNever;
     std::sort(senders_.begin(), senders_.end());
+
     copies_.clear();
     std::uint32_t answered_peers = 0;
     for (const AgentId sender : senders_) {
@@ -72,6 +73,7 @@ class DelayedAcks {
       copies_.add(sender, *numbers);
       answered_peers += peers.contains(sender);
     }
+
     const bool all = answered_peers == senders_.size() && answered_peers + 1 == peers.count;
     senders_.clear();
     copies_.send(

@@ -14,6 +14,7 @@ void SendStream::settle_floor() {
     gone = gone || messages_[first()].gone_;
     messages_.pop();
   }
+
   untried_ = std::max(untried_, first());
   missing_ = std::max(missing_, first());
   const auto is_known = [](const Pending& message) { return !message.body_ || message.stage_ == Stage::held; };
