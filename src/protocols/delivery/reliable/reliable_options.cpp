@@ -139,11 +139,8 @@ void derive_reliable_options(ReliableOptions& options, const Deployment& deploym
 InitialCredit::InitialCredit(std::string_view layer, const ReliableOptions& own, const Deployment& deployment)
     : own_(std::min(own.credit, own.window)) {
   for (const Group& group : deployment.roster.groups()) {
-    const Value* options = deployment.estimate.options(group.name, layer);
-    const Value* written = options ? options->find("credit") : nullptr;
-    if (!written) continue;
-    Diagnostics none;
-    const std::uint32_t credit = std::min(own.window, ParamType<std::uint32_t>::read(*written, none).value_or(own_));
+    const auto stated = option_in<std::uint32_t>(deployment.estimate.options(group.name, layer), "credit");
+    const std::uint32_t credit = std::min(own.window, stated.value_or(own_));
     if (credit != own_) others_.emplace_back(group.agents, credit);
   }
 }

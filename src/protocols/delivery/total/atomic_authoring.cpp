@@ -92,7 +92,11 @@ void AtomicBroadcast::complete(std::uint64_t number, const Digest& result, Outbo
   for (; asked_.front()->number < number; asked_.pop_front()) receipts_.abandon(asked_.front()->number);
   asked_.pop_front();
   retries_ = 0;
-  asked_.empty() ? out.cancel_timer(timer(kRetry)) : out.set_timer_after_send(timer(kRetry), options_.retry);
+  if (asked_.empty()) {
+    out.cancel_timer(timer(kRetry));
+  } else {
+    out.set_timer_after_send(timer(kRetry), options_.retry);
+  }
   out.emit(RequestCompleted{.request = number, .result = result});
 }
 

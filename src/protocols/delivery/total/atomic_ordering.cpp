@@ -90,8 +90,9 @@ void AtomicBroadcast::follow(AgentId leader) {
 void AtomicBroadcast::on_replica_send(const View& view, const Send& send, bool answers_request, Outbox& out) {
   // An author needs a reply only if it repeats a request that was executed: otherwise its own replica tells it.
   if (const auto* reply = send.body->as<ClientReply>()) {
-    if (answers_request) reply->client == view.self ? on_reply(*reply, out) : out.put(send);
-    return;
+    if (!answers_request) return;
+    if (reply->client == view.self) return on_reply(*reply, out);
+    return out.put(send);
   }
 
   if (const auto* reply = send.body->as<RaftAppendEntriesReply>(); reply && reply->success && rejoining_)

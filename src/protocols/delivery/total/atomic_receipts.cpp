@@ -82,7 +82,8 @@ Receipts::Copies::iterator Receipts::end(Copies::iterator copy, std::string_view
     notice.state = state;
     notice.attempts = copy->second.attempts;
     notice.body = message.body;
-    (early ? early_ : notices_).push_back(share(std::move(notice)));
+    std::vector<RecordPtr>& queue = early ? early_ : notices_;
+    queue.push_back(share(std::move(notice)));
   }
   return open_.erase(copy);
 }

@@ -196,7 +196,11 @@ void AtomicBroadcast::on_history_request(const View& view, AgentId from, const H
       answer.more = true;
       break;
     }
-    held ? answer.emptied.push_back(ordered.index) : note_supplied(view, from, *ordered.bundle);
+    if (held) {
+      answer.emptied.push_back(ordered.index);
+    } else {
+      note_supplied(view, from, *ordered.bundle);
+    }
     answer.bundles.push_back(std::move(ordered));
   }
 
