@@ -109,7 +109,8 @@ class SecondSelf final : public TwoInstances {
     std::vector<Part> tells;
     std::vector<Alteration> alters;
     std::vector<Part> withholds;
-    std::optional<std::vector<Part>> repeats;  ///< optional, so that a resolved scenario without it keeps its hash
+    /// It is optional, so that a resolved scenario without it keeps its hash.
+    std::optional<std::vector<Part>> repeats;
     std::optional<std::vector<Part>> sends_both;
     std::optional<std::vector<Part>> imitates;
     std::vector<std::string> first_side;
@@ -152,6 +153,7 @@ class SecondSelf final : public TwoInstances {
 
   static void check(const Options& options, const Deployment& deployment, const Value& written, Diagnostics& found) {
     check_sides(options, deployment.roster, written, found);
+
     if (options.alters.size() > kAlterationsMax)
       found.error(written.at,
                   fmt::format("`alters` has {} entries, {} at most", options.alters.size(), kAlterationsMax));
@@ -162,6 +164,7 @@ class SecondSelf final : public TwoInstances {
         found.error(written.at, fmt::format("`{}` cannot say `earlier` or `invented`", alteration.field),
                     fmt::format("expected `nothing`, `one` or `next`, or else the whole field `{}`", leaf.field));
     }
+
     const std::vector<Part> altered(options.alters.begin(), options.alters.end());
     const std::vector<Part> twice = options.repeats.value_or(std::vector<Part>());
     const std::vector<Part> doubled = options.sends_both.value_or(std::vector<Part>());
@@ -185,9 +188,9 @@ class SecondSelf final : public TwoInstances {
 
  private:
   struct Scope {
-    std::vector<AgentId> agents;  ///< empty selects all agents
+    std::vector<AgentId> agents;  ///< An empty list selects all agents.
     Part part;
-    std::map<AgentId, std::uint64_t> met{};  ///< by peer: the matching messages so far, for `nth`
+    std::map<AgentId, std::uint64_t> met{};  ///< The number of matching messages of each peer so far, for `nth`.
     bool covers(AgentId other, const Record& message) {
       if (!agents.empty() && std::find(agents.begin(), agents.end(), other) == agents.end()) return false;
       if (!part.kinds.matches(message)) return false;
@@ -226,7 +229,7 @@ class SecondSelf final : public TwoInstances {
     return all;
   }
   bool covered(const View& view, std::vector<Scope>& scopes, AgentId other, const Record& message) const {
-    bool any = false;  // no early exit, because every scope must count the message
+    bool any = false;  // There is no early exit, because every scope must count the message.
     for (Scope& scope : scopes) any = scope.covers(other, message) || any;
     return any && acts(view);
   }
@@ -239,6 +242,7 @@ class SecondSelf final : public TwoInstances {
       if (message && !imitated_.empty()) imitate(view, *message, out);
       return;
     }
+
     const Message inner{message->from, wrapped->body};
     wrapped->face == 0 ? give_first(view, inner, out) : give_second(view, inner, out);
   }
@@ -246,6 +250,7 @@ class SecondSelf final : public TwoInstances {
   /// Sends a received message as the agent's own. Agents with twins are not imitated, or two would never stop.
   void imitate(const View& view, const Message& message, Outbox& out) {
     if (!acts(view) || has_twin(message.from)) return;
+
     std::vector<AgentId> receivers;
     for (Scope& scope : imitated_)
       for (const AgentId to : AgentRange{conclave::agent(0), roster_.size()})
@@ -254,11 +259,13 @@ class SecondSelf final : public TwoInstances {
     if (receivers.empty()) return;
     std::ranges::sort(receivers);
     receivers.erase(std::unique(receivers.begin(), receivers.end()), receivers.end());
+
     struct Rename final : StatementEditor {
       Rename(AgentId author, AgentId imitator) : from(author), to(imitator) {}
       void agent(std::string_view, AgentId& value) override { value = value == from ? to : value; }
       const AgentId from, to;
     } rename(message.from, view.self);
+
     inject(out, "imitated", message.body->type->name, receivers.front(), receivers.size());
     Outbox own;
     own.multicast(std::move(receivers), restated(message.from, view.crypto, *message.body, rename));
@@ -278,6 +285,7 @@ class SecondSelf final : public TwoInstances {
     const std::optional<Outgoing> message = outgoing(view, effect);
     const auto* send = std::get_if<Send>(&effect);
     if (!message || !send) return out.put(effect);
+
     // The receivers, by the mask of their alterations and by whether they are accomplices.
     std::map<std::pair<std::uint64_t, bool>, std::vector<AgentId>> told;
     std::vector<AgentId> left_out;
@@ -292,6 +300,7 @@ class SecondSelf final : public TwoInstances {
         if (altered_[i].covers(hearer, *message->body)) chosen |= std::uint64_t{1} << i;
       told[{chosen, colludes}].push_back(to);
     });
+
     if (!left_out.empty()) inject(out, "withheld", message->body->type->name, left_out.front(), left_out.size());
     for (auto& [treatment, agents] : told) {
       const auto [chosen, colludes] = treatment;
@@ -299,6 +308,7 @@ class SecondSelf final : public TwoInstances {
       for (std::size_t i = 0; i < alterations_.size(); i++)
         if (chosen >> i & 1u) body = version(view, body, alterations_[i]);
       if (body != message->body) inject(out, "altered", body->type->name, agents.front(), agents.size());
+
       if (colludes) body = share(Collusion{.face = static_cast<std::uint8_t>(stepping()), .body = body});
       if (told.size() == 1 && left_out.empty() && body == message->body) {
         out.put(effect);
@@ -307,8 +317,9 @@ class SecondSelf final : public TwoInstances {
       }
       send_again(view, *message->body, body, std::move(agents), out);
     }
+
     for (const Record* part : parts_of(*message->body)) {
-      remember(RecordPtr(message->body, part));  // shares ownership with the whole message
+      remember(RecordPtr(message->body, part));  // The pointer shares its ownership with the whole message.
       if (const Record* statement = own_statement(*part, view.self)) remember(RecordPtr(message->body, statement));
     }
   }
@@ -341,6 +352,7 @@ class SecondSelf final : public TwoInstances {
     std::vector<const Record*> parts = parts_of(message);
     const Record& content = *parts.front();
     if (parts.size() == 1) return content;
+
     const std::string name = alteration.field.substr(0, alteration.field.find('.'));
     if (name != alteration.field) std::ranges::reverse(parts);
     prefer_kinds(parts, alteration.kinds.types);
@@ -357,6 +369,7 @@ class SecondSelf final : public TwoInstances {
       const RecordPtr changed = altered_along(view, *message, alteration.field, alteration.says);
       return changed ? changed : message;
     }
+
     const Record* statement = own_statement(*message, view.self);
     const bool inside = statement && statement != message.get();
     if (!inside || !has_field(*statement, alteration.field)) {
@@ -364,8 +377,10 @@ class SecondSelf final : public TwoInstances {
       if (!changed) return message;
       return statement == message.get() ? view.crypto.sign_again(*changed) : changed;
     }
+
     const RecordPtr changed = altered(*statement, alteration.field, alteration.says);
     if (!changed) return message;
+
     // Put the altered statement back, by trying each field until one holds it.
     const RecordPtr made = view.crypto.sign_again(*changed);
     Encoding record = made->encode(), field;
@@ -460,7 +475,7 @@ class SecondSelf final : public TwoInstances {
   std::vector<Scope> misses_;
   std::vector<Scope> tells_;
   const std::vector<Alteration> alterations_;
-  std::vector<Scope> altered_;  ///< by alteration: the messages that it applies to
+  std::vector<Scope> altered_;  ///< The messages to which each alteration applies.
   std::vector<Scope> withheld_;
   std::vector<Scope> repeated_;
   std::vector<Scope> doubled_;
@@ -468,7 +483,7 @@ class SecondSelf final : public TwoInstances {
   const std::vector<AgentId> first_side_;
   const std::vector<AgentId> second_side_;
   const Roster& roster_;
-  std::map<std::uint32_t, RecordPtr> earlier_;  ///< by tag: the latest outgoing record of that kind
+  std::map<std::uint32_t, RecordPtr> earlier_;  ///< The latest outgoing record of each kind, by its tag.
 };
 
 const bool registered = BehaviourCatalog::add<SecondSelf>(

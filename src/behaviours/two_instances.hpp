@@ -32,6 +32,7 @@ class TwoInstances : public Behaviour {
       second_ = another_inner();
       inject(out, std::string(kTwinStarted));
     }
+
     if (const auto* message = std::get_if<Message>(&input)) {
       if (message->from == view.self || hears(view, Instance::first, *message)) give_first(view, input, out);
       if (message->from == view.self || hears(view, Instance::second, *message)) give_second(view, input, out);
@@ -52,6 +53,7 @@ class TwoInstances : public Behaviour {
       own.twins = stepping_ == Instance::first ? WorkControl::kFirst : WorkControl::kSecond;
       return out.emit(std::move(own));
     }
+
     std::visit(Overload{[&](const Send& send) { speak(view, wanted, send, out); },
                         [&](const Transfer& transfer) {
                           if (transfer.to == view.self || speaks(view, stepping_, transfer.to, *transfer.body))
@@ -68,7 +70,7 @@ class TwoInstances : public Behaviour {
 
   /// The instance whose effects on_effect() is getting.
   Instance stepping() const { return stepping_; }
-  /// give_second() requires it.
+  /// give_second() may be called only if this is true.
   bool has_started() const { return second_ != nullptr; }
 
   void give_first(const View& view, const Input& input, Outbox& out) {
@@ -77,7 +79,7 @@ class TwoInstances : public Behaviour {
   }
   void give_second(const View& view, const Input& input, Outbox& out) {
     stepping_ = Instance::second;
-    View without_disk = view;  // a disk outside this layer belongs to the first instance
+    View without_disk = view;  // A disk outside this layer belongs to the first instance.
     without_disk.disk = nullptr;
     forward(*second_, without_disk, input, out);
   }

@@ -47,7 +47,7 @@ class Withhold final : public Behaviour {
 
  protected:
   void on_input(const View& view, const Input& input, Outbox& out) override {
-    if (std::holds_alternative<Restarted>(input)) held_.clear();  // they were only in memory
+    if (std::holds_alternative<Restarted>(input)) held_.clear();  // The withheld messages were only in memory.
     forward(view, input, out);
   }
 
@@ -59,6 +59,7 @@ class Withhold final : public Behaviour {
     } else {
       hold(view, wanted, *send, out);
     }
+
     if (!shows) return;
     for (auto& [receivers, body] : std::exchange(held_, {})) {
       inject(out, "shown", body->type->name, kNobody, receivers.size());
@@ -76,17 +77,19 @@ class Withhold final : public Behaviour {
       const bool meant = to_.empty() || std::find(to_.begin(), to_.end(), to) != to_.end();
       (meant ? denied : told).push_back(to);
     });
+
     if (denied.empty()) return out.put(wanted);
     if (held_.size() >= kHeldMax) {
       inject(out, "not withheld, too many are", send.body->type->name);
       return out.put(wanted);
     }
+
     inject(out, "withheld", send.body->type->name, denied.size() == 1 ? denied.front() : kNobody, denied.size());
     if (!told.empty()) out.multicast(std::move(told), send.body);
     if (shown_) held_.emplace_back(std::move(denied), send.body);
   }
 
-  const std::vector<AgentId> to_;  ///< empty selects all receivers
+  const std::vector<AgentId> to_;  ///< An empty list selects all receivers.
   const std::optional<Moment> shown_;
   std::vector<std::pair<std::vector<AgentId>, RecordPtr>> held_;
 };

@@ -1,4 +1,5 @@
-// Which injected faults leave an agent truthful: whoever is only gone, for a while or for good, says nothing false.
+// Which injected faults leave an agent truthful. An agent that is only down, temporarily or permanently, sends nothing
+// false.
 #pragma once
 
 #include "core/faults/fault_events.hpp"

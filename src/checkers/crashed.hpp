@@ -1,8 +1,8 @@
-// Replicas that the scenario has corrupted and that do nothing but crash. They are held to what they decide and
-// execute, also when they come back without their memory: then they may do it again, but not otherwise. Nobody lies
-// there, so what goes wrong is what forgetting breaks.
+// The faulty replicas of a scenario that do nothing but crash. Their decisions and executions are checked, also after a
+// restart without state, when they may repeat them but not contradict them. No replica is Byzantine in that case, so a
+// violation is due to the lost state.
 //
-// Whether a replica does nothing else is known at the end, so what it did is kept until then.
+// Only the end of the run shows that a replica has no other fault, so its events are kept until then.
 //
 // Kept for checkers written against earlier releases. New ones use Roster::truthful() and observe/fault_timeline.hpp.
 #pragma once
@@ -20,7 +20,7 @@ namespace conclave {
 
 class Crashed {
  public:
-  /// Takes what an agent says that is not honest.
+  /// Takes an event that a faulty agent has emitted.
   void keep(const Event& event) {
     if (liars_.contains(event.agent)) return;
     if (const auto* fault = event.record->as<FaultInjected>()) {
@@ -37,7 +37,7 @@ class Crashed {
     kept_[event.agent].push_back(event);
   }
 
-  /// Calls judge(event) for what these replicas have done, one after the other, each in order. Forgets it.
+  /// Calls judge(event) for the kept events of one such replica after the other, each in order, and discards them.
   template <class Judge>
   void release(Judge&& judge) {
     for (const auto& [replica, events] : std::exchange(kept_, {}))
@@ -45,13 +45,13 @@ class Crashed {
         for (const Event& event : events) judge(event);
   }
 
-  /// True if this event is that the agent comes back without its memory.
+  /// True if the event reports a restart without state.
   static bool forgets(const Event& event) { return fault_effect(event) == FaultEffect::restarted_without_state; }
 
  private:
   std::map<AgentId, std::vector<Event>> kept_;
   std::set<AgentId> crashed_;
-  std::set<AgentId> liars_;  ///< those that did anything else
+  std::set<AgentId> liars_;  ///< The replicas that have had any other fault.
 };
 
 }  // namespace conclave

@@ -25,7 +25,7 @@ inline bool has_byzantine_owner(const Roster& roster, std::uint64_t job) {
   return index(owner) < roster.size() && !roster.truthful(owner);
 }
 
-/// For example "job 2 of owner[0]".
+/// Returns a name such as "job 2 of owner[0]".
 inline std::string job_name(const Roster& roster, std::uint64_t job) {
   const AgentId owner = agent(static_cast<std::uint32_t>(job >> 32));
   if (index(owner) >= roster.size() || traits_of(ProtocolKind::kName, roster.group_of(owner).protocol).serves != "jobs")

@@ -20,11 +20,12 @@ class TcpStalls : public LinkCutsReader {
     if (over_tcp) schedule_ = std::dynamic_pointer_cast<const CutSchedule>(cuts);
   }
 
-  /// Null without TCP or without cuts.
+  /// Returns null without TCP or without cuts.
   const CutSchedule* stalling_cuts() const { return schedule_.get(); }
 
-  /// Until when the cuts that overlap the window can stall a connection between the two; kStartOfRun without any.
-  /// Acknowledgements need the way back, and the timeout doubles, so a stall can last twice as long as its cut.
+  /// Returns the time until which the cuts that overlap the window can stall a connection between the two agents, or
+  /// kStartOfRun without any. Acknowledgements need the way back, and the timeout doubles, so a stall can last twice as
+  /// long as its cut.
   Time stalled_until(AgentId one, AgentId other, TimeWindow during) const {
     Time until = kStartOfRun;
     if (!schedule_) return until;

@@ -1,5 +1,5 @@
-// The first thing that went wrong in a run, in words and with what it is about. What follows is often its consequence,
-// so it is not kept.
+// The first violation in a run, with its text and its subject. Later ones are often its consequences, so they are not
+// kept.
 #pragma once
 
 #include <fmt/format.h>
@@ -14,7 +14,7 @@
 
 namespace conclave {
 
-/// Of an event of which a checker has kept only this.
+/// Builds the place of an event of which a checker has kept only these three values.
 inline EventPlace place_of(Time time, AgentId agent, std::uint64_t number) {
   EventPlace place;
   place.time = time, place.agent = agent, place.number = number;
@@ -31,7 +31,7 @@ class Violation {
     subject_ = std::move(subject);
   }
 
-  /// The same with the verdict's kind and values.
+  /// Notes a violation together with the verdict's kind and values.
   void note(std::string text, Subject subject, std::string_view kind, NamedValues values = {}) {
     if (!text_.empty()) return;
     note(std::move(text), std::move(subject));
@@ -39,8 +39,8 @@ class Violation {
     values_ = std::move(values);
   }
 
-  /// What an agent did in this event: "replica[1] decided slot 3 twice at 0.2 s". Further agents and events may be
-  /// behind it.
+  /// Notes what the event's agent did, as in "replica[1] decided slot 3 twice at 0.2 s". `behind` names further agents
+  /// and events that are involved.
   void note(const Roster& roster, const Event& event, std::string_view what, Subject behind = {}) {
     if (!text_.empty()) return;
     behind.agents.insert(behind.agents.begin(), event.agent);
@@ -48,7 +48,7 @@ class Violation {
     note(fmt::format("{} {} at {:.6f} s", roster.name(event.agent), what, seconds(event.time)), std::move(behind));
   }
 
-  /// The same with the verdict's kind and values.
+  /// Notes what the event's agent did, together with the verdict's kind and values.
   void note(const Roster& roster, const Event& event, std::string_view what, Subject behind, std::string_view kind,
             NamedValues values = {}) {
     if (!text_.empty()) return;
@@ -60,7 +60,7 @@ class Violation {
   /// Gives the violation that has just been noted its Verdict::reworded. Requires that it is the first.
   void reword(std::string text) { reworded_ = std::move(text); }
 
-  /// Requires that there is one.
+  /// Requires that a violation has been noted.
   Verdict verdict(std::optional<std::uint64_t> judged) const {
     return {false, text_, judged, subject_, kind_, values_, false, reworded_};
   }

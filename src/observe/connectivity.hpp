@@ -22,7 +22,7 @@ class Connectivity {
   /// Without a schedule, only isolations are known.
   void set_schedule(std::shared_ptr<const CutSchedule> schedule) { schedule_ = std::move(schedule); }
 
-  /// True if that happens at any time in the window.
+  /// True if the two agents are separated at any time in the window.
   bool separates(AgentId one, AgentId other, TimeWindow during) const;
   bool separates_any(AgentId one, AgentRange others, TimeWindow during) const;
   bool divides(AgentRange group, TimeWindow during) const;

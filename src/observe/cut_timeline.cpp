@@ -18,11 +18,13 @@ void CutTimeline::observe(const Event& event) {
   const std::optional<Drop> drop = drop_of(event);
   if (!drop) return;
   drops_.push_back(*drop);
+
   if (event.kind == EventKind::dropped) {
     if (static_cast<DropReason>(event.amount) == DropReason::range) return;
     if (const auto cause = cause_of(*drop)) first_drops_.try_emplace(key_of(*cause), event.time);
     return;
   }
+
   for (const Impairment& impairment : faults_.impairments(event.agent))
     if (impairment.kind == BenignFault::isolation)
       first_drops_.try_emplace(key_of({~std::uint32_t{0}, impairment.window}), impairment.noticed);

@@ -21,7 +21,7 @@ namespace conclave {
 class CutSchedule : public LinkCuts {
  public:
   struct Cut {
-    std::uint32_t partition;  ///< counts from 1; 0 for an outage
+    std::uint32_t partition;  ///< The partition's number from 1, or 0 for an outage.
     TimeWindow window;
   };
   /// The cuts of this direction that overlap the window.
@@ -40,9 +40,9 @@ class CutTimeline final : public LinkCuts {
  public:
   /// A message that a partition, a link outage or an isolation has dropped.
   struct Drop {
-    Time time;  ///< when it would have arrived, or was sent by an isolated agent
+    Time time;  ///< When the message would have arrived, or was sent by an isolated agent.
     AgentId from;
-    AgentId to;  ///< kNobody if an isolated agent sent it to several
+    AgentId to;  ///< It is kNobody if an isolated agent sent the message to several.
   };
 
   static constexpr EventKinds kInterests{EventKind::dropped, EventKind::emitted};
@@ -54,7 +54,7 @@ class CutTimeline final : public LinkCuts {
   void set_schedule(std::shared_ptr<const CutSchedule> schedule) { schedule_ = std::move(schedule); }
   void observe(const Event& event);
 
-  /// Nothing unless the event reports such a message.
+  /// Returns nothing unless the event reports such a message.
   static std::optional<Drop> drop_of(const Event& event);
 
   /// Counts only the cuts that have dropped a message by the end of the window.
@@ -67,13 +67,13 @@ class CutTimeline final : public LinkCuts {
   std::optional<Time> end_of_cut(const Drop& drop) const;
   /// True if a cut that dropped a message before this time is still in force.
   bool in_force(Time at) const;
-  /// In the order of time.
+  /// The drops within the window, in the order of time.
   std::span<const Drop> drops(TimeWindow during) const;
   Duration least_latency(AgentId from, AgentId to) const {
     return schedule_ ? schedule_->least_latency(from, to) : Duration::zero();
   }
   Duration least_latency(AgentId to) const { return schedule_ ? schedule_->least_latency(to) : Duration::zero(); }
-  /// As in CutSchedule. A broadcast has no copies beyond its range, so a range counts without a dropped message.
+  /// See CutSchedule. A broadcast has no copies beyond its range, so a range counts without a dropped message.
   bool limits_range() const { return schedule_ && schedule_->limits_range(); }
   bool out_of_range(AgentId from, AgentId to, TimeWindow during) const {
     return schedule_ && schedule_->out_of_range(from, to, during);

@@ -17,7 +17,7 @@ class DeadlineClock {
 
   DeadlineClock(Time start, Duration within) : running_since_(start), within_(within) {}
 
-  /// kNever after an interruption without an end.
+  /// Returns the deadline, which is kNever after an interruption without an end.
   Time due() const {
     if (running_since_ == kNever) return kNever;
     if (elapsed_ == Duration::zero()) return running_since_ + within_;
@@ -32,7 +32,7 @@ class DeadlineClock {
     running_since_ = std::max(running_since_, window.until);
   }
 
-  /// The same for a pause after which timers resume, so that it moves the bound by its length.
+  /// Takes a pause after which timers resume, and which therefore moves the bound by its length.
   void suspend(TimeWindow window) {
     if (window.from > due() || window.until <= running_since_) return;
     running_since_ += window.until - std::max(window.from, running_since_);
@@ -41,7 +41,7 @@ class DeadlineClock {
  private:
   Time running_since_;
   Duration within_;
-  Duration elapsed_{};  ///< before `running_since_`
+  Duration elapsed_{};  ///< The uninterrupted time before `running_since_`.
 };
 
 }  // namespace conclave

@@ -49,6 +49,7 @@ Time DeadlineTally::deadline(const Obligation& obligation, Time now) const {
           faults_->lost_state(id, {back, back + Duration(1)}, StateOwner::protocol))
         start = back;
     }
+
   std::ranges::sort(downtimes, {}, [](const Downtime& each) { return std::pair(each.began, each.window.until); });
   DeadlineClock bound(start, obligation.within);
   for (const Downtime& downtime : downtimes) {
@@ -70,6 +71,7 @@ Timeliness DeadlineTally::add(const WorkUnit& unit, Time due, Time end) {
     cases_.undecided += unit.count;
     if (due != kNever) cases_.decided_at = std::max(cases_.decided_at, due);
   }
+
   has_shed_ = has_shed_ || unit.state == WorkState::expired || (unit.state == WorkState::refused && !unit.answered);
   if (unit.state == WorkState::completed && unit.ended >= last_completed_.until)
     last_completed_ = {unit.offered, unit.ended};
@@ -98,9 +100,10 @@ Advisories DeadlineTally::advisories() const {
 
 void DeadlineTally::look_for_stop(const WorkAccount::Source& units, Time end) {
   if (cases_.violated > 0 || (cases_.undecided == 0 && !has_shed_)) return;
-  if (has_shed_) cases_.decided_at = kStartOfRun;  // the open units may be shed too, which decides nothing
+  if (has_shed_) cases_.decided_at = kStartOfRun;  // The open units may be shed too, which decides nothing.
+
   const Duration silence = end - last_completed_.until, latency = last_completed_.until - last_completed_.from;
-  if (silence < std::min(latency, (end - kStartOfRun) / 100)) return;  // the run ended in the midst of service
+  if (silence < std::min(latency, (end - kStartOfRun) / 100)) return;  // The run ended in the midst of service.
   cases_.unserved_since = std::min(cases_.unserved_since, unserved_since(units, end));
 }
 

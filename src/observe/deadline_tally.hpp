@@ -12,12 +12,12 @@
 namespace conclave {
 
 enum class Timeliness : std::uint8_t {
-  on_time,  ///< completed by its deadline
-  late,     ///< ended after its deadline
-  overdue,  ///< open, and the run has reached its deadline
-  stopped,  ///< failed, cancelled, expired or refused by its deadline, which shows no service
-  excused,  ///< a fault has removed its deadline
-  not_due,  ///< open, and the run ended before its deadline
+  on_time,  ///< The unit was completed by its deadline.
+  late,     ///< It ended after its deadline.
+  overdue,  ///< It is open, and the run has reached its deadline.
+  stopped,  ///< It failed, was cancelled, expired or was refused by its deadline, which shows no service.
+  excused,  ///< A fault has removed its deadline.
+  not_due,  ///< It is open, and the run ended before its deadline.
 };
 
 /// A state that one or two agents must reach, such as a place in a tree or an entry in a member list.
@@ -26,7 +26,7 @@ struct Obligation {
   AgentId partner = kNobody;
   Time since{};
   Duration within{};
-  Duration brief_pause{};  ///< a shorter pause moves the deadline by its length, and does not restart the bound
+  Duration brief_pause{};  ///< A shorter pause moves the deadline by its length, and does not restart the bound.
 };
 
 /// True if the agent's behaviour explains why it lacks a state at `now` that it had to reach in the period `allowed`.
@@ -43,20 +43,23 @@ class DeadlineTally {
   Time deadline(const WorkUnit& unit, Duration within, AgentId partner = kNobody) const {
     return work_deadline(unit, within, heal_at_, *faults_, partner);
   }
-  /// On the same clock, which the downtimes before `now` interrupt. It begins anew if the agent has lost its state.
+  /// Returns an obligation's deadline on a DeadlineClock, which the downtimes before `now` interrupt. The clock begins
+  /// anew if the agent has lost its state.
   Time deadline(const Obligation& obligation, Time now) const;
 
   /// `due` is kNever for a unit without a deadline. `end` is that of the run, and matters only for an open unit.
   Timeliness add(const WorkUnit& unit, Time due, Time end);
-  /// The same, if `due` follows from a bound that the scenario can state. The bound is used only for advisories().
+  /// This form is for a `due` that follows from a bound that the scenario can state. The bound is used only for
+  /// advisories().
   Timeliness add(const WorkUnit& unit, Time due, Time end, std::optional<Duration> within);
-  /// For units that the checker decides by a rule of its own.
+  /// These two count the units that the checker decides by a rule of its own.
   void add_violated(std::uint64_t count = 1) { cases_.violated += count; }
   void add_excused(std::uint64_t count = 1) { cases_.excused += count; }
 
   /// Applies service_stop() to one kind of work. It lists the units only if the added ones leave a stop possible.
   void look_for_stop(const WorkAccount::Source& units, Time end);
-  /// For a checker without deadlines: since when the system has not served; kNever if it still does.
+  /// Returns the time since which the system has not served, or kNever if it still does. It is for a checker without
+  /// deadlines.
   Time unserved_since(const WorkAccount::Source& units, Time end, bool fails_by_timeout = false) const;
   /// Takes a dropped message, which can show that a cut has stopped the system.
   void note_drop(const Event& drop) {
@@ -76,9 +79,10 @@ class DeadlineTally {
   const FaultTimeline* faults_;
   std::optional<Time> last_cut_;
   CaseCounts cases_;
-  std::uint64_t held_by_healing_ = 0;  ///< of the cases that held: they began before `heal_at`, and exceeded `bound_`
+  /// The cases that held although they exceeded `bound_`, because they began before `heal_at`.
+  std::uint64_t held_by_healing_ = 0;
   Duration bound_{};
-  bool has_shed_ = false;  ///< a unit has expired or was refused
+  bool has_shed_ = false;  ///< A unit has expired or was refused.
   TimeWindow last_completed_{kStartOfRun, kStartOfRun};
 };
 

@@ -12,7 +12,7 @@ namespace conclave {
 class EventWork : public Observer {
  public:
   virtual const WorkAccount& account() const = 0;
-  /// Of a run that has reached its end.
+  /// Returns the warnings of a run that has reached its end.
   virtual std::vector<Advisory> warnings() const = 0;
 };
 

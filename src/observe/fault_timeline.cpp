@@ -27,6 +27,7 @@ bool FaultTimeline::record(const Event& event) {
   const FaultEffect effect = fault_effect(event);
   if (effect == FaultEffect::none) return false;
   if (shared_) return true;
+
   if (effect == FaultEffect::host_off) downtimes_[event.agent].push_back({Cause::host_off, {event.time, kNever}});
   if (effect == FaultEffect::host_on) end(event.agent, Cause::host_off, event.time, effect);
   if (effect == FaultEffect::crashed) downtimes_[event.agent].push_back({Cause::crash, {event.time, kNever}});
@@ -46,6 +47,7 @@ void FaultTimeline::begin_pause(const Event& event) {
     if (planned.behaviour == behaviour && planned.window.contains(event.time))
       pause = {std::min(pause.from, planned.window.from), std::max(pause.until, planned.window.until)};
   if (pause.until == event.time) return;
+
   std::vector<Downtime>& all = downtimes_[event.agent];
   const auto overlapped = std::ranges::find_if(all, [&](const Downtime& earlier) {
     return earlier.cause == Downtime::Cause::pause && earlier.window.until > event.time;
@@ -66,6 +68,7 @@ void FaultTimeline::note_impairment(const Event& event) {
     if (planned[i].behaviour == behaviour && planned[i].window.from <= event.time &&
         (!latest || planned[i].window.from >= planned[*latest].window.from))
       latest = i;
+
   if (!latest || !noticed_.emplace(event.agent, *latest).second) return;
   const BenignFault kind = benign_fault(behaviour);
   if (kind != BenignFault::undeclared && kind != BenignFault::pause && kind != BenignFault::restart &&
@@ -80,6 +83,7 @@ void FaultTimeline::end(AgentId id, Downtime::Cause cause, Time at, FaultEffect 
   });
   Downtime& ended = open == all.rend() ? all.emplace_back(Downtime{cause, {at, at}}) : *open;
   ended.window.until = at;
+
   if (restart == FaultEffect::restarted_from_disk) ended.work_kept = Downtime::WorkKept::started;
   if (loses_state_in(restart, *roster_, id, StateOwner::protocol)) ended.work_kept = Downtime::WorkKept::none;
   if (restart != FaultEffect::restarted_without_state) return;

@@ -30,8 +30,8 @@ struct RunFacts;
 /// A benign fault under which an agent keeps running: it is slow, isolated, or has a faulty disk or clock.
 struct Impairment {
   BenignFault kind;
-  TimeWindow window;  ///< as planned
-  Time noticed;       ///< when it first had an effect
+  TimeWindow window;  ///< The planned period.
+  Time noticed;       ///< The time of its first effect.
 };
 
 /// The part of an agent's stack whose state a checker follows.
@@ -40,7 +40,7 @@ enum class StateOwner : std::uint8_t { protocol, delivery_layers };
 /// Whether the restart leaves that part of the agent without its state. A restart from disk restores only the one
 /// component that uses the disk, so a bidder forgets its tasks although its durable layer keeps its messages.
 bool loses_state_in(FaultEffect restart, const Roster& roster, AgentId id, StateOwner owner);
-/// The same for any event.
+/// True if the event reports such a restart.
 inline bool loses_state_in(const Event& event, const Roster& roster, StateOwner owner) {
   const FaultEffect effect = fault_effect(event);
   return effect != FaultEffect::none && loses_state_in(effect, roster, event.agent, owner);
@@ -61,7 +61,8 @@ class FaultTimeline {
 
   /// Returns true if the event is a host going down or up, or an injected fault. Other events are ignored.
   bool observe(const Event& event) {
-    if (event.kind == EventKind::emitted && !event.record->as<FaultInjected>()) return false;  // nearly all
+    // This applies to nearly all events.
+    if (event.kind == EventKind::emitted && !event.record->as<FaultInjected>()) return false;
     return record(event);
   }
 
@@ -77,17 +78,17 @@ class FaultTimeline {
   bool was_down(AgentId id, TimeWindow during) const;
   /// True if it was down for another cause than a pause, which loses nothing.
   bool lost_inputs(AgentId id, TimeWindow during) const;
-  /// For how much of the window it was paused.
+  /// Returns the part of the window for which the agent was paused.
   Duration time_paused(AgentId id, TimeWindow during) const;
   /// The start of the uninterrupted period that contains `at`; kNever if the agent is down at that time.
   Time up_since(AgentId id, Time at) const;
   /// True if the agent restarted without its state within the window.
   bool lost_state(AgentId id, TimeWindow during) const;
-  /// The same for a part of it; see loses_state_in().
+  /// True if one part of the agent lost its state within the window; see loses_state_in().
   bool lost_state(AgentId id, TimeWindow during, StateOwner owner) const;
-  /// In the order of their starts. Periods with different causes can overlap.
+  /// The agent's downtimes in the order of their starts. Periods with different causes can overlap.
   std::span<const Downtime> downtimes(AgentId id) const;
-  /// Only those that have had an effect, in that order.
+  /// The impairments that have had an effect, in the order of their first effects.
   std::span<const Impairment> impairments(AgentId id) const;
 
   /// True if the event reports a restart without state.
@@ -100,7 +101,7 @@ class FaultTimeline {
   void end(AgentId id, Downtime::Cause cause, Time at, FaultEffect restart);
 
   const Roster* roster_;
-  const FaultTimeline* shared_ = nullptr;  ///< the run's timeline, if this is a view
+  const FaultTimeline* shared_ = nullptr;  ///< The run's timeline, if this is a view.
   std::map<AgentId, std::vector<Downtime>> downtimes_;
   std::map<AgentId, std::vector<Impairment>> impairments_;
   /// The planned faults, by agent and position, that have been considered for `impairments_`.

@@ -10,10 +10,10 @@ namespace conclave {
 struct HeartbeatKind {
   std::string_view family;
   std::string_view message;
-  std::string_view option;  ///< of the family's components; it sets the period
+  std::string_view option;  ///< The option of the family's components that sets the period.
   /// If the kind has other uses too, the phase that its meaning has as a heartbeat.
   std::string_view phase{};
-  bool answered = false;  ///< each causes one reply
+  bool answered = false;  ///< Each heartbeat causes one reply.
 };
 
 inline std::vector<HeartbeatKind>& heartbeat_kinds() {

@@ -27,13 +27,13 @@ class KeyedUnits {
     units_[open.mapped()].ended = at;
     units_[open.mapped()].state = completed ? WorkState::completed : WorkState::failed;
   }
-  /// For a unit that has ended already.
+  /// Stores a unit without a key, such as one that has ended already.
   void add(const WorkUnit& unit) {
     units_.push_back({unit.owner, unit.peer, unit.number, unit.part, unit.offered, unit.started, unit.ended,
                       unit.event.number, unit.state, unit.event.agent != kNobody});
   }
 
-  /// In the order of their starts.
+  /// Visits the units in the order of their starts.
   void each(const WorkAccount::Visit& visit) const {
     for (const Row& row : units_) {
       WorkUnit unit{row.owner, row.number, row.part, row.peer, row.offered, row.started, row.ended, row.state};

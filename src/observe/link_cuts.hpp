@@ -26,11 +26,11 @@ class LinkCuts {
     double y = 0;
     double range = 0;
   };
-  /// Nothing if no radio range applies to the agent. The time must be in the past.
+  /// Returns nothing if no radio range applies to the agent. The time must be in the past.
   virtual std::optional<Reach> reach(AgentId /*id*/, Time /*at*/) const { return std::nullopt; }
 };
 
-/// For checkers written against earlier releases; those of Conclave read the CutTimeline of RunFacts::faults.
+/// This class is kept for checkers written against earlier releases. New ones read the CutTimeline of RunFacts::faults.
 /// An observer that also derives from LinkCutsReader gets the cuts before the first event, if the run has any.
 class LinkCutsReader {
  public:

@@ -14,13 +14,14 @@
 namespace conclave {
 
 struct MovementLog {
-  std::vector<AgentTrack> tracks;  ///< by agent; they include legs that lie ahead
-  /// By name, x and y: from the first mark until the task is done.
+  std::vector<AgentTrack> tracks;  ///< The track of each agent, including the legs that lie ahead.
+  /// Each task's period from its first mark until it is done, by its name, x and y.
   std::map<std::tuple<std::string, double, double>, TimeWindow> tasks;
-  // Of the agents that have a position.
+
+  // The following counts cover the agents that have a position.
   std::uint64_t transmissions = 0;
-  std::uint64_t addressed = 0;     ///< receivers
-  std::uint64_t out_of_range = 0;  ///< of these
+  std::uint64_t addressed = 0;     ///< The number of receivers of those transmissions.
+  std::uint64_t out_of_range = 0;  ///< The number of those receivers that were out of range.
 };
 
 /// An observer that also derives from this class gets the log after the last event, if any agent has a position.

@@ -9,13 +9,14 @@ namespace conclave {
 
 class NumberSet {
  public:
-  /// False if it was there already.
+  /// Returns false if the number was already a member.
   bool insert(std::uint64_t number) {
     if (!ranges_.empty() && number > 0)
       if (std::uint64_t& highest = (--ranges_.end())->second; highest == number - 1) return highest = number, true;
     const auto next = ranges_.upper_bound(number);
     auto range = next == ranges_.begin() ? ranges_.end() : std::prev(next);
     if (range != ranges_.end() && range->second >= number) return false;
+
     if (range == ranges_.end() || range->second + 1 != number) range = ranges_.emplace_hint(next, number, number);
     range->second = number;
     if (next != ranges_.end() && next->first == number + 1) {
@@ -30,7 +31,7 @@ class NumberSet {
   }
 
  private:
-  std::map<std::uint64_t, std::uint64_t> ranges_;  ///< first and last
+  std::map<std::uint64_t, std::uint64_t> ranges_;  ///< Maps the first number of each range to its last.
 };
 
 }  // namespace conclave

@@ -22,6 +22,7 @@ void OfferLog::observe(const Event& event) {
   if (event.kind == EventKind::requested) return on_requested(event);
   const FaultEffect effect = fault_effect(event);
   if (effect != FaultEffect::crashed && !is_process_restart(effect)) return;
+
   // The step that reports a crash or a restart may be the one that was given the request.
   const auto& known = workloads_[event.agent];
   if (known && known->last_event + 1 == event.number) known->taken_up.back() = effect != FaultEffect::crashed;
@@ -33,6 +34,7 @@ void OfferLog::on_requested(const Event& event) {
   if (!known) known = std::make_unique<Workload>(Workload{offer_schedule(estimate_, event.agent)});
   Workload& workload = *known;
   if (event.message <= workload.taken_up.size()) return;
+
   // Crashes can overlap, so the one that lasts need not be the latest.
   const bool crashed = std::ranges::any_of(faults_.downtimes(event.agent), [&](const Downtime& one) {
     return one.cause == Downtime::Cause::crash && one.window.contains(event.time);
@@ -40,8 +42,9 @@ void OfferLog::on_requested(const Event& event) {
   while (workload.taken_up.size() < event.message) workload.taken_up.push_back(false);
   workload.taken_up.back() = !crashed;
   workload.last_event = event.number;
+
   if (is_scheduled(workload.schedule)) return;
-  while (workload.times.size() + 1 < event.message)  // skipped while the host was off
+  while (workload.times.size() + 1 < event.message)  // These requests were skipped while the host was off.
     workload.times.push_back(std::min(workload.schedule.at(workload.times.size() + 1), event.time));
   workload.times.push_back(event.time);
 }
@@ -72,6 +75,7 @@ void OfferLog::each_unserved(AgentId id, const ServedRequests& served, std::uint
              .offered = offered(id, number),
              .taken_up = taken_up(id, number),
              .count = size});
+
   const OfferSchedule schedule = offer_schedule(estimate_, id);
   for (const std::uint64_t due = schedule.before(end); number <= due;) {
     const std::uint64_t requests = schedule.burst() ? due - number + 1 : 1;

@@ -27,7 +27,7 @@ class ServedRequests {
     std::uint64_t prefix = 0;  ///< All requests up to this number are served.
   };
 
-  std::vector<Served> all_;  ///< by agent
+  std::vector<Served> all_;  ///< The index is the agent's number.
 };
 
 class OfferLog {
@@ -56,9 +56,9 @@ class OfferLog {
  private:
   struct Workload {
     OfferSchedule schedule;
-    std::vector<bool> taken_up{};  ///< by number, from 1
-    std::vector<Time> times{};     ///< likewise, unless the schedule gives them
-    std::uint64_t last_event = 0;  ///< the agent's number of its latest `requested` event
+    std::vector<bool> taken_up{};  ///< There is one entry for each request, from number 1 on.
+    std::vector<Time> times{};     ///< The time of each offer, unless the schedule gives it.
+    std::uint64_t last_event = 0;  ///< The agent's number of its latest `requested` event.
   };
 
   static bool is_scheduled(const OfferSchedule& schedule) { return schedule.requests > 0 && !schedule.burst(); }
@@ -66,7 +66,7 @@ class OfferLog {
 
   const NetworkEstimate& estimate_;
   const FaultTimeline& faults_;
-  AgentTable<std::unique_ptr<Workload>> workloads_;  ///< null before an agent's first request
+  AgentTable<std::unique_ptr<Workload>> workloads_;  ///< An entry is null before the agent's first request.
 };
 
 }  // namespace conclave

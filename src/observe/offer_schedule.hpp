@@ -37,7 +37,7 @@ class OfferBacklog {
     const auto found = last_.find(id);
     return found == last_.end() ? 0 : found->second;
   }
-  /// The oldest request that the agent has not taken up, although it has been up since the offer. Never of a burst.
+  /// The oldest request that the agent has not taken up, although it has been up since the offer. A burst has none.
   std::optional<Offer> oldest(AgentId id, const FaultTimeline& faults, Time end) const {
     const OfferSchedule offers = schedule(id);
     const std::uint64_t number = std::max(last(id), offers.before(faults.up_since(id, end))) + 1;

@@ -11,12 +11,14 @@ Time OlderWork::served_until(Time offered, Time ended) {
     units_(end_, [&all](const WorkUnit& unit) {
       if (unit.served()) all.emplace_back(unit.offered, unit.ended);
     });
+
     std::ranges::sort(all);
     std::size_t kept = 0;
     for (const OfferAndEnd& each : all)
       if (kept == 0 || each.second > all[kept - 1].second) all[kept++] = each;
     all.resize(kept);
   }
+
   const auto own = std::ranges::lower_bound(*completions_, OfferAndEnd(offered, ended));
   return own == completions_->begin() ? kStartOfRun : std::prev(own)->second;
 }

@@ -23,8 +23,8 @@ class OlderWork {
   /// The last completion of an older unit; kStartOfRun if there is none. Of units that were offered together, those
   /// that ended earlier count as older. `ended` is kNever for an open unit.
   Time served_until(Time offered, Time ended);
-  /// For a unit that has missed its plain deadline `due`, or will: its deadline after the older work. It applies
-  /// work_deadline() from then on. Other units keep `due`.
+  /// Returns the deadline after the older work, for a unit that has missed its plain deadline `due`, or will. It
+  /// applies work_deadline() from the end of that work on. Other units keep `due`.
   Time deadline(const WorkUnit& unit, Time due, Duration within, const FaultTimeline& faults,
                 AgentId partner = kNobody);
   /// True if deadline() has moved a deadline that had passed.
@@ -35,7 +35,7 @@ class OlderWork {
 
   WorkAccount::Source units_;
   Time end_;
-  /// In ascending order: the completed units that ended after all older ones.
+  /// The completed units that ended after all older ones, in ascending order.
   std::optional<std::vector<OfferAndEnd>> completions_;
   bool has_excused_ = false;
 };

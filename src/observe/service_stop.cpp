@@ -58,7 +58,8 @@ struct UnservedWork {
   ServiceStop stop{.since = kNever};
   Time until = kStartOfRun;
   bool any_started = false;
-  /// Up to kSeveralUnserved. The parts of one request, such as the tasks of a job, count once.
+  /// The requests of these units, up to kSeveralUnserved. The parts of one request, such as the tasks of a job, count
+  /// once.
   std::set<std::tuple<AgentId, std::uint64_t, Time>> requests{};
 
   /// Only the unit's wait within `period` counts.
@@ -78,7 +79,7 @@ struct StoppingFault {
   Time start = kNever;
   /// Offers count as later ones from this time on. A fault often first acts on a message of the last offer before it.
   Time first_affected_offer = kNever;
-  std::uint64_t later_completions = 0;  ///< of earlier offers
+  std::uint64_t later_completions = 0;  ///< The completions of earlier offers after the fault's start.
 
   bool precedes(const WorkUnit& unit) const { return unit.offered >= first_affected_offer && unit.ended >= start; }
   /// A batch has no later offers, so its failures count if hardly any of it was completed after the fault.
@@ -107,6 +108,7 @@ class ServiceHistory {
     if (const UnservedWork left = left_by_servers(); left.units() > 0) return left.stop;
     if (unserved_.units() == 0) return std::nullopt;
     if (completed_ > 0) return stop_after_service();
+
     // A scenario can be about the expiry of one or two jobs. Their check then lacks evidence, which is reported as
     // such.
     const bool shows_expiry = unserved_.stop.open == 0 && !unserved_.has_several() && unserved_.any_started;
@@ -153,6 +155,7 @@ class ServiceHistory {
       if (unit.state == WorkState::completed) served.push_back(unit.offered);
       if (unit.offered <= last_served_offer_ && is_unserved(unit)) lost.emplace_back(unit.offered, unit.count);
     });
+
     std::ranges::sort(served);
     std::map<Time, std::uint64_t> lost_before;
     std::uint64_t longest = 0;
@@ -163,11 +166,13 @@ class ServiceHistory {
 
   std::optional<ServiceStop> stop_after_service() const {
     if (!facts_.fault_periods) return stop_after(StoppingFault());
+
     const std::vector<TimeWindow>& periods = *facts_.fault_periods;
     const Time served_until = std::max(last_served_offer_, first_offer_ + Duration(1));
     const auto next = std::ranges::lower_bound(periods, served_until, {}, &TimeWindow::from);
     if (next != periods.end())
       if (const auto found = stop_after(stopping_fault(next->from))) return found;
+
     const auto is_active = [&](const TimeWindow& period) { return period.until > last_served_offer_; };
     if (std::none_of(periods.begin(), next, is_active)) return std::nullopt;
     const auto found = stop_after(stopping_fault(last_served_offer_));
@@ -187,8 +192,10 @@ class ServiceHistory {
       silence.add(unit, {last_completion_, end_});
       if (fault.precedes(unit) && unit.state != WorkState::open) given_up.add(unit, {fault.start, end_});
     });
+
     const std::uint64_t shed_before = unserved_.stop.shed - silence.stop.shed;
     if (silence.units() <= facts_.partly_served + kShedMargin * shed_before / completed_) return std::nullopt;
+
     // An overloaded system can work off older offers long after a fault, until the time for the later ones is up.
     const bool has_given_up =
         given_up.has_several() && given_up.until - last_completion_ > last_completion_ - fault.start;
@@ -199,10 +206,12 @@ class ServiceHistory {
   bool is_unusual(const UnservedWork& silence, const DurationSummary& recent) const {
     const Duration length = silence.until - silence.stop.since;
     if (length <= kSilenceLeast) return false;
+
     const bool is_long = length > (silence.until - first_offer_) / kSilenceFactor;
     // In a short run, the worst recent latency is that of the system's start.
     if (silence.has_several() && is_long) return length / kSilenceFactor > recent.p50;
     if (length / kSilenceFactor <= recent.max) return false;
+
     if (facts_.last_fault && *facts_.last_fault >= last_served_offer_)
       return silence.stop.open > 0 || silence.requests.size() > 1;
     // A sound system lets requests time out during an election, or if their messages are lost.
@@ -216,9 +225,9 @@ class ServiceHistory {
   const ServiceFacts& facts_;
   Time first_offer_ = kNever;
   Time last_completion_ = kStartOfRun;
-  Time last_served_offer_ = kStartOfRun;  ///< the latest offer among the completed units
+  Time last_served_offer_ = kStartOfRun;  ///< The latest offer among the completed units.
   std::uint64_t completed_ = 0;
-  UnservedWork unserved_;  ///< in the whole run
+  UnservedWork unserved_;  ///< The unserved units of the whole run.
 };
 
 }  // namespace

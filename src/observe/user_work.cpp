@@ -49,6 +49,7 @@ void UserWork::observe(const Event& event) {
   offers_.observe(event);
   for (const auto& source : sources_)
     if (source->interests().contains(event.kind)) source->observe(event, *this);
+
   if (event.kind != EventKind::emitted) return;
   for (const WorkTracker track : work_trackers()) track(event, roster_, *this);
   if (const auto* started = event.record->as<WorkUnitStarted>())
@@ -63,6 +64,7 @@ void UserWork::on_started(const WorkUnitStarted& started) {
   Kind& kind = kind_called(started.kind, WorkRole::workload);
   const Key key{index(now_.agent), started.number};
   if (kind.units.is_open(key)) return;
+
   WorkUnit unit{.owner = now_.agent, .number = started.number, .offered = now_.time, .started = now_.time};
   unit.event = now_;
   if (offers_.has(now_.agent, started.request)) {

@@ -318,7 +318,7 @@ const bool registered = declare_outcome_keys({
     {"voting", {"polls"}, &voting_result_keys},
 });
 
-/// What a family is judged by, beside the figures of its work and of the traffic. Its summary must show them too.
+/// The main figures of each family, beside those of its work and of the traffic. Its summary must show them too.
 const bool has_declared_family_figures =
     declare_main_figures("auction", {{"welfare", BetterIf::higher}, {"paid", BetterIf::lower, "payments"}}) &&
     declare_main_figures("bundles", {{"done_value", BetterIf::higher, "value of completed tasks"}}) &&

@@ -1,5 +1,5 @@
-// How often things happened, over time: counts in intervals of equal length, which doubles when a run turns out to be
-// longer, so that there are never more than a screen shows.
+// Counts events over time, in intervals of equal length. The length doubles as a run gets longer, which bounds the
+// number of intervals.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 
 namespace conclave {
 
-/// Counts of `kKinds` kinds of things.
+/// Keeps separate counts for `kKinds` kinds of events.
 template <std::size_t kKinds>
 class Rates {
  public:
@@ -32,7 +32,7 @@ class Rates {
   std::size_t size() const { return counts_.size(); }
   std::uint64_t count(std::size_t kind, std::size_t interval) const { return counts_[interval][kind]; }
 
-  /// By interval, a second. The run ended at `end`, so the last interval may be shorter.
+  /// Returns the rate per second in each interval. The run ended at `end`, so the last interval may be shorter.
   nlohmann::ordered_json per_second(std::size_t kind, Time end) const {
     auto rates = nlohmann::ordered_json::array();
     for (std::size_t i = 0; i < size(); i++) {

@@ -73,7 +73,7 @@ void TaskExecutions::finish(const Event& event, const Task& task) {
   const auto position = running_[event.agent].extract(task);
   if (!position) return;
   Execution& execution = executions_[position.mapped()];
-  execution.periods.back().until = execution.ended = event.time;  // a conversation can outlast a crash
+  execution.periods.back().until = execution.ended = event.time;  // A conversation can outlast a crash.
   execution.end = End::finished;
   execution.first_result = source_ != Of::jobs || finished_.emplace(task, event.time).second;
 }
@@ -99,9 +99,11 @@ void TaskExecutions::on_contract_event(const Event& event) {
     const TaskBegun& begun = *event.record->as<TaskBegun>();
     return begin(event, {index(begun.auctioneer), begun.task});
   }
+
   const auto* left = event.record->as<TaskLeft>();
   if (!left) return;
   const Task task{index(left->auctioneer), left->task};
+
   // A contract without operations is executed at once, and has no event for its start.
   if (left->executed && source_ == Of::contracts && left->auctioneer != kNobody && !running(event.agent, task))
     begin(event, task);
@@ -142,9 +144,11 @@ TaskExecutions::Measured TaskExecutions::measure(Execution execution, Time end) 
   const auto& usages = lender_ ? lender_->usage_ : usage_;
   const auto known = usages.find(execution.started.get());
   const Usage usage = known == usages.end() ? Usage() : known->second;
+
   const auto result = finished_.find(execution.task);
   stop(execution, usage.withdrawn,
        result != finished_.end() && result->second <= usage.withdrawn ? End::dropped : End::recalled);
+
   // A computation can end later than its event, which the busy time of the step delays.
   for (Time* until : {&execution.periods.back().until, &execution.ended})
     *until = std::min(std::max(*until, usage.computed_until), end);
@@ -166,6 +170,7 @@ TaskExecutions::Totals TaskExecutions::totals(const RunEnd& run_end) const {
         totals.occupied[execution.member] +=
             (own.until - own.from - faults_.time_paused(execution.member, own)) * cores;
     }
+
     Duration within_job = busy;
     if (const auto job = jobs_ended_.find(execution.task.first);
         job != jobs_ended_.end() && job->second < execution.ended) {
@@ -174,6 +179,7 @@ TaskExecutions::Totals TaskExecutions::totals(const RunEnd& run_end) const {
       within_job = Duration(std::llround(static_cast<double>(busy.count()) * share));
     }
     totals.busy_by_job[execution.task.first][execution.member] += within_job;
+
     if (execution.end != End::running && !execution.first_result) {
       totals.wasted += busy;
       const std::uint64_t job = execution.task.first;
@@ -240,6 +246,7 @@ void TaskExecutions::list_units(const WorkAccount::Visit& visit) const {
     const Execution*& best = first[execution.task];
     if (!best || std::pair(execution.ended, execution.member) < std::pair(best->ended, best->member)) best = &execution;
   }
+
   for (const Execution& execution : executions_) {
     const Time began = execution.periods.front().from;
     WorkUnit unit{.owner = execution.member,

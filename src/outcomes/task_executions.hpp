@@ -21,19 +21,19 @@ namespace conclave {
 
 class TaskExecutions {
  public:
-  /// Whose executions it records: those of a hierarchy's jobs, of auctioned contracts, or of CBBA's bundles.
+  /// The source of the executions: a hierarchy's jobs, auctioned contracts, or CBBA's bundles.
   enum class Of : std::uint8_t { jobs, contracts, bundles };
-  using Task = std::pair<std::uint64_t, std::uint64_t>;  ///< the job or the auctioneer, and its task
+  using Task = std::pair<std::uint64_t, std::uint64_t>;  ///< The job or the auctioneer, and its task.
 
   /// Borrows the roster and the timeline.
   TaskExecutions(Of source, const Roster& roster, const FaultTimeline& faults);
 
   bool reads_record(const RecordType& kind) const;
   void observe(const Event& event);
-  /// As in ComputationReader.
+  /// These two take the calls of a ComputationReader.
   void annotated(Time at, const Record& note);
   void computed(Time at, const Record& note, Duration core_time);
-  /// As in ComputationBorrower.
+  /// Takes the call of a ComputationBorrower.
   void borrow_usage(const TaskExecutions& totals) { lender_ = &totals; }
 
   /// The executions by honest members, as an auxiliary kind of work.
@@ -42,13 +42,13 @@ class TaskExecutions {
   /// Busy times are summed over cores.
   struct Totals {
     std::map<AgentId, Duration> busy;
-    std::map<AgentId, Duration> occupied;                ///< by tasks in the measurement period, without pauses
-    std::map<AgentId, std::vector<TimeWindow>> periods;  ///< of all tasks
-    std::map<std::uint64_t, std::map<AgentId, Duration>> busy_by_job;  ///< until the job has ended
-    Duration wasted{};                          ///< in ended executions other than the first to finish each task
-    Duration dropped{}, recalled{}, crashed{};  ///< parts of `wasted`
-    std::uint64_t aborts = 0;                   ///< executions without a result that outlasted the stop of their job
-    Duration aborted{};                         ///< their part of `wasted`
+    std::map<AgentId, Duration> occupied;  ///< The time with tasks in the measurement period, without pauses.
+    std::map<AgentId, std::vector<TimeWindow>> periods;                ///< The periods of all tasks.
+    std::map<std::uint64_t, std::map<AgentId, Duration>> busy_by_job;  ///< Only the time until the job's end counts.
+    Duration wasted{};  ///< The busy time of ended executions other than the first to finish each task.
+    Duration dropped{}, recalled{}, crashed{};  ///< These are parts of `wasted`.
+    std::uint64_t aborts = 0;  ///< The executions without a result that outlasted the stop of their job.
+    Duration aborted{};        ///< Their part of `wasted`.
   };
   Totals totals(const RunEnd& end) const;
   /// The time in the measurement period that one of `periods` covers, while the member was neither down nor paused.
@@ -76,15 +76,15 @@ class TaskExecutions {
     RecordPtr started;
     AgentId member;
     Task task;
-    std::vector<TimeWindow> periods;  ///< a preemption ends one
+    std::vector<TimeWindow> periods;  ///< A preemption ends a period.
     Time ended = kNever;
     End end = End::running;
     bool first_result = false;
   };
   struct Usage {
-    RecordPtr started;  ///< keeps the key in use
+    RecordPtr started;  ///< It keeps the record alive whose address is the key.
     std::uint32_t cores = 1;
-    std::optional<Duration> core_time{};  ///< nothing if it does not compute on its host
+    std::optional<Duration> core_time{};  ///< It is empty if the execution does not compute on its host.
     Time computed_until{};
     Time withdrawn = kNever;
   };
@@ -110,12 +110,12 @@ class TaskExecutions {
   const Roster& roster_;
   const FaultTimeline& faults_;
   std::deque<Execution> executions_;
-  std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< positions in executions_
+  std::map<AgentId, std::map<Task, std::size_t>> running_;  ///< The values are positions in `executions_`.
   std::map<Task, Time> finished_;
   std::map<std::uint64_t, Time> jobs_ended_;
   std::set<std::uint64_t> jobs_stopped_;
-  std::map<const Record*, Usage> usage_;    ///< by the event of the start; only looked up
-  const TaskExecutions* lender_ = nullptr;  ///< has the usage, if this one does not
+  std::map<const Record*, Usage> usage_;    ///< The key is the event of the start. The map is never iterated.
+  const TaskExecutions* lender_ = nullptr;  ///< The instance that has the usage, if this one does not.
   WorkAccount account_;
 };
 

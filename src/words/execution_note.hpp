@@ -13,10 +13,10 @@ namespace conclave {
 
 struct ExecutionNote : RecordOf<ExecutionNote> {
   static constexpr std::string_view kName = "execution_note";
-  RecordPtr started;  ///< the very TaskStarted or TaskBegun that was emitted
+  RecordPtr started;  ///< The same TaskStarted or TaskBegun object that was emitted.
   std::uint32_t cores = 1;
-  bool computes = true;    ///< on its own host, unlike a conversation or sold work
-  bool withdrawn = false;  ///< by its manager, just now
+  bool computes = true;    ///< It computes on its own host, unlike a conversation or sold work.
+  bool withdrawn = false;  ///< Its manager has withdrawn it in this step.
   static void fields(auto&, auto&) {}
 };
 
