@@ -244,7 +244,11 @@ class SecondSelf final : public TwoInstances {
     }
 
     const Message inner{message->from, wrapped->body};
-    wrapped->face == 0 ? give_first(view, inner, out) : give_second(view, inner, out);
+    if (wrapped->face == 0) {
+      give_first(view, inner, out);
+    } else {
+      give_second(view, inner, out);
+    }
   }
 
   /// Sends a received message as the agent's own. Agents with twins are not imitated, or two would never stop.
@@ -312,8 +316,10 @@ class SecondSelf final : public TwoInstances {
       if (colludes) body = share(Collusion{.face = static_cast<std::uint8_t>(stepping()), .body = body});
       if (told.size() == 1 && left_out.empty() && body == message->body) {
         out.put(effect);
+      } else if (agents.size() == 1) {
+        out.send(agents.front(), body);
       } else {
-        agents.size() == 1 ? out.send(agents.front(), body) : out.multicast(agents, body);
+        out.multicast(agents, body);
       }
       send_again(view, *message->body, body, std::move(agents), out);
     }
@@ -330,7 +336,11 @@ class SecondSelf final : public TwoInstances {
     std::erase_if(receivers, [&](AgentId to) { return to == view.self || !covered(view, repeated_, to, message); });
     if (receivers.empty()) return;
     inject(out, "repeated", message.type->name, receivers.front(), receivers.size());
-    receivers.size() == 1 ? out.send(receivers.front(), body) : out.multicast(std::move(receivers), body);
+    if (receivers.size() == 1) {
+      out.send(receivers.front(), body);
+    } else {
+      out.multicast(std::move(receivers), body);
+    }
   }
 
   void remember(const RecordPtr& record) { earlier_[record->type->tag] = record; }

@@ -37,10 +37,17 @@ class TwoInstances : public Behaviour {
       if (message->from == view.self || hears(view, Instance::first, *message)) give_first(view, input, out);
       if (message->from == view.self || hears(view, Instance::second, *message)) give_second(view, input, out);
     } else if (const auto* fired = std::get_if<TimerFired>(&input)) {
-      of_second(fired->key) ? give_second(view, TimerFired{first_key(fired->key)}, out) : give_first(view, input, out);
+      if (of_second(fired->key)) {
+        give_second(view, TimerFired{first_key(fired->key)}, out);
+      } else {
+        give_first(view, input, out);
+      }
     } else if (const auto* work = std::get_if<WorkFinished>(&input)) {
-      of_second(work->key) ? give_second(view, WorkFinished{first_key(work->key), work->completed}, out)
-                           : give_first(view, input, out);
+      if (of_second(work->key)) {
+        give_second(view, WorkFinished{first_key(work->key), work->completed}, out);
+      } else {
+        give_first(view, input, out);
+      }
     } else {
       give_first(view, input, out);
       give_second(view, input, out);

@@ -75,7 +75,8 @@ class Withhold final : public Behaviour {
     std::vector<AgentId> told, denied;
     each_receiver(view, wanted, [&](AgentId to) {
       const bool meant = to_.empty() || std::find(to_.begin(), to_.end(), to) != to_.end();
-      (meant ? denied : told).push_back(to);
+      std::vector<AgentId>& receivers = meant ? denied : told;
+      receivers.push_back(to);
     });
 
     if (denied.empty()) return out.put(wanted);

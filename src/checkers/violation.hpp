@@ -17,7 +17,9 @@ namespace conclave {
 /// Builds the place of an event of which a checker has kept only these three values.
 inline EventPlace place_of(Time time, AgentId agent, std::uint64_t number) {
   EventPlace place;
-  place.time = time, place.agent = agent, place.number = number;
+  place.time = time;
+  place.agent = agent;
+  place.number = number;
   return place;
 }
 

@@ -11,8 +11,14 @@ class NumberSet {
  public:
   /// Returns false if the number was already a member.
   bool insert(std::uint64_t number) {
-    if (!ranges_.empty() && number > 0)
-      if (std::uint64_t& highest = (--ranges_.end())->second; highest == number - 1) return highest = number, true;
+    // Most numbers extend the highest range.
+    if (!ranges_.empty() && number > 0) {
+      if (std::uint64_t& highest = (--ranges_.end())->second; highest == number - 1) {
+        highest = number;
+        return true;
+      }
+    }
+
     const auto next = ranges_.upper_bound(number);
     auto range = next == ranges_.begin() ? ranges_.end() : std::prev(next);
     if (range != ranges_.end() && range->second >= number) return false;

@@ -64,7 +64,8 @@ struct UnservedWork {
 
   /// Only the unit's wait within `period` counts.
   void add(const WorkUnit& unit, TimeWindow period) {
-    (unit.state == WorkState::open ? stop.open : stop.shed) += unit.count;
+    std::uint64_t& count = unit.state == WorkState::open ? stop.open : stop.shed;
+    count += unit.count;
     stop.since = std::min(stop.since, std::max(unit.offered, period.from));
     until = std::max(until, std::min(unit.ended, period.until));
     any_started = any_started || (unit.started != kNever && unit.state != WorkState::failed);

@@ -60,7 +60,11 @@ void UserWork::observe(const Event& event) {
 }
 
 void UserWork::on_started(const WorkUnitStarted& started) {
-  if (kinds_.size() >= kKindsMax && !kinds_.contains(started.kind)) return void(ignored_++);
+  if (kinds_.size() >= kKindsMax && !kinds_.contains(started.kind)) {
+    ignored_++;
+    return;
+  }
+
   Kind& kind = kind_called(started.kind, WorkRole::workload);
   const Key key{index(now_.agent), started.number};
   if (kind.units.is_open(key)) return;

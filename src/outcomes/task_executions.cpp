@@ -53,7 +53,11 @@ void TaskExecutions::observe(const Event& event) {
   if (effect == FaultEffect::crashed || effect == FaultEffect::host_off) {
     for (const auto& [task, position] : running_[event.agent]) stop(executions_[position], event.time, End::crashed);
   } else if (event.kind == EventKind::emitted) {
-    source_ == Of::jobs ? on_task_event(event) : on_contract_event(event);
+    if (source_ == Of::jobs) {
+      on_task_event(event);
+    } else {
+      on_contract_event(event);
+    }
   }
 }
 
@@ -87,8 +91,8 @@ void TaskExecutions::on_task_event(const Event& event) {
   const auto on_resumed = [&](const TaskResumed& task) {
     if (Execution* own = running(event.agent, {task.job, task.task})) own->periods.push_back({event.time, kNever});
   };
-  dispatch<TaskStarted, TaskFinished, TaskPreempted, TaskResumed>(
-      *event.record, Overload{on_started, on_finished, on_preempted, on_resumed});
+  dispatch_to(*event.record, on_started, on_finished, on_preempted, on_resumed);
+
   dispatch<JobAccepted, JobStopped, JobAbandoned>(
       *event.record, [&](const auto& job) { jobs_ended_.try_emplace(job.job, event.time); });
   dispatch<JobStopped, JobAbandoned>(*event.record, [&](const auto& job) { jobs_stopped_.insert(job.job); });
