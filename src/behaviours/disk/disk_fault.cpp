@@ -78,8 +78,9 @@ std::optional<StopPlan> DiskFault::stop_plan() const {
 void DiskFault::on_input(const View& view, const Input& input, Outbox& out) {
   const bool starts = std::holds_alternative<Start>(input);
   const bool restarts = std::holds_alternative<Restarted>(input);
-  if (starts && view.now >= period_.until) phase_ = Phase::over;  // this disk did not exist at that time
+  if (starts && view.now >= period_.until) phase_ = Phase::over;  // This disk did not exist at that time.
   if (starts || restarts) set_alarms(view, out);
+
   // The disk must learn that its timers are gone before a recovery sets new ones. So a fault that is overdue at a
   // restart begins before the disk gets that input, and ends after it.
   if (begins_other_fault(input)) return forward(view, input, out);
@@ -100,6 +101,7 @@ void DiskFault::on_effect(const View& view, const Effect& wanted, Outbox& out) {
     period_ = {from, options_.lasts ? from + *options_.lasts : kNever};
     set_alarms(view, out);
   }
+
   const bool cuts_off = phase_ == Phase::triggered && options_.when && ends_process(begin_.action);
   if (!cuts_off || !outgoing(view, wanted)) out.put(wanted);
 }

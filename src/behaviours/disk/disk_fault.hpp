@@ -20,7 +20,7 @@ struct DiskFaultOptions {
   std::optional<std::uint64_t> after_write;
   std::optional<Duration> lasts;
   std::optional<AfterStep> after{};
-  std::optional<QueuedMessages> queued{};  ///< of the faults that end the process
+  std::optional<QueuedMessages> queued{};  ///< It applies to the faults that end the process.
 
   TimeWindow window() const;
   /// With `must_end`, it is an error to give neither `until` nor `lasts`.
@@ -68,7 +68,7 @@ class DiskFault : public Behaviour, public StopSource {
   const DiskFaultOptions options_;
   const DiskCommand begin_;
   StepTrigger trigger_;
-  TimeWindow period_;  ///< begins at kNever until a message or a write has triggered the fault
+  TimeWindow period_;  ///< It begins at kNever until a message or a write has triggered the fault.
   Phase phase_ = Phase::before;
 };
 

@@ -65,6 +65,7 @@ class FalseSuspicion final : public Behaviour {
   void on_input(const View& view, const Input& input, Outbox& out) override {
     const bool begins = std::holds_alternative<Start>(input) || std::holds_alternative<Restarted>(input);
     if (begins) out.set_timer(timer(0), std::max(window().from - view.now, Duration::zero()));
+
     if (const auto* message = std::get_if<Message>(&input))
       if (const MemberUpdates* updates = swim_updates(*message->body))
         for (const MemberUpdate& update : updates->entries)
@@ -82,6 +83,7 @@ class FalseSuspicion final : public Behaviour {
     std::vector<MemberUpdate> claims{{victim, incarnations_[victim], state, view.self}};
     for (const AgentId forged : bystanders(view, victim, options_.accusers - 1))
       claims.push_back({victim, incarnations_[victim], state, forged});
+
     const std::size_t count = claims.size();
     out.multicast(bystanders(view, victim, options_.fanout),
                   share(SwimGossip{.updates = MemberUpdates::padded(std::move(claims), count, entry_size_.bytes)}));

@@ -1,5 +1,5 @@
 // Server errors: during a period, a provider's front end fails calls at once, as a service does with the status 500 or
-// 529. They never reach its limits. Calls that are in progress go on.
+// 529. These calls never reach its limits. Calls that are in progress continue.
 
 #include "core/behaviour.hpp"
 #include "words/models/events.hpp"
@@ -28,6 +28,7 @@ class ServerErrors final : public Behaviour {
     const auto* call = message ? message->body->as<ModelCall>() : nullptr;
     if (call && !seen_.add(message->from, call->id)) return;
     if (!call || !strikes(view, *call)) return forward(view, input, out);
+
     inject(out, "failed a call", ModelCall::kName, message->from);
     out.emit(CallRefused{
         .caller = message->from, .id = call->id, .model = call->model, .reason = std::string(name(CallResult::error))});
@@ -35,7 +36,7 @@ class ServerErrors final : public Behaviour {
   }
 
  private:
-  SeenCalls seen_;  ///< a duplicate must not get another decision than the first copy
+  SeenCalls seen_;  ///< A duplicate must not get another decision than the first copy.
 };
 
 const bool registered = BehaviourCatalog::add<ServerErrors>(

@@ -68,6 +68,7 @@ class StalledReplies final : public Behaviour {
     const auto* reply = message.body->as<ModelReply>();
     const auto* chunk = message.body->as<ModelChunk>();
     if (!reply && (!chunk || chunk->generated <= after_tokens_)) return false;
+
     const auto call = chosen_.find({message.peer, reply ? reply->id : chunk->id});
     if (call == chosen_.end()) return false;
     if (!std::exchange(call->second, true)) inject(out, "stalled a reply", message);
@@ -78,7 +79,8 @@ class StalledReplies final : public Behaviour {
   const std::uint64_t after_tokens_;
   const std::optional<Duration> by_;
   SeenCalls seen_;
-  std::map<std::pair<AgentId, CallId>, bool> chosen_;  ///< calls in progress, and whether their stalls have begun
+  /// The chosen calls in progress, and whether their stalls have begun.
+  std::map<std::pair<AgentId, CallId>, bool> chosen_;
   PutOff<Effect> held_;
 };
 

@@ -26,7 +26,7 @@ class WrongAnswer final : public Behaviour {
   struct Options : WindowOptions {
     Probability probability = Probability::of(1);
     DeliberateAnswer answer = DeliberateAnswer::shared;
-    WrongAnswerPlace wraps = WrongAnswerPlace::protocol;  ///< read by core/groups/stack.cpp
+    WrongAnswerPlace wraps = WrongAnswerPlace::protocol;  ///< Only core/groups/stack.cpp reads it.
     static const ParamTable& params() {
       static const auto table =
           window_params<Options>()
@@ -84,12 +84,13 @@ class WrongAnswer final : public Behaviour {
     Outbox& out_;
   };
 
-  /// Null for a message that stays as it is.
+  /// Returns null for a message that stays as it is.
   RecordPtr alter(const View& view, Ends ends, const Record& message, Outbox& out) {
     if (const auto* call = message.as<ModelCall>(); call && call->last_turn && call->subject.reviewed)
       reviews_[{ends.from, call->id}] = *call->subject.reviewed;
     if (const auto* refusal = message.as<ModelRefusal>()) reviews_.erase({ends.to, refusal->id});
     if (const auto* chunk = message.as<ModelChunk>()) return alter_chunk(view, ends.to, *chunk);
+
     const auto* reply = message.as<ModelReply>();
     if (!reply) return nullptr;
     const auto reviewed = reviews_.extract({ends.to, reply->id});
@@ -97,6 +98,7 @@ class WrongAnswer final : public Behaviour {
     const auto stream = streams_.extract({ends.to, reply->id});
     if ((!is_review && reply->answer == kNoAnswer) || !(stream.empty() ? alters(view) : stream.mapped()))
       return nullptr;
+
     ModelReply altered = *reply;
     if (is_review) {
       altered.accepted = !reply->accepted;
@@ -124,8 +126,8 @@ class WrongAnswer final : public Behaviour {
   const Probability probability_;
   const DeliberateAnswer answer_;
   const AnswerKey key_;
-  std::map<std::pair<AgentId, CallId>, bool> streams_;    ///< whether each streamed reply is altered
-  std::map<std::pair<AgentId, CallId>, Answer> reviews_;  ///< the answers that await a verdict, by caller and call
+  std::map<std::pair<AgentId, CallId>, bool> streams_;    ///< Whether each streamed reply is altered.
+  std::map<std::pair<AgentId, CallId>, Answer> reviews_;  ///< The answers that await a verdict, by caller and call.
 };
 
 const bool registered = BehaviourCatalog::add<WrongAnswer>(

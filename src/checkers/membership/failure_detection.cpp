@@ -39,6 +39,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     for (const auto& [member, crash] : crashes_) judge_member(member, end.at);
     if (violation_) return violation_.verdict(crashes_seen_);
     if (crashes_seen_ == 0) return {.detail = "no member went down", .judged = 0};
+
     std::uint64_t pending = 0, unobserved = 0;
     for (const auto& [member, crash] : crashes_)
       if (!crash.detected) (has_live_member(cluster_of(member)) ? pending : unobserved)++;
@@ -51,6 +52,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
       detail += fmt::format("; {} ended before the deadline", failures(brief));
     report_unjudged(pending, "the run ended before the deadline", detail);
     report_unjudged(unobserved, "no live member was left", detail);
+
     CaseCounts cases{.held = detected_, .excused = crashes_seen_ - detected_ - pending, .undecided = pending};
     for (const auto& [member, crash] : crashes_)
       if (crash.detected && has_uninformed_observer(member, crash)) cases.held--, cases.undecided++;
@@ -66,9 +68,9 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     std::uint32_t refuted_incarnation = 0;
     std::optional<EventPlace> first_suspicion{};
     std::optional<EventPlace> first_declaration{};
-    bool detected = false;              ///< at some time, all live members listed it as dead
-    std::uint32_t uninformed_rank = 0;  ///< where the search for a member that does not continues
-    /// By observer: its last restart before it stopped listing the member as dead.
+    bool detected = false;              ///< At some time, all live members listed it as dead.
+    std::uint32_t uninformed_rank = 0;  ///< The rank at which the search for an uninformed member continues.
+    /// Each observer's last restart before it stopped listing the member as dead.
     std::map<AgentId, Time> forgotten{};
   };
 
@@ -117,6 +119,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   void note_if_detected(AgentId member, AgentId changing, bool declares, Time now) {
     Crash& crash = crashes_.at(member);
     if (crash.detected) return;
+
     const AgentRange group = cluster_of(member).agents;
     bool any_informed = declares;
     for (std::uint32_t i = 0; i < group.count; i++, crash.uninformed_rank = (crash.uninformed_rank + 1) % group.count) {
@@ -126,6 +129,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
       any_informed = true;
     }
     if (!any_informed) return;
+
     crash.detected = true;
     detected_++;
     slowest_ = std::max(slowest_, now - crash.since);
@@ -165,17 +169,19 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     for (const AgentId observer : cluster_of(member).agents) judge(observer, member, now);
   }
 
-  /// `declaration` is the observer's, if that is what happens now.
+  /// `declaration` is the event in which the observer declares the member dead, if it does so now.
   void judge(AgentId observer, AgentId member, Time now, const Event* declaration = nullptr) {
     const Cluster& cluster = cluster_of(member);
     if (violation_ || !cluster.agents.contains(observer) || !is_live(observer) || lists_dead(observer, member)) return;
     const Crash& crash = crashes_.at(member);
     if (now <= crash.since + bound(cluster, false)) return;
+
     Origin origin{crash.since, "that"};
     if (const auto forgotten = crash.forgotten.find(observer); forgotten != crash.forgotten.end())
       origin.postpone({forgotten->second, "the observer's restart"});
     wait_for_network(origin, last_cut(observer));
     if (has_default_bound()) origin.postpone({crash.refuted_at, "a late refutation", true});
+
     const auto within = [&] { return bound(cluster, std::max(origin.time, recovered_at(observer)) > crash.since); };
     const auto deadline = [&] {
       return tally_.deadline(Obligation{observer, kNobody, origin.time, within(), cluster.options.probe_interval}, now);
@@ -210,7 +216,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   }
 
   DeadlineTally tally_;
-  std::map<AgentId, Crash> crashes_;  ///< of the members that are down
+  std::map<AgentId, Crash> crashes_;  ///< The crashes of the members that are down.
   std::uint64_t crashes_seen_ = 0;
   std::uint64_t detected_ = 0;
   Duration slowest_{};

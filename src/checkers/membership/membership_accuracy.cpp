@@ -55,10 +55,12 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
   Verdict conclude(const RunEnd& end) override {
     advance(end.at);
     for (const auto& [member, declared] : declarations_) judge_member(member, end.at);
+
     std::uint64_t members = 0, pending = 0;
     for (const Cluster& cluster : clusters()) members += cluster.agents.count;
     if (violation_) return violation_.verdict(members);
     for (const auto& [member, declared] : declarations_) pending += wrongly_listed(member);
+
     std::string detail = fmt::format("{} members, {}none listed as dead while up", members,
                                      options_.mode == AccuracyMode::strict ? "none falsely declared dead, " : "");
     if (longest_ > Duration::zero())
@@ -66,9 +68,10 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     report_extension(detail);
     // The outcome warns of these, as open rejoins.
     if (pending > 0) detail += fmt::format("; {} still listed as dead when the run ended before the deadline", pending);
+
     CaseCounts cases{.undecided = pending};
     for (const Cluster& cluster : clusters()) {
-      if (end.at - kStartOfRun <= cluster.options.probe_interval) continue;  // no probe can have failed yet
+      if (end.at - kStartOfRun <= cluster.options.probe_interval) continue;  // No probe can have failed yet.
       const std::uint64_t observed = observed_members(cluster);
       cases.held += observed;
       cases.excused += cluster.agents.count - observed;
@@ -83,7 +86,8 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     std::uint64_t event_number = 0;
   };
   struct Declarations {
-    std::vector<Declaration> by_observer;  ///< by rank; valid where the observer lists the member as dead
+    /// The index is the rank. An entry is valid if the observer lists the member as dead.
+    std::vector<Declaration> by_observer;
     std::uint32_t count = 0;
   };
   /// The first suspicion of a member's latest accused incarnation.
@@ -105,6 +109,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
         observed_until = std::max(observed_until, down_since(member));
       }
     }
+
     if (live != 1) return live;
     const bool is_strict = options_.mode == AccuracyMode::strict;
     return observed_until - observed_from > (is_strict ? cluster.options.probe_interval : bound(cluster, true));
@@ -175,6 +180,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     const Cluster& cluster = cluster_of(member);
     if (violation_ || !is_live(member) || !cluster.agents.contains(observer) || !is_live(observer)) return;
     if (!lists_dead(observer, member)) return;
+
     const Declaration& declared = declarations_.at(member).by_observer[cluster.agents.rank(observer)];
     Origin origin{declared.time, "the declaration"};
     const Duration within = bound(cluster, true);
@@ -187,6 +193,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
     const Time recovered = std::max(recovered_at(member), recovered_at(observer));
     longest_ = std::max(longest_, now - std::max(origin.time, recovered));
     if (now <= origin.time + within) return;
+
     const Time cut = std::max(last_cut(observer), last_cut(member));
     wait_for_network(origin, cut);
     for (const AgentId end : {observer, member})
@@ -198,6 +205,7 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
         note_extension(observer, member, origin);
       return;
     }
+
     if (recovered <= due)
       origin.postpone(
           {recovered, recovered == recovered_at(member) ? "the member's restart" : "the observer's restart"});
@@ -223,10 +231,10 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
 
   const Options options_;
   DeadlineTally tally_;
-  Duration longest_{};                            ///< for which a live member listed a live one as dead
-  std::map<AgentId, Declarations> declarations_;  ///< by the member that is listed as dead
+  Duration longest_{};  ///< The longest time for which a live member listed a live one as dead.
+  std::map<AgentId, Declarations> declarations_;  ///< The key is the member that is listed as dead.
   std::map<AgentId, FirstSuspicion> suspicions_;
-  std::map<AgentId, EventPlace> restarts_;  ///< the latest of each member
+  std::map<AgentId, EventPlace> restarts_;  ///< The latest restart of each member.
 };
 
 const bool registered = CheckerCatalog::add<MembershipAccuracy>(

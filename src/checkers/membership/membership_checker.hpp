@@ -39,10 +39,12 @@ class MembershipChecker : public Checker, protected MembershipModel {
   void observe(const Event& event) override {
     cuts_.observe(event);
     if (event.kind != EventKind::dropped) apply(event);
+
     const std::optional<CutTimeline::Drop> drop = CutTimeline::drop_of(event);
     if (!drop || !is_member(drop->from) || !cluster_of(drop->from).agents.contains(drop->to)) return;
     advance(event.time);
     if (event.kind == EventKind::dropped && !drop_matters(event)) return;
+
     const Time until = cuts_->end_of_cut(*drop).value_or(kStartOfRun);
     for (const AgentId end : {drop->to, drop->from}) {
       // A cut does not excuse a deadline that has passed. None can have passed since a recent cut.
@@ -59,7 +61,7 @@ class MembershipChecker : public Checker, protected MembershipModel {
   struct Origin {
     Time time;
     std::string_view cause;
-    bool inferred = false;  ///< by the checker; the scenario does not state it
+    bool inferred = false;  ///< The checker has inferred this origin, which the scenario does not state.
 
     void postpone(const Origin& other) {
       if (other.time > time) *this = other;
@@ -84,13 +86,13 @@ class MembershipChecker : public Checker, protected MembershipModel {
       origin.postpone({std::min(cut_until_[index(id)], now), "the end of a partition or link outage", true});
   }
 
-  /// For the text of a violation.
+  /// Returns a hint about cut-off messages for the text of a violation.
   static std::string cut_hint(const Origin& origin, Time cut) {
     if (cut < origin.time || cut == kStartOfRun) return {};
     return fmt::format("; messages were cut off as late as {} (set `heal_at` to the end of the partition)", at(cut));
   }
 
-  /// Such as "40.000 s, 30 s after that". `origin` includes the restarts.
+  /// Returns a text such as "40.000 s, 30 s after that". `origin` includes the restarts.
   static std::string deadline_text(Time due, const Origin& origin, Duration full_bound) {
     return fmt::format("{}, {} after {}{}", at(due), rounded(due - origin.time), origin.cause,
                        due - origin.time < full_bound ? ", because earlier restarts had used up the time" : "");
@@ -139,8 +141,9 @@ class MembershipChecker : public Checker, protected MembershipModel {
   const Time heal_at_;
   const std::optional<Duration> within_;
   CutsView cuts_;
-  std::vector<Time> last_cut_;   ///< by agent: its latest message, sent or due, that a partition or link outage dropped
-  std::vector<Time> cut_until_;  ///< by agent: when the last of the cuts that dropped these messages ends
+  /// The time of each agent's latest message, sent or due, that a partition or link outage dropped.
+  std::vector<Time> last_cut_;
+  std::vector<Time> cut_until_;  ///< The end of the last cut that dropped such a message.
   std::map<std::tuple<AgentId, std::uint32_t, bool>, Duration> bounds_;
   std::string extension_;
   bool extension_inferred_ = false;

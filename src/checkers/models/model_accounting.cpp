@@ -41,6 +41,7 @@ class ModelAccounting final : public Checker {
                                   roster_.name(caller), id.number, seconds(call.sent_at), text(call.timeout)),
                       {{caller, call.provider}, {{"call", id.number}}, {}});
     });
+
     if (violation_) return violation_.verdict(sent_);
     if (sent_ + ended_conversations_ == 0) return {true, "no honest agent sent a call", 0};
     return with_cases({true,
@@ -106,6 +107,7 @@ class ModelAccounting final : public Checker {
     if (!found) return fail(event, "billed", closed.caller, closed.id, ", which was not in progress,");
     const CallUsage admitted = *found;
     in_progress_.erase(key);
+
     const ProviderGroups::Entry* provider = providers_.of(event.agent);
     const ModelOptions* model = provider ? provider->options.find(closed.model) : nullptr;
     if (!model) return;
@@ -136,7 +138,7 @@ class ModelAccounting final : public Checker {
   WorkView<CallTracker> tracker_;
   FaultTimeline faults_;
   InProgress in_progress_;
-  std::vector<std::uint32_t> starts_;  ///< of each provider, without state
+  std::vector<std::uint32_t> starts_;  ///< How often each provider has started without state.
   std::uint64_t sent_ = 0;
   std::uint64_t replied_ = 0;
   std::uint64_t ended_conversations_ = 0;

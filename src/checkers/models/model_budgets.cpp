@@ -27,15 +27,18 @@ class ModelBudgetsHold final : public Checker {
     const CallChange& change = tracker_->change();
     any_conversation_ = any_conversation_ || change.conversation;
     if (loses_state_in(event, roster_, StateOwner::protocol)) lost_state_[event.agent] = event;
+
     const auto* closed = event.record->as<CallClosed>();
     const ProviderGroups::Entry* provider = closed ? providers_.of(event.agent) : nullptr;
     if (!provider || !roster_.truthful(event.agent)) return;
+
     const Money cost{closed->cost};
     bool limited = false;
     const auto judge = [&](Money billed, Money budget, AgentId keeper, const auto& describe) {
       limited = true;
       if (billed > budget && !violation_) fail(event, *closed, describe(), billed, budget, keeper);
     };
+
     if (const std::optional<Money>& limit = provider->options.spending_limit)
       judge(by_provider_[event.agent] += cost, *limit, event.agent, [] { return "its `spending_limit`"; });
     if (change.conversation && roster_.truthful(closed->caller)) {
@@ -81,9 +84,9 @@ class ModelBudgetsHold final : public Checker {
   const Roster& roster_;
   const ProviderGroups providers_;
   WorkView<CallTracker> tracker_;
-  std::map<AgentId, EventPlace> lost_state_;  ///< the latest such restart
+  std::map<AgentId, EventPlace> lost_state_;  ///< Each agent's latest restart without state.
   std::map<AgentId, Money> by_provider_;
-  FlatMap<2, Money> by_caller_;  ///< by agent and caller
+  FlatMap<2, Money> by_caller_;  ///< The key is the agent and its caller.
   FlatMap<1, Money> by_account_;
   bool any_conversation_ = false;
   std::uint64_t judged_ = 0;

@@ -33,7 +33,7 @@ class AdmittedAmount {
 
  private:
   __extension__ using Wide = unsigned __int128;
-  Wide repaid_at_ = 0;  ///< in nanoseconds times the limit
+  Wide repaid_at_ = 0;  ///< The unit is nanoseconds times the limit.
   std::uint64_t window_ = 0;
   std::uint64_t in_window_ = 0;
 };
@@ -86,6 +86,7 @@ class ModelLimitsHold final : public Checker {
                                   call.id.number, roster_.name(call.caller)),
                       {{call.caller}, {{"call", call.id.number}}, {}});
     };
+
     Scope& scope = scopes_[event.agent][model];
     const PerRateLimit<std::optional<std::uint64_t>> allowed = limits.rates();
     const PerRateLimit<std::uint64_t> amounts = limits.amounts(call.usage());
@@ -93,6 +94,7 @@ class ModelLimitsHold final : public Checker {
     for (std::size_t i = 0; i < allowed.size(); i++)
       if (allowed[i] && !scope.amounts[i].add(amounts[i], *allowed[i], limits, call.clock))
         exceeds(fmt::format("{} {} per {}", *allowed[i], kUnits[i], text(limits.per)));
+
     scope.in_progress++;
     if (limits.concurrency && scope.in_progress > *limits.concurrency)
       exceeds(fmt::format("{} concurrent calls", *limits.concurrency));

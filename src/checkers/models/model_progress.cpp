@@ -72,6 +72,7 @@ class ModelProgress final : public Checker {
       verdict.values.emplace_back("count", cases.violated);
       return verdict;
     }
+
     if (judged_ == 0) return {true, "no request of a model client ended or was due before the end", 0};
     std::string detail = fmt::format("{} requests ended within {}", judged_, rounded(options_.within));
     if (failed_ > 0) detail += fmt::format(", {} of them with a failure", failed_);
@@ -89,10 +90,12 @@ class ModelProgress final : public Checker {
       tally_.add_violated(request.count);
       return miss(request, kFailedWork, fmt::format("failed at {:.6f} s", seconds(request.ended)));
     }
+
     const Timeliness timeliness = tally_.add(request, due, end, options_.within);
     if (timeliness == Timeliness::not_due) return;
     (timeliness == Timeliness::excused && request.state == WorkState::open ? lost_ : judged_) += request.count;
     if (failed) failed_ += request.count;
+
     if (timeliness == Timeliness::overdue)
       miss(request, request.event.agent == kNobody ? kUnstartedWork : kUnfinishedWork,
            fmt::format("had not ended by {:.6f} s", seconds(due)));

@@ -37,6 +37,7 @@ class ResultAccuracy final : public Checker {
   Verdict conclude(const RunEnd&) override {
     const std::uint64_t total = results_.total();
     if (total == 0) return {true, "no honest agent wanted a result", 0};
+
     const std::string correct = describe(results_.correct(), "correct");
     const std::string wrong = describe(results_.wrong(), "accepted but wrong");
     const NamedValues values{{"correct", results_.correct()}, {"wrong", results_.wrong()}};
@@ -48,6 +49,7 @@ class ResultAccuracy final : public Checker {
       return {false,           fmt::format("{}, and the target is at most {}", wrong, text(wrong_most_)),
               total,           {},
               "target_missed", values};
+
     const std::uint64_t accepted = results_.correct() + results_.wrong();
     return with_cases(
         {true, fmt::format("{}; {} are accepted but wrong", correct, results_.wrong()), total, {}, "", values},
@@ -64,7 +66,7 @@ class ResultAccuracy final : public Checker {
   }
 
  private:
-  /// Rounded as the targets are, so that a share equal to its target meets it.
+  /// The share is rounded as the targets are, so that a share equal to its target meets it.
   double share_of(std::uint64_t count) const {
     return Probability::of(static_cast<double>(count) / static_cast<double>(results_.total())).value();
   }

@@ -29,6 +29,7 @@ Answer winner_of(const std::vector<Answer>& votes, const VoteOptions& options) {
   std::map<Answer, std::size_t> counts;
   for (const Answer vote : votes)
     if (vote != kNoAnswer) counts[vote]++;
+
   Answer best = kNoAnswer;
   std::size_t most = 0;
   bool tied = false;
@@ -37,6 +38,7 @@ Answer winner_of(const std::vector<Answer>& votes, const VoteOptions& options) {
     tied = counts[vote] == most;
     if (!tied) best = vote, most = counts[vote];
   }
+
   if (most < options.min_votes || (options.rule == WinningRule::majority && 2 * most <= votes.size())) return kNoAnswer;
   return tied && options.ties == VoteTies::undecided ? kNoAnswer : best;
 }
@@ -47,6 +49,7 @@ bool could_change(const PollClosed& closed, const VoteOptions& options) {
   for (const Answer vote : closed.votes)
     if (vote != kNoAnswer && vote != closed.answer) counts[vote]++;
   const Answer rival = std::ranges::max_element(counts, {}, [](const auto& entry) { return entry.second; })->first;
+
   std::vector<Answer> completed = closed.votes;
   std::uint32_t absent = closed.absent;
   for (auto vote = completed.rbegin(); vote != completed.rend() && absent > 0; ++vote)
@@ -109,9 +112,9 @@ class ResultSupport final : public Checker {
 
  private:
   struct Poll {
-    std::set<std::pair<std::uint32_t, Answer>> cast;  ///< samples and their answers
+    std::set<std::pair<std::uint32_t, Answer>> cast;  ///< The samples that were cast, each with its answer.
     std::optional<Answer> result;
-    std::vector<Answer> votes;  ///< of the first tally
+    std::vector<Answer> votes;  ///< The votes of the first tally.
   };
 
   const std::optional<VoteRule>& rule_of(AgentId requester) {
@@ -145,6 +148,7 @@ class ResultSupport final : public Checker {
       if (vote != kNoAnswer && roster_.truthful(voter) && !poll.cast.contains({sample, vote}))
         return fmt::format("with a vote that {} has not cast", roster_.name(voter));
     }
+
     if (winner_of(closed.votes, rule.options()) != closed.answer) {
       if (closed.answer == kNoAnswer) return "without a result, although an answer has won";
       return fmt::format("with an answer that has {} of {} votes and has not won",
@@ -161,6 +165,7 @@ class ResultSupport final : public Checker {
       if (polls_[{event.agent, result.task}].result != result.answer)
         violation_.note(roster_, event, "accepted an answer that is not the result of an honest tally");
     }
+
     if (!result.reviewed) return;
     const bool all_honest = event.time < all_honest_until_;
     (all_honest ? reviewed_ : unchecked_)++;

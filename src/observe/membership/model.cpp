@@ -24,6 +24,7 @@ void MembershipModel::apply(const Event& event) {
     if (event.kind == EventKind::emitted && models_member(event.agent)) apply_report(event);
     return;
   }
+
   const auto downtimes = timeline_.downtimes(event.agent);
   if (!downtimes.empty() && downtimes.back().cause == Downtime::Cause::pause &&
       downtimes.back().window.from == event.time)
@@ -43,6 +44,7 @@ void MembershipModel::apply_report(const Event& event) {
   const auto counts = [&](AgentId member) {
     return group.contains(member) && member != event.agent && models_member(member);
   };
+
   const Record& record = *event.record;
   if (const auto* suspected = record.as<MemberSuspected>(); suspected && counts(suspected->member)) {
     note_accusation(suspected->member, suspected->incarnation, event.time);
@@ -66,6 +68,7 @@ void MembershipModel::update_liveness(AgentId id, Time now, const Event* event) 
   Cluster& cluster = clusters_[member.cluster];
   const bool down = timeline_.down(id, now);
   if (down == member.down) return;
+
   if (!down) {
     on_up(id, now, event);
     member.up_since = now;
@@ -87,6 +90,7 @@ void MembershipModel::note_return(AgentId id, Time now) {
   const Duration length = now - member.down_since;
   const bool restarted = timeline_.lost_inputs(id, {member.down_since - Duration(1), now});
   if (restarted || length >= options.probe_interval) member.recovered_at = now;
+
   const Duration grace = restarted ? repeated(options.probe_interval, options.health_max_multiplier + 1)
                                    : std::min(length, options.probe_timeout);
   member.excused_until = std::max(member.excused_until, now + grace);

@@ -21,9 +21,9 @@ class MembershipModel {
   /// A group that runs a membership protocol. Groups do not monitor each other.
   struct Cluster {
     AgentRange agents;
-    SwimOptions options;  ///< the defaults if the protocol is not SWIM
+    SwimOptions options;  ///< The defaults apply if the protocol is not SWIM.
     std::uint32_t down = 0;
-    std::uint32_t most_down = 0;  ///< at the same time, so far
+    std::uint32_t most_down = 0;  ///< The most members that have been down at the same time so far.
   };
 
   explicit MembershipModel(const RunFacts& facts);
@@ -72,8 +72,16 @@ class MembershipModel {
   std::uint32_t dead_in_list(AgentId observer) const { return members_[index(observer)].dead_in_list; }
   /// The members that at least one observer lists as dead, in ascending order.
   std::vector<AgentId> listed_dead() const;
-  /// True if no downtime of the member explains the first accusation of this incarnation, or a late refutation of it.
-  /// Requires that the accusation has been reported: valid from on_suspected() and on_dead() on.
+  /// True if no downtime of the member explains the first accusation of this incarnation, or a late refutation of it. A
+  /// failure detector is right to suspect a member that does not answer. So a downtime explains an accusation that was
+  /// first made at one of these times:
+  ///
+  /// - while the member was down
+  /// - within `health_max_multiplier` + 1 periods of its restart, because the probe may have begun earlier
+  /// - within `probe_timeout` after a pause, or within the length of the pause if that is shorter
+  /// - before a crash, or before pauses of at least one `probe_interval` in total, which can have kept it from refuting
+  ///
+  /// Requires that the accusation has been reported, which holds from on_suspected() and on_dead() on.
   bool falsely_accused(AgentId member, std::uint32_t incarnation) const;
 
  private:
@@ -83,12 +91,12 @@ class MembershipModel {
     std::uint32_t dead_in_list = 0;
     bool down = false;
     Time up_since = kStartOfRun;
-    Time down_since = kStartOfRun;  ///< of the latest downtime
+    Time down_since = kStartOfRun;  ///< The start of the latest downtime.
     Time recovered_at = kStartOfRun;
-    Time excused_until = kStartOfRun;  ///< a downtime can have caused the accusations up to this time
+    Time excused_until = kStartOfRun;  ///< A downtime can have caused the accusations up to this time.
   };
   struct Listings {
-    std::vector<bool> by_observer;  ///< by rank
+    std::vector<bool> by_observer;  ///< The index is the observer's rank.
     std::uint32_t count = 0;
   };
 
@@ -104,7 +112,7 @@ class MembershipModel {
   std::vector<Cluster> clusters_;
   std::vector<Member> members_;
   std::map<AgentId, Listings> listings_;
-  /// By member and incarnation: the time of the first accusation; kNever if a downtime explains it.
+  /// The time of the first accusation, by member and incarnation. It is kNever if a downtime explains it.
   std::map<AgentId, std::map<std::uint32_t, Time>> accusations_;
   std::multimap<Time, AgentId> pause_ends_;
 };

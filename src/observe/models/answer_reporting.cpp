@@ -28,6 +28,7 @@ class UnusedKinds final : public WarningSource {
         for (const ProbabilityByKind* option : {&model.accuracy, &model.false_acceptance, &model.false_rejection})
           for (const auto& [kind, probability] : option->kinds) named.insert(kind);
     }
+
     Advisories found;
     for (const std::string& kind : named) {
       if (seen_.contains(kind)) continue;
@@ -55,7 +56,7 @@ const bool answers_registered =
         {"result_wanted", "needs a result for task {task}"},
         {"review_given", "reviews the answer {answer} to task {task} (accepted: {accepted})"},
         {"review_inverted", "inverts the review of the answer {answer} to task {task} (accepted: {accepted})"},
-        {TaskCompleted().type->name, "completes task {task}"},  // only Python emits it, and finds it by name
+        {TaskCompleted().type->name, "completes task {task}"},  // Only Python emits it, and finds it by name.
         {"vote_cast", "votes for {answer} on task {task} of {@requester}"},
     });
 

@@ -44,6 +44,7 @@ class CallAdvice final : public WarningSource {
     Advisories found;
     const ProviderGroups providers(facts);
     for (const ProviderGroups::Entry& provider : providers.all()) note_idle_agents(*provider.group, found);
+
     std::set<const Group*> noted;
     for (const auto& [caller, provider] : limited_) {
       const ProviderGroups::Entry* offer = providers.of(provider);
@@ -51,6 +52,7 @@ class CallAdvice final : public WarningSource {
       const Group& group = facts.roster.group_of(caller);
       if (!noted.contains(&group) && note_ignored_times(group, *offer, facts, found)) noted.insert(&group);
     }
+
     if (truncated_ > 0)
       found.note("truncated_replies",
                  fmt::format("`max_tokens` ended {} early; such answers are as accurate as whole ones here",
@@ -82,6 +84,7 @@ class CallAdvice final : public WarningSource {
     const std::optional<Duration> cap = option_in<Duration>(caller, "retry_after_cap");
     const Duration period = longest_limit_period(provider.options);
     if (!cap || *cap >= period || option_in<std::uint32_t>(caller, "retries") == 0U) return false;
+
     const std::string path = fmt::format("agents.{}.{}.caller.retry_after_cap", callers.name, callers.protocol);
     found.note("option_advice",
                fmt::format("`{}` is {}, so longer retry times are ignored, and `{}` has a limit per {}", path,
@@ -92,7 +95,7 @@ class CallAdvice final : public WarningSource {
 
   std::set<AgentId> called_;
   std::set<AgentId> failing_;
-  std::set<std::pair<AgentId, AgentId>> limited_;  ///< callers, with the providers whose rate limits refused them
+  std::set<std::pair<AgentId, AgentId>> limited_;  ///< The callers, each with a provider whose rate limits refused it.
   std::uint64_t truncated_ = 0;
 };
 

@@ -18,6 +18,7 @@ void CallTracker::observe(const Event& event) {
   using Stage = TrackedCall::Stage;
   change_.call.reset();
   change_.conversation = nullptr;
+
   const auto key_of = [](const auto& call) { return Key{index(call.caller), call.id.session, call.id.number}; };
   dispatch<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, ConversationBegan, ConversationEnded,
            ConversationPaused, CallStreamed>(
@@ -44,12 +45,14 @@ void CallTracker::observe(const Event& event) {
 void CallTracker::on_began(const Event& event, const ConversationBegan& began) {
   const Key key{index(event.agent), began.session, began.conversation};
   close(key);
+
   if (free_slots_.empty()) {
     free_slots_.push_back(static_cast<std::uint32_t>(conversations_.size()));
     conversations_.emplace_back();
   }
   const std::uint32_t slot = free_slots_.back();
   free_slots_.pop_back();
+
   conversations_[slot] = {.caller = event.agent,
                           .slot = slot,
                           .began = std::static_pointer_cast<const ConversationBegan>(event.record),
@@ -73,6 +76,7 @@ void CallTracker::on_sent(const Event& event, const CallSent& sent) {
   if (model == models_.end()) model = models_.insert(model, sent.model);
   TrackedConversation** open = open_.find({index(event.agent), sent.id.session, sent.conversation});
   TrackedConversation* conversation = open ? *open : nullptr;
+
   const auto [call, fresh] = calls_.insert({index(event.agent), sent.id.session, sent.id.number},
                                            {.conversation = conversation,
                                             .sent_at = event.time,
@@ -80,6 +84,7 @@ void CallTracker::on_sent(const Event& event, const CallSent& sent) {
                                             .provider = sent.provider,
                                             .model = static_cast<std::uint32_t>(model - models_.begin())});
   if (!fresh) change_.call = *call;
+
   if (!conversation) return;
   conversation->calls_open++;
   conversation->references += fresh ? 1 : 0;
@@ -91,6 +96,7 @@ void CallTracker::on_ended(const Event& event, const CallEnded& ended) {
   TrackedCall* call = calls_.find(key);
   if (!call) return;
   change_ = {*call, call->conversation};
+
   if (!std::exchange(call->ended, true) && call->conversation) {
     TrackedConversation& conversation = *call->conversation;
     conversation.calls_open--;

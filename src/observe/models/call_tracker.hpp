@@ -23,28 +23,28 @@ struct TrackedConversation {
   std::uint32_t slot = 0;
   std::shared_ptr<const ConversationBegan> began{};
   Time began_at{};
-  std::uint64_t began_in = 0;  ///< the number of the caller's event
-  Time first_served = kNever;  ///< when the first call that got a reply was sent
-  Duration served{};           ///< in tools, and from sending to the reply of all calls that got one
+  std::uint64_t began_in = 0;  ///< The number of the caller's event in which it began.
+  Time first_served = kNever;  ///< When the first call that got a reply was sent.
+  Duration served{};           ///< The time in tools, and from sending to the reply of all calls that got one.
   Money billed{};
   std::uint32_t calls_open = 0;
-  std::uint32_t references = 1;  ///< itself while it is open, and its tracked calls
-  Time tool_until{};             ///< the end of its latest pause of each kind
+  std::uint32_t references = 1;  ///< It counts itself while it is open, and its tracked calls.
+  Time tool_until{};             ///< The end of its latest pause of each kind.
   Time paced_until{};
 };
 
 struct TrackedCall {
   enum class Stage : std::uint8_t { sent, admitted, refused, replied, dropped };
 
-  TrackedConversation* conversation = nullptr;  ///< null if none has begun
+  TrackedConversation* conversation = nullptr;  ///< It is null if no conversation has begun.
   Time sent_at{};
   Duration timeout{};
-  Time streamed_at{};  ///< of its latest chunk
+  Time streamed_at{};  ///< The time of its latest chunk.
   Money billed{};
   AgentId provider = kNobody;
-  std::uint32_t model = 0;    ///< see CallTracker::model_of()
-  Stage stage = Stage::sent;  ///< at the provider
-  bool ended = false;         ///< at the caller
+  std::uint32_t model = 0;    ///< See CallTracker::model_of().
+  Stage stage = Stage::sent;  ///< The call's stage at the provider.
+  bool ended = false;         ///< The caller has ended the call.
 
   bool provider_done() const { return stage != Stage::sent && stage != Stage::admitted; }
 };
@@ -85,7 +85,7 @@ class CallTracker final : public Observer {
   }
 
  private:
-  using Key = FlatMap<3, TrackedCall>::Key;  ///< the caller, the session, and the number of a call or a conversation
+  using Key = FlatMap<3, TrackedCall>::Key;  ///< The caller, the session, and the number of a call or a conversation.
 
   void on_began(const Event& event, const ConversationBegan& began);
   void on_paused(const Event& event, const ConversationPaused& paused);
@@ -98,7 +98,7 @@ class CallTracker final : public Observer {
 
   FlatMap<3, TrackedCall> calls_;
   FlatMap<3, TrackedConversation*> open_;
-  std::deque<TrackedConversation> conversations_;  ///< by slot
+  std::deque<TrackedConversation> conversations_;  ///< The index is the slot.
   std::vector<std::uint32_t> free_slots_;
   std::vector<std::string> models_;
   CallChange change_;

@@ -27,12 +27,14 @@ void ConversationWork::observe(const Event& event) {
   offers_.observe(event);
   if (event.kind == EventKind::requested) tasks_.on_requested(event);
   if (event.kind != EventKind::emitted) return;
+
   unfunded_.observe(event);
   tracker_.observe(event);
   const CallChange& change = tracker_->change();
   tasks_.observe(event, change);
   for (; declared_ < tasks_.serving_groups().size(); declared_++)
     request_account_.declare(declared_period(facts_, *tasks_.serving_groups()[declared_]));
+
   const auto* ended = change.conversation ? event.record->as<ConversationEnded>() : nullptr;
   if (!ended) return;
   Row row = row_of(*change.conversation);
@@ -84,6 +86,7 @@ void ConversationWork::list_requests(Time end, const WorkAccount::Visit& visit) 
         row.request != 0 ? unfunded_.has_request(unit.owner, row.request) : unfunded_.has_task(unit.owner, row.part);
     visit(unit);
   });
+
   for (const Group* group : tasks_.serving_groups())
     for (const AgentId id : group->agents) offers_.each_unserved(id, tasks_.served(), 1, end, visit);
 }

@@ -20,12 +20,12 @@ class ConversationWork final : public Observer {
   struct Row {
     std::uint64_t caller;
     std::uint64_t number;
-    std::uint64_t event;  ///< the caller's, in which it began
+    std::uint64_t event;  ///< The number of the caller's event in which it began.
     Time offered;
     Time began;
-    Time started;  ///< kNever if no call got a reply
+    Time started;  ///< It is kNever if no call got a reply.
     Time ended;
-    Duration served;  ///< in tools, and in the calls that got a reply
+    Duration served;  ///< The time in tools, and in the calls that got a reply.
     std::uint64_t completed;
   };
 
@@ -43,7 +43,7 @@ class ConversationWork final : public Observer {
   const CallTracker& tracker() const { return *tracker_; }
   const TaskLog& tasks() const { return tasks_; }
   std::uint64_t ended() const { return ended_.size(); }
-  /// The conversations that have ended, then the others.
+  /// Visits the conversations that have ended, and then the others.
   void each_row(const std::function<void(const Row&)>& visit) const;
 
  private:
@@ -57,7 +57,7 @@ class ConversationWork final : public Observer {
   OfferLog offers_;
   TaskLog tasks_;
   UnfundedTasks unfunded_{facts_.roster};
-  std::size_t declared_ = 0;  ///< how many of its serving groups the account knows
+  std::size_t declared_ = 0;  ///< The number of serving groups whose periods the account knows.
   PackedTable<Row> ended_;
   WorkAccount request_account_, conversation_account_;
 };

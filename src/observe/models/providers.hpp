@@ -21,9 +21,9 @@ class ProviderGroups {
       if (auto options = provider_options(facts.estimate, group)) entries_.push_back({&group, std::move(*options)});
   }
 
-  /// In the order of the scenario.
+  /// The groups in the order of the scenario.
   const std::vector<Entry>& all() const { return entries_; }
-  /// Null if the agent is no provider.
+  /// Returns null if the agent is no provider.
   const Entry* of(AgentId id) const {
     for (const Entry& entry : entries_)
       if (entry.group->agents.contains(id)) return &entry;

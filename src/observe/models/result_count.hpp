@@ -31,7 +31,7 @@ class ResultCount {
   std::uint64_t total() const { return correct_ + wrong_ + undecided(); }
   std::uint64_t correct() const { return correct_; }
   std::uint64_t wrong() const { return wrong_; }
-  /// Abandoned, or unfinished.
+  /// The number of results that are abandoned or unfinished.
   std::uint64_t undecided() const { return seeks_answers() ? abandoned_ + unfinished_ : 0; }
   std::uint64_t unfinished() const { return seeks_answers() ? unfinished_ : 0; }
   /// The share of all results that is correct. Requires total() > 0.
@@ -53,10 +53,10 @@ class ResultCount {
 
   const Roster& roster_;
   AnswerKey key_;
-  std::vector<bool> announces_;  ///< by agent
-  FlatMap<2, bool> open_;        ///< by agent and task
+  std::vector<bool> announces_;  ///< True for each agent that has emitted a ResultWanted.
+  FlatMap<2, bool> open_;        ///< The announced results that have not ended, by agent and task.
   FlatMap<1, std::uint32_t> results_of_task_;
-  std::uint64_t sum_of_squares_ = 0;  ///< of those numbers
+  std::uint64_t sum_of_squares_ = 0;  ///< The sum of the squares of the values in `results_of_task_`.
   std::uint64_t correct_ = 0;
   std::uint64_t wrong_ = 0;
   std::uint64_t abandoned_ = 0;

@@ -34,10 +34,12 @@ void TaskLog::observe(const Event& event, const CallChange& change) {
                          [&](const auto& completed) { end(event, completed.task, true); }});
     return;
   }
+
   const TrackedConversation& conversation = *change.conversation;
   if (record.as<ConversationBegan>()) return on_began(event, conversation);
   const std::uint64_t task = task_of_slot_[conversation.slot];
   if (task == kNoTask) return;
+
   if (const auto* closed = record.as<CallClosed>()) {
     rows_.find(task)->cost += Money{closed->cost};
   } else if (record.as<CallEnded>() && change.call && conversation.first_served == change.call->sent_at) {
@@ -59,6 +61,7 @@ std::optional<std::uint64_t> TaskLog::task_of(const TrackedConversation& convers
 std::uint64_t TaskLog::request_with(AgentId owner, TaskKey task) {
   Owner& known = owners_[index(owner)];
   if (known.latest > 0 && task == task_key(known.rank, known.latest)) return known.latest;
+
   while (known.indexed < known.latest)
     if (const std::uint64_t number = ++known.indexed; !served_.contains(owner, number))
       unserved_.insert({index(owner), task_key(known.rank, number)}, number);
@@ -73,6 +76,7 @@ std::uint64_t TaskLog::begin(const Event& event, TaskKey task, std::uint64_t req
     return *known;
   }
   if (request != 0 && served_.contains(id, request)) return kNoTask;
+
   const std::uint64_t number = rows_.size();
   rows_.push_back({.owner = index(id),
                    .request = request,
@@ -86,10 +90,12 @@ std::uint64_t TaskLog::begin(const Event& event, TaskKey task, std::uint64_t req
                    .completed = 0,
                    .marked = 0,
                    .cost = {}});
+
   const Owner& owner = owners_[index(id)];
   tasks_.insert({index(id), task}, number);
   if (!owner.is_client) tasks_[{index(kNobody), task}] = number;
   if (request == 0) return number;
+
   served_.add(id, request);
   unserved_.erase({index(id), task});
   if (owner.in_ledger && !owner.serving) {
@@ -107,6 +113,7 @@ std::uint64_t TaskLog::task_for(const Event& event, const ConversationBegan& beg
     const std::uint64_t* known = tasks_.find({index(event.agent), own});
     return known && rows_.find(*known)->marked != 0 ? *known : begin(event, own, began.request);
   }
+
   const std::uint64_t* known = tasks_.find({index(has_owner ? began.part_of.owner : event.agent), task});
   if (!known && !has_owner) known = tasks_.find({index(kNobody), task});
   return known ? *known : kNoTask;
@@ -116,10 +123,12 @@ void TaskLog::on_began(const Event& event, const TrackedConversation& conversati
   if (conversation.slot >= task_of_slot_.size()) task_of_slot_.resize(conversation.slot + std::size_t{1}, kNoTask);
   const std::uint64_t task = task_of_slot_[conversation.slot] = task_for(event, *conversation.began);
   Row* row = rows_.find(task);
+
   if (!row) unattributed_++;
   const AgentId owner = conversation.began->part_of.owner;
   if (row && row->ended != kNever && owner != kNobody && owner != event.agent && in_ledger(owner)) late_++;
   if (!row || row->caller != index(kNobody)) return;
+
   row->caller = index(event.agent);
   row->event = event.number;
   row->began = event.time;
@@ -129,6 +138,7 @@ bool TaskLog::end(const Event& event, TaskKey task, bool completed) {
   const std::uint64_t* known = tasks_.find({index(event.agent), task});
   Row* row = known ? rows_.find(*known) : nullptr;
   if (!row || (row->marked != 0 && row->ended != kNever)) return false;
+
   row->ended = event.time;
   row->completed = completed;
   row->marked = 1;

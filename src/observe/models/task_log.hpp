@@ -2,6 +2,10 @@
 //
 // ResultWanted begins a task, and ResultAccepted, TaskCompleted or ResultAbandoned ends it. A conversation that serves
 // a request without such a task is one by itself.
+//
+// Calls are assigned to tasks from these events, because new events or fields would change the fingerprints of existing
+// runs. A conversation that serves another agent's task names it in the field `part_of`, which is not encoded. So a
+// trace lacks that field, and shows a conversation's job only through the account that pays for it.
 #pragma once
 
 #include <cstdint>
@@ -20,16 +24,16 @@ class TaskLog {
  public:
   struct Row {
     std::uint64_t owner;
-    std::uint64_t request;  ///< of the owner's workload; 0 if it serves none
-    std::uint64_t part;     ///< its key if it serves no request, else 0
+    std::uint64_t request;  ///< The request of the owner's workload, or 0 if it serves none.
+    std::uint64_t part;     ///< The task's key if it serves no request, and otherwise 0.
     Time offered;
-    std::uint64_t caller;  ///< of its first conversation; kNobody without one
-    std::uint64_t event;   ///< the caller's, in which that began
-    Time began;            ///< the time of that event
-    Time started;          ///< when its first call that got a reply was sent; kNever if none did
+    std::uint64_t caller;  ///< The caller of its first conversation, or kNobody without one.
+    std::uint64_t event;   ///< The number of the caller's event in which that conversation began.
+    Time began;            ///< The time of that event.
+    Time started;          ///< When its first call that got a reply was sent, or kNever if none did.
     Time ended;
     std::uint64_t completed;
-    std::uint64_t marked;  ///< by the events for tasks; otherwise its conversation ends it
+    std::uint64_t marked;  ///< The events for tasks mark it. Otherwise its conversation ends it.
     Money cost;
   };
   /// Further reasons are counted under the empty one.
@@ -42,7 +46,7 @@ class TaskLog {
   /// Takes every emitted event, with what the tracker made of it.
   void observe(const Event& event, const CallChange& change);
 
-  /// In the order of their beginning.
+  /// The tasks in the order of their beginning.
   const PackedTable<Row>& rows() const { return rows_; }
   /// The key in rows() of the task to which a tracked conversation adds; nothing if there is none.
   std::optional<std::uint64_t> task_of(const TrackedConversation& conversation) const;
@@ -66,14 +70,14 @@ class TaskLog {
     std::uint32_t rank = 0;
     bool in_ledger = false;
     bool is_client = false;
-    bool serving = false;       ///< its group is in `serving_`
-    std::uint64_t latest = 0;   ///< of its requests
-    std::uint64_t indexed = 0;  ///< the last of them that `unserved_` has considered
+    bool serving = false;       ///< Its group is in `serving_`.
+    std::uint64_t latest = 0;   ///< The number of its latest request.
+    std::uint64_t indexed = 0;  ///< The last request that `unserved_` has considered.
   };
 
   /// The request whose task has this key; 0 if there is none.
   std::uint64_t request_with(AgentId owner, TaskKey task);
-  /// Begins a task, or opens it again. kNoTask for a request that a client's twin has served.
+  /// Begins a task, or opens it again. Returns kNoTask for a request that a client's twin has served.
   std::uint64_t begin(const Event& event, TaskKey task, std::uint64_t request);
   std::uint64_t task_for(const Event& event, const ConversationBegan& began);
   void on_began(const Event& event, const TrackedConversation& conversation);
@@ -88,7 +92,8 @@ class TaskLog {
   /// The row by owner and task, and under kNobody the latest of any owner. A client's are here only while they are
   /// open, and only under its own name, because no other agent calls for them.
   FlatMap<2, std::uint64_t> tasks_;
-  FlatMap<2, std::uint64_t> unserved_;  ///< the request by owner and task, if a later request came before its task
+  /// The request of each owner and task, if a later request came before that task.
+  FlatMap<2, std::uint64_t> unserved_;
   std::vector<std::uint64_t> task_of_slot_;
   ServedRequests served_;
   std::vector<const Group*> serving_;

@@ -21,7 +21,7 @@ class UnfundedTasks {
   void observe(const Event& event);
 
   bool has_task(AgentId owner, TaskKey task) const { return tasks_.contains({owner, task}); }
-  /// For the task of this request of the owner's workload.
+  /// Looks up the task of this request of the owner's workload.
   bool has_request(AgentId owner, std::uint64_t request) const {
     return !tasks_.empty() && has_task(owner, key_of(owner, request));
   }
@@ -32,7 +32,7 @@ class UnfundedTasks {
   }
 
   const Roster& roster_;
-  FlatMap<3, OwnedTask> conversations_;  ///< the open ones, by caller, session and number
+  FlatMap<3, OwnedTask> conversations_;  ///< The task of each open conversation, by caller, session and number.
   /// The callers whose last call timed out. Lost calls use up a budget too, which must not excuse their loss.
   std::set<AgentId> unanswered_;
   std::set<std::pair<AgentId, TaskKey>> tasks_;

@@ -33,6 +33,7 @@ class UnpricedModels final : public WarningSource {
         if (!model.prices && served(group, model.name)) unpriced.insert(model.name);
       }
     }
+
     if (!any_priced || unpriced.empty()) return {};
     const std::vector<std::string> models(unpriced.begin(), unpriced.end());
     return {.notes = {{"unpriced_models",
@@ -47,7 +48,7 @@ class UnpricedModels final : public WarningSource {
            std::ranges::any_of(found->second, [&](AgentId id) { return group.agents.contains(id); });
   }
 
-  std::map<std::string, std::set<AgentId>> free_;  ///< by model: the providers that closed a call without a cost
+  std::map<std::string, std::set<AgentId>> free_;  ///< For each model, the providers that closed a call without a cost.
 };
 
 const bool registered = add_warning_source<UnpricedModels>("models without prices", "models");

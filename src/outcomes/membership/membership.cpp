@@ -92,9 +92,11 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
       steps_.push_back(with_levels(std::exchange(current_, {})));
       if (std::ssize(steps_) == 2 * kSeriesStepsMax) join_steps();
     }
+
     if (event.kind == EventKind::sent) return count_message(event);
     faults_.observe(event);
     apply(event);
+
     if (event.kind != EventKind::emitted || !is_member(event.agent)) return;
     if (result_detail().auxiliary_work) follow_suspicions(event);
     failed_probes_ += event.record->as<ProbeFailed>() != nullptr;
@@ -134,6 +136,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     SummaryFigures figures;
     figures.add(counted(member_count(), "member"));
     figures.add_key(fmt::format("{} of {} detected by all", informed.count, counted(failures_.size(), "failure")));
+
     std::vector<std::string> medians;
     const auto add_median = [&](std::string_view name, const DurationSummary& all) {
       if (all.count > 0) medians.push_back(fmt::format("{} {}", name, rounded(all.p50)));
@@ -144,6 +147,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     add_median("rejoin", rejoin_account_.latency(end.at));
     figures.new_line();
     if (!medians.empty()) figures.add_key("median time to " + join_text(medians, ", "));
+
     const Step total = totals();
     figures.new_line();
     if (total.false_suspicions > 0) figures.add_key(counted(total.false_suspicions, "false suspicion"));
@@ -186,6 +190,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
                                   roster().name(member), rounded(end.at - failures_[detection.failure].at),
                                   rounded(cluster.options.suspicion_lasts(cluster.agents.count, 0))));
     }
+
     if (const std::uint64_t listed = live_listed_dead(); listed > 0) {
       const auto never_reconnects = [](const Cluster& cluster) {
         return cluster.options.reconnect_interval == Duration::zero();
@@ -199,7 +204,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
   }
 
  private:
-  /// Times count from `at`.
+  /// Its durations count from `at`.
   struct Failure {
     AgentId member;
     Time at;
@@ -218,7 +223,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
   };
   struct Step {
     std::uint64_t down = 0;
-    double listed_dead = 0;  ///< the mean over the live members
+    double listed_dead = 0;  ///< The mean over the live members.
     std::uint64_t false_suspicions = 0;
     std::uint64_t false_deaths = 0;
     std::uint64_t messages = 0;
@@ -253,15 +258,17 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     pending_.forget(member);
     stop_awaiting(member, event.time);
     if (!is_heard(member)) return;
+
     Detection detection{failures_.size(), AwaitedMembers(cluster_of(member).agents)};
     for (const AgentId observer : cluster_of(member).agents)
       if (observer != member && is_live(observer) && is_heard(observer) && !lists_dead(observer, member))
         detection.uninformed.add(observer);
+
     failures_.push_back({member, since});
     latest_failure_[member] = detection.failure;
     if (!detection.uninformed.empty())
       detections_.emplace(member, std::move(detection));
-    else if (listed_by_live_member(member))  // all still list it as dead
+    else if (listed_by_live_member(member))  // All members still list it as dead.
       failures_.back().all_informed = Duration::zero();
   }
 
@@ -292,6 +299,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
   void on_up(AgentId member, Time now, const Event*) override {
     if (Failure* failure = ongoing_failure(member)) failure->restart = now - failure->at;
     detections_.erase(member);
+
     Rejoin rejoin{now, AwaitedMembers(cluster_of(member).agents)};
     for (const AgentId observer : cluster_of(member).agents)
       if (is_live(observer) && is_heard(observer) && lists_dead(observer, member)) rejoin.mistaken.add(observer);
@@ -314,6 +322,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
       if (!failure->first_declaration) failure->first_declaration = event.time - failure->at;
       return inform(dead.member, event.agent, event.time);
     }
+
     if (falsely_accused(dead.member, dead.incarnation))
       current_.false_deaths += false_deaths_.emplace(dead.member, dead.incarnation).second;
     if (!rejoins_.contains(dead.member))
@@ -336,7 +345,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     return latest != latest_failure_.end() && is_down(member) ? &failures_[latest->second] : nullptr;
   }
 
-  /// No single agent owns it.
+  /// Makes a unit without an owner, because no single agent owns it.
   static WorkUnit unit_about(AgentId member, Time since) {
     return {.peer = member, .offered = since, .started = since};
   }
@@ -392,7 +401,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
         listed_dead(), [&](AgentId member) { return is_live(member) && listed_by_live_member(member); }));
   }
 
-  /// Since the member's start or latest restart.
+  /// The number of probe periods since the member's start or latest restart.
   double periods(AgentId member, Time now) const {
     return seconds(now - up_since(member)) / seconds(cluster_of(member).options.probe_interval);
   }
@@ -469,8 +478,8 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
 
   std::vector<Failure> failures_;
   std::map<AgentId, std::size_t> latest_failure_;
-  std::map<AgentId, Detection> detections_;  ///< in progress
-  std::map<AgentId, Rejoin> rejoins_;        ///< in progress
+  std::map<AgentId, Detection> detections_;  ///< The detections in progress.
+  std::map<AgentId, Rejoin> rejoins_;        ///< The rejoins in progress.
   std::vector<WorkUnit> rejoined_;
   KeyedUnits suspicions_;
   Accusations false_suspicions_;
@@ -478,12 +487,12 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
   std::uint64_t probes_ = 0;
   std::uint64_t failed_probes_ = 0;
   std::uint64_t refutations_ = 0;
-  double periods_up_ = 0;  ///< of all members, before their latest failures
+  double periods_up_ = 0;  ///< The probe periods of all members before their latest failures.
   Duration step_{};
   std::vector<Step> steps_;
   Step current_;
   const bool has_stop_at_;
-  PendingSuspicions pending_;  ///< has suspicions only if the end is derived
+  PendingSuspicions pending_;  ///< It has suspicions only if the run's end is derived.
   FaultTimeline faults_;
   WorkAccount detection_account_, rejoin_account_, suspicion_account_;
 };

@@ -18,7 +18,7 @@ class PendingSuspicions {
 
   /// A member's probe has ended when it begins the next.
   void begin_probe(AgentId prober, Time now) { probe_began_[index(prober)] = now; }
-  /// kNever if the member has not probed yet.
+  /// Returns kNever if the member has not probed yet.
   Time probe_began(AgentId prober) const { return probe_began_[index(prober)]; }
 
   void suspect(AgentId observer, AgentId member, TimeWindow lasting) { suspicions_[{observer, member}] = lasting; }
@@ -31,15 +31,15 @@ class PendingSuspicions {
       if (lasting.from <= begun_by) last = std::max(last, lasting.until);
     return last;
   }
-  /// For a member that has gone down.
+  /// Drops the probe and the suspicions of a member that has gone down, and those about it.
   void forget(AgentId id) {
     probe_began_[index(id)] = kNever;
     std::erase_if(suspicions_, [id](const auto& each) { return each.first.first == id || each.first.second == id; });
   }
 
  private:
-  std::vector<Time> probe_began_;                                 ///< by agent
-  std::map<std::pair<AgentId, AgentId>, TimeWindow> suspicions_;  ///< by observer and suspected member
+  std::vector<Time> probe_began_;                                 ///< The index is the agent's number.
+  std::map<std::pair<AgentId, AgentId>, TimeWindow> suspicions_;  ///< The key is the observer and the suspected member.
 };
 
 }  // namespace conclave

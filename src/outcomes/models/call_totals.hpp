@@ -28,7 +28,7 @@ class TotalCost {
   __extension__ unsigned __int128 picos_ = 0;
 };
 
-/// For people: six significant digits.
+/// Formats a cost for the console, usually with six significant digits.
 std::string cost_text(double cost);
 nlohmann::ordered_json tokens_value(const TokenUsage& tokens);
 
@@ -37,11 +37,11 @@ class CallResultCounts {
   void add(CallResult result) { counts_[static_cast<std::size_t>(result)]++; }
   void add(const CallResultCounts& other);
   std::uint64_t operator[](CallResult result) const { return counts_[static_cast<std::size_t>(result)]; }
-  /// Of the results that providers give.
+  /// The sum of the counts of all refusals.
   std::uint64_t refusals() const;
-  /// `total`, and the count of each refusal; of timeouts too if that is wanted.
+  /// Returns `total` and the count of each refusal, optionally with the timeouts.
   nlohmann::ordered_json value(bool with_timeouts) const;
-  /// "requests 12, error 1", without the refusals whose counts are zero.
+  /// Returns a text such as "requests 12, error 1", without the refusals whose counts are zero.
   std::string text() const;
 
  private:
@@ -49,24 +49,25 @@ class CallResultCounts {
 };
 
 struct CallTotals {
-  // As the callers saw them.
+  // The calls as the callers saw them.
   std::uint64_t sent = 0;
   std::uint64_t retries = 0;
-  std::uint64_t fallbacks = 0;  ///< first attempts at a fallback
+  std::uint64_t fallbacks = 0;  ///< The first attempts at a fallback.
   CallResultCounts ended{};
-  // As the providers saw them.
+
+  // The calls as the providers saw them.
   std::uint64_t admitted = 0;
   CallResultCounts refusals{};
   std::uint64_t billed = 0;
   TokenUsage tokens{};
-  std::uint64_t cache_written = 0;  ///< input tokens
-  std::uint64_t truncated = 0;      ///< calls
+  std::uint64_t cache_written = 0;  ///< The number of input tokens that were written to the cache.
+  std::uint64_t truncated = 0;      ///< The number of calls whose replies were truncated.
   TotalCost cost{};
-  /// Billed, although the caller has ended the call without its reply.
+  /// The calls that were billed, although the caller has ended them without their replies.
   std::uint64_t abandoned = 0;
   TotalCost abandoned_cost{};
 
-  /// At their callers.
+  /// The number of calls that their callers have not ended.
   std::uint64_t open() const;
   void add(const CallTotals& other);
   /// Costs are null unless `priced`.

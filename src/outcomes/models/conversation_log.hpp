@@ -23,7 +23,7 @@ class ConversationLog {
   std::uint64_t begun() const { return begun_; }
   const CallResultCounts& results() const { return results_; }
   std::uint64_t open() const { return begun_ - work_.ended(); }
-  /// Of the completed conversations, from their offer to their end.
+  /// The latency of the completed conversations, from their offer to their end.
   DurationSummary latency() const;
   /// The part of that latency that was spent neither in tools nor in the calls that got a reply.
   DurationSummary waiting() const;

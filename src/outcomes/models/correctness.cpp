@@ -57,6 +57,7 @@ void Correctness::on_accepted(const ResultAccepted& result) {
     if (!accuracy) return;
     all_right *= *accuracy;
   }
+
   has_jobs_ = has_jobs_ || !result.parts.empty();
   single_accepted_.add(all_right);
   single_.add(all_right);
@@ -80,6 +81,7 @@ OrderedJson Correctness::value(double cost) const {
   const auto right = static_cast<double>(correct());
   const ShareInterval interval = total > 0 ? results_.interval(correct()) : ShareInterval{};
   const std::optional<double> single = single_agent_accuracy();
+
   auto by_model = OrderedJson::array();
   for (const auto& [name, answers] : answers_)
     by_model.push_back({{"model", name.first},
@@ -87,6 +89,7 @@ OrderedJson Correctness::value(double cost) const {
                         {"answers", answers.count},
                         {"right", answers.right},
                         {"input_accuracy", in_option_steps(answers.accuracy)}});
+
   return {{"results", total},
           {"distinct_tasks", results_.distinct_tasks()},
           {"correct", correct()},
@@ -121,6 +124,7 @@ void Correctness::add_figures(double cost, SummaryFigures& figures) const {
     if (cost > 0 && correct() > 0)
       figures.add(fmt::format("cost {} per correct result", rounded_number(cost / static_cast<double>(correct()))));
     figures.new_line();
+
     const ShareInterval interval = results_.interval(correct());
     const std::uint64_t distinct = results_.distinct_tasks();
     figures.add_key(fmt::format("accuracy {:.1f}% (95% interval {:.1f}% to {:.1f}%{})", 100 * results_.accuracy(),
@@ -131,6 +135,7 @@ void Correctness::add_figures(double cost, SummaryFigures& figures) const {
     figures.add_key("a model's accuracy is an input");
     figures.new_line();
   }
+
   if (reviews() > 0)
     figures.add(fmt::format("reviews accepted {} right and {} wrong answers, and rejected {} right and {} wrong",
                             of_right_.accepted, of_wrong_.accepted, of_right_.rejected, of_wrong_.rejected));

@@ -34,7 +34,7 @@ class Correctness {
     double value() const { return sum / static_cast<double>(count); }
   };
   struct Answers {
-    double accuracy = 0;  ///< the input
+    double accuracy = 0;  ///< The mean accuracy that the scenario gave these answers.
     std::uint64_t count = 0;
     std::uint64_t right = 0;
   };
@@ -54,11 +54,11 @@ class Correctness {
 
   ResultCount results_;
   AnswerKey key_;
-  std::map<std::pair<std::string, std::string>, Answers> answers_;  ///< by model and kind
-  FlatMap<1, Mean> inputs_;                                         ///< the accuracies of the attempts at each task
-  Mean single_;                                                     ///< over the results that have ended
+  std::map<std::pair<std::string, std::string>, Answers> answers_;  ///< The key is the model and the kind of task.
+  FlatMap<1, Mean> inputs_;                                         ///< The accuracies of the attempts at each task.
+  Mean single_;  ///< The mean accuracy of one attempt, over the results that have ended.
   Mean single_accepted_;
-  bool has_jobs_ = false;  ///< an accepted result had parts
+  bool has_jobs_ = false;  ///< An accepted result had parts.
   Reviews of_right_;
   Reviews of_wrong_;
 };

@@ -19,6 +19,7 @@ void RateLimitOptions::observe(const Event& event) {
   const auto* refused = event.record->as<CallRefused>();
   const ProviderGroups::Entry* provider = refused ? providers_.of(event.agent) : nullptr;
   if (!provider || index(refused->caller) >= roster_.size()) return;
+
   const CallResult reason = call_result_named(refused->reason);
   if (!provider->options.retry_after) without_retry_time_.insert(reason);
   if (provider->group->agents.count > 1 && rotating_.contains(roster_.group_of(refused->caller).agents.first))

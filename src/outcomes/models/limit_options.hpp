@@ -15,13 +15,13 @@ class RateLimitOptions {
 
   /// Requires an emitted event.
   void observe(const Event& event);
-  /// Such as " (`retries`, `pace`)"; empty if the reason is no limit on a rate.
+  /// Returns a text such as " (`retries`, `pace`)". It is empty if the reason is no limit on a rate.
   std::string text(CallResult reason) const;
 
  private:
   const Roster& roster_;
   ProviderGroups providers_;
-  std::set<AgentId> rotating_;  ///< the first agent of each group whose calls go to providers in turn
+  std::set<AgentId> rotating_;  ///< The first agent of each group whose calls go to providers in turn.
   std::set<CallResult> without_retry_time_;
   std::set<CallResult> with_ignored_retry_time_;
   bool refusals_counted_ = false;

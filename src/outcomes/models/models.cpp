@@ -60,6 +60,7 @@ class ModelsOutcome final : public Outcome {
     if (usage_.empty()) return {};
     const CallTotals totals = usage_.totals();
     const std::optional<double> limit = usage_.spending_limit();
+
     OrderedJson out = totals.value(usage_.priced());
     out["spending_limit"] = limit ? OrderedJson(*limit) : OrderedJson();
     out["tasks"] = ModelTaskTotals(work_->tasks()).value(totals.cost, usage_.priced());
@@ -85,6 +86,7 @@ class ModelsOutcome final : public Outcome {
       figures.add(line, key);
       figures.new_line();
     };
+
     if (tasks.begun > 0 && tasks.begun != conversations_.begun()) add_line(tasks_line(tasks));
     add_line(conversations_line());
     const std::string calls = calls_text(totals);
@@ -92,6 +94,7 @@ class ModelsOutcome final : public Outcome {
                          counted(totals.fallbacks, "fallback")),
              calls);
     if (totals.refusals.refusals() > 0) add_line("refusals: " + totals.refusals.text());
+
     figures.add_key(total_cost_text(totals));
     add_line(tokens_text(totals));
     if (usage_.priced() && tasks.completed + tasks.failed > 0) {
@@ -99,6 +102,7 @@ class ModelsOutcome final : public Outcome {
                                   cost_text(tasks.cost_p99.value())));
       figures.new_line();
     }
+
     constexpr std::size_t kModelLinesMax = 8;
     std::vector<std::string> models = usage_.model_lines();
     if (models.size() > kModelLinesMax) {
@@ -106,6 +110,7 @@ class ModelsOutcome final : public Outcome {
       models.resize(kModelLinesMax);
     }
     for (const std::string& line : models) add_line(line);
+
     correctness_.add_figures(totals.cost.value(), figures);
     return figures;
   }
@@ -174,11 +179,12 @@ class ModelsOutcome final : public Outcome {
     return line + fmt::format(", {} output", totals.tokens.output);
   }
 
-  /// Where the conversations stand that have not ended, unless their callers have crashed.
+  /// Adds the states of the conversations that have not ended, unless their callers have crashed.
   void add_open_causes(const RunEnd& end, std::vector<std::string>& found) const {
     const auto is_lost = [&](AgentId id, Time since) {
       return work_->timeline().down(id, end.at) || work_->timeline().lost_state(id, {since, kNever});
     };
+
     std::uint64_t in_progress = 0, unanswered = 0, backing_off = 0, in_tool = 0, paced = 0;
     work_->tracker().each_call([&](AgentId caller, CallId, const TrackedCall& call) {
       if (call.ended || is_lost(caller, call.sent_at)) return;
@@ -189,6 +195,7 @@ class ModelsOutcome final : public Outcome {
       if (open.calls_open > 0 || is_lost(open.caller, open.began_at)) return;
       (open.tool_until >= end.at ? in_tool : open.paced_until >= end.at ? paced : backing_off)++;
     });
+
     const auto add = [&](std::uint64_t count, std::string_view state) {
       if (count > 0) found.push_back(fmt::format("{} of {} conversations {}", count, conversations_.begun(), state));
     };

@@ -47,6 +47,7 @@ void ProviderUsage::on_ended(const Event& event, const CallEnded& ended, const T
                              const std::string& name) {
   Model* model = find(call.provider, name);
   if (!model) return;
+
   const CallResult result = call_result_named(ended.result);
   model->totals.ended.add(result);
   if (result == CallResult::replied) {
@@ -62,6 +63,7 @@ void ProviderUsage::on_closed(const Event& event, const CallClosed& closed, cons
   if (!model) return;
   const CallResult result = call_result_named(closed.result);
   if (!model->provider->options.bills(result)) return;
+
   model->totals.billed++;
   model->totals.tokens += closed.tokens;
   model->totals.cost.add(Money{closed.cost});
@@ -69,6 +71,7 @@ void ProviderUsage::on_closed(const Event& event, const CallClosed& closed, cons
     model->totals.cache_written += closed.terms->cache_written;
     model->totals.truncated += closed.terms->truncated ? 1 : 0;
   }
+
   if (result == CallResult::cancelled || (change.call && change.call->ended)) {
     model->totals.abandoned++;
     model->totals.abandoned_cost.add(Money{closed.cost});
@@ -114,6 +117,7 @@ OrderedJson ProviderUsage::value() const {
       OrderedJson& entry = models[model.options->name] = model.totals.value(model.options->prices.has_value());
       entry["call_latency_ns"] = DurationSummary(model.latencies).value();
     }
+
     OrderedJson& entry = out[provider.group->name] = sum.value(any_prices);
     entry["models"] = std::move(models);
   }

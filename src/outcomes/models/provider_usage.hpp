@@ -28,9 +28,9 @@ class ProviderUsage {
   /// The sum of all spending limits; nothing if a provider has none.
   std::optional<double> spending_limit() const;
   CallTotals totals() const;
-  /// Of the calls that got a reply, from sending to the reply.
+  /// The latency of the calls that got a reply, from sending to the reply.
   DurationSummary latency() const;
-  /// By group, each with its models.
+  /// Returns the totals of each group, each with its models.
   nlohmann::ordered_json value() const;
   /// One line for each model that was called, if there are several.
   std::vector<std::string> model_lines() const;
@@ -38,7 +38,7 @@ class ProviderUsage {
  private:
   struct Model {
     const ProviderGroups::Entry* provider;
-    const ModelOptions* options;  ///< null for the calls that name no model of the provider
+    const ModelOptions* options;  ///< It is null for the calls that name no model of the provider.
     CallTotals totals{};
     std::vector<Duration> latencies{};
   };

@@ -20,9 +20,11 @@ ModelTaskTotals::ModelTaskTotals(const TaskLog& tasks) : begun(tasks.rows().size
     costs.push_back(row.cost.picos);
     if (row.completed != 0) latencies.push_back(row.ended - row.offered);
   });
+
   completed = latencies.size();
   failed = costs.size() - completed;
   latency = DurationSummary(std::move(latencies));
+
   if (costs.empty()) return;
   for (const auto& [percent, figure] :
        {std::pair{0U, &cost_min}, std::pair{50U, &cost_p50}, std::pair{90U, &cost_p90}, std::pair{95U, &cost_p95},
@@ -61,6 +63,7 @@ std::vector<Advisory> model_task_notes(const TaskLog& tasks, const TotalCost& al
                            priced ? fmt::format(" with a cost of {}", cost_text(cost)) : ""),
                {{"count", tasks.unattributed()}});
   }
+
   if (tasks.late() > 0)
     found.note("late_calls",
                fmt::format("the cost per task includes {} that other agents began after the end of the task; a worker "
@@ -76,6 +79,7 @@ std::vector<std::string> model_task_causes(const ConversationWork& work, Time en
   work.tracker().each_conversation([&](const TrackedConversation& open) {
     if (const std::optional<std::uint64_t> task = tasks.task_of(open)) calling.insert(*task);
   });
+
   std::uint64_t all = 0, idle = 0;
   tasks.rows().each([&](std::uint64_t number, const TaskLog::Row& row) {
     const AgentId owner = agent(row.owner);
@@ -84,6 +88,7 @@ std::vector<std::string> model_task_causes(const ConversationWork& work, Time en
     if (row.ended != kNever || tasks.is_client(owner) || calling.contains(number)) return;
     idle += !work.timeline().down(owner, end) && !work.timeline().lost_state(owner, {row.offered, kNever});
   });
+
   constexpr std::size_t kReasonLengthMax = 80;
   std::vector<std::string> found;
   for (const auto& [reason, count] : tasks.own_reasons())

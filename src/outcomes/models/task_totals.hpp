@@ -21,9 +21,10 @@ struct ModelTaskTotals {
   std::uint64_t begun = 0;
   std::uint64_t completed = 0;
   std::uint64_t failed = 0;
-  DurationSummary latency;  ///< of the completed tasks
-  TotalCost cost;           ///< of all tasks
-  // Of the tasks that have ended.
+  DurationSummary latency;  ///< The latency of the completed tasks.
+  TotalCost cost;           ///< The cost of all tasks.
+
+  // The following figures cover the tasks that have ended.
   TotalCost ended_cost;
   Money cost_min, cost_p50, cost_p90, cost_p95, cost_p99, cost_max;
 };
@@ -31,7 +32,7 @@ struct ModelTaskTotals {
 /// Notes on calls that the cost per task leaves out, or may attribute wrongly. `all` is the cost of all calls.
 std::vector<Advisory> model_task_notes(const TaskLog& tasks, const TotalCost& all, bool priced);
 
-/// Why tasks in the work ledger are undone, apart from their conversations.
+/// Explains why tasks in the work ledger are undone, apart from their conversations.
 std::vector<std::string> model_task_causes(const ConversationWork& work, Time end);
 
 }  // namespace conclave

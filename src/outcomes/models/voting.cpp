@@ -53,6 +53,7 @@ class VotingOutcome final : public Outcome, public CauseSource {
     const bool fault = timeline_.observe(event);
     if (is_requester(event.agent)) offers_.observe(event);
     if (fault || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
+
     unfunded_.observe(event);
     dispatch<PollOpened, PollClosed, ResultAccepted, ResultAbandoned>(
         *event.record, Overload{
@@ -89,15 +90,18 @@ class VotingOutcome final : public Outcome, public CauseSource {
   SummaryFigures summary_figures(const RunEnd& end) const override {
     SummaryFigures figures;
     if (polls_.empty()) return figures;
+
     figures.add_key(fmt::format("{} of {} decided · {} unanimous, {} of them wrong", ended({}),
                                 counted(polls_.size(), "poll"), unanimous_.all, unanimous_.wrong));
     if (const DurationSummary latency = account_.latency(end.at); latency.count > 0)
       figures.add(fmt::format("latency {} median, {} worst", rounded(latency.p50), rounded(latency.max)));
     figures.new_line();
+
     if (abstained_ + late_ + spared_ > 0)
       figures.add(fmt::format("{} counted · {} · {} missed the deadline · {} not needed", counted(counted_, "vote"),
                               counted(abstained_, "abstention"), late_, spared_));
     figures.new_line();
+
     if (agreed_.all > 0)
       figures.add_key(
           fmt::format("replicas agreed on {}, {} of them wrong", counted(agreed_.all, "result"), agreed_.wrong));
@@ -128,7 +132,7 @@ class VotingOutcome final : public Outcome, public CauseSource {
     Time started{};
     Time ended = kNever;
     bool failed = false;
-    bool counted = false;  ///< its first tally is in the totals
+    bool counted = false;  ///< Its first tally is in the totals.
   };
   struct Results {
     std::uint64_t all = 0;
@@ -152,10 +156,12 @@ class VotingOutcome final : public Outcome, public CauseSource {
   void on_closed(const Event& event, const PollClosed& closed) {
     const auto poll = polls_.find({closed.requester, closed.task});
     if (poll == polls_.end() || std::exchange(poll->second.counted, true)) return;
+
     const auto blank = static_cast<std::uint64_t>(std::ranges::count(closed.votes, kNoAnswer));
     counted_ += closed.votes.size() - blank;
     abstained_ += blank - closed.absent;
     (closed.at_deadline ? late_ : spared_) += closed.absent;
+
     if (closed.answer == kNoAnswer) return;
     const bool right = key_.is_right(TaskAnswer{closed.task, closed.answer});
     if (std::ranges::all_of(closed.votes, [&](Answer vote) { return vote == closed.answer; })) unanimous_.add(right);
@@ -182,6 +188,7 @@ class VotingOutcome final : public Outcome, public CauseSource {
       unit.unfunded = unfunded_.has_task(owner, name.second);
       visit(unit);
     }
+
     for (const AgentRange group : requesters_)
       for (const AgentId id : group) offers_.each_unserved(id, served_, 1, end, visit);
   }
@@ -194,7 +201,7 @@ class VotingOutcome final : public Outcome, public CauseSource {
   ServedRequests served_;
   std::vector<AgentRange> requesters_;
   std::map<std::pair<AgentId, TaskKey>, Poll> polls_;
-  std::map<std::string, std::uint64_t, std::less<>> ends_;  ///< by reason
+  std::map<std::string, std::uint64_t, std::less<>> ends_;  ///< The number of ended polls for each reason.
   std::uint64_t counted_ = 0;
   std::uint64_t abstained_ = 0;
   std::uint64_t late_ = 0;

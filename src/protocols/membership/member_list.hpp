@@ -20,7 +20,7 @@ class MemberList {
     std::uint32_t incarnation = 0;
     MemberState state = MemberState::alive;
     bool recently_dead = false;
-    std::uint16_t deaths = 0;  ///< tells an expiry from those of earlier deaths; may wrap around
+    std::uint16_t deaths = 0;  ///< The count tells an expiry from those of earlier deaths. It may wrap around.
   };
 
   explicit MemberList(std::uint32_t size) : size_(size) {}
@@ -29,10 +29,10 @@ class MemberList {
     const auto found = std::ranges::lower_bound(entries_, member, {}, &Entry::member);
     return found != entries_.end() && found->member == member ? *found : Entry{.member = member};
   }
-  /// In ascending order of the members.
+  /// The stored entries, in ascending order of the members.
   const std::vector<Entry>& differences() const { return entries_; }
 
-  /// Alive or suspect, including the list's owner.
+  /// The number of members that are alive or suspect, including the list's owner.
   std::uint32_t living() const { return size_ - dead_; }
   std::uint32_t dead() const { return dead_; }
   /// The n of SWIM's formulas: the living and the recently dead.
@@ -43,6 +43,7 @@ class MemberList {
     auto entry = std::ranges::lower_bound(entries_, update.member, {}, &Entry::member);
     if (entry == entries_.end() || entry->member != update.member)
       entry = entries_.insert(entry, {.member = update.member});
+
     const bool was_dead = entry->state == MemberState::dead, is_dead = update.state == MemberState::dead;
     entry->incarnation = update.incarnation;
     entry->state = update.state;

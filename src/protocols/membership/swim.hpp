@@ -32,22 +32,22 @@ class Swim final : public Protocol {
 
   struct Probe {
     AgentId target;
-    std::uint32_t incarnation;  ///< of the target when the probe began
+    std::uint32_t incarnation;  ///< The target's incarnation when the probe began.
     std::uint32_t sequence;
     std::uint32_t periods_left;
-    std::vector<AgentId> helpers{};  ///< that were asked to ping the target and have not sent a nack
+    std::vector<AgentId> helpers{};  ///< The members that were asked to ping the target and have not sent a nack.
     bool has_helpers = false;
   };
   /// A ping on behalf of another member.
   struct Relay {
     AgentId requester;
-    std::uint32_t sequence;  ///< of the requester's probe
+    std::uint32_t sequence;  ///< The sequence number of the requester's probe.
     AgentId target;
   };
   struct Suspicion {
     Time since;
-    std::uint32_t known;            ///< the size of the list at that time, which fixes the timeouts
-    std::vector<AgentId> accusers;  ///< the first, then those that confirmed
+    std::uint32_t known;            ///< The size of the list at that time, which fixes the timeouts.
+    std::vector<AgentId> accusers;  ///< The first accuser, followed by those that confirmed.
   };
   /// Whether an update that changes the list is passed on.
   enum class Spread : bool { no, yes };
@@ -101,12 +101,12 @@ class Swim final : public Protocol {
   KeyedPermutation probe_order_;
   std::uint32_t probe_position_;
   std::optional<Probe> probe_;
-  std::map<std::uint32_t, Relay> relays_;  ///< by the sequence number of this member's ping
+  std::map<std::uint32_t, Relay> relays_;  ///< The key is the sequence number of this member's ping.
   std::uint32_t sequence_ = 0;
-  std::uint32_t health_ = 0;  ///< Lifeguard's local health score; 0 is best
-  Time gossip_origin_{};      ///< gossip rounds are whole intervals after this time
+  std::uint32_t health_ = 0;  ///< Lifeguard's local health score, of which 0 is best.
+  Time gossip_origin_{};      ///< Gossip rounds are whole intervals after this time.
   bool gossip_scheduled_ = false;
-  std::uint32_t join_wait_periods_ = 0;  ///< 0 unless the member waits for the answer to a join
+  std::uint32_t join_wait_periods_ = 0;  ///< It is 0 unless the member waits for the answer to a join.
 };
 
 }  // namespace conclave
