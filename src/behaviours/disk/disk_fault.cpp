@@ -84,7 +84,11 @@ void DiskFault::on_input(const View& view, const Input& input, Outbox& out) {
   // The disk must learn that its timers are gone before a recovery sets new ones. So a fault that is overdue at a
   // restart begins before the disk gets that input, and ends after it.
   if (begins_other_fault(input)) return forward(view, input, out);
-  restarts ? begin_if_due(view, out) : advance(view, out);
+  if (restarts) {
+    begin_if_due(view, out);
+  } else {
+    advance(view, out);
+  }
   forward(view, input, out);
   advance(view, out);
 }

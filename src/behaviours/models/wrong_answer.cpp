@@ -53,7 +53,11 @@ class WrongAnswer final : public Behaviour {
     const auto* message = std::get_if<Message>(&input);
     const RecordPtr altered = message ? alter(view, {message->from, view.self}, *message->body, out) : nullptr;
     GatewayCalls calls(*this, view, out);
-    altered ? forward(calls.view(), Message{message->from, altered}, out) : forward(calls.view(), input, out);
+    if (altered) {
+      forward(calls.view(), Message{message->from, altered}, out);
+    } else {
+      forward(calls.view(), input, out);
+    }
   }
 
   void on_effect(const View& view, const Effect& wanted, Outbox& out) override {

@@ -41,8 +41,11 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     if (crashes_seen_ == 0) return {.detail = "no member went down", .judged = 0};
 
     std::uint64_t pending = 0, unobserved = 0;
-    for (const auto& [member, crash] : crashes_)
-      if (!crash.detected) (has_live_member(cluster_of(member)) ? pending : unobserved)++;
+    for (const auto& [member, crash] : crashes_) {
+      if (crash.detected) continue;
+      std::uint64_t& undetected = has_live_member(cluster_of(member)) ? pending : unobserved;
+      undetected++;
+    }
 
     std::string detail = fmt::format("{} of {} detected by all", detected_, failures(crashes_seen_));
     if (detected_ > 0) detail += fmt::format(", the slowest in {}", rounded(slowest_));
@@ -54,8 +57,11 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     report_unjudged(unobserved, "no live member was left", detail);
 
     CaseCounts cases{.held = detected_, .excused = crashes_seen_ - detected_ - pending, .undecided = pending};
-    for (const auto& [member, crash] : crashes_)
-      if (crash.detected && has_uninformed_observer(member, crash)) cases.held--, cases.undecided++;
+    for (const auto& [member, crash] : crashes_) {
+      if (!crash.detected || !has_uninformed_observer(member, crash)) continue;
+      cases.held--;
+      cases.undecided++;
+    }
     return with_cases({.detail = detail, .judged = detected_}, cases);
   }
 
@@ -189,7 +195,10 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     if (now > deadline()) wait_for_end_of_cut(origin, observer, now);
     const Time due = deadline();
     if (recovered_at(observer) <= due) origin.postpone({recovered_at(observer), "the observer's restart"});
-    if (now <= due) return origin.time > crash.since ? note_extension(observer, member, origin) : void();
+    if (now <= due) {
+      if (origin.time > crash.since) note_extension(observer, member, origin);
+      return;
+    }
     if (excuses_state(roster(), observer, {crash.since - within(), due}, bound(cluster, true), now)) return;
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};

@@ -120,7 +120,11 @@ class MembershipAccuracy final : public MembershipChecker, public EffectsDemand 
   void on_down(const Event& event, Time since) override { judge_pairs_of(event.agent, since); }
 
   void on_up(AgentId member, Time, const Event* event) override {
-    event ? void(restarts_[member] = *event) : void(restarts_.erase(member));
+    if (event) {
+      restarts_[member] = *event;
+    } else {
+      restarts_.erase(member);
+    }
   }
 
   void on_suspected(const Event& event, const MemberSuspected& suspected) override {

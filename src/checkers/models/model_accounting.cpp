@@ -35,7 +35,9 @@ class ModelAccounting final : public Checker {
     std::uint64_t open = 0, lost = 0;
     tracker_->each_call([&](AgentId caller, CallId id, const TrackedCall& call) {
       if (call.ended || !roster_.truthful(caller)) return;
-      (faults_.lost_state(caller, {call.sent_at, kNever}, StateOwner::protocol) ? lost : open)++;
+      const bool is_lost = faults_.lost_state(caller, {call.sent_at, kNever}, StateOwner::protocol);
+      std::uint64_t& unended = is_lost ? lost : open;
+      unended++;
       if (end.interrupted || !is_overdue(caller, call, end.at)) return;
       violation_.note(fmt::format("{} sent call {} at {:.6f} s, and had not ended it long after its timeout of {}",
                                   roster_.name(caller), id.number, seconds(call.sent_at), text(call.timeout)),

@@ -93,7 +93,9 @@ class ModelProgress final : public Checker {
 
     const Timeliness timeliness = tally_.add(request, due, end, options_.within);
     if (timeliness == Timeliness::not_due) return;
-    (timeliness == Timeliness::excused && request.state == WorkState::open ? lost_ : judged_) += request.count;
+    const bool is_lost = timeliness == Timeliness::excused && request.state == WorkState::open;
+    std::uint64_t& count = is_lost ? lost_ : judged_;
+    count += request.count;
     if (failed) failed_ += request.count;
 
     if (timeliness == Timeliness::overdue)

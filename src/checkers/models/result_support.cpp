@@ -36,7 +36,10 @@ Answer winner_of(const std::vector<Answer>& votes, const VoteOptions& options) {
   for (const Answer vote : votes) {
     if (vote == kNoAnswer || vote == best || counts[vote] < most) continue;
     tied = counts[vote] == most;
-    if (!tied) best = vote, most = counts[vote];
+    if (!tied) {
+      best = vote;
+      most = counts[vote];
+    }
   }
 
   if (most < options.min_votes || (options.rule == WinningRule::majority && 2 * most <= votes.size())) return kNoAnswer;
@@ -52,8 +55,11 @@ bool could_change(const PollClosed& closed, const VoteOptions& options) {
 
   std::vector<Answer> completed = closed.votes;
   std::uint32_t absent = closed.absent;
-  for (auto vote = completed.rbegin(); vote != completed.rend() && absent > 0; ++vote)
-    if (*vote == kNoAnswer) *vote = rival, absent--;
+  for (auto vote = completed.rbegin(); vote != completed.rend() && absent > 0; ++vote) {
+    if (*vote != kNoAnswer) continue;
+    *vote = rival;
+    absent--;
+  }
   return winner_of(completed, options) != closed.answer;
 }
 
@@ -77,17 +83,16 @@ class ResultSupport final : public Checker {
 
   void observe(const Event& event) override {
     if (violation_ || (!roster_.truthful(event.agent) && !event.record->as<ReviewGiven>())) return;
-    dispatch<VoteCast, PollClosed, ReviewGiven, ResultAccepted>(
-        *event.record, Overload{
-                           [&](const VoteCast& vote) {
-                             polls_[{vote.requester, vote.task}].cast.insert({vote.sample, vote.answer});
-                           },
-                           [&](const PollClosed& closed) { on_closed(event, closed); },
-                           [&](const ReviewGiven& review) {
-                             if (review.accepted) approved_.insert({review.task, review.answer});
-                           },
-                           [&](const ResultAccepted& result) { on_accepted(event, result); },
-                       });
+    dispatch_to(
+        *event.record,
+        [&](const VoteCast& vote) {
+          polls_[{vote.requester, vote.task}].cast.insert({vote.sample, vote.answer});
+        },
+        [&](const PollClosed& closed) { on_closed(event, closed); },
+        [&](const ReviewGiven& review) {
+          if (review.accepted) approved_.insert({review.task, review.answer});
+        },
+        [&](const ResultAccepted& result) { on_accepted(event, result); });
   }
 
   Verdict conclude(const RunEnd&) override {
@@ -168,7 +173,8 @@ class ResultSupport final : public Checker {
 
     if (!result.reviewed) return;
     const bool all_honest = event.time < all_honest_until_;
-    (all_honest ? reviewed_ : unchecked_)++;
+    std::uint64_t& results = all_honest ? reviewed_ : unchecked_;
+    results++;
     const auto approved = [&](const TaskAnswer& part) { return part.answer == kNoAnswer || approved_.contains(part); };
     if (all_honest && !(approved({result.task, result.answer}) && std::ranges::all_of(result.parts, approved)))
       violation_.note(roster_, event, "accepted a result with an answer that no review has accepted");

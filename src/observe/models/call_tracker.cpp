@@ -20,26 +20,24 @@ void CallTracker::observe(const Event& event) {
   change_.conversation = nullptr;
 
   const auto key_of = [](const auto& call) { return Key{index(call.caller), call.id.session, call.id.number}; };
-  dispatch<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, ConversationBegan, ConversationEnded,
-           ConversationPaused, CallStreamed>(
-      *event.record,
-      Overload{[&](const CallSent& sent) { on_sent(event, sent); },
-               [&](const CallStreamed& streamed) {
-                 if (TrackedCall* call = calls_.find({index(event.agent), streamed.id.session, streamed.id.number}))
-                   call->streamed_at = event.time;
-               },
-               [&](const CallEnded& ended) { on_ended(event, ended); },
-               [&](const CallAdmitted& admitted) { at_provider(event, key_of(admitted), Stage::admitted, {}); },
-               [&](const CallRefused& refused) { at_provider(event, key_of(refused), Stage::refused, {}); },
-               [&](const CallClosed& closed) {
-                 const bool replied = closed.result == name(CallResult::replied);
-                 at_provider(event, key_of(closed), replied ? Stage::replied : Stage::dropped, {closed.cost});
-               },
-               [&](const ConversationBegan& began) { on_began(event, began); },
-               [&](const ConversationEnded& ended) {
-                 close({index(event.agent), ended.session, ended.conversation});
-               },
-               [&](const ConversationPaused& paused) { on_paused(event, paused); }});
+  dispatch_to(
+      *event.record, [&](const CallSent& sent) { on_sent(event, sent); },
+      [&](const CallEnded& ended) { on_ended(event, ended); },
+      [&](const CallAdmitted& admitted) { at_provider(event, key_of(admitted), Stage::admitted, {}); },
+      [&](const CallClosed& closed) {
+        const bool replied = closed.result == name(CallResult::replied);
+        at_provider(event, key_of(closed), replied ? Stage::replied : Stage::dropped, {closed.cost});
+      },
+      [&](const CallRefused& refused) { at_provider(event, key_of(refused), Stage::refused, {}); },
+      [&](const ConversationBegan& began) { on_began(event, began); },
+      [&](const ConversationEnded& ended) {
+        close({index(event.agent), ended.session, ended.conversation});
+      },
+      [&](const ConversationPaused& paused) { on_paused(event, paused); },
+      [&](const CallStreamed& streamed) {
+        if (TrackedCall* call = calls_.find({index(event.agent), streamed.id.session, streamed.id.number}))
+          call->streamed_at = event.time;
+      });
 }
 
 void CallTracker::on_began(const Event& event, const ConversationBegan& began) {
@@ -66,7 +64,8 @@ void CallTracker::on_paused(const Event& event, const ConversationPaused& paused
   if (!open) return;
   TrackedConversation& conversation = **open;
   const bool tool = paused.reason == kPausedForTool;
-  (tool ? conversation.tool_until : conversation.paced_until) = event.time + paused.duration;
+  Time& paused_until = tool ? conversation.tool_until : conversation.paced_until;
+  paused_until = event.time + paused.duration;
   if (tool) conversation.served += paused.duration;
   change_.conversation = &conversation;
 }

@@ -25,7 +25,8 @@ bool ResultCount::observe(const Event& event) {
     has_plain_completion_ = true;
   } else if (const auto* accepted = event.record->as<ResultAccepted>();
              accepted && close(event.agent, accepted->task)) {
-    (key_.is_right(*accepted) ? correct_ : wrong_)++;
+    std::uint64_t& results = key_.is_right(*accepted) ? correct_ : wrong_;
+    results++;
     return true;
   } else if (const auto* lost = event.record->as<ResultAbandoned>(); lost && close(event.agent, lost->task)) {
     abandoned_++;

@@ -420,8 +420,11 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
     std::uint64_t live = 0, listed = 0;
     for (const Cluster& cluster : clusters()) {
       step.down += cluster.down;
-      for (const AgentId member : cluster.agents)
-        if (is_live(member)) live++, listed += dead_in_list(member);
+      for (const AgentId member : cluster.agents) {
+        if (!is_live(member)) continue;
+        live++;
+        listed += dead_in_list(member);
+      }
     }
     if (live > 0) step.listed_dead = static_cast<double>(listed) / static_cast<double>(live);
     return step;

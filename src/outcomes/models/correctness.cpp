@@ -29,12 +29,14 @@ void Correctness::observe(const Event& event) {
     on_answer(*given);
   } else if (const auto* review = record.as<ReviewGiven>()) {
     Reviews& counts = key_.is_right(TaskAnswer{review->task, review->answer}) ? of_right_ : of_wrong_;
-    (review->accepted ? counts.accepted : counts.rejected)++;
+    std::uint64_t& verdicts = review->accepted ? counts.accepted : counts.rejected;
+    verdicts++;
   } else if (const auto* inverted = record.as<ReviewInverted>()) {
     Reviews& counts = key_.is_right(TaskAnswer{inverted->task, inverted->answer}) ? of_right_ : of_wrong_;
     // A Byzantine provider can send a verdict that no model gave.
     if (std::uint64_t& before = inverted->accepted ? counts.rejected : counts.accepted; before > 0) before--;
-    (inverted->accepted ? counts.accepted : counts.rejected)++;
+    std::uint64_t& after = inverted->accepted ? counts.accepted : counts.rejected;
+    after++;
   } else if (results_.observe(event)) {
     if (const auto* accepted = record.as<ResultAccepted>()) return on_accepted(*accepted);
     if (const auto accuracy = single_accuracy(record.as<ResultAbandoned>()->task)) single_.add(*accuracy);

@@ -30,7 +30,10 @@ class Correctness {
   struct Mean {
     double sum = 0;
     std::uint64_t count = 0;
-    void add(double value) { sum += value, count++; }
+    void add(double value) {
+      sum += value;
+      count++;
+    }
     double value() const { return sum / static_cast<double>(count); }
   };
   struct Answers {

@@ -188,12 +188,19 @@ class ModelsOutcome final : public Outcome {
     std::uint64_t in_progress = 0, unanswered = 0, backing_off = 0, in_tool = 0, paced = 0;
     work_->tracker().each_call([&](AgentId caller, CallId, const TrackedCall& call) {
       if (call.ended || is_lost(caller, call.sent_at)) return;
-      (call.stage == TrackedCall::Stage::admitted && !is_lost(call.provider, call.sent_at) ? in_progress
-                                                                                           : unanswered)++;
+      const bool is_served = call.stage == TrackedCall::Stage::admitted && !is_lost(call.provider, call.sent_at);
+      std::uint64_t& calls = is_served ? in_progress : unanswered;
+      calls++;
     });
     work_->tracker().each_conversation([&](const TrackedConversation& open) {
       if (open.calls_open > 0 || is_lost(open.caller, open.began_at)) return;
-      (open.tool_until >= end.at ? in_tool : open.paced_until >= end.at ? paced : backing_off)++;
+      if (open.tool_until >= end.at) {
+        in_tool++;
+      } else if (open.paced_until >= end.at) {
+        paced++;
+      } else {
+        backing_off++;
+      }
     });
 
     const auto add = [&](std::uint64_t count, std::string_view state) {

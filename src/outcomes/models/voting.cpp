@@ -55,13 +55,11 @@ class VotingOutcome final : public Outcome, public CauseSource {
     if (fault || event.kind != EventKind::emitted || !roster_.truthful(event.agent)) return;
 
     unfunded_.observe(event);
-    dispatch<PollOpened, PollClosed, ResultAccepted, ResultAbandoned>(
-        *event.record, Overload{
-                           [&](const PollOpened& opened) { on_opened(event, opened); },
-                           [&](const PollClosed& closed) { on_closed(event, closed); },
-                           [&](const ResultAccepted& result) { on_ended(event, result.task, {}); },
-                           [&](const ResultAbandoned& result) { on_ended(event, result.task, result.reason); },
-                       });
+    dispatch_to(
+        *event.record, [&](const PollOpened& opened) { on_opened(event, opened); },
+        [&](const PollClosed& closed) { on_closed(event, closed); },
+        [&](const ResultAccepted& result) { on_ended(event, result.task, {}); },
+        [&](const ResultAbandoned& result) { on_ended(event, result.task, result.reason); });
   }
 
   OrderedJson value(const RunEnd& end) const override {
@@ -137,7 +135,10 @@ class VotingOutcome final : public Outcome, public CauseSource {
   struct Results {
     std::uint64_t all = 0;
     std::uint64_t wrong = 0;
-    void add(bool right) { all++, wrong += right ? 0 : 1; }
+    void add(bool right) {
+      all++;
+      wrong += right ? 0 : 1;
+    }
   };
 
   bool is_requester(AgentId id) const {
@@ -160,7 +161,8 @@ class VotingOutcome final : public Outcome, public CauseSource {
     const auto blank = static_cast<std::uint64_t>(std::ranges::count(closed.votes, kNoAnswer));
     counted_ += closed.votes.size() - blank;
     abstained_ += blank - closed.absent;
-    (closed.at_deadline ? late_ : spared_) += closed.absent;
+    std::uint64_t& absent_votes = closed.at_deadline ? late_ : spared_;
+    absent_votes += closed.absent;
 
     if (closed.answer == kNoAnswer) return;
     const bool right = key_.is_right(TaskAnswer{closed.task, closed.answer});

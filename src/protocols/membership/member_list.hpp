@@ -48,7 +48,12 @@ class MemberList {
     entry->incarnation = update.incarnation;
     entry->state = update.state;
     if (was_dead == is_dead) return;
-    is_dead ? dead_++ : dead_--;
+
+    if (is_dead) {
+      dead_++;
+    } else {
+      dead_--;
+    }
     mark_recent(*entry, is_dead);
     if (is_dead) expiries_.push_back({recent_until, update.member, ++entry->deaths});
   }
@@ -69,7 +74,8 @@ class MemberList {
   };
 
   void mark_recent(Entry& entry, bool recent) {
-    if (entry.recently_dead != recent) recent ? recently_dead_++ : recently_dead_--;
+    if (recent && !entry.recently_dead) recently_dead_++;
+    if (!recent && entry.recently_dead) recently_dead_--;
     entry.recently_dead = recent;
   }
 
