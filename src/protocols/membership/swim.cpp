@@ -76,6 +76,7 @@ void Swim::begin(const View& view, bool rejoining, Outbox& out) {
   probe_.reset();
   relays_.clear();
   gossip_scheduled_ = false;
+
   gossip_origin_ = view.now - random_phase(view, options_.gossip_interval);
   out.set_timer({.name = kPeriod}, options_.stagger ? random_phase(view, options_.probe_interval) : Duration::zero());
   if (options_.exchange_interval > Duration::zero())
@@ -83,12 +84,14 @@ void Swim::begin(const View& view, bool rejoining, Outbox& out) {
                   random_phase(view, options_.exchange_interval) + options_.scaled_exchange_interval(list_.known()));
   if (options_.reconnect_interval > Duration::zero())
     out.set_timer({.name = kReconnect}, random_phase(view, options_.reconnect_interval));
+
   // A refutation may have been missed during the downtime, so each suspicion gets its whole timeout again.
   for (auto& [member, suspicion] : suspicions_) {
     suspicion.since = view.now;
     const auto confirmations = static_cast<std::uint32_t>(suspicion.accusers.size() - 1);
     out.set_timer({.name = kSuspicion, .id = index(member)}, options_.suspicion_lasts(suspicion.known, confirmations));
   }
+
   join_wait_periods_ = 0;
   if (rejoining) join(view, out);
 }
@@ -97,6 +100,7 @@ void Swim::on_message(const View& view, AgentId from, const Record& message, Out
   const MemberUpdates* updates = swim_updates(message);
   if (!updates || !group_.contains(from)) return;
   if (const auto* list = message.as<SwimExchange>()) return on_exchange(view, from, *list, out);
+
   for (const MemberUpdate& update : updates->entries) apply(view, update, Spread::yes, out);
   if (const auto* received = message.as<SwimPing>()) {
     out.send(from, share(SwimAck{.sequence = received->sequence, .updates = piggyback()}));
@@ -142,6 +146,7 @@ void Swim::on_period(const View& view, Outbox& out) {
   out.set_timer({.name = kPeriod}, options_.probe_interval);
   if (probe_ && --probe_->periods_left > 0) return;
   if (probe_) fail_probe(view, out);
+
   if (list_.living() == 1) return;
   const AgentId target = next_target(view);
   probe_ = Probe{target, list_[target].incarnation, ++sequence_, health_ + 1};
@@ -252,6 +257,7 @@ void Swim::on_suspect(const View& view, const MemberUpdate& update, Spread sprea
   if (known.state == MemberState::dead) return;
   if (known.state == MemberState::suspect && update.incarnation == known.incarnation)
     return confirm(view, update, spread, out);
+
   const Duration timeout = options_.suspicion_lasts(list_.known(), 0);
   suspicions_[update.member] = {view.now, list_.known(), {update.accuser}};
   out.set_timer({.name = kSuspicion, .id = index(update.member)}, timeout);
@@ -266,6 +272,7 @@ void Swim::confirm(const View& view, const MemberUpdate& update, Spread spread, 
   if (confirmations > options_.confirmations_expected(suspicion.known) ||
       std::ranges::find(suspicion.accusers, update.accuser) != suspicion.accusers.end())
     return;
+
   suspicion.accusers.push_back(update.accuser);
   const Duration timeout = options_.suspicion_lasts(suspicion.known, confirmations);
   out.set_timer({.name = kSuspicion, .id = index(update.member)},
@@ -290,6 +297,7 @@ void Swim::record(const View& view, const MemberUpdate& update, Spread spread, O
   list_.set(update, view.now + options_.gossip_to_dead);
   if (update.state != MemberState::suspect && suspicions_.erase(update.member) > 0)
     out.cancel_timer({.name = kSuspicion, .id = index(update.member)});
+
   if (spread == Spread::no) return;
   queue_.add(update);
   if (queue_.size() > kQueuedPerMemberMax * list_.differences().size())
@@ -340,6 +348,7 @@ void Swim::join(const View& view, Outbox& out) {
   if (contact.empty() || join_wait_periods_ > 0)
     contact = sample(view, 1, [](const MemberList::Entry&) { return true; });
   if (contact.empty()) return;
+
   const MemberUpdate own{self_, list_[self_].incarnation, MemberState::alive, kNobody};
   out.send(contact.front(),
            share(SwimExchange{.join = true, .updates = MemberUpdates::padded({own}, 1, options_.entry_size.bytes)}));
@@ -352,7 +361,7 @@ void Swim::exchange(const View& view, Outbox& out) {
   for (const AgentId partner : sample(view, 1, is_alive)) send_list(partner, false, false, out);
 }
 
-/// With probability dead / living, so that the group tries each dead member about once per interval.
+/// Tries a dead member with probability dead / living, so that the group tries each about once per interval.
 void Swim::reconnect(const View& view, Outbox& out) {
   out.set_timer({.name = kReconnect}, options_.reconnect_interval);
   if (view.random.below(list_.living()) >= list_.dead()) return;
@@ -376,6 +385,7 @@ void Swim::on_exchange(const View& view, AgentId from, const SwimExchange& messa
     join_wait_periods_ = 0;
     out.cancel_timer({.name = kJoin});
   }
+
   for (MemberUpdate update : message.updates.entries) {
     // Otherwise a reported death is only a suspicion, because the sender may have been cut off.
     if (!adopts && update.state != MemberState::alive) update.state = MemberState::suspect, update.accuser = self_;

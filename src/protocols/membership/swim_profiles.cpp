@@ -15,9 +15,9 @@ constexpr std::uint32_t kTransmissionsMax = 10'000;
 
 /// What the platform demands of the timers.
 struct SwimDemands {
-  Duration round_trip;  ///< of two full packets
-  Duration packet;      ///< on the sender's link
-  Duration list;        ///< a full list on the sender's link, where it delays pings and acks
+  Duration round_trip;  ///< The round trip of two full packets.
+  Duration packet;      ///< The time of one packet on the sender's link.
+  Duration list;        ///< The time of a full list on the sender's link, where it delays pings and acks.
 
   /// An indirect probe takes two round trips after the timeout. A probe must also outlast a full list on each link.
   Duration period(Duration timeout) const { return std::max(timeout + 2 * round_trip, round_trip + 2 * list); }
@@ -52,7 +52,7 @@ SwimOptions wan_profile() {
 
 /// The paper's 3 ceil(log(n + 1)), with the natural logarithm.
 std::uint32_t paper_rounds(std::uint32_t n) {
-  constexpr std::uint64_t kLog2OfE = 6'196'328'019;  // in units of 2^-32
+  constexpr std::uint64_t kLog2OfE = 6'196'328'019;  // The unit is 2^-32.
   return 3 * static_cast<std::uint32_t>(fixed_log2(n + 1) / kLog2OfE + 1);
 }
 
@@ -73,6 +73,7 @@ void adopt_profile(const SwimOptions& profile, SwimOptions& options, const Deriv
   const auto adopt = [&](std::string_view name, auto SwimOptions::*option) {
     if (!derivation.given(name)) options.*option = profile.*option;
   };
+
   adopt("probe_interval", &SwimOptions::probe_interval);
   adopt("probe_timeout", &SwimOptions::probe_timeout);
   adopt("indirect_probes", &SwimOptions::indirect_probes);
@@ -86,6 +87,7 @@ void adopt_profile(const SwimOptions& profile, SwimOptions& options, const Deriv
   adopt("exchange_interval", &SwimOptions::exchange_interval);
   adopt("reconnect_interval", &SwimOptions::reconnect_interval);
   if (!derivation.given("retransmit_multiplier")) adopt("transmissions", &SwimOptions::transmissions);
+
   if (!derivation.given("probe_timeout") && options.probe_interval < profile.probe_interval)
     options.probe_timeout = std::min(options.probe_timeout, options.probe_interval / 2);
   if (options.probe_timeout >= options.probe_interval)
@@ -107,6 +109,7 @@ void warn_of_short_timers(const SwimDemands& demands, const SwimOptions& options
                                   text(value), text(rounded_up(needed)), reason),
                       {{"value_ns", value}, {"needed_ns", rounded_up(needed)}});
   };
+
   require("probe_timeout", options.probe_timeout, demands.round_trip, "a ping and its ack take that long");
   require("probe_interval", options.probe_interval, demands.period(options.probe_timeout),
           2 * demands.list > options.probe_timeout + demands.round_trip
@@ -125,9 +128,11 @@ void Swim::check(const Options& options, const Deployment&, const Value& written
         written.find("probe_timeout")->at,
         fmt::format("`probe_timeout` is {}, which leaves no time for indirect probes", text(options.probe_timeout)),
         fmt::format("expected less than `probe_interval`, which is {}", text(options.probe_interval)));
+
   if (options.transmissions && (*options.transmissions == 0 || *options.transmissions > kTransmissionsMax))
     diagnostics.error(written.find("transmissions")->at, fmt::format("`transmissions` is {}", *options.transmissions),
                       fmt::format("expected 1 to {}", kTransmissionsMax));
+
   // The default packet holds the largest entry, so `packet_size` is given.
   if (const Value* size = written.find("packet_size");
       size && options.packet_size.bytes < options.smallest_packet_bytes())
@@ -151,6 +156,7 @@ void Swim::derive(Options& options, const Deployment& deployment, Derivation& de
                 options, derivation);
   if (profile == SwimProfile::paper && !options.suspicion_timeout && !derivation.given("suspicion_multiplier"))
     options.suspicion_timeout = repeated(options.probe_interval, paper_rounds(n));
+
   if (automatic) raise_timers(demands, options, derivation);
   warn_of_short_timers(demands, options, derivation);
 }

@@ -16,12 +16,12 @@ namespace conclave {
 
 class UpdateQueue {
  public:
-  /// Includes superseded updates.
+  /// The count includes superseded updates.
   std::size_t size() const { return size_; }
 
   void add(const MemberUpdate& update) { put(update, 0); }
 
-  /// Up to `count` updates for one message. Each leaves the queue with its `limit`-th transmission.
+  /// Returns up to `count` updates for one message. Each leaves the queue with its `limit`-th transmission.
   template <class IsCurrent>
   std::vector<MemberUpdate> take(std::size_t count, std::uint32_t limit, const IsCurrent& is_current) {
     std::vector<MemberUpdate> taken;
@@ -35,6 +35,7 @@ class UpdateQueue {
       }
       if (updates.empty() && updates.capacity() > count) updates.shrink_to_fit();
     }
+
     for (std::size_t i = taken.size(); i-- > 0;)
       if (transmissions[i] < limit) put(taken[i], transmissions[i]);
     return taken;
@@ -53,7 +54,7 @@ class UpdateQueue {
     size_++;
   }
 
-  std::vector<std::vector<MemberUpdate>> by_transmissions_;  ///< the newest last
+  std::vector<std::vector<MemberUpdate>> by_transmissions_;  ///< Each list has its newest update last.
   std::size_t size_ = 0;
 };
 

@@ -29,8 +29,8 @@ struct MemberSuspected : RecordOf<MemberSuspected> {
   static constexpr std::string_view kName = "member_suspected";
   AgentId member = kNobody;
   std::uint32_t incarnation = 0;
-  AgentId accuser = kNobody;  ///< as the update names it; not authenticated
-  Duration timeout{};         ///< until the member is declared dead
+  AgentId accuser = kNobody;  ///< The accuser that the update names, which is not authenticated.
+  Duration timeout{};         ///< The time until the member is declared dead.
   static void fields(auto& self, auto& field) {
     field("member", self.member);
     field("incarnation", self.incarnation);
@@ -45,7 +45,7 @@ struct SuspicionConfirmed : RecordOf<SuspicionConfirmed> {
   AgentId member = kNobody;
   AgentId accuser = kNobody;
   std::uint32_t confirmations = 0;
-  Duration timeout{};  ///< from the start of the suspicion
+  Duration timeout{};  ///< It counts from the start of the suspicion.
   static void fields(auto& self, auto& field) {
     field("member", self.member);
     field("accuser", self.accuser);
@@ -59,7 +59,7 @@ struct MemberDead : RecordOf<MemberDead> {
   static constexpr std::string_view kName = "member_dead";
   AgentId member = kNobody;
   std::uint32_t incarnation = 0;
-  AgentId accuser = kNobody;  ///< the agent itself if its own suspicion timed out
+  AgentId accuser = kNobody;  ///< It is the agent itself if its own suspicion timed out.
   static void fields(auto& self, auto& field) {
     field("member", self.member);
     field("incarnation", self.incarnation);

@@ -51,7 +51,7 @@ struct SwimPing : RecordOf<SwimPing> {
   static constexpr std::string_view kName = "swim_ping";
   static constexpr bool kDatagram = true;
   std::uint32_t sequence = 0;
-  bool begins_probe = false;  ///< false for a ping on behalf of another member
+  bool begins_probe = false;  ///< False for a ping on behalf of another member.
   MemberUpdates updates;
   static void fields(auto& self, auto& field) {
     field("sequence", self.sequence);
@@ -129,7 +129,7 @@ struct SwimGossip : RecordOf<SwimGossip> {
 struct SwimExchange : RecordOf<SwimExchange> {
   static constexpr std::string_view kName = "swim_exchange";
   bool reply = false;
-  bool join = false;  ///< begun by a member that has restarted; its request holds only its own entry
+  bool join = false;  ///< A member that has restarted has begun the exchange. Its request holds only its own entry.
   MemberUpdates updates;
   static void fields(auto& self, auto& field) {
     field("reply", self.reply);
@@ -150,7 +150,7 @@ inline const MemberUpdates* swim_updates(const Record& message) {
 struct MembershipNotice : RecordOf<MembershipNotice> {
   static constexpr std::string_view kName = "membership_notice";
   AgentId member = kNobody;
-  std::string state;  ///< `alive`, `suspect` or `dead`
+  std::string state;  ///< It is `alive`, `suspect` or `dead`.
   static void fields(auto& self, auto& field) {
     field("member", self.member);
     field("state", self.state);

@@ -12,7 +12,7 @@ namespace {
 
 __extension__ using WideUnsigned = unsigned __int128;
 
-/// Of the largest message with piggybacked updates, without them.
+/// The size of the largest message with piggybacked updates, without those updates.
 constexpr std::uint64_t kSwimHeaderBytes = 20;
 /// Up to this size, memberlist does not scale the interval of full exchanges.
 constexpr std::uint32_t kUnscaledMembersMax = 32;
@@ -40,6 +40,7 @@ std::uint64_t fixed_log2(std::uint32_t n) {
   constexpr int kPoint = 62;
   const int whole = 31 - std::countl_zero(n);
   auto result = static_cast<std::uint64_t>(whole);
+
   // Squaring a mantissa in [1, 2) doubles its logarithm, which moves the next bit in front of the point.
   std::uint64_t mantissa = std::uint64_t{n} << (kPoint - whole);
   for (int bit = 0; bit < 32; bit++) {

@@ -59,11 +59,11 @@ struct SwimOptions {
   Duration scaled_exchange_interval(std::uint32_t n) const;
   /// The size of a packet with one update.
   std::uint64_t smallest_packet_bytes() const;
-  /// At least 1.
+  /// The result is at least 1.
   std::uint32_t updates_per_packet() const;
 };
 
-/// The profile `paper` turns them off, unless `gossip_fanout` is set.
+/// The profile `paper` turns gossip rounds off, unless `gossip_fanout` is set.
 inline bool has_gossip_rounds(const SettingScope& scope) {
   return scope.holds("gossip_fanout exceeds 0") &&
          (scope.is_written("gossip_fanout") || !scope.holds("profile is paper"));

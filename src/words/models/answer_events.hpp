@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// Both are below 2^53, so that readers of JSON keep them exact.
+/// Both types hold values below 2^53, so that readers of JSON keep them exact.
 using TaskKey = std::uint64_t;
 using Answer = std::uint64_t;
 inline constexpr Answer kNoAnswer = 0;
@@ -47,7 +47,7 @@ struct AnswerGiven : RecordOf<AnswerGiven> {
   Answer answer = kNoAnswer;
   std::string model;
   std::string kind;
-  double accuracy = 1;  ///< the option that applied
+  double accuracy = 1;  ///< The value of the option `accuracy` that applied.
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("sample", self.sample);
@@ -89,8 +89,8 @@ struct ResultAccepted : RecordOf<ResultAccepted> {
   static constexpr bool kDecision = true;
   TaskKey task = 0;
   Answer answer = kNoAnswer;
-  std::vector<TaskAnswer> parts;  ///< of a job: all its tasks that a model answered
-  bool reviewed = false;          ///< the agent's rule requires that a reviewer has accepted each of these answers
+  std::vector<TaskAnswer> parts;  ///< For a job, all its tasks that a model answered.
+  bool reviewed = false;          ///< The agent's rule requires that a reviewer has accepted each of these answers.
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("answer", self.answer);

@@ -27,11 +27,13 @@ std::optional<ProbabilityByKind> ParamType<ProbabilityByKind>::read(const Value&
     const std::optional<Probability> all = ParamType<Probability>::read(value, diagnostics);
     return all ? std::optional(ProbabilityByKind{*all}) : std::nullopt;
   }
+
   if (!value.find(kOtherKinds)) {
     diagnostics.error(value.at, "the map has no key `default`",
                       "expected a probability for all other kinds of task, as in `{ default: 80%, code: 60% }`");
     return std::nullopt;
   }
+
   ProbabilityByKind result;
   for (const auto& entry : value.entries) {
     const std::optional<Probability> one = ParamType<Probability>::read(entry.value, diagnostics);
@@ -56,7 +58,7 @@ bool AnswerKey::is_right(const ResultAccepted& result) const {
 }
 
 Answer AnswerKey::faultless(TaskKey task, std::span<const TaskAnswer> inputs) const {
-  std::uint64_t errors = 0;  // a sum, so that the order of the inputs does not matter
+  std::uint64_t errors = 0;  // It is a sum, so that the order of the inputs does not matter.
   for (const TaskAnswer& input : inputs)
     if (input.answer != answer_from(answers_.child(input.task).at(0)))
       errors += mix(mix(input.task + 1) + input.answer);
@@ -110,6 +112,7 @@ AnswerGiven AnswerModel::answer(const AnswerQuery& question) const {
   given.kind = question.kind;
   given.accuracy = trials.probability();
   given.answer = key_.faultless(question.task, question.inputs);
+
   if (trials.succeeds(difficulties_.child(question.task).at(0), attempt.at(0))) return given;
   const bool common = common_wrong_answer_.hits(attempt.at(1));
   given.answer = common ? AnswerKey::common_wrong(given.answer) : answer_from(attempt.at(2));
@@ -121,6 +124,7 @@ ReviewGiven AnswerModel::review(const AnswerQuery& question, Answer answer) cons
   const CorrelatedTrials& errors = (faultless ? false_rejection_ : false_acceptance_).of(question.kind);
   const bool errs = errors.succeeds(difficulties_.child(question.task).child(answer).at(0),
                                     attempts_.child(question.task).child(question.sample).child(answer).at(0));
+
   ReviewGiven given;
   given.task = question.task;
   given.sample = question.sample;

@@ -5,9 +5,11 @@
 //
 // q itself is never computed. The task has a uniform number u, which makes q the u-quantile, and the attempt has a
 // uniform number v. It succeeds if v < q, which is the same as F(v) < u. Models with different accuracies can share u,
-// and then find the same tasks hard.
+// and then find the same tasks hard. Sampling q from two Gamma variates would underflow at high correlations, and could
+// not couple two models.
 //
-// Every result is a pure function of the seed, the task, the model's name and the number of the sample.
+// Every result is a pure function of the seed, the task, the model's name and the number of the sample. So no state is
+// shared, timing changes no answer, and designs can be compared on the same tasks.
 #pragma once
 
 #include <cstdint>
@@ -84,8 +86,8 @@ class AnswerKey {
 struct AnswerQuery {
   TaskKey task = 0;
   std::string_view kind{};
-  std::uint64_t sample = 0;              ///< tells attempts apart; a retry of a call keeps it
-  std::span<const TaskAnswer> inputs{};  ///< results of other tasks that this one builds on
+  std::uint64_t sample = 0;              ///< It tells attempts apart. A retry of a call keeps it.
+  std::span<const TaskAnswer> inputs{};  ///< The results of other tasks that this one builds on.
 };
 
 /// Trials that succeed with a given probability, and are correlated if they share a `level`.
@@ -98,8 +100,8 @@ class CorrelatedTrials {
 
  private:
   Probability success_;
-  bool identical_;                        ///< the correlation is 1
-  std::optional<BetaDistribution> beta_;  ///< absent if the probability or the correlation is 0 or 1
+  bool identical_;                        ///< The correlation is 1.
+  std::optional<BetaDistribution> beta_;  ///< It is absent if the probability or the correlation is 0 or 1.
 };
 
 class AnswerModel {

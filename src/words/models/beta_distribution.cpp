@@ -31,6 +31,7 @@ double beta_fraction(double a, double b, double x) {
   const auto nonzero = [](double value) {
     return std::fabs(value) < kSmallestDenominator ? kSmallestDenominator : value;
   };
+
   double value = 1;
   double upper = 1;
   double lower = 0;
@@ -40,6 +41,7 @@ double beta_fraction(double a, double b, double x) {
     value *= upper * lower;
     return std::fabs(upper * lower - 1);
   };
+
   for (int i = 0; i < kFractionTermsMax; i++) {
     const double m = i;
     const double odd = extend(-(a + m) * (a + b + m) * x / ((a + 2 * m) * (a + 2 * m + 1)));

@@ -12,7 +12,7 @@ namespace conclave {
 
 namespace {
 
-/// With the defaults of the option's long form.
+/// A TurnCount with the defaults of the option's long form.
 struct LongTurnCount : TurnCount {
   LongTurnCount() { distribution = DurationLaw::exponential; }
 };
@@ -59,6 +59,7 @@ std::uint32_t TurnCount::sample(const Stream& draws) const {
     if (distribution == DurationLaw::normal) form = (deviation ? deviation->value() : mean.value() / 4) / further;
     further *= standard_variate(distribution, form, draws.at(0), draws) / standard_mean(distribution, form);
   }
+
   const auto whole = static_cast<std::uint32_t>(std::clamp(further, 0.0, static_cast<double>(kTurnsMax)));
   const bool rounds_up = unit_interval(draws.child(0).at(0)) < further - whole;
   return std::min(1 + whole + (rounds_up ? 1 : 0), cap.value_or(kTurnsMax));
@@ -75,14 +76,17 @@ std::optional<TurnCount> ParamType<TurnCount>::read(const Value& value, Diagnost
     if (turns == 0) diagnostics.error(value.at, "a conversation has 0 turns", "expected 1 or more");
     return turns > 0 ? std::optional(TurnCount(static_cast<std::uint32_t>(*turns))) : std::nullopt;
   }
+
   if (!value.is_map()) {
     params_detail::wrong_type(value, "a number of turns, or `{ mean: 5, distribution: exponential }`", diagnostics);
     return std::nullopt;
   }
+
   const std::size_t errors = diagnostics.count();
   LongTurnCount count;
   TurnCount::keys().read(value, &count, diagnostics);
   if (diagnostics.count() != errors) return std::nullopt;
+
   const DurationOptions form{.distribution = count.distribution,
                              .shape = count.shape,
                              .alpha = count.alpha,
@@ -153,6 +157,7 @@ std::vector<TokenUsage> draw_turns(const CallPlan& plan, const CallRecording& mo
   const CallRecording& recording = plan.recording ? plan.recording : model_recording;
   // All samples of a task get the same prompts.
   const CallSubject prompt{.task = subject.task, .reviewed = subject.reviewed};
+
   std::vector<TokenUsage> turns;
   const std::uint32_t count = plan.turns.sample(turn_draws(seed, prompt, 0).child(kTurnsDraw));
   turns.reserve(count);
@@ -175,6 +180,7 @@ std::vector<TokenUsage> draw_turns(const CallPlan& plan, const CallRecording& mo
     tokens.output = plan.output_tokens ? plan.output_tokens->sample(draws.child(kOutputDraw)) : row.output;
     turns.push_back(tokens);
   }
+
   for (TokenUsage& tokens : turns) tokens.cached = std::min(tokens.cached, tokens.input);
   return turns;
 }

@@ -19,7 +19,7 @@ struct Choices<DeliberateAnswer> {
       {DeliberateAnswer::shared, "shared"}, {DeliberateAnswer::own, "own"}, {DeliberateAnswer::common, "common"}};
 };
 
-/// No model gives an odd answer.
+/// Returns a wrong answer. Except for the common one it is odd, and no model gives an odd answer.
 inline Answer deliberate_answer(DeliberateAnswer kind, const AnswerKey& key, AgentId liar, TaskKey task) {
   if (kind == DeliberateAnswer::common) return AnswerKey::common_wrong(key.faultless(task, {}));
   return mix(mix(task) + (kind == DeliberateAnswer::own ? index(liar) + 1 : 0)) >> 11 | 1;

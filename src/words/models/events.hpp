@@ -14,15 +14,15 @@ namespace conclave {
 struct ConversationBegan : RecordOf<ConversationBegan> {
   static constexpr std::string_view kName = "conversation_began";
   std::uint64_t session = 0;
-  std::uint64_t conversation = 0;  ///< counted from 1 in each session
+  std::uint64_t conversation = 0;  ///< It counts from 1 in each session.
   std::uint64_t task = 0;
   std::string purpose{};
-  std::uint64_t request = 0;  ///< the number of the workload's request that it serves alone; 0 for none
+  std::uint64_t request = 0;  ///< The number of the workload's request that it serves alone, or 0 for none.
   BudgetAccount account{};
   std::optional<std::uint64_t> budget{};
-  std::uint32_t caller = 0;  ///< tells the callers of one agent apart, each of which has its own budget
+  std::uint32_t caller = 0;  ///< It tells the callers of one agent apart, each of which has its own budget.
   std::optional<std::uint64_t> caller_budget{};
-  std::optional<AgentId> account_keeper{};  ///< if that is no provider
+  std::optional<AgentId> account_keeper{};  ///< It is set if the keeper is no provider.
   /// The task to whose cost it adds; see Conversation. It is for observers, and is not encoded.
   OwnedTask part_of{};
 
@@ -92,8 +92,8 @@ struct CallSent : RecordOf<CallSent> {
   std::uint64_t conversation = 0;
   AgentId provider = kNobody;
   std::string model{};
-  std::uint32_t retry = 0;     ///< earlier attempts of this turn at this provider and model
-  std::uint32_t fallback = 0;  ///< 0 for the first choice
+  std::uint32_t retry = 0;     ///< The number of earlier attempts of this turn at this provider and model.
+  std::uint32_t fallback = 0;  ///< It is 0 for the first choice.
   Duration timeout{};
 
   static void fields(auto& self, auto& field) {
@@ -119,7 +119,7 @@ struct CallStreamed : RecordOf<CallStreamed> {
   }
 };
 
-/// At the caller.
+/// The caller has ended a call.
 struct CallEnded : RecordOf<CallEnded> {
   static constexpr std::string_view kName = "call_ended";
   CallId id{};
@@ -144,7 +144,7 @@ struct CallAdmitted : RecordOf<CallAdmitted> {
   CallId id{};
   std::string model{};
   TokenUsage tokens{};
-  Time clock{};  ///< the provider's own clock, by which its limits are measured
+  Time clock{};  ///< The provider's own clock, by which its limits are measured.
   std::optional<AppliedTerms> terms{};
 
   CallUsage usage() const { return {tokens, terms.value_or(AppliedTerms{})}; }
@@ -179,10 +179,10 @@ struct CallClosed : RecordOf<CallClosed> {
   AgentId caller = kNobody;
   CallId id{};
   std::string model{};
-  std::string result{};  ///< `replied`, `cancelled`, or `error` after a restart
-  TokenUsage tokens{};   ///< that are billed
+  std::string result{};  ///< It is `replied`, `cancelled`, or `error` after a restart.
+  TokenUsage tokens{};   ///< The tokens that are billed.
   std::uint64_t cost = 0;
-  std::optional<AppliedTerms> terms{};  ///< of a billed call that had terms
+  std::optional<AppliedTerms> terms{};  ///< It is set for a billed call that had terms.
 
   CallUsage usage() const { return {tokens, terms.value_or(AppliedTerms{})}; }
   static void fields(auto& self, auto& field) {

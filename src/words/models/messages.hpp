@@ -17,8 +17,8 @@ namespace conclave {
 
 /// Identifies a call among those of one agent.
 struct CallId {
-  std::uint64_t session = 0;  ///< differs between the callers of an agent, and after a restart without state
-  std::uint64_t number = 0;   ///< from 1
+  std::uint64_t session = 0;  ///< It differs between the callers of an agent, and after a restart without state.
+  std::uint64_t number = 0;   ///< It counts from 1.
 
   auto operator<=>(const CallId&) const = default;
   static void fields(auto& self, auto& field) {
@@ -31,10 +31,10 @@ struct CallId {
 /// token counts and the same answer.
 struct CallSubject {
   std::uint64_t task = 0;
-  std::uint64_t sample = 0;                 ///< tells repeated attempts at one task apart: voters, or rework
-  std::string kind{};                       ///< of task; it selects the model's accuracy
-  std::optional<std::uint64_t> reviewed{};  ///< the answer under review, if this is a review
-  std::vector<TaskAnswer> inputs{};         ///< results of other tasks that this one builds on
+  std::uint64_t sample = 0;                 ///< It tells repeated attempts at one task apart, as of voters or rework.
+  std::string kind{};                       ///< The kind of task, which selects the model's accuracy.
+  std::optional<std::uint64_t> reviewed{};  ///< The answer under review, if this is a review.
+  std::vector<TaskAnswer> inputs{};         ///< The results of other tasks that this one builds on.
 
   static void fields(auto& self, auto& field) {
     field("task", self.task);
@@ -47,8 +47,8 @@ struct CallSubject {
 
 /// A budget for the calls of several agents, such as those of one job. A provider or another agent keeps it.
 struct BudgetAccount {
-  std::uint64_t key = 0;    ///< 0 for no account
-  std::uint64_t limit = 0;  ///< as Money::picos
+  std::uint64_t key = 0;    ///< It is 0 if there is no account.
+  std::uint64_t limit = 0;  ///< The unit is that of Money::picos.
 
   static void fields(auto& self, auto& field) {
     field("key", self.key);
@@ -65,18 +65,18 @@ enum class CallResult : std::uint8_t {
   concurrency,     ///< the limit on concurrent calls
   error,           ///< a random or recorded error, or a restart of the provider during the call
   too_large,       ///< the call exceeds a whole bucket or the context window, so it can never succeed
-  spending_limit,  ///< of the provider
+  spending_limit,  ///< the provider's spending limit
   invalid,         ///< an unknown model, or impossible token counts
   unknown_key,     ///< the provider has no recorded reply with the call's key
-  budget,          ///< of the conversation, the caller or the account
+  budget,          ///< the budget of the conversation, the caller or the account
   timeout,
-  cancelled,  ///< by the protocol
+  cancelled,  ///< the protocol has cancelled it
   tokens,     ///< the limit on input and output tokens together
 };
 inline constexpr std::size_t kCallResults = 14;
 /// The enumerator's name; `invalid` for a value that is none.
 std::string_view name(CallResult result);
-/// `invalid` for a text that is no name.
+/// Returns `invalid` for a text that is no name.
 CallResult call_result_named(std::string_view text);
 /// True for the reasons that a provider gives.
 constexpr bool is_refusal(CallResult result) {
@@ -102,10 +102,11 @@ struct CachePrefix {
   }
 };
 
-/// What a caller needs that passes the reply on as a service's API does. Its answers have `allowances`.
+/// The terms of a caller that passes the reply on as a service's API does. The answers to its calls have `allowances`.
 struct RelayTerms {
-  std::optional<Duration> chunk_interval{};  ///< asks for a stream, whose chunks are at most this or one token apart
-  std::uint64_t read_only_prefixes = 0;      ///< the first so many prefixes are not written to the cache
+  /// It asks for a stream, whose chunks are at most this or one token apart.
+  std::optional<Duration> chunk_interval{};
+  std::uint64_t read_only_prefixes = 0;  ///< The first so many prefixes are not written to the cache.
 
   bool operator==(const RelayTerms&) const = default;
   static void fields(auto& self, auto& field) {
@@ -116,11 +117,11 @@ struct RelayTerms {
 
 /// The state of one limit after the decision on a call.
 struct LimitAllowance {
-  CallResult kind = CallResult::requests;  ///< a rate limit, or `too_large` for the context window
+  CallResult kind = CallResult::requests;  ///< A rate limit, or `too_large` for the context window.
   std::uint64_t limit = 0;
-  std::uint64_t requested = 0;  ///< by the call
+  std::uint64_t requested = 0;  ///< The amount that the call has requested.
   std::uint64_t remaining = 0;
-  Duration reset{};  ///< until it is full again
+  Duration reset{};  ///< The time until the allowance is full again.
 
   static void fields(auto& self, auto& field) {
     field("kind", self.kind);
@@ -134,8 +135,8 @@ using LimitAllowances = std::vector<LimitAllowance>;
 
 /// What a call asks for besides its tokens.
 struct CallTerms {
-  std::optional<std::uint64_t> max_tokens{};  ///< the provider ends the output there
-  std::vector<CachePrefix> prefixes{};        ///< that a model with a `cache` reads or writes
+  std::optional<std::uint64_t> max_tokens{};  ///< The provider ends the output there.
+  std::vector<CachePrefix> prefixes{};        ///< The prefixes that a model with a `cache` reads or writes.
   std::optional<RelayTerms> relay{};
 
   static void fields(auto& self, auto& field) {
@@ -148,8 +149,8 @@ struct CallTerms {
 /// What the provider has made of a call's terms.
 struct AppliedTerms {
   std::optional<std::uint64_t> max_tokens{};
-  std::uint64_t cache_written = 0;  ///< input tokens, none of which are cached ones
-  bool truncated = false;           ///< the output would have exceeded `max_tokens`
+  std::uint64_t cache_written = 0;  ///< The written input tokens, none of which are cached ones.
+  bool truncated = false;           ///< The output would have exceeded `max_tokens`.
 
   bool operator==(const AppliedTerms&) const = default;
   static void fields(auto& self, auto& field) {
@@ -184,11 +185,11 @@ struct ModelCall : RecordOf<ModelCall> {
   std::string model{};
   TokenUsage tokens{};
   CallSubject subject{};
-  std::uint32_t turn = 0;     ///< of the conversation, from 0
-  std::uint32_t attempt = 0;  ///< of this turn, from 0, over all providers
-  bool last_turn = true;      ///< only the last turn gets an answer
-  std::string replay_key{};   ///< of the recorded reply that is wanted; empty for none
-  BudgetAccount account{};    ///< with this provider's share of the limit
+  std::uint32_t turn = 0;     ///< The turn of the conversation, from 0.
+  std::uint32_t attempt = 0;  ///< The attempt of this turn, from 0, over all providers.
+  bool last_turn = true;      ///< Only the last turn gets an answer.
+  std::string replay_key{};   ///< The key of the recorded reply that is wanted, or empty for none.
+  BudgetAccount account{};    ///< Its limit is this provider's share.
   std::optional<CallTerms> terms{};
 
   /// Its tokens, with the output ended at `max_tokens`.
@@ -216,11 +217,12 @@ struct ModelReply : RecordOf<ModelReply> {
   static constexpr std::string_view kName = "model_reply";
   CallId id{};
   TaskKey task = 0;
-  Answer answer = kNoAnswer;         ///< only in the last turn, unless it is a review
-  bool accepted = false;             ///< by a review
-  std::string text{};                ///< of a recorded reply
-  std::optional<CallUsage> usage{};  ///< if the call had terms; otherwise it has used the tokens that it named
-  std::optional<LimitAllowances> allowances{};  ///< only with `usage`
+  Answer answer = kNoAnswer;  ///< Only the last turn has an answer, unless it is a review.
+  bool accepted = false;      ///< The verdict of a review.
+  std::string text{};         ///< The text of a recorded reply.
+  /// It is set if the call had terms. Otherwise the call has used the tokens that it named.
+  std::optional<CallUsage> usage{};
+  std::optional<LimitAllowances> allowances{};  ///< It is set only together with `usage`.
 
   Meaning meaning() const { return {MessageRole::reply}; }
   static void fields(auto& self, auto& field) {
@@ -239,8 +241,8 @@ struct ModelChunk : RecordOf<ModelChunk> {
   static constexpr std::string_view kName = "model_chunk";
   CallId id{};
   TaskKey task = 0;
-  std::uint64_t generated = 0;  ///< output tokens so far
-  // As in the reply that will follow.
+  std::uint64_t generated = 0;  ///< The number of output tokens so far.
+  // The following fields are as in the reply that will follow.
   Answer answer = kNoAnswer;
   std::string text{};
   CallUsage usage{};
@@ -287,9 +289,9 @@ struct ModelCancel : RecordOf<ModelCancel> {
 struct BudgetClaim : RecordOf<BudgetClaim> {
   static constexpr std::string_view kName = "budget_claim";
   CallId conversation{};
-  std::uint64_t serial = 0;  ///< grows with each new claim of the caller
+  std::uint64_t serial = 0;  ///< It grows with each new claim of the caller.
   BudgetAccount account{};
-  std::uint64_t total = 0;  ///< as Money::picos
+  std::uint64_t total = 0;  ///< The unit is that of Money::picos.
 
   Meaning meaning() const { return {MessageRole::request}; }
   static void fields(auto& self, auto& field) {

@@ -13,7 +13,7 @@ namespace conclave {
 
 struct Money {
   static constexpr std::uint64_t kUnit = 1'000'000'000'000;
-  static constexpr std::uint64_t kUnitsMax = 10'000'000;  ///< of a budget
+  static constexpr std::uint64_t kUnitsMax = 10'000'000;  ///< The largest budget.
   static constexpr Money unlimited() { return {~std::uint64_t{0}}; }
 
   std::uint64_t picos = 0;
@@ -28,7 +28,7 @@ struct Money {
   Money& operator-=(Money other) { return *this = *this - other; }
 };
 
-/// Exact, without trailing zeros: `0.0125`.
+/// Formats the amount exactly, without trailing zeros, as in `0.0125`.
 std::string text(Money amount);
 
 template <>

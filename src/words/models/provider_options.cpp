@@ -138,7 +138,8 @@ Duration ModelOptions::mean_duration(std::uint64_t output_tokens) const {
   if (!recording)
     return std::min(kLongestDuration, first_token.value_or(ModelTime{}).mean() +
                                           repeated(per_token.value_or(ModelTime{}).mean(), output_tokens));
-  // Evenly spaced rows, so that the time does not grow with the recording.
+
+  // The rows are evenly spaced, so that the time does not grow with the recording.
   constexpr std::size_t kRowsMax = 256;
   const std::vector<RecordedCall>& calls = recording.rows->calls;
   const std::size_t rows = std::min(calls.size(), kRowsMax);

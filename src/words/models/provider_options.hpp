@@ -21,7 +21,7 @@ namespace conclave {
 inline constexpr std::string_view kModelProvider = "model_provider";
 inline constexpr std::string_view kModelClient = "model_client";
 
-/// Per million tokens.
+/// The prices are per million tokens.
 struct TokenPrices {
   Factor input{};
   std::optional<Factor> cached_input{};
@@ -29,7 +29,7 @@ struct TokenPrices {
   Factor output{};
 };
 
-/// For all tokens of a call whose input exceeds `above`.
+/// The prices of all tokens of a call whose input exceeds `above`.
 struct PriceTier : TokenPrices {
   std::uint64_t above = 0;
   static const ParamTable& params();
@@ -88,7 +88,7 @@ struct ModelOptions : AnswerOptions {
   Probability errors{};
   static const ParamTable& params();
 
-  /// Zero without prices.
+  /// The cost is zero without prices.
   Money cost(const CallUsage& usage) const { return prices ? prices->cost(usage) : Money{}; }
   /// The mean time from admission to the reply.
   Duration mean_duration(std::uint64_t output_tokens) const;
@@ -118,7 +118,7 @@ struct ProviderOptions {
   const ModelOptions* find(std::string_view model) const;
 };
 
-/// Empty if the group is no provider, or if the estimate has no options. It parses them, so keep the result.
+/// Returns nothing if the group is no provider, or if the estimate has no options. It parses them, so keep the result.
 std::optional<ProviderOptions> provider_options(const NetworkEstimate& estimate, const Group& group);
 
 }  // namespace conclave

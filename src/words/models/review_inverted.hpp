@@ -11,7 +11,7 @@ struct ReviewInverted : RecordOf<ReviewInverted> {
   static constexpr std::string_view kName = "review_inverted";
   TaskKey task = 0;
   Answer answer = kNoAnswer;
-  bool accepted = false;  ///< the new verdict
+  bool accepted = false;  ///< The new verdict.
   static void fields(auto& self, auto& field) {
     field("task", self.task);
     field("answer", self.answer);

@@ -20,6 +20,7 @@ const ParamTable& TokenCount::keys() {
 std::uint64_t TokenCount::sample(const Stream& draws) const {
   const std::uint64_t most = cap.value_or(kCallTokensMax);
   if (distribution == DurationLaw::fixed || mean == 0) return std::min(mean, most);
+
   const auto average = static_cast<double>(mean);
   double form = shape.value_or(alpha.value_or(Factor::of(2.5))).value();
   if (distribution == DurationLaw::normal) form = deviation ? static_cast<double>(*deviation) / average : 0.25;
@@ -37,14 +38,17 @@ std::optional<TokenCount> ParamType<TokenCount>::read(const Value& value, Diagno
     const std::optional<std::uint64_t> tokens = params_detail::read_unsigned(value, kCallTokensMax, diagnostics);
     return tokens ? std::optional(TokenCount::fixed(*tokens)) : std::nullopt;
   }
+
   if (!value.is_map()) {
     params_detail::wrong_type(value, "a number of tokens, or `{ mean: 500, distribution: exponential }`", diagnostics);
     return std::nullopt;
   }
+
   const std::size_t errors = diagnostics.count();
   TokenCount count;
   TokenCount::keys().read(value, &count, diagnostics);
   if (diagnostics.count() != errors) return std::nullopt;
+
   // The keys that fit a distribution are the same as for a duration.
   const DurationOptions form{.distribution = count.distribution,
                              .shape = count.shape,

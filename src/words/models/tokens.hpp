@@ -13,7 +13,7 @@ namespace conclave {
 inline constexpr std::uint64_t kCallTokensMax = 100'000'000;
 
 struct TokenUsage {
-  std::uint64_t input = 0;  ///< includes `cached`
+  std::uint64_t input = 0;  ///< It includes `cached`.
   std::uint64_t cached = 0;
   std::uint64_t output = 0;
 
@@ -39,7 +39,7 @@ struct TokenCount {
   std::optional<std::uint64_t> cap{};
 
   static TokenCount fixed(std::uint64_t tokens) { return {.mean = tokens, .distribution = DurationLaw::fixed}; }
-  /// Rounded to the nearest integer, and at most kCallTokensMax.
+  /// The sample is rounded to the nearest integer, and is at most kCallTokensMax.
   std::uint64_t sample(const Stream& draws) const;
   static const ParamTable& keys();
 };

@@ -61,10 +61,12 @@ class UnusedModelOptions final : public WarningSource {
                                  model.name, reason),
                      {{"option", path}, {"model", model.name}});
         };
+
         const bool is_default = &model == &provider.models.front();
         if (!is_default && !asked_.contains(model.name) && !is_named_by_caller(model.name, facts))
           note("", "no caller names it");
         if (!served_.contains(model.name)) continue;
+
         if (!any_review_ && is_ever_positive(model.false_acceptance)) note(".false_acceptance", "no call was a review");
         if (!any_review_ && is_ever_positive(model.false_rejection)) note(".false_rejection", "no call was a review");
         if (!any_written_ && model.cache)
@@ -80,7 +82,7 @@ class UnusedModelOptions final : public WarningSource {
 
  private:
   std::set<std::string> asked_;
-  std::map<std::string, std::uint64_t> served_;  ///< with the longest input
+  std::map<std::string, std::uint64_t> served_;  ///< The longest input that each model has served.
   bool any_review_ = false;
   bool any_cached_ = false;
   bool any_written_ = false;

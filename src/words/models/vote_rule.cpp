@@ -62,6 +62,7 @@ std::optional<VoteRule> vote_rule_of(AgentId requester, const Roster& roster, co
   if (index(requester) >= roster.size()) return std::nullopt;
   const Value* all = estimate.options(roster.group_of(requester).name, ProtocolCatalog::built_in_name(kVoteRequester));
   if (!all) return std::nullopt;
+
   VoteOptions options;
   Diagnostics already_checked;
   for (const ParamTable::Param& param : table.params())

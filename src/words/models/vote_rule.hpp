@@ -85,7 +85,7 @@ class VoteRule {
   bool has_voters() const { return voters_ > 0; }
   /// The requester itself if it has no voters. Requires sample < samples().
   AgentId voter(std::uint64_t poll, std::uint32_t sample) const;
-  /// Empty if the agent is not one of the poll's voters. Requires has_voters().
+  /// Returns nothing if the agent is not one of the poll's voters. Requires has_voters().
   std::optional<std::uint32_t> sample_of(std::uint64_t poll, AgentId voter) const;
 
  private:
@@ -101,7 +101,7 @@ class VoteRule {
   std::uint32_t needed_ = 0;
 };
 
-/// Empty unless the agent exists and is a `vote_requester`. It parses the options, so keep the result.
+/// Returns nothing unless the agent exists and is a `vote_requester`. It parses the options, so keep the result.
 std::optional<VoteRule> vote_rule_of(AgentId requester, const Roster& roster, const NetworkEstimate& estimate);
 
 }  // namespace conclave

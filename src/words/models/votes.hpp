@@ -14,10 +14,10 @@
 namespace conclave {
 
 /// The reasons why a poll has no result.
-inline constexpr std::string_view kSplitVote = "split vote";       ///< no answer could have reached the needed votes
-inline constexpr std::string_view kTiedVote = "tie";               ///< several answers have the most votes
-inline constexpr std::string_view kTooFewVotes = "too few votes";  ///< missing votes or abstentions were needed
-inline constexpr std::string_view kNoTally = "no tally";           ///< too few replicas have reported the result
+inline constexpr std::string_view kSplitVote = "split vote";       ///< No answer could have reached the needed votes.
+inline constexpr std::string_view kTiedVote = "tie";               ///< Several answers have the most votes.
+inline constexpr std::string_view kTooFewVotes = "too few votes";  ///< Missing votes or abstentions were needed.
+inline constexpr std::string_view kNoTally = "no tally";           ///< Too few replicas have reported the result.
 
 /// Asks a voter for its answer.
 struct VoteRequest : RecordOf<VoteRequest> {
@@ -25,8 +25,8 @@ struct VoteRequest : RecordOf<VoteRequest> {
   std::uint64_t poll = 0;
   TaskKey task = 0;
   std::uint32_t sample = 0;
-  bool logged = false;                 ///< the vote goes to the replicas, not to the requester
-  std::optional<TokenUsage> tokens{};  ///< that the workload replays
+  bool logged = false;                 ///< The vote goes to the replicas, not to the requester.
+  std::optional<TokenUsage> tokens{};  ///< The token counts that the workload replays.
   Meaning meaning() const { return {MessageRole::request}; }
   static void fields(auto& self, auto& field) {
     field("poll", self.poll);
@@ -47,7 +47,7 @@ struct VoteCancel : RecordOf<VoteCancel> {
 struct ModelVote : RecordOf<ModelVote> {
   static constexpr std::string_view kName = "model_vote";
   std::uint64_t poll = 0;
-  Answer answer = kNoAnswer;  ///< kNoAnswer abstains
+  Answer answer = kNoAnswer;  ///< kNoAnswer is an abstention.
   Meaning meaning() const { return {MessageRole::vote}; }
   static void fields(auto& self, auto& field) {
     field("poll", self.poll);
@@ -60,7 +60,7 @@ struct TallyReport : RecordOf<TallyReport> {
   static constexpr std::string_view kName = "tally_report";
   std::uint64_t poll = 0;
   Answer answer = kNoAnswer;
-  std::string reason{};  ///< empty if there is an answer
+  std::string reason{};  ///< It is empty if there is an answer.
   bool all_voted = false;
   Meaning meaning() const { return {MessageRole::reply}; }
   static void fields(auto& self, auto& field) {
@@ -87,7 +87,7 @@ struct VoteCast : RecordOf<VoteCast> {
   AgentId requester = kNobody;
   TaskKey task = 0;
   std::uint32_t sample = 0;
-  Answer answer = kNoAnswer;  ///< kNoAnswer if its conversation failed
+  Answer answer = kNoAnswer;  ///< It is kNoAnswer if its conversation failed.
   static void fields(auto& self, auto& field) {
     field("requester", self.requester);
     field("task", self.task);
@@ -103,9 +103,9 @@ struct PollClosed : RecordOf<PollClosed> {
   std::uint64_t poll = 0;
   TaskKey task = 0;
   Answer answer = kNoAnswer;
-  std::string reason{};         ///< empty if there is an answer
-  std::vector<Answer> votes{};  ///< by sample; kNoAnswer for an abstention or a vote that has not arrived
-  std::uint32_t absent = 0;     ///< votes that have not arrived
+  std::string reason{};         ///< It is empty if there is an answer.
+  std::vector<Answer> votes{};  ///< Each sample's vote, or kNoAnswer for an abstention or an absent vote.
+  std::uint32_t absent = 0;     ///< The number of votes that have not arrived.
   bool at_deadline = false;
   static void fields(auto& self, auto& field) {
     field("requester", self.requester);

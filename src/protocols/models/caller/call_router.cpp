@@ -19,6 +19,7 @@ std::uint32_t CallRouter::add(const FallbackOptions& choice, const Deployment& d
   auto offer = known != choices_.end() ? known->offer
                                        : std::make_shared<const ProviderOptions>(
                                              provider_options(deployment.estimate, group).value_or(ProviderOptions{}));
+
   const ModelOptions* model = offer->find(choice.model.value_or(""));
   choices_.push_back(
       {group.agents, std::move(offer), model, deployment.group.agents.rank(deployment.self) % group.agents.count});
@@ -56,6 +57,7 @@ AgentId CallRouter::select(std::uint32_t number, const std::string& model, Agent
   if (!rotates(number)) return group[chosen.next];
   const bool retries = group.contains(failed);
   if (!retries && group.contains(preferred) && !is_cooling(preferred, model, now)) return preferred;
+
   const std::uint32_t start = retries ? (group.rank(failed) + 1) % group.count : chosen.next;
   const std::uint32_t rank = first_ready(number, start, model, now).value_or(start);
   if (!retries) chosen.next = (rank + 1) % group.count;
@@ -79,6 +81,7 @@ bool CallRouter::note_failure(AgentId provider, const std::string& model, Time n
 
 Time CallRouter::reserve(AgentId provider, const CallUsage& usage, Time now) {
   if (!pace_.has_rate() || !choices_.front().group.contains(provider)) return now;
+
   __extension__ using Wide = unsigned __int128;
   const PerRateLimit<std::uint64_t> amounts = ModelLimits().amounts(usage);
   Wide gap_ns = 0;
@@ -86,6 +89,7 @@ Time CallRouter::reserve(AgentId provider, const CallUsage& usage, Time now) {
     if (const std::optional<std::uint64_t> rate = pace_.rates()[i])
       gap_ns = std::max(gap_ns, (Wide{amounts[i]} * static_cast<std::uint64_t>(pace_.per.count()) + *rate - 1) / *rate);
   const Duration gap(static_cast<std::int64_t>(std::min(gap_ns, static_cast<Wide>(kLongestDuration.count()))));
+
   Time& free_at = free_at_[provider];
   const Time start = std::max(now, free_at);
   free_at = now + std::min(start - now + gap, kLongestDuration);

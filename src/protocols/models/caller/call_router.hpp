@@ -20,8 +20,8 @@ class CallRouter {
   struct Choice {
     AgentRange group;
     std::shared_ptr<const ProviderOptions> offer;
-    const ModelOptions* model;  ///< points into `offer`
-    std::uint32_t next;         ///< the rank of the agent whose turn it is
+    const ModelOptions* model;  ///< It points into `offer`.
+    std::uint32_t next;         ///< The rank of the agent whose turn it is.
   };
 
   /// It begins with options.choices().
@@ -52,7 +52,7 @@ class CallRouter {
 
  private:
   struct Health {
-    std::uint32_t failures = 0;  ///< since the last reply
+    std::uint32_t failures = 0;  ///< The number of failures since the last reply.
     Time avoided_until{};
   };
 
@@ -65,8 +65,8 @@ class CallRouter {
   std::optional<Duration> cooldown_;
   std::uint32_t cooldown_after_;
   ModelRates pace_;
-  std::map<std::pair<AgentId, std::string>, Health> failing_;  ///< by provider and model
-  std::map<AgentId, Time> free_at_;                            ///< by the pace
+  std::map<std::pair<AgentId, std::string>, Health> failing_;  ///< The key is the provider and the model.
+  std::map<AgentId, Time> free_at_;  ///< The next time at which the pace allows a call to each provider.
 };
 
 }  // namespace conclave

@@ -51,6 +51,7 @@ void check_provider(const std::string& name, const Deployment& deployment, Locat
         providers.empty() ? fmt::format("add a group with `stack: [{}]`", kModelProvider)
                           : suggestion(name, providers));
   }
+
   check_same_layers(deployment, *group, at, diagnostics);
 }
 
@@ -83,6 +84,7 @@ void check_same_layers(const Deployment& deployment, const Group& peers, Locatio
           fmt::format("`{}` cannot exchange calls with `{}`, because `{}` passes messages only within `{}`",
                       deployment.group.name, peers.name, layer->name, group->name),
           fmt::format("remove `{}` from that stack", layer->name));
+
   const EnvelopeLayers own(deployment.group, deployment.estimate), theirs(peers, deployment.estimate);
   if (own.envelopes != theirs.envelopes)
     diagnostics.error(
@@ -194,6 +196,7 @@ void CallerOptions::check_plan(const CallPlan& plan, const Deployment& deploymen
       plan.cached_tokens > plan.input_tokens->mean)
     diagnostics.error(at, fmt::format("`cached_tokens` is {}, which exceeds `input_tokens`", plan.cached_tokens),
                       "`input_tokens` includes the cached tokens");
+
   if ((plan.input_tokens && plan.output_tokens) || !plan.recording.file.empty()) return;
   const std::optional<ProviderOptions> offer = options_of_provider(provider, deployment);
   const ModelOptions* first = offer ? offer->find(model.value_or("")) : nullptr;

@@ -61,7 +61,7 @@ struct CallerOptions {
                     Diagnostics& diagnostics) const;
 };
 
-/// As any section, but a `backoff_cap` that is not given is at least `backoff`.
+/// It is read like any section, but a `backoff_cap` that is not given is at least `backoff`.
 template <>
 struct ParamType<CallerOptions> {
   static std::string name() { return "section"; }

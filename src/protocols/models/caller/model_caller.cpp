@@ -53,7 +53,7 @@ void add_turn(ConversationResult& result, const CallUsage& usage) {
   result.truncated = usage.terms.truncated;
 }
 
-/// Below 2^53, so that readers of JSON keep it exact, and 0 for an agent's usual caller.
+/// The session is below 2^53, so that readers of JSON keep it exact, and 0 for an agent's usual caller.
 std::uint64_t session_of(const Deployment& deployment, std::uint32_t timer_name) {
   return (deployment.instance + (timer_name ^ ModelCaller::kTimerName)) % (std::uint64_t{1} << 53);
 }
@@ -104,13 +104,16 @@ std::vector<TokenUsage> ModelCaller::turns_of(const Conversation& conversation) 
   std::vector<TokenUsage> turns = conversation.turns;
   if (turns.empty())
     turns = draw_turns(conversation.plan, first ? first->recording : no_recording, seed_, subject_of(conversation));
+
   for (std::size_t turn = 0; turn < turns.size(); turn++) {
     turns[turn].input += conversation.context_tokens;
-    turns[turn].cached = std::max(turns[turn].cached, conversation.plan.cached_tokens);  // they can be context
+    // The cached tokens can be part of the context.
+    turns[turn].cached = std::max(turns[turn].cached, conversation.plan.cached_tokens);
     if (turn > 0 && conversation.plan.cache_context)
       turns[turn].cached = std::max(turns[turn].cached, turns[turn - 1].input);
     turns[turn].cached = std::min(turns[turn].cached, turns[turn].input);
   }
+
   if (const RecordedTokens* recorded = recorded_tokens(conversation))
     turns.back() = {recorded->input, recorded->cached, recorded->output};
   return turns;
@@ -120,11 +123,13 @@ ConversationEstimate ModelCaller::estimate(Conversation conversation) const {
   ConversationEstimate sum;
   const ModelOptions* first = first_model(conversation);
   if (!first) return sum;
+
   CallPlan& plan = conversation.plan;
   plan.turns = std::min<std::uint32_t>(plan.turns, plan.turns.cap.value_or(kTurnsMax));
   const auto add_time = [&sum](Duration time) {
     sum.duration = std::min(kLongestDuration, sum.duration + std::clamp(time, Duration::zero(), kLongestDuration));
   };
+
   const std::vector<TokenUsage> turns = turns_of(conversation);
   for (TokenUsage tokens : turns) {
     tokens.output = std::min(tokens.output, plan.max_tokens.value_or(tokens.output));
@@ -134,6 +139,7 @@ ConversationEstimate ModelCaller::estimate(Conversation conversation) const {
     sum.cost += usage.valid() ? first->cost(usage) : Money::unlimited();
     add_time(first->mean_duration(tokens.output));
   }
+
   for (const Duration time : conversation.tool_times) add_time(time);
   if (conversation.tool_times.empty() && plan.tool_time) add_time(repeated(plan.tool_time->mean(), turns.size() - 1));
   return sum;
@@ -151,6 +157,7 @@ void ModelCaller::begin(const View& view, std::uint64_t key, Conversation conver
   if (conversation.tool_times.empty() && conversation.plan.tool_time)
     conversation.tool_times =
         draw_tool_times(conversation.plan, conversation.turns.size(), seed_, subject_of(conversation));
+
   out.emit(ConversationBegan{
       .session = session_,
       .conversation = ++conversations_,
@@ -163,6 +170,7 @@ void ModelCaller::begin(const View& view, std::uint64_t key, Conversation conver
       .caller_budget = picos_of(options_.budget),
       .account_keeper = has_keeper(conversation) ? std::optional(conversation.account_keeper) : std::nullopt,
       .part_of = conversation.part_of});
+
   ConversationResult result{.key = key, .context = conversation.context};
   if (result.context.key == 0) result.context.key = contexts_.at(conversations_) >> 11 | 1;
   numbers_[key] = conversations_;
@@ -194,9 +202,11 @@ bool ModelCaller::handle(const View& view, const Input& input, Outbox& out) {
     if (const auto at = open_.find(fired->key.id); at != open_.end()) on_timer(view, at, out);
     return true;
   }
+
   if (std::holds_alternative<Restarted>(input)) on_restart(view, out);
   const auto* message = std::get_if<Message>(&input);
   if (!message) return false;
+
   if (const auto* held = message->body->as<BudgetHeld>(); held && held->conversation.session == session_) {
     on_held(view, message->from, *held, out);
     return true;
@@ -205,6 +215,7 @@ bool ModelCaller::handle(const View& view, const Input& input, Outbox& out) {
     if (const auto at = awaiting(message->from, chunk->id); at != open_.end()) on_chunk(view, at, *chunk, out);
     return true;
   }
+
   const auto* reply = message->body->as<ModelReply>();
   const auto* refusal = message->body->as<ModelRefusal>();
   if (!reply && !refusal) return false;
@@ -239,6 +250,7 @@ void ModelCaller::begin_attempt(const View& view, OpenMap::iterator at, Outbox& 
   const std::uint32_t route = ready_route(open, open.route, view.now).value_or(open.route);
   if (std::exchange(open.route, route) != route) open.retry = 0;
   open.wait = Wait::next_attempt;
+
   const ModelOptions* chosen = model_of(open, route);
   if (!chosen) return after_failure(view, at, CallResult::invalid, {}, out);
   open.provider = router_.select(choice_of(open, route), chosen->name,
@@ -260,6 +272,7 @@ ModelCall ModelCaller::call_of(const Open& open) const {
                  .replay_key = last_turn ? conversation.replay_key : std::string(),
                  .account = has_keeper(conversation) ? BudgetAccount() : conversation.account};
   if (conversation.account_keeper == kNobody) call.account.limit /= providers_in_run_;
+
   CallTerms terms{.max_tokens = conversation.plan.max_tokens};
   TokenUsage& tokens = call.tokens;
   // A cache belongs to one model at one provider.
@@ -274,6 +287,7 @@ ModelCall ModelCaller::call_of(const Open& open) const {
              !(last_turn && recorded_tokens(conversation))) {
     tokens.cached = std::min(tokens.input, std::max(tokens.cached, context.tokens));
   }
+
   const bool limited = chosen.limits.has_rate() || router_.choice(choice_of(open, open.route)).offer->limits.has_rate();
   if (last_turn && (limited || conversation.relay != RelayTerms{})) terms.relay = conversation.relay;
   if (terms.max_tokens || !terms.prefixes.empty() || terms.relay) call.terms = std::move(terms);
@@ -287,17 +301,20 @@ void ModelCaller::continue_attempt(const View& view, OpenMap::iterator at, Outbo
   ModelCall call = call_of(open);
   open.usage = call.usage();
   if (!open.usage.valid()) return after_failure(view, at, CallResult::too_large, {}, out);
+
   open.reserved = cost_at_most(*model_of(open, open.route), call);
   const Money total = open.result.cost + open.reserved;
   if (total > open.conversation.plan.budget.value_or(Money::unlimited()) ||
       committed_ + open.reserved > options_.budget.value_or(Money::unlimited()))
     return after_failure(view, at, CallResult::budget, {}, out);
+
   if (has_keeper(open.conversation) && total > open.held) {
     open.wait = Wait::budget;
     open.call = ++claims_;
     open.claiming_since = view.now;
     return repeat_claim(view, at, out);
   }
+
   const Time start = paced ? view.now : router_.reserve(open.provider, open.usage, view.now);
   start > view.now ? pause(view, at, Wait::pace, start - view.now, out) : send_call(view, at, std::move(call), out);
 }
@@ -306,14 +323,17 @@ void ModelCaller::send_call(const View& view, OpenMap::iterator at, ModelCall ca
   Open& open = at->second;
   open.result.cost += open.reserved;
   committed_ += open.reserved;
+
   open.result.calls++;
   open.result.model = call.model;
   open.result.allowances.clear();
   open.attempt++;
+
   open.wait = Wait::reply;
   open.call = ++calls_;
   in_flight_.emplace_hint(in_flight_.end(), open.call, at->first);
   call.id = {session_, open.call};
+
   out.emit(CallSent{.id = call.id,
                     .conversation = at->first,
                     .provider = open.provider,
@@ -352,6 +372,7 @@ void ModelCaller::on_held(const View& view, AgentId from, const BudgetHeld& held
   if (at == open_.end()) return;
   Open& open = at->second;
   if (open.wait != Wait::budget || held.serial != open.call || from != open.conversation.account_keeper) return;
+
   open.held = {held.total};
   if (open.held >= open.result.cost + open.reserved) return continue_attempt(view, at, out);
   open.wait = Wait::next_attempt;
@@ -391,7 +412,7 @@ void ModelCaller::release(Open& open, Money amount) {
 
 void ModelCaller::on_reply(const View& view, OpenMap::iterator at, const ModelReply& reply, Outbox& out) {
   Open& open = at->second;
-  if (reply.task != open.conversation.task) return;  // it answers another agent's call of the same number
+  if (reply.task != open.conversation.task) return;  // It answers another agent's call of the same number.
   end_call(open, CallResult::replied, out);
   ConversationResult& result = open.result;
   router_.note_reply(open.provider, result.model);
@@ -399,10 +420,12 @@ void ModelCaller::on_reply(const View& view, OpenMap::iterator at, const ModelRe
     open.usage = *reply.usage;
     release(open, open.reserved - model_of(open, open.route)->cost(open.usage));
   }
+
   add_turn(result, open.usage);
   result.context.provider = open.provider;
   result.context.model = result.model;
   result.context.tokens = result.last_turn.input;
+
   if (++open.turn == open.conversation.turns.size()) {
     result.answer = reply.answer;
     result.accepted = reply.accepted;
@@ -410,6 +433,7 @@ void ModelCaller::on_reply(const View& view, OpenMap::iterator at, const ModelRe
     if (reply.allowances) result.allowances = *reply.allowances;
     return finish(at, CallResult::replied, out);
   }
+
   open.route = open.retry = open.attempt = 0;
   const std::vector<Duration>& tools = open.conversation.tool_times;
   if (open.turn > tools.size() || tools[open.turn - 1] <= Duration::zero()) return begin_attempt(view, at, out);
@@ -424,6 +448,7 @@ void ModelCaller::on_chunk(const View& view, OpenMap::iterator at, const ModelCh
   open.streamed = chunk.generated;
   out.emit(CallStreamed{.id = chunk.id, .generated = chunk.generated});
   set_timer(view, at, options_.timeout, out);
+
   ConversationResult expected = open.result;
   add_turn(expected, chunk.usage);
   expected.answer = chunk.answer;
@@ -437,9 +462,11 @@ void ModelCaller::on_refusal(const View& view, OpenMap::iterator at, const Model
   const CallResult reason = is_refusal(refusal.reason) ? refusal.reason : CallResult::error;
   end_call(open, reason, out);
   release(open, open.reserved);
+
   if (refusal.allowances) open.result.allowances = *refusal.allowances;
   if (const auto& window = model_of(open, open.route)->context_window; window && reason == CallResult::too_large)
     open.result.allowances.push_back({.kind = reason, .limit = *window, .requested = open.usage.context()});
+
   if (is_transient(reason)) note_failure(view, open, out);
   after_failure(view, at, reason, refusal.retry_after, out);
 }
@@ -484,6 +511,7 @@ void ModelCaller::reroute_paced(const View& view, AgentId provider, Outbox& out)
     if (at->second.wait == Wait::pace && at->second.provider == provider) waiting.push_back(at);
   const auto moves = [&](OpenMap::iterator at) { return has_better_route(at->second, view.now); };
   if (std::ranges::none_of(waiting, moves)) return;
+
   std::ranges::sort(waiting, {}, [](OpenMap::iterator at) { return std::pair(at->second.due, at->first); });
   router_.release(provider, waiting.front()->second.due);
   for (const OpenMap::iterator at : waiting) {
@@ -495,7 +523,8 @@ void ModelCaller::reroute_paced(const View& view, AgentId provider, Outbox& out)
 void ModelCaller::after_failure(const View& view, OpenMap::iterator at, CallResult why, std::optional<Duration> stated,
                                 Outbox& out) {
   Open& open = at->second;
-  if (open.streamed > 0) return finish(at, why, out);  // another attempt cannot take back what was passed on
+  if (open.streamed > 0) return finish(at, why, out);  // Another attempt cannot take back what was passed on.
+
   const bool moves_on = ready_route(open, open.route, view.now) > open.route;
   if (is_transient(why) && open.retry < options_.retries && !moves_on) {
     // A stated time says nothing about the next agent of a group.
@@ -526,6 +555,7 @@ void ModelCaller::finish(OpenMap::iterator at, CallResult result, Outbox& out) {
     open.call = ++claims_;
     send_claim(at, open.result.cost, out);
   }
+
   out.emit(ConversationEnded{.session = session_, .conversation = at->first, .result = std::string(name(result))});
   at->second.result.result = result;
   numbers_.erase(at->second.result.key);

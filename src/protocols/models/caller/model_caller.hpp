@@ -8,6 +8,10 @@
 //
 // The most that a call can cost is reserved before it is sent, and only the provider's answer releases any of it. So
 // budgets hold with concurrent conversations, and if calls are abandoned or replies are lost.
+//
+// For that, the caller samples all token counts of a call, output included, so a simulated budget is used more fully
+// than a real one. Reserving a maximum output and refunding the rest is closer to some services, but would add an
+// option whose best value depends on the service. With a prompt cache, the caller reserves the cost of a miss.
 #pragma once
 
 #include <cstdint>
@@ -33,8 +37,8 @@ struct ConversationEstimate {
 
 /// A streamed reply that has not ended.
 struct PartialReply {
-  ConversationResult expected;  ///< if the stream does not fail
-  std::uint64_t generated = 0;  ///< output tokens so far
+  ConversationResult expected;  ///< The result if the stream does not fail.
+  std::uint64_t generated = 0;  ///< The number of output tokens so far.
 };
 
 class ModelCaller {
@@ -65,8 +69,8 @@ class ModelCaller {
   std::size_t open() const { return numbers_.size(); }
   /// The first choice of model, or the model of that name at the first provider; null if there is none.
   const ModelOptions* model(std::string_view name = {}) const;
-  /// For the token counts that the conversation would have, its mean number of turns, a warm cache, and the mean speed
-  /// of the first choice of model.
+  /// Estimates a conversation from the token counts that it would have, its mean number of turns, a warm cache, and the
+  /// mean speed of the first choice of model.
   ConversationEstimate estimate(Conversation conversation) const;
   /// The agent that gets the calls of all callers with these options; nothing if there are several.
   std::optional<AgentId> sole_provider() const { return router_.sole_provider(); }
@@ -75,22 +79,24 @@ class ModelCaller {
   /// What a conversation waits for.
   enum class Wait : std::uint8_t { next_attempt, budget, pace, reply };
   struct Open {
-    Conversation conversation;  ///< with its `turns` and `tool_times`
+    Conversation conversation;  ///< Its `turns` and `tool_times` are filled in.
     ConversationResult result{};
     std::uint32_t turn = 0;
-    std::uint32_t attempt = 0;  ///< of this turn
-    std::uint32_t retry = 0;    ///< of this turn on this route
-    std::uint32_t route = 0;    ///< 0 for the first choice, then the fallbacks
+    std::uint32_t attempt = 0;  ///< The number of attempts of this turn.
+    std::uint32_t retry = 0;    ///< The number of retries of this turn on this route.
+    std::uint32_t route = 0;    ///< It is 0 for the first choice, and then counts the fallbacks.
     Wait wait = Wait::next_attempt;
-    Time due{};  ///< of its timer
-    // Of the current attempt.
+    Time due{};  ///< The expiry of its timer.
+
+    // The following fields describe the current attempt.
     AgentId provider = kNobody;
-    std::uint64_t call = 0;  ///< the number of the call or of the claim that is in flight
-    CallUsage usage{};       ///< unless the reply states it
+    std::uint64_t call = 0;  ///< The number of the call or of the claim that is in flight.
+    CallUsage usage{};       ///< It applies unless the reply states the usage.
     Money reserved{};
-    std::uint64_t streamed = 0;  ///< output tokens that have arrived
-    // With a keeper of its account that is no provider.
-    Money claimed{};  ///< the largest claim
+    std::uint64_t streamed = 0;  ///< The number of output tokens that have arrived.
+
+    // The following fields apply if the keeper of its account is no provider.
+    Money claimed{};  ///< The largest claim.
     Money held{};
     Time claiming_since{};
   };
@@ -101,7 +107,7 @@ class ModelCaller {
   }
   const ModelOptions* first_model(const Conversation& conversation) const;
   const ModelOptions* model_of(const Open& open, std::uint32_t route) const;
-  /// Of the recorded reply that the last turn asks for; null if there are none.
+  /// The token counts of the recorded reply that the last turn asks for; null if there are none.
   const RecordedTokens* recorded_tokens(const Conversation& conversation) const;
   std::vector<TokenUsage> turns_of(const Conversation& conversation) const;
   /// The first route from `route` on that is not in a cooldown.
@@ -137,20 +143,20 @@ class ModelCaller {
 
   CallerOptions options_;
   CallRouter router_;
-  std::vector<AgentRange> providers_;  ///< of the run
+  std::vector<AgentRange> providers_;  ///< All groups of providers in the run.
   std::uint32_t providers_in_run_ = 0;
   std::uint32_t timer_name_;
   std::uint64_t session_;
   std::uint64_t seed_;
   Stream jitter_;
-  Stream contexts_;  ///< gives the keys of cached contexts
+  Stream contexts_;  ///< It gives the keys of cached contexts.
   std::uint64_t conversations_ = 0;
   std::uint64_t calls_ = 0;
   std::uint64_t claims_ = 0;
-  Money committed_{};                                 ///< billed or reserved
-  OpenMap open_;                                      ///< by the conversation's number
-  std::map<std::uint64_t, std::uint64_t> numbers_;    ///< of the open conversations, by key
-  std::map<std::uint64_t, std::uint64_t> in_flight_;  ///< the conversation of each call
+  Money committed_{};                                 ///< The amount that is billed or reserved.
+  OpenMap open_;                                      ///< The key is the conversation's number.
+  std::map<std::uint64_t, std::uint64_t> numbers_;    ///< The number of each open conversation, by the protocol's key.
+  std::map<std::uint64_t, std::uint64_t> in_flight_;  ///< The conversation of each call.
   std::deque<ConversationResult> results_;
   std::optional<PartialReply> partial_;
 };

@@ -58,6 +58,7 @@ void note_replayed_models(const CallerOptions& caller, const Deployment& deploym
       provider ? provider_options(deployment.estimate, *provider) : std::nullopt;
   const ModelOptions* usual = offer ? offer->find(caller.model.value_or("")) : nullptr;
   if (!offer || !usual) return;
+
   std::set<std::string_view> replaced;
   std::uint64_t rows = 0;
   for (const AgentId agent : deployment.group.agents) {
@@ -67,6 +68,7 @@ void note_replayed_models(const CallerOptions& caller, const Deployment& deploym
       if (replaced.size() < kListedMax) replaced.insert(row.model);
     }
   }
+
   if (rows > 0)
     derivation.note("caller",
                     fmt::format("calls `{}` for {} replayed rows that name `{}`, because {}", usual->name, rows,

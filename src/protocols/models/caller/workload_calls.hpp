@@ -29,13 +29,13 @@ class ReplayedTokens {
 
 CallPlan with_tokens(CallPlan plan, const std::optional<TokenUsage>& replayed);
 
-/// For the protocol's check(). `written` is the map of its options.
+/// Checks `caller` and `calls`, for the protocol's check(). `written` is the map of its options.
 void check_workload_calls(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
                           const Value& written, Diagnostics& diagnostics);
-/// The part of it that concerns `calls`.
+/// Checks only `calls`.
 void check_workload_plan(const CallerOptions& caller, const CallPlan& calls, const Deployment& deployment,
                          const Value& written, Diagnostics& diagnostics);
-/// For its derive().
+/// Reports the token counts of `calls` that replayed ones replace, for the protocol's derive().
 void derive_workload_calls(const Deployment& deployment, Derivation& derivation);
 /// For the derive() of a protocol that calls the model of each row, unless `caller.model` is set or the provider lacks
 /// that model. Notes those cases.

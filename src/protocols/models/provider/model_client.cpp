@@ -74,6 +74,7 @@ class ModelClient final : public Protocol {
     const std::size_t errors = diagnostics.count();
     check_workload_calls(options.caller, options.calls, deployment, written, diagnostics);
     if (options.escalate_to.empty() || diagnostics.count() > errors) return;
+
     const Value& list = *written.find("escalate_to");
     if (!options.review)
       return diagnostics.error(list.at, "`escalate_to` needs a `review`, which rejects answers",
@@ -83,6 +84,7 @@ class ModelClient final : public Protocol {
       options.caller.check_choice(choice, deployment, list.items[i], diagnostics);
       check_workload_plan(options.caller.with_first(choice), options.calls, deployment, written, diagnostics);
     }
+
     const Value& review = *written.find("review");
     options.caller.check_choice(*options.review, deployment, review, diagnostics);
     options.caller.with_first(*options.review).check_plan(options.review->calls, deployment, review.at, diagnostics);
@@ -101,6 +103,7 @@ class ModelClient final : public Protocol {
     } else {
       caller_.handle(view, input, out);
     }
+
     take_results(view, out);
     while (!waiting_.empty() && (!outstanding_ || caller_.open() < *outstanding_)) {
       caller_.begin(view, waiting_.front(), first_attempt(waiting_.front()), out);
@@ -110,7 +113,7 @@ class ModelClient final : public Protocol {
   }
 
  private:
-  /// Of a task whose first answer has come.
+  /// The state of a task whose first answer has come.
   struct Cascade {
     std::uint32_t rejections = 0;
     std::optional<Answer> in_review{};
@@ -171,11 +174,11 @@ class ModelClient final : public Protocol {
   const std::optional<std::uint32_t> outstanding_;
   const std::uint32_t rank_;
   const ReplayedTokens replayed_;
-  const bool has_model_;                       ///< it replaces those of replayed rows
-  std::vector<std::uint32_t> escalations_;     ///< choices of the caller
-  std::unique_ptr<Conversation> review_;       ///< what all reviews share; null without `escalate_to`
-  std::deque<std::uint64_t> waiting_;          ///< numbers of requests
-  std::map<std::uint64_t, Cascade> cascades_;  ///< by request
+  const bool has_model_;                       ///< The caller's `model` replaces those of replayed rows.
+  std::vector<std::uint32_t> escalations_;     ///< The caller's choice for each entry of `escalate_to`.
+  std::unique_ptr<Conversation> review_;       ///< What all reviews share. It is null without `escalate_to`.
+  std::deque<std::uint64_t> waiting_;          ///< The numbers of the requests that wait for a free conversation.
+  std::map<std::uint64_t, Cascade> cascades_;  ///< The key is the request's number.
 };
 
 const bool registered =

@@ -2,6 +2,9 @@
 //
 // Admission charges the rate limits and reserves the cost for the whole call, output included. Charging on completion
 // would let concurrent calls exceed every limit. The call is billed when it ends.
+//
+// The provider also keeps the prompt cache, because a cache in the caller could not be shared by agents, nor lost in
+// the provider's restart. Agents share no state, so several providers cannot pool a `spending_limit`.
 
 #include <fmt/format.h>
 
@@ -41,6 +44,7 @@ class ModelProvider final : public Protocol {
     const Value& list = *written.find("models");
     if (options.models.empty())
       diagnostics.error(list.at, "the provider has no models", "expected `- { name: large, first_token: 400ms }`");
+
     std::set<std::string_view> names;
     for (std::size_t i = 0; i < options.models.size(); i++) {
       const ModelOptions& model = options.models[i];
@@ -58,7 +62,8 @@ class ModelProvider final : public Protocol {
   }
 
   void step(const View& view, const Input& input, Outbox& out) override {
-    now_ = std::max(now_, view.now);  // a clock that steps back must not refill the allowances twice
+    now_ = std::max(now_, view.now);  // A clock that steps back must not refill the allowances twice.
+
     match(
         input, [&](const Start&) { out.emit(ProviderStarted{}); }, [&](const Restarted&) { fail_all_calls(out); },
         [&](const TimerFired& fired) {
@@ -86,14 +91,14 @@ class ModelProvider final : public Protocol {
     AgentId caller = kNobody;
     std::shared_ptr<const ModelCall> body{};
     CallUsage usage{};
-    Model* model = nullptr;  ///< null if the call names none
+    Model* model = nullptr;  ///< It is null if the call names no known model.
     Duration first_token{};
     Duration duration{};
     Money cost{};
-    std::optional<CallResult> failure{};  ///< of a recorded call that failed; it is not admitted
+    std::optional<CallResult> failure{};  ///< The result of a recorded call that failed. Such a call is not admitted.
     bool abandoned = false;
-    std::optional<LimitAllowances> allowances{};  ///< at its admission
-    std::uint64_t streamed = 0;                   ///< output tokens before that of its next chunk
+    std::optional<LimitAllowances> allowances{};  ///< The allowances at its admission.
+    std::uint64_t streamed = 0;                   ///< The output tokens before that of its next chunk.
   };
 
   const ModelOptions& options_of(const Call& call) const {
@@ -119,16 +124,20 @@ class ModelProvider final : public Protocol {
 
   void on_call(AgentId caller, const std::shared_ptr<const ModelCall>& body, Outbox& out) {
     if (!seen_.add(caller, body->id)) return;
+
     Call call{caller, body, body->usage()};
     const ModelOptions* model = options_.find(body->model);
     if (model) call.model = &models_[static_cast<std::size_t>(model - options_.models.data())];
     if (!model || !call.usage.valid()) return refuse(call, CallResult::invalid, out);
+
     if (call.model->cache) call.model->cache->look_up(prefixes_of(*body), now_, call.usage);
     call.cost = model->cost(call.usage);
+
     if (const std::optional<CallResult> reason = permanent_refusal(call)) return refuse(call, *reason, out);
     if (const std::optional<LimitRefusal> refusal = limit_refusal(call)) return refuse(call, refusal->reason, out);
     if (model->errors.hits(errors_.child(roster_.random_key(caller)).child(body->id.session).at(body->id.number)))
       return refuse(call, CallResult::error, out);
+
     draw_duration(call, *model);
     if (!call.failure) admit(call, out);
     out.set_timer({.id = ++numbered_}, call.duration);
@@ -139,7 +148,7 @@ class ModelProvider final : public Protocol {
     calls_.insert({numbered_}, std::move(call));
   }
 
-  /// A reason for which a retry would be useless.
+  /// Returns a reason for a refusal after which a retry would be useless, if there is one.
   std::optional<CallResult> permanent_refusal(const Call& call) const {
     const ModelCall& body = *call.body;
     if (!body.replay_key.empty() && !recorded_reply(body)) return CallResult::unknown_key;
@@ -147,6 +156,7 @@ class ModelProvider final : public Protocol {
     if (limiter_.never_admits(call.usage) || call.model->limiter.never_admits(call.usage) ||
         (window && call.usage.context() > *window))
       return CallResult::too_large;
+
     if (committed_ + call.cost > options_.spending_limit.value_or(Money::unlimited()))
       return CallResult::spending_limit;
     if (body.account.key == 0) return std::nullopt;
@@ -184,7 +194,7 @@ class ModelProvider final : public Protocol {
       call.duration =
           call.failure ? row.duration : model.recording.duration_of(row, output, mix(draws.at(body.attempt)));
     } else {
-      constexpr std::uint64_t kTimeDraws = 100;  // beyond the children that give token counts
+      constexpr std::uint64_t kTimeDraws = 100;  // It lies beyond the children that give token counts.
       const Stream times = draws.child(kTimeDraws).child(body.attempt);
       call.first_token = model.first_token.value_or(ModelTime{}).sample(times.child(0));
       call.duration = call.first_token + repeated(model.per_token.value_or(ModelTime{}).sample(times.child(1)), output);
@@ -202,10 +212,12 @@ class ModelProvider final : public Protocol {
       limiter->charge(call.usage);
       limiter->open_call();
     }
+
     const std::span<const CachePrefix> prefixes = prefixes_of(body);
     if (call.model->cache)
       call.model->cache->store(prefixes.subspan(std::min(prefixes.size(), relay_of(body).read_only_prefixes)),
                                body.tokens.input, now_, now_ + std::min(call.first_token, call.duration));
+
     committed_ += call.cost;
     if (body.account.key != 0) accounts_[{body.account.key}] += call.cost;
     out.emit(CallAdmitted{.caller = call.caller,
@@ -223,6 +235,7 @@ class ModelProvider final : public Protocol {
       limiter->advance(now_);
       limiter->charge_refusal();
     }
+
     const bool states_time = options_.retry_after && is_rate_limit(reason) && !call.failure;
     const std::optional<LimitRefusal> next = states_time ? limit_refusal(call) : std::nullopt;
     const CallId id = call.body->id;
@@ -257,6 +270,7 @@ class ModelProvider final : public Protocol {
                                            .text = recorded ? options_.replies.rows->texts[*recorded] : std::string(),
                                            .usage = call.usage,
                                            .allowances = call.allowances.value_or(LimitAllowances())}));
+
     const Duration per_token =
         std::max(Duration(1), (call.duration - call.first_token) / static_cast<std::int64_t>(output));
     const std::int64_t tokens =
@@ -276,6 +290,7 @@ class ModelProvider final : public Protocol {
     const CallSubject& subject = body.subject;
     const AnswerQuery question = question_of(subject);
     ModelReply sent{.id = body.id, .task = subject.task};
+
     if (body.last_turn && subject.reviewed) {
       ReviewGiven given = call.model->answers.review(question, *subject.reviewed);
       sent.accepted = given.accepted;
@@ -285,6 +300,7 @@ class ModelProvider final : public Protocol {
       sent.answer = given.answer;
       out.emit(std::move(given));
     }
+
     if (const auto recorded = recorded_reply(body)) sent.text = options_.replies.rows->texts[*recorded];
     if (body.terms) sent.usage = call.usage;
     sent.allowances = call.allowances;
@@ -331,15 +347,15 @@ class ModelProvider final : public Protocol {
   const Options options_;
   const Roster& roster_;
   RateLimiter limiter_;
-  std::vector<Model> models_;  ///< in the order of the options; calls point into it
+  std::vector<Model> models_;  ///< They are in the order of the options. Calls point into this list.
   const std::uint64_t seed_;
   const Stream errors_;
   Time now_{};
   SeenCalls seen_;
-  Money committed_{};                  ///< billed, or reserved for calls in progress
-  FlatMap<1, Money> accounts_;         ///< the same for each account
-  FlatMap<1, Call> calls_;             ///< in progress, by the number of their timers
-  FlatMap<3, std::uint64_t> numbers_;  ///< of those timers, by caller and CallId
+  Money committed_{};                  ///< The amount that is billed, or reserved for calls in progress.
+  FlatMap<1, Money> accounts_;         ///< That amount for each account.
+  FlatMap<1, Call> calls_;             ///< The calls in progress, by the numbers of their timers.
+  FlatMap<3, std::uint64_t> numbers_;  ///< The numbers of those timers, by caller and CallId.
   std::uint64_t numbered_ = 0;
 };
 

@@ -14,6 +14,7 @@ void PromptCache::look_up(std::span<const CachePrefix> prefixes, Time now, CallU
     if (entry && entry->readable <= now && now < entry->expires)
       cached = std::max(cached, std::min(tokens, entry->tokens));
   }
+
   usage.tokens.cached = cached;
   usage.terms.cache_written = longest - cached;
 }
@@ -23,6 +24,7 @@ void PromptCache::store(std::span<const CachePrefix> prefixes, std::uint64_t inp
     const std::uint64_t key = expiries_.front().second;
     if (const Entry* entry = entries_.find({key}); entry && entry->expires <= now) entries_.erase({key});
   }
+
   for (const CachePrefix& prefix : prefixes) {
     const std::uint64_t tokens = std::min(prefix.tokens, input_tokens);
     if (tokens < options_.min_tokens) continue;

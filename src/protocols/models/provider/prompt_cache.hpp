@@ -30,7 +30,7 @@ class PromptCache {
 
   CacheOptions options_;
   FlatMap<1, Entry> entries_;
-  std::deque<std::pair<Time, std::uint64_t>> expiries_;  ///< with the key, one for each use; ascending
+  std::deque<std::pair<Time, std::uint64_t>> expiries_;  ///< The expiry and the key for each use, in ascending order.
 };
 
 }  // namespace conclave

@@ -51,6 +51,7 @@ std::optional<LimitRefusal> RateLimiter::refusal(const CallUsage& usage) const {
     const Duration wait = time_to_regain(i, wanted - capacity);
     if (!longest || wait > longest->retry_after) longest = {kRateLimits[i], wait};
   }
+
   if (!longest && limits_.concurrency && in_progress_ >= *limits_.concurrency) longest = {CallResult::concurrency};
   return longest;
 }

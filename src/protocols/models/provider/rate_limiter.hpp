@@ -11,7 +11,7 @@ namespace conclave {
 
 struct LimitRefusal {
   CallResult reason;
-  std::optional<Duration> retry_after{};  ///< until the call would be admitted, if no other call came first
+  std::optional<Duration> retry_after{};  ///< The time until the call would be admitted, if no other came first.
 };
 
 class RateLimiter {
@@ -22,7 +22,7 @@ class RateLimiter {
   bool never_admits(const CallUsage& usage) const;
   /// Refills the allowances. `now` must not decrease.
   void advance(Time now);
-  /// Nothing if the call can be admitted now. The reason is the rate limit with the longest wait.
+  /// Returns nothing if the call can be admitted now. The reason is the rate limit with the longest wait.
   std::optional<LimitRefusal> refusal(const CallUsage& usage) const;
   /// Charges the whole call, output included. Requires that there is no refusal.
   void charge(const CallUsage& usage);
@@ -42,8 +42,8 @@ class RateLimiter {
   Duration time_to_regain(std::size_t limit, Wide amount) const;
 
   ModelLimits limits_;
-  PerRateLimit<std::uint64_t> allowed_{};  ///< per period; 0 without a limit
-  PerRateLimit<Wide> used_{};              ///< scaled
+  PerRateLimit<std::uint64_t> allowed_{};  ///< The allowance per period, or 0 without a limit.
+  PerRateLimit<Wide> used_{};              ///< The amounts are those of scaled().
   Time now_{};
   std::uint64_t in_progress_ = 0;
 };

@@ -103,6 +103,7 @@ class ModelVoter final : public Protocol {
     const auto asked = asked_.extract(ended.key);
     const auto& [requester, request] = asked.mapped();
     keys_.erase({requester, request.poll});
+
     const Answer answer = ended.ok() ? ended.answer : kNoAnswer;
     out.emit(VoteCast{.requester = requester, .task = request.task, .sample = request.sample, .answer = answer});
     if (request.logged && log_)
@@ -114,9 +115,9 @@ class ModelVoter final : public Protocol {
   ModelCaller caller_;
   std::optional<VoteLog> log_;
   std::uint64_t conversations_ = 0;
-  std::map<std::uint64_t, Asked> asked_;    ///< by the key of the open conversation
-  std::map<PollName, std::uint64_t> keys_;  ///< of the open conversations
-  std::map<PollName, std::uint64_t> seen_;  ///< one bit for each of 64 consecutive polls
+  std::map<std::uint64_t, Asked> asked_;    ///< The key is that of the open conversation.
+  std::map<PollName, std::uint64_t> keys_;  ///< The key of each poll's open conversation.
+  std::map<PollName, std::uint64_t> seen_;  ///< Each entry has one bit for each of 64 consecutive polls.
 };
 
 const bool registered =

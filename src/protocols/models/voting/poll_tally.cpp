@@ -13,6 +13,7 @@ void PollTally::add(std::uint32_t sample, Answer answer) {
     abstentions_++;
     return;
   }
+
   const std::uint32_t count = ++counts_[answer];
   if (answer != leader_) second_ = std::max(second_, std::min(count, most_));
   if (count <= most_) return;

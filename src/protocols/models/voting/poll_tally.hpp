@@ -30,8 +30,8 @@ class PollTally {
   std::uint32_t absent_;
   std::uint32_t abstentions_ = 0;
   Answer leader_ = kNoAnswer;
-  std::uint32_t most_ = 0;    ///< the leader's votes
-  std::uint32_t second_ = 0;  ///< the most votes of any other answer
+  std::uint32_t most_ = 0;    ///< The number of the leader's votes.
+  std::uint32_t second_ = 0;  ///< The most votes of any other answer.
 };
 
 }  // namespace conclave

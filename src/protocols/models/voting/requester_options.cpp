@@ -18,7 +18,7 @@ Location place_of_option(const Value& written, std::string_view option) {
   return value ? value->at : written.at;
 }
 
-/// Empty if the estimate has no options.
+/// Returns nothing if the estimate has no options.
 std::optional<VoterOptions> voter_options(const Deployment& deployment, const std::string& group) {
   return stack_options<VoterOptions>(deployment.estimate, group, kModelVoter);
 }
@@ -37,6 +37,7 @@ void check_voter_group(const RequesterOptions& options, const std::string& name,
   if (std::ranges::count(options.voters->names, name) > 1)
     return diagnostics.error(at, fmt::format("the group `{}` is listed twice", name), "each voter has one vote");
   check_same_layers(deployment, *group, at, diagnostics);
+
   const std::optional<VoterOptions> voter = voter_options(deployment, name);
   if (!voter) return;
   const std::string own = options.log.client ? options.log.replicas() : "";
@@ -78,6 +79,7 @@ void RequesterOptions::check(const Deployment& deployment, const Value& written,
   if (!voters && log.client)
     return diagnostics.error(place_of_option(written, kVoteLogClient), "voting through consensus needs `voters`",
                              "name a group of `model_voter` agents, or remove `consensus_client`");
+
   if (voters) {
     log.check(deployment, written, diagnostics);
     for (const std::string& name : voters->names)
@@ -86,6 +88,7 @@ void RequesterOptions::check(const Deployment& deployment, const Value& written,
     check_workload_calls(caller, calls, deployment, written, diagnostics);
   }
   if (diagnostics.count() > before) return;
+
   const std::uint32_t available = VoteRule({.voters = voters}, deployment.roster, deployment.self).samples();
   const std::uint32_t asked = samples.value_or(available);
   if (voters && (asked > available || asked == 0))
@@ -105,6 +108,7 @@ void RequesterOptions::derive(const Deployment& deployment, Derivation& derivati
   constexpr std::uint64_t kConversations = 10;
   note_capped_backoff(caller, derivation);
   if (!voters) return derive_workload_calls(deployment, derivation);
+
   Duration longest{};
   for (const std::string& name : voters->names)
     if (const std::optional<VoterOptions> voter = voter_options(deployment, name))

@@ -18,7 +18,7 @@ using SubjectWords = std::array<std::uint64_t, 4>;
 /// The first word of a subject is this plus the kind of entry. A real digest begins so with probability 3 / 2^64.
 constexpr std::uint64_t kPollEntryTag = 0x706f6c6c20202000;
 constexpr std::uint32_t kPollEntryBytes = 32;
-/// Unless `outstanding` is given. The client cannot derive it, because a voter has no workload.
+/// The default of `outstanding`. The client cannot derive it, because a voter has no workload.
 constexpr std::uint32_t kVoteLogSessions = 64;
 
 }  // namespace
@@ -47,10 +47,12 @@ void VoteLogOptions::check(const Deployment& deployment, const Value& written, D
   const std::size_t before = diagnostics.count();
   client->check(deployment, diagnostics);
   if (diagnostics.count() > before) return;
+
   const Group& group = *deployment.roster.find(replicas());
   const NetworkEstimate& estimate = deployment.estimate;
   const Value* key = written.find(kVoteLogClient);
   check_same_layers(deployment, group, key ? key->at : written.at, diagnostics);
+
   if (!estimate.options(group.name, group.protocol) ||
       estimate.options(group.name, LayerCatalog::built_in_name(kVoteTally)))
     return;
@@ -74,6 +76,7 @@ std::vector<PollEntry> VoteLog::handle(const View& view, const Input& input, Out
 std::vector<PollEntry> VoteLog::step_client(const View& view, const Input& input, Outbox& out) {
   const std::size_t first = out.effects().size();
   client_->step(view, input, out);
+
   std::vector<PollEntry> logged;
   for (std::size_t i = first; i < out.effects().size(); i++) {
     const auto* emit = std::get_if<Emit>(&out.effects()[i]);

@@ -23,10 +23,10 @@ struct PollEntry {
   Kind kind = Kind::open;
   AgentId requester = kNobody;
   std::uint64_t poll = 0;
-  Answer answer = kNoAnswer;  ///< of a vote
+  Answer answer = kNoAnswer;  ///< Only a vote has an answer.
 
   Digest subject() const;
-  /// Empty if the subject is something else, such as the digest of a message.
+  /// Returns nothing if the subject is something else, such as the digest of a message.
   static std::optional<PollEntry> from(const Digest& subject);
 };
 
@@ -66,7 +66,7 @@ class VoteLog {
 
   std::unique_ptr<Protocol> client_;
   std::uint64_t requests_ = 0;
-  std::map<std::uint64_t, PollEntry> submitted_;  ///< by request
+  std::map<std::uint64_t, PollEntry> submitted_;  ///< The key is the request's number.
 };
 
 }  // namespace conclave

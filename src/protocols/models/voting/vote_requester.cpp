@@ -46,6 +46,7 @@ class VoteRequester final : public Protocol {
         deadline_(options.deadline) {
     if (!rule_.has_voters()) caller_.emplace(options.caller, deployment);
     if (!options.log.client) return;
+
     log_.emplace(options.log, deployment);
     const Group& replicas = *deployment.roster.find(options.log.replicas());
     replicas_ = replicas.agents;
@@ -79,7 +80,7 @@ class VoteRequester final : public Protocol {
   struct Poll {
     PollTally tally;
     TallyWitnesses witnesses{};
-    std::optional<Time> due{};  ///< of its timer
+    std::optional<Time> due{};  ///< The expiry of its timer.
     std::uint32_t closes = 0;
   };
   using Polls = std::map<std::uint64_t, Poll>;
@@ -119,6 +120,7 @@ class VoteRequester final : public Protocol {
     if (!is_new) return;
     out.emit(ResultWanted{.task = task_of(view, number)});
     out.emit(PollOpened{.poll = number, .task = task_of(view, number)});
+
     // Replicas ignore votes that precede the opening in the log, so the voters are asked after it.
     log_ ? log_->submit(view, {PollEntry::Kind::open, view.self, number}, out) : ask(view, poll, out);
   }
@@ -202,6 +204,7 @@ class VoteRequester final : public Protocol {
       out.emit(ResultAccepted{.task = task_of(view, number), .answer = report.answer});
     else
       out.emit(ResultAbandoned{.task = task_of(view, number), .reason = report.reason});
+
     if (poll->second.due) out.cancel_timer(timer_of(number));
     for (std::uint32_t sample = 0; sample < rule_.samples() && !report.all_voted; sample++) {
       if (poll->second.tally.has(sample)) continue;
@@ -217,8 +220,8 @@ class VoteRequester final : public Protocol {
   const CallPlan plan_;
   const ReplayedTokens replayed_;
   const std::optional<Duration> deadline_;
-  std::optional<ModelCaller> caller_;  ///< without voters
-  std::optional<VoteLog> log_;         ///< with replicas, as the next four
+  std::optional<ModelCaller> caller_;  ///< It exists only without voters.
+  std::optional<VoteLog> log_;         ///< It exists only with replicas, which the next four fields describe.
   AgentRange replicas_{};
   Stake stake_{1U};
   std::uint64_t witnesses_ = 1;

@@ -10,8 +10,12 @@
 // All honest replicas see the same entries in the same order. So they agree on which votes were in time, on the first
 // vote of a voter that equivocates, and on the result. That result is wrong whenever most voters are.
 //
-// Tallies are not part of the protocol's snapshots. A replica that skips entries, by state transfer or a restart,
-// therefore drops the polls that are open. It notices the gap because each execution extends a hash chain.
+// Tallies are not part of the protocol's snapshots, because that would need a change in each protocol. A replica that
+// skips entries, by state transfer or a restart, therefore drops the polls that are open. It notices the gap because
+// each execution extends a hash chain. A poll has no result if too many replicas skip entries while it is open.
+//
+// If the requester counted and only its result were committed, the replicas would have to trust it. So a poll takes one
+// consensus request for each vote, and one more.
 
 #include <map>
 #include <utility>
@@ -30,7 +34,7 @@ class VoteTally final : public Layer {
 
   static void check(const NoOptions&, const Deployment& deployment, const Value& written, Diagnostics& diagnostics) {
     const ComponentInfo* protocol = find_component(ProtocolKind::kName, deployment.group.protocol);
-    if (!protocol) return;  // the stack has an error of its own
+    if (!protocol) return;  // The stack has an error of its own.
     if (protocol->family == "consensus" && protocol->traits.replica.executes_requests && !protocol->traits.client)
       return;
     diagnostics.error(written.at,
@@ -60,7 +64,7 @@ class VoteTally final : public Layer {
     return Digest::of(both) == executed.result;
   }
 
-  /// Null if the agent holds no polls among voters.
+  /// Returns null if the agent holds no polls among voters.
   const VoteRule* rule_of(const View& view, AgentId requester) {
     if (const auto known = rules_.find(requester); known != rules_.end()) return &known->second;
     std::optional<VoteRule> rule = vote_rule_of(requester, view.roster, estimate_);
@@ -70,16 +74,19 @@ class VoteTally final : public Layer {
   void apply(const View& view, AgentId client, const PollEntry& entry, Outbox& out) {
     const VoteRule* rule = rule_of(view, entry.requester);
     if (!rule || (entry.kind != PollEntry::Kind::vote && client != entry.requester)) return;
+
     const PollName name{entry.requester, entry.poll};
     if (const auto closed = reports_.find(name); closed != reports_.end()) {
       if (entry.kind == PollEntry::Kind::close) out.send(entry.requester, closed->second);
       return;
     }
+
     if (entry.kind == PollEntry::Kind::open) open_.try_emplace(name, *rule);
     const auto open = open_.find(name);
     if (open == open_.end()) return;
     if (const auto sample = rule->sample_of(entry.poll, client); sample && entry.kind == PollEntry::Kind::vote)
       open->second.add(*sample, entry.answer);
+
     if (entry.kind != PollEntry::Kind::close && !open->second.is_settled(*rule)) return;
     report(view, name, open->second.result(*rule), out);
     open_.erase(open);
@@ -90,6 +97,7 @@ class VoteTally final : public Layer {
     closed.requester = requester;
     closed.poll = poll;
     closed.task = task_key(view.roster.group_of(requester).agents.rank(requester), poll);
+
     const RecordPtr message = share(
         TallyReport{.poll = poll, .answer = closed.answer, .reason = closed.reason, .all_voted = closed.absent == 0});
     reports_.emplace(name, message);
@@ -101,7 +109,7 @@ class VoteTally final : public Layer {
   Digest history_;
   std::map<AgentId, VoteRule> rules_;
   std::map<PollName, PollTally> open_;
-  std::map<PollName, RecordPtr> reports_;  ///< of closed polls, for a requester that has missed them
+  std::map<PollName, RecordPtr> reports_;  ///< The reports of closed polls, for a requester that has missed them.
 };
 
 const bool registered = LayerCatalog::add<VoteTally>(
