@@ -126,7 +126,9 @@ void Swim::on_timer(const View& view, TimerKey key, Outbox& out) {
     case kGossip: return gossip(view, out);
     case kExchange: return exchange(view, out);
     case kReconnect: return reconnect(view, out);
-    case kJoin: return join_wait_periods_ > 0 ? join(view, out) : void();
+    case kJoin:
+      if (join_wait_periods_ > 0) join(view, out);
+      return;
   }
 }
 
@@ -388,7 +390,10 @@ void Swim::on_exchange(const View& view, AgentId from, const SwimExchange& messa
 
   for (MemberUpdate update : message.updates.entries) {
     // Otherwise a reported death is only a suspicion, because the sender may have been cut off.
-    if (!adopts && update.state != MemberState::alive) update.state = MemberState::suspect, update.accuser = self_;
+    if (!adopts && update.state != MemberState::alive) {
+      update.state = MemberState::suspect;
+      update.accuser = self_;
+    }
     apply(view, update, adopts ? Spread::no : Spread::yes, out);
   }
   if (!message.reply) send_list(from, true, message.join, out);

@@ -37,7 +37,9 @@ std::optional<ProbabilityByKind> ParamType<ProbabilityByKind>::read(const Value&
   ProbabilityByKind result;
   for (const auto& entry : value.entries) {
     const std::optional<Probability> one = ParamType<Probability>::read(entry.value, diagnostics);
-    if (one) (entry.key == kOtherKinds ? result.otherwise : result.kinds[entry.key]) = *one;
+    if (!one) continue;
+    Probability& probability = entry.key == kOtherKinds ? result.otherwise : result.kinds[entry.key];
+    probability = *one;
   }
   return result;
 }

@@ -19,7 +19,9 @@ struct TokenUsage {
 
   bool operator==(const TokenUsage&) const = default;
   TokenUsage& operator+=(const TokenUsage& other) {
-    input += other.input, cached += other.cached, output += other.output;
+    input += other.input;
+    cached += other.cached;
+    output += other.output;
     return *this;
   }
   static void fields(auto& self, auto& field) {

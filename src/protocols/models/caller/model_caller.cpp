@@ -221,8 +221,13 @@ bool ModelCaller::handle(const View& view, const Input& input, Outbox& out) {
   if (!reply && !refusal) return false;
   const CallId id = reply ? reply->id : refusal->id;
   if (id.session != session_) return false;
-  if (const auto at = awaiting(message->from, id); at != open_.end())
-    reply ? on_reply(view, at, *reply, out) : on_refusal(view, at, *refusal, out);
+  if (const auto at = awaiting(message->from, id); at != open_.end()) {
+    if (reply) {
+      on_reply(view, at, *reply, out);
+    } else {
+      on_refusal(view, at, *refusal, out);
+    }
+  }
   return true;
 }
 
@@ -316,7 +321,8 @@ void ModelCaller::continue_attempt(const View& view, OpenMap::iterator at, Outbo
   }
 
   const Time start = paced ? view.now : router_.reserve(open.provider, open.usage, view.now);
-  start > view.now ? pause(view, at, Wait::pace, start - view.now, out) : send_call(view, at, std::move(call), out);
+  if (start > view.now) return pause(view, at, Wait::pace, start - view.now, out);
+  send_call(view, at, std::move(call), out);
 }
 
 void ModelCaller::send_call(const View& view, OpenMap::iterator at, ModelCall call, Outbox& out) {
@@ -476,7 +482,8 @@ void ModelCaller::on_timer(const View& view, OpenMap::iterator at, Outbox& out) 
     case Wait::next_attempt: return begin_attempt(view, at, out);
     case Wait::budget: return repeat_claim(view, at, out);
     case Wait::pace:
-      return has_better_route(at->second, view.now) ? begin_attempt(view, at, out) : continue_attempt(view, at, out);
+      if (has_better_route(at->second, view.now)) return begin_attempt(view, at, out);
+      return continue_attempt(view, at, out);
     case Wait::reply: break;
   }
   abandon_call(at->second, CallResult::timeout, out);
@@ -516,7 +523,11 @@ void ModelCaller::reroute_paced(const View& view, AgentId provider, Outbox& out)
   router_.release(provider, waiting.front()->second.due);
   for (const OpenMap::iterator at : waiting) {
     at->second.wait = Wait::next_attempt;
-    moves(at) ? begin_attempt(view, at, out) : continue_attempt(view, at, out);
+    if (moves(at)) {
+      begin_attempt(view, at, out);
+    } else {
+      continue_attempt(view, at, out);
+    }
   }
 }
 

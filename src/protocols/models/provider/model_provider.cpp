@@ -68,8 +68,9 @@ class ModelProvider final : public Protocol {
         input, [&](const Start&) { out.emit(ProviderStarted{}); }, [&](const Restarted&) { fail_all_calls(out); },
         [&](const TimerFired& fired) {
           Call* call = calls_.find({fired.key.id});
-          if (call)
-            fired.key.name == kChunkTimer ? send_chunk(*call, fired.key, out) : complete(take(fired.key.id), out);
+          if (!call) return;
+          if (fired.key.name == kChunkTimer) return send_chunk(*call, fired.key, out);
+          complete(take(fired.key.id), out);
         },
         [&](const Message& message) {
           if (message.body->as<ModelCall>())

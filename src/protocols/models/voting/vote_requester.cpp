@@ -51,9 +51,11 @@ class VoteRequester final : public Protocol {
     const Group& replicas = *deployment.roster.find(options.log.replicas());
     replicas_ = replicas.agents;
     stake_ = Stake(replicas);
-    const std::uint32_t f = client_option<std::uint32_t>(options, "f").value_or(most_liars(replicas));
+
+    const Value* client_options = &options.log.client->options;
+    const std::uint32_t f = option_in<std::uint32_t>(client_options, "f").value_or(most_liars(replicas));
     witnesses_ = stake_.weighted() ? stake_.witness() : honest_witness(f);
-    retry_ = *client_option<Duration>(options, "retry");
+    retry_ = *option_in<Duration>(client_options, "retry");
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -85,12 +87,6 @@ class VoteRequester final : public Protocol {
   };
   using Polls = std::map<std::uint64_t, Poll>;
 
-  template <class T>
-  static std::optional<T> client_option(const Options& options, std::string_view name) {
-    const Value* value = options.log.client->options.find(name);
-    Diagnostics already_checked;
-    return value && value->is_scalar() ? ParamType<T>::read(*value, already_checked) : std::nullopt;
-  }
   static TaskKey task_of(const View& view, std::uint64_t poll) { return task_key(view.peers.rank(view.self), poll); }
   static TimerKey timer_of(std::uint64_t poll) { return {.name = kDeadlineTimer, .id = poll}; }
   static std::uint64_t conversation_key(std::uint64_t poll, std::uint32_t sample) {
@@ -122,7 +118,8 @@ class VoteRequester final : public Protocol {
     out.emit(PollOpened{.poll = number, .task = task_of(view, number)});
 
     // Replicas ignore votes that precede the opening in the log, so the voters are asked after it.
-    log_ ? log_->submit(view, {PollEntry::Kind::open, view.self, number}, out) : ask(view, poll, out);
+    if (log_) return log_->submit(view, {PollEntry::Kind::open, view.self, number}, out);
+    ask(view, poll, out);
   }
 
   void ask(const View& view, Polls::iterator poll, Outbox& out) {
