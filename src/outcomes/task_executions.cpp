@@ -5,6 +5,7 @@
 #include <cmath>
 #include <string_view>
 
+#include "core/dispatch_to.hpp"
 #include "core/faults/fault_events.hpp"
 #include "words/auction/events.hpp"
 #include "words/execution_note.hpp"

@@ -18,6 +18,7 @@
 #include "checkers/consensus/safety_scope.hpp"
 #include "checkers/violation.hpp"
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "words/models/vote_rule.hpp"
 #include "words/models/votes.hpp"
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/text/join_text.hpp"
 #include "words/consensus/configured.hpp"

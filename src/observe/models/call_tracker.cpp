@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/faults/fault_events.hpp"
 #include "words/models/answer_events.hpp"
 #include "words/models/review_inverted.hpp"

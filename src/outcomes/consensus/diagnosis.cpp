@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/outcome.hpp"
 #include "core/text/wording.hpp"
 #include "observe/cause_source.hpp"

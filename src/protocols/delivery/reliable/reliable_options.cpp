@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/groups/group_stack.hpp"
 #include "core/roster.hpp"
 #include "core/units.hpp"
 #include "protocols/delivery/detail/inner_order.hpp"

@@ -8,6 +8,7 @@
 #include <optional>
 #include <tuple>
 
+#include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/fixed_members.hpp"
