@@ -265,7 +265,8 @@ const bool registered = CheckerCatalog::add<ReliableBroadcast>(
     {.name = "reliable_broadcast",
      .family = "consensus",
      .summary = "validity, no duplication, integrity, consistency and totality of broadcasts",
-     .about = "A case is a broadcast that an honest agent must deliver.",
+     .about = "A case is a broadcast that an honest agent must deliver. An agent is excused if it may have missed "
+              "messages in a crash or outage.",
      .traits = {.checker = {.property = PropertyKind::safety}, .idle_when_silent = true}});
 
 }  // namespace

@@ -372,7 +372,11 @@ const bool registered = CheckerCatalog::add<Conservation>(
     {.name = "conservation",
      .family = "delivery",
      .summary = "every message is delivered, reported to its sender as given up, or still in flight",
-     .about = "A case is a message for one receiver. One that is in flight is undecided.",
+     .about = "A case is a message for one receiver. One that is in flight is undecided. A message need not "
+              "arrive if its sender or receiver stays down, or if its sender loses its state while it could still "
+              "send it. With a derived bound, that also applies if the two stay cut off while others can communicate. "
+              "Nothing can retransmit a dropped message whose sender has no layers but `witness` and `at_most_once`, "
+              "so the check then fails without waiting for the deadline.",
      .traits = {.links = LinkAssumption::reliable,
                 .checker = {.property = PropertyKind::liveness},
                 .idle_when_silent = true}});

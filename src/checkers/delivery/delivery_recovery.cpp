@@ -219,7 +219,10 @@ const bool registered = CheckerCatalog::add<DeliveryRecovery>(
      .about =
          "A case is such a message for one receiver. A search adds a request for it to each workload of "
          "`traffic`. A missing message is undecided if the run ends within `recovery` or 1 s after it was sent, or "
-         "after an older one arrived.",
+         "after an older one arrived. A later fault or downtime excuses only a message that was not yet overdue when "
+         "it began. The check is untested if an earlier or excused message is missing, and its receiver gets nothing "
+         "newer from its sender. That does not apply if one of the two stays down, or if this sender writes nothing "
+         "to this receiver after the fault and both have recovered with other agents.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

@@ -238,7 +238,8 @@ const bool registered = CheckerCatalog::add<FailureDetection>(
      .about = "A member is down while it is crashed or paused, or while its host is off. Each live member of its group "
               "must list it as dead by the deadline, unless it restarts or the run ends first. The deadline counts "
               "from the latest of the crash, the observer's own restart and `heal_at`. Without `within`, a partition "
-              "that cuts the observer's messages also extends it, with a warning. The check is untested if no failure "
+              "that cuts the observer's messages also extends it, with a warning. So does a refutation that "
+              "the member sent before its crash, until the first report of it. The check is untested if no failure "
               "is either detected or overdue. A case is a member that goes down.",
      .example = "checks: [{ failure_detection: { within: 30s } }]",
      .traits = {.checker = {.property = PropertyKind::liveness},

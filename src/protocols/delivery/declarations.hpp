@@ -35,6 +35,9 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
 
 /// From a reliable layer to the ordering layer of the same agent: a receiver has all earlier messages, but no room for
 /// this declaration. The reliable layer keeps retransmitting it. Turns::hear() ends its way through the stack.
+///
+/// `fifo` and `per_key` then tell a receiver without state where that lane continues, which they otherwise do with the
+/// lane's next message. `causal` repeats the announcement of its own restart, which is a declaration too.
 struct DeclarationRefused : RecordOf<DeclarationRefused> {
   static constexpr std::string_view kName = "declaration_refused";
   AgentId to = kNobody;

@@ -56,6 +56,9 @@ void derive_attempts(ReliableOptions& options, const Derivation& derivation) {
   options.attempts = static_cast<std::uint32_t>(std::clamp<std::int64_t>(needed, options.attempts, kAttemptsMax));
 }
 
+/// A retransmission should wait until an acknowledgement could have arrived. So `timeout` allows for two round trips to
+/// the farthest agent, if that has just received a workload message from all others, and for the `syncs` of a durable
+/// receiver.
 void derive_timeouts(ReliableOptions& options, const LayerEstimate& estimate, Duration syncs, Derivation& derivation) {
   const bool timeout_given = derivation.given("timeout");
   if (timeout_given && !derivation.given("timer")) options.timer = RetryTimer::fixed;

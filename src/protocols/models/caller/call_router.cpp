@@ -70,6 +70,7 @@ void CallRouter::note_reply(AgentId provider, const std::string& model) {
   if (const auto health = failing_.find({provider, model}); health != failing_.end()) health->second.failures = 0;
 }
 
+/// The count of failures outlasts a cooldown. So until a call succeeds, one more failure begins the next cooldown.
 bool CallRouter::note_failure(AgentId provider, const std::string& model, Time now) {
   if (!cooldown_) return false;
   Health& health = failing_[{provider, model}];
@@ -79,6 +80,8 @@ bool CallRouter::note_failure(AgentId provider, const std::string& model, Time n
   return true;
 }
 
+/// Each call is followed by a gap of `per` times the largest share that it takes of any rate. That share includes
+/// cached tokens, and `max_tokens` if that is larger.
 Time CallRouter::reserve(AgentId provider, const CallUsage& usage, Time now) {
   if (!pace_.has_rate() || !choices_.front().group.contains(provider)) return now;
 

@@ -2,7 +2,8 @@
 // answer with enough votes becomes the result. The requester can compare answers, but cannot tell the right one.
 //
 // The answers come from the requester's own conversations, or from voters. The requester counts the votes, unless the
-// replicas of a consensus protocol do (vote_tally.cpp). Then it accepts the result that f + 1 of them report.
+// replicas of a consensus protocol do (vote_tally.cpp). Then it accepts the result that f + 1 of them report, or
+// more than a third of the stake.
 
 #include <map>
 #include <optional>

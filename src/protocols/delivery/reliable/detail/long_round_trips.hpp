@@ -1,4 +1,8 @@
 // Tells a lasting queue from a pause. Either makes round trips long, but a pause only those that span it.
+//
+// A sender waits for a measured round trip even beyond `cap`, because a copy would only lengthen the queue. That wait
+// ends at `cap` while a pause can explain the long round trips. After a pause, the first repaired loss restarts the
+// measurement. So a pause delays the repair of later losses once, by about `cap`.
 #pragma once
 
 #include <cstdint>
