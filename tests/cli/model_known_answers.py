@@ -16,6 +16,7 @@ def completed(document):
 
 
 def simultaneous_calls():
+    """The bucket admits 60 calls. Their two retries span between 1.125 s and 1.5 s, in which it gains one more."""
     return Row("successes of 100 simultaneous calls, 60 per minute, default retries", 61,
                completed(scenario(provider(limits={"requests": 60}), client(count=100))), 0)
 
@@ -26,7 +27,10 @@ def growing_context():
 
 
 def overload(window, predicted):
-    """The last of 1,000 calls, 0.29 s apart, arrives at 289.71 s."""
+    """The last of 1,000 calls, 0.29 s apart, arrives at 289.71 s.
+
+    A bucket admits its first 60 calls and one per second. Fixed windows admit 60 in each of five minutes.
+    """
     document = scenario(provider(limits={"requests": 60, "window": window}), client(1000, "290ms", caller=NO_RETRIES))
     return Row(f"calls admitted in 289.7 s of overload, 60 per minute, `window: {window}`", predicted, completed(document), 0)
 
@@ -66,7 +70,10 @@ def total_tokens():
 
 
 def cached_conversation(minutes, written, read):
-    """The three turns have 10,000, 11,000 and 12,000 input tokens."""
+    """The three turns have 10,000, 11,000 and 12,000 input tokens.
+
+    With a warm cache they write 12,000 tokens and read 21,000. After each expiry they write their whole input, 33,000 in all.
+    """
     calls = {"turns": 3, "input_tokens": 10_000, "growth": 1000, "output_tokens": 100, "cache_context": True,
              "tool_time": f"{minutes}min"}
     result = outcome(scenario(provider(model(prices={**PRICES, "cache_write": 3.75}, cache={})), client(calls=calls)))
@@ -75,6 +82,7 @@ def cached_conversation(minutes, written, read):
 
 
 def cascade(tasks=4000):
+    """A task costs a small call and a review, and a large call if the review rejects the answer."""
     small, review, large = (1000 * 0.5 + 200 * 2) / 1e6, (500 * 0.5 + 20 * 2) / 1e6, (1000 * 3 + 200 * 15) / 1e6
     rejected = 0.7 * 0.05 + 0.3 * 0.9
     cheap = model("small", prices={"input": 0.5, "output": 2}, accuracy="70%", false_rejection="5%", false_acceptance="10%")
