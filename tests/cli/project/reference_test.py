@@ -29,6 +29,8 @@ class Reference(CliTest):
         rows = [line for page in pages for line in page.read_text(encoding="utf-8").splitlines()
                 if line.startswith("| ") and page.name not in ("validation.md", "performance.md")]
         named = {name for row in rows for cell in row.split("|")[1:3] for name in re.findall(r"`(\w+)`", cell)}
+        for page in PROJECT.glob("docs/reference/options/*.md"):
+            named.update(re.findall(r"^### (\w+)$", page.read_text(encoding="utf-8"), re.MULTILINE))
         components = json.loads(self.expect(OK, self.conclave("list", "--json")).stdout)
         self.assertEqual([], [each["name"] for each in components if each["kind"] == "checker" and each["name"] not in named])
 
