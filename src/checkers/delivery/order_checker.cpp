@@ -50,7 +50,7 @@ class OrderChecker::LastMessages {
       if (slot.key.author != kNobody) slot_of(slot.key) = slot;
   }
 
-  std::vector<Slot> slots_;  ///< Their number is 0 or a power of two.
+  std::vector<Slot> slots_;  ///< The number of slots is 0 or a power of two.
   std::size_t used_ = 0;
 };
 

@@ -91,6 +91,7 @@ void RequestLedger::on_fault(const Event& event) {
     Client& client = clients_[event.agent];
     client.crashed = true;
     client.stopped = client.stopped || benign_fault(fault.behaviour) == BenignFault::stop;
+
     // The step that reports the crash may be the one that was given a request.
     const auto latest = incomplete_.find({event.agent, client.last_number});
     if (latest != incomplete_.end() && !latest->second.issued && latest->second.event.number + 1 == event.number)

@@ -123,6 +123,7 @@ class MembershipOutcome final : public Outcome, public DelayedEffects, private M
                     {"bytes", total.bytes},
                     {"messages_per_member_period", per_member_period(total.messages, end)},
                     {"bytes_per_member_period", per_member_period(total.bytes, end)}};
+
     put_list(out, "detections", failures_value(), failures_.size());
     out["series"] = series_value(end);
     return out;

@@ -15,8 +15,8 @@ namespace conclave {
 /// The agent has begun to broadcast a value to its group.
 struct BroadcastStarted : RecordOf<BroadcastStarted> {
   static constexpr std::string_view kName = "broadcast_started";
-  std::uint64_t number = 0;  ///< the agent's own, from 1
-  Digest digest;             ///< of the value
+  std::uint64_t number = 0;  ///< The agent numbers its own broadcasts from 1.
+  Digest digest;             ///< The digest of the value.
   static void fields(auto& self, auto& field) {
     field("number", self.number);
     field("digest", self.digest);

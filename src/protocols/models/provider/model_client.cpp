@@ -149,6 +149,7 @@ class ModelClient final : public Protocol {
     const TaskKey task = task_key(rank_, ended.key);
     Cascade& cascade = cascades_[ended.key];
     const std::optional<Answer> reviewed = std::exchange(cascade.in_review, std::nullopt);
+
     if (reviewed && !ended.accepted) {
       Conversation next = attempt(ended.key);
       next.first_choice = escalations_[cascade.rejections++];

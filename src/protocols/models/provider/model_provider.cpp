@@ -200,6 +200,7 @@ class ModelProvider final : public Protocol {
       call.first_token = model.first_token.value_or(ModelTime{}).sample(times.child(0));
       call.duration = call.first_token + repeated(model.per_token.value_or(ModelTime{}).sample(times.child(1)), output);
     }
+
     call.duration = std::min(call.duration, kLongestDuration);
   }
 
@@ -354,7 +355,7 @@ class ModelProvider final : public Protocol {
   Time now_{};
   SeenCalls seen_;
   Money committed_{};                  ///< The amount that is billed, or reserved for calls in progress.
-  FlatMap<1, Money> accounts_;         ///< That amount for each account.
+  FlatMap<1, Money> accounts_;         ///< The committed amount of each account.
   FlatMap<1, Call> calls_;             ///< The calls in progress, by the numbers of their timers.
   FlatMap<3, std::uint64_t> numbers_;  ///< The numbers of those timers, by caller and CallId.
   std::uint64_t numbered_ = 0;
