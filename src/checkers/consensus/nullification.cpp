@@ -51,7 +51,8 @@ class NullifiedViews final : public Checker {
  private:
   struct GroupViews {
     NumberSet finalized, nullified;
-    std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> parents;  ///< of skipping blocks, until notarized
+    /// The parent view of each block that skips views, until the block is notarized.
+    std::map<std::pair<std::uint64_t, Digest>, std::uint64_t> parents;
   };
 
   /// An honest voter has seen the nullifications before it voted, so their events precede this one.
@@ -66,8 +67,12 @@ class NullifiedViews final : public Checker {
   }
 
   void on_ended(const Event& event, std::uint64_t view, bool finalized) {
-    (finalized ? finalized_ : nullified_) += (finalized ? views_.finalized : views_.nullified).insert(view);
-    if (!(finalized ? views_.nullified : views_.finalized).contains(view)) return;
+    NumberSet& views = finalized ? views_.finalized : views_.nullified;
+    std::uint64_t& count = finalized ? finalized_ : nullified_;
+    count += views.insert(view);
+
+    const NumberSet& opposite_views = finalized ? views_.nullified : views_.finalized;
+    if (!opposite_views.contains(view)) return;
     fail(event, view,
          fmt::format("saw a {} of the {} view {}", finalized ? "finalization" : "nullification",
                      finalized ? "nullified" : "finalized", view));

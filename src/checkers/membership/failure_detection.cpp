@@ -39,9 +39,13 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     for (const auto& [member, crash] : crashes_) judge_member(member, end.at);
     if (violation_) return violation_.verdict(crashes_seen_);
     if (crashes_seen_ == 0) return {.detail = "no member went down", .judged = 0};
+
     std::uint64_t pending = 0, unobserved = 0;
-    for (const auto& [member, crash] : crashes_)
-      if (!crash.detected) (has_live_member(cluster_of(member)) ? pending : unobserved)++;
+    for (const auto& [member, crash] : crashes_) {
+      if (crash.detected) continue;
+      std::uint64_t& undetected = has_live_member(cluster_of(member)) ? pending : unobserved;
+      undetected++;
+    }
 
     std::string detail = fmt::format("{} of {} detected by all", detected_, failures(crashes_seen_));
     if (detected_ > 0) detail += fmt::format(", the slowest in {}", rounded(slowest_));
@@ -51,9 +55,13 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
       detail += fmt::format("; {} ended before the deadline", failures(brief));
     report_unjudged(pending, "the run ended before the deadline", detail);
     report_unjudged(unobserved, "no live member was left", detail);
+
     CaseCounts cases{.held = detected_, .excused = crashes_seen_ - detected_ - pending, .undecided = pending};
-    for (const auto& [member, crash] : crashes_)
-      if (crash.detected && has_uninformed_observer(member, crash)) cases.held--, cases.undecided++;
+    for (const auto& [member, crash] : crashes_) {
+      if (!crash.detected || !has_uninformed_observer(member, crash)) continue;
+      cases.held--;
+      cases.undecided++;
+    }
     return with_cases({.detail = detail, .judged = detected_}, cases);
   }
 
@@ -66,9 +74,9 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     std::uint32_t refuted_incarnation = 0;
     std::optional<EventPlace> first_suspicion{};
     std::optional<EventPlace> first_declaration{};
-    bool detected = false;              ///< at some time, all live members listed it as dead
-    std::uint32_t uninformed_rank = 0;  ///< where the search for a member that does not continues
-    /// By observer: its last restart before it stopped listing the member as dead.
+    bool detected = false;              ///< At some time, all live members listed it as dead.
+    std::uint32_t uninformed_rank = 0;  ///< The rank at which the search for an uninformed member continues.
+    /// Each observer's last restart before it stopped listing the member as dead.
     std::map<AgentId, Time> forgotten{};
   };
 
@@ -117,6 +125,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   void note_if_detected(AgentId member, AgentId changing, bool declares, Time now) {
     Crash& crash = crashes_.at(member);
     if (crash.detected) return;
+
     const AgentRange group = cluster_of(member).agents;
     bool any_informed = declares;
     for (std::uint32_t i = 0; i < group.count; i++, crash.uninformed_rank = (crash.uninformed_rank + 1) % group.count) {
@@ -126,6 +135,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
       any_informed = true;
     }
     if (!any_informed) return;
+
     crash.detected = true;
     detected_++;
     slowest_ = std::max(slowest_, now - crash.since);
@@ -165,17 +175,19 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     for (const AgentId observer : cluster_of(member).agents) judge(observer, member, now);
   }
 
-  /// `declaration` is the observer's, if that is what happens now.
+  /// `declaration` is the event in which the observer declares the member dead, if it does so now.
   void judge(AgentId observer, AgentId member, Time now, const Event* declaration = nullptr) {
     const Cluster& cluster = cluster_of(member);
     if (violation_ || !cluster.agents.contains(observer) || !is_live(observer) || lists_dead(observer, member)) return;
     const Crash& crash = crashes_.at(member);
     if (now <= crash.since + bound(cluster, false)) return;
+
     Origin origin{crash.since, "that"};
     if (const auto forgotten = crash.forgotten.find(observer); forgotten != crash.forgotten.end())
       origin.postpone({forgotten->second, "the observer's restart"});
     wait_for_network(origin, last_cut(observer));
     if (has_default_bound()) origin.postpone({crash.refuted_at, "a late refutation", true});
+
     const auto within = [&] { return bound(cluster, std::max(origin.time, recovered_at(observer)) > crash.since); };
     const auto deadline = [&] {
       return tally_.deadline(Obligation{observer, kNobody, origin.time, within(), cluster.options.probe_interval}, now);
@@ -183,7 +195,10 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
     if (now > deadline()) wait_for_end_of_cut(origin, observer, now);
     const Time due = deadline();
     if (recovered_at(observer) <= due) origin.postpone({recovered_at(observer), "the observer's restart"});
-    if (now <= due) return origin.time > crash.since ? note_extension(observer, member, origin) : void();
+    if (now <= due) {
+      if (origin.time > crash.since) note_extension(observer, member, origin);
+      return;
+    }
     if (excuses_state(roster(), observer, {crash.since - within(), due}, bound(cluster, true), now)) return;
 
     Subject subject{.agents = {observer, member}, .things = {}, .events = {crash.event}};
@@ -210,7 +225,7 @@ class FailureDetection final : public MembershipChecker, public TimeDemand {
   }
 
   DeadlineTally tally_;
-  std::map<AgentId, Crash> crashes_;  ///< of the members that are down
+  std::map<AgentId, Crash> crashes_;  ///< The crashes of the members that are down.
   std::uint64_t crashes_seen_ = 0;
   std::uint64_t detected_ = 0;
   Duration slowest_{};
@@ -223,7 +238,8 @@ const bool registered = CheckerCatalog::add<FailureDetection>(
      .about = "A member is down while it is crashed or paused, or while its host is off. Each live member of its group "
               "must list it as dead by the deadline, unless it restarts or the run ends first. The deadline counts "
               "from the latest of the crash, the observer's own restart and `heal_at`. Without `within`, a partition "
-              "that cuts the observer's messages also extends it, with a warning. The check is untested if no failure "
+              "that cuts the observer's messages also extends it, with a warning. So does a refutation that "
+              "the member sent before its crash, until the first report of it. The check is untested if no failure "
               "is either detected or overdue. A case is a member that goes down.",
      .example = "checks: [{ failure_detection: { within: 30s } }]",
      .traits = {.checker = {.property = PropertyKind::liveness},

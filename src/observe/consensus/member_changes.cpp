@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/text/join_text.hpp"
 #include "words/consensus/configured.hpp"
@@ -32,31 +33,31 @@ void MemberChanges::observe(const Event& event) {
   timeline_.observe(event);
   replicas_[index(event.agent)].last_event = event;
   if (event.kind != EventKind::emitted) return;
+
   const Group& group = roster_.group_of(event.agent);
   if (!group.plan) return;
   GroupProgress& progress = groups_.at(group.agents.first);
   if (!progress.only_crashes && !roster_.truthful(event.agent)) return;
+
   Replica& replica = replicas_[index(event.agent)];
   if (FaultTimeline::loses_state(event) || recovers_from_disk(event)) replica = {.uses = {}, .last_event = event};
   dispatch<Voted, Decided, Checkpointed, LogRecovered, StageConfigured>(
       *event.record, [&](const auto& record) { replica.reached = std::max(replica.reached, record.sequence); });
-  dispatch<Decided, StageConfigured, ChangeDecided>(
-      *event.record, Overload{
-                         [&](const Decided& decided) {
-                           if (!progress.last || progress.last->slot < decided.sequence)
-                             progress.last = {decided.sequence, event};
-                         },
-                         [&](const StageConfigured& used) {
-                           if (used.stage > group.plan->last_stage()) return;
-                           replica.uses = {used.stage, used.sequence};
-                           if (used.stage >= progress.reached_at.size())
-                             progress.reached_at.resize(used.stage + 1, event.time);
-                         },
-                         [&](const ChangeDecided& change) {
-                           if (change.stage > 0 && change.stage <= group.plan->last_stage())
-                             progress.decided.try_emplace(change.stage, Decision{change.sequence, event});
-                         },
-                     });
+
+  dispatch_to(
+      *event.record,
+      [&](const Decided& decided) {
+        if (!progress.last || progress.last->slot < decided.sequence) progress.last = {decided.sequence, event};
+      },
+      [&](const StageConfigured& used) {
+        if (used.stage > group.plan->last_stage()) return;
+        replica.uses = {used.stage, used.sequence};
+        if (used.stage >= progress.reached_at.size()) progress.reached_at.resize(used.stage + 1, event.time);
+      },
+      [&](const ChangeDecided& change) {
+        if (change.stage > 0 && change.stage <= group.plan->last_stage())
+          progress.decided.try_emplace(change.stage, Decision{change.sequence, event});
+      });
 }
 
 const MemberChanges::Decision* MemberChanges::decision_of(const Group& group, PlanStage stage) const {
@@ -99,6 +100,7 @@ void MemberChanges::each(Time end, const WorkAccount::Visit& visit) const {
 
 std::vector<ConfigurationPeriod> MemberChanges::periods(const Group& group) const {
   if (!group.plan) return {{0, Stake(group), {kStartOfRun, kNever}}};
+
   std::vector<ConfigurationPeriod> all;
   for (Time from = kStartOfRun; from != kNever;) {
     const auto number = static_cast<std::uint32_t>(all.size());
@@ -112,6 +114,7 @@ std::vector<ConfigurationPeriod> MemberChanges::periods(const Group& group) cons
 std::map<AgentId, std::string> MemberChanges::absences(const Group& group, Time end) const {
   std::uint64_t needed = last_decision(group).value_or(Decision{}).slot;
   for (const AgentId id : group.agents) needed = std::max(needed, used_by(id).slot);
+
   std::map<AgentId, std::string> absent;
   for (const AgentId id : group.agents) {
     if (!timeline_.live(id, end))
@@ -129,12 +132,14 @@ MemberChanges::Wait MemberChanges::wait_of(const WorkUnit& change, Time end) con
   if (number > 1 && completion(group, number - 1) == kNever) return {{}, fmt::format("change {}", number - 1)};
   if (stage_for(group, last_decision(group).value_or(Decision{}).slot + 1).stage >= 2 * number)
     return {{}, fmt::format("a replica that uses configuration {}, which is decided (`StageConfigured`)", number)};
+
   // A delayed change is decided by the old members alone. Any other may also wait for its newcomers to catch up.
   const PlanStage old = 2 * number - 2, deciding = progress_of(group).delay > 0 ? old : old + 1;
   const std::map<AgentId, std::string> absent = absences(group, end);
   VoteSet present;
   for (const AgentId id : group.agents)
     if (!absent.contains(id)) present.add(group.agents.rank(id), group.agents.count);
+
   Wait wait;
   std::vector<std::string> names;
   for (const auto& [id, reason] : absent) {
@@ -149,6 +154,7 @@ MemberChanges::Wait MemberChanges::wait_of(const WorkUnit& change, Time end) con
     names.push_back(fmt::format("{} ({})", roster_.name(id), reason));
     if (const EventPlace& last = replicas_[index(id)].last_event; last.agent == id) wait.events.push_back(last);
   }
+
   std::ranges::stable_sort(wait.events, {}, &EventPlace::time);
   wait.text =
       names.empty() ? "a quorum of " + stage_text(change.started == kNever ? old : deciding) : join_text(names, ", ");

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/dispatch_to.hpp"
 #include "core/faults/fault_events.hpp"
 #include "words/models/answer_events.hpp"
 #include "words/models/review_inverted.hpp"
@@ -18,38 +19,39 @@ void CallTracker::observe(const Event& event) {
   using Stage = TrackedCall::Stage;
   change_.call.reset();
   change_.conversation = nullptr;
+
   const auto key_of = [](const auto& call) { return Key{index(call.caller), call.id.session, call.id.number}; };
-  dispatch<CallSent, CallEnded, CallAdmitted, CallClosed, CallRefused, ConversationBegan, ConversationEnded,
-           ConversationPaused, CallStreamed>(
-      *event.record,
-      Overload{[&](const CallSent& sent) { on_sent(event, sent); },
-               [&](const CallStreamed& streamed) {
-                 if (TrackedCall* call = calls_.find({index(event.agent), streamed.id.session, streamed.id.number}))
-                   call->streamed_at = event.time;
-               },
-               [&](const CallEnded& ended) { on_ended(event, ended); },
-               [&](const CallAdmitted& admitted) { at_provider(event, key_of(admitted), Stage::admitted, {}); },
-               [&](const CallRefused& refused) { at_provider(event, key_of(refused), Stage::refused, {}); },
-               [&](const CallClosed& closed) {
-                 const bool replied = closed.result == name(CallResult::replied);
-                 at_provider(event, key_of(closed), replied ? Stage::replied : Stage::dropped, {closed.cost});
-               },
-               [&](const ConversationBegan& began) { on_began(event, began); },
-               [&](const ConversationEnded& ended) {
-                 close({index(event.agent), ended.session, ended.conversation});
-               },
-               [&](const ConversationPaused& paused) { on_paused(event, paused); }});
+  dispatch_to(
+      *event.record, [&](const CallSent& sent) { on_sent(event, sent); },
+      [&](const CallEnded& ended) { on_ended(event, ended); },
+      [&](const CallAdmitted& admitted) { at_provider(event, key_of(admitted), Stage::admitted, {}); },
+      [&](const CallClosed& closed) {
+        const bool replied = closed.result == name(CallResult::replied);
+        at_provider(event, key_of(closed), replied ? Stage::replied : Stage::dropped, {closed.cost});
+      },
+      [&](const CallRefused& refused) { at_provider(event, key_of(refused), Stage::refused, {}); },
+      [&](const ConversationBegan& began) { on_began(event, began); },
+      [&](const ConversationEnded& ended) {
+        close({index(event.agent), ended.session, ended.conversation});
+      },
+      [&](const ConversationPaused& paused) { on_paused(event, paused); },
+      [&](const CallStreamed& streamed) {
+        if (TrackedCall* call = calls_.find({index(event.agent), streamed.id.session, streamed.id.number}))
+          call->streamed_at = event.time;
+      });
 }
 
 void CallTracker::on_began(const Event& event, const ConversationBegan& began) {
   const Key key{index(event.agent), began.session, began.conversation};
   close(key);
+
   if (free_slots_.empty()) {
     free_slots_.push_back(static_cast<std::uint32_t>(conversations_.size()));
     conversations_.emplace_back();
   }
   const std::uint32_t slot = free_slots_.back();
   free_slots_.pop_back();
+
   conversations_[slot] = {.caller = event.agent,
                           .slot = slot,
                           .began = std::static_pointer_cast<const ConversationBegan>(event.record),
@@ -63,7 +65,8 @@ void CallTracker::on_paused(const Event& event, const ConversationPaused& paused
   if (!open) return;
   TrackedConversation& conversation = **open;
   const bool tool = paused.reason == kPausedForTool;
-  (tool ? conversation.tool_until : conversation.paced_until) = event.time + paused.duration;
+  Time& paused_until = tool ? conversation.tool_until : conversation.paced_until;
+  paused_until = event.time + paused.duration;
   if (tool) conversation.served += paused.duration;
   change_.conversation = &conversation;
 }
@@ -73,6 +76,7 @@ void CallTracker::on_sent(const Event& event, const CallSent& sent) {
   if (model == models_.end()) model = models_.insert(model, sent.model);
   TrackedConversation** open = open_.find({index(event.agent), sent.id.session, sent.conversation});
   TrackedConversation* conversation = open ? *open : nullptr;
+
   const auto [call, fresh] = calls_.insert({index(event.agent), sent.id.session, sent.id.number},
                                            {.conversation = conversation,
                                             .sent_at = event.time,
@@ -80,6 +84,7 @@ void CallTracker::on_sent(const Event& event, const CallSent& sent) {
                                             .provider = sent.provider,
                                             .model = static_cast<std::uint32_t>(model - models_.begin())});
   if (!fresh) change_.call = *call;
+
   if (!conversation) return;
   conversation->calls_open++;
   conversation->references += fresh ? 1 : 0;
@@ -91,6 +96,7 @@ void CallTracker::on_ended(const Event& event, const CallEnded& ended) {
   TrackedCall* call = calls_.find(key);
   if (!call) return;
   change_ = {*call, call->conversation};
+
   if (!std::exchange(call->ended, true) && call->conversation) {
     TrackedConversation& conversation = *call->conversation;
     conversation.calls_open--;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/component.hpp"
+#include "core/dispatch_to.hpp"
 #include "core/groups/group_stake.hpp"
 #include "core/hosting/disk_events.hpp"
 #include "core/quorum.hpp"
@@ -33,36 +34,35 @@ ConsensusDiagnosis::ConsensusDiagnosis(const RunFacts& facts, const FaultTimelin
 void ConsensusDiagnosis::observe(const Event& event) {
   std::uint64_t& reached = reached_[event.agent];
   if (event.record->as<DiskRecovered>()) disk_recoveries_.emplace(event.agent, event.time);
+
   const auto note_leader = [&](Replicas& replicas) { replicas.led_from = std::min(replicas.led_from, event.time); };
-  dispatch<Voted, Certified, Executed, Checkpointed, PhaseTimedOut, ViewEntered>(
+  dispatch_to(
       *event.record,
-      Overload{
-          [&](const Voted& voted) {
-            if (voted.sequence == 0 && voted.phase == "election")
-              replicas_of(event.agent).elections[voted.view].candidates.insert(voted.digest);
-          },
-          [&](const Certified& certified) {
-            if (certified.sequence != 0 || certified.phase != "election") return;
-            replicas_of(event.agent).elections[certified.view].won = true;
-            note_leader(replicas_of(event.agent));
-          },
-          [&](const ViewEntered& entered) {
-            if (reached == 0 && entered.leader != kNobody) note_leader(replicas_of(event.agent));
-          },
-          [&](const Executed& executed) {
-            if (std::exchange(reached, executed.sequence) == executed.sequence) return;
-            Replicas& replicas = replicas_of(event.agent);
-            if (!replicas.first_executed.empty() && replicas.highest_executed >= reached) return;
-            replicas.first_executed.push_back({reached, event.time});
-            replicas.highest_executed = reached;
-            note_leader(replicas);
-          },
-          [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
-          [&](const PhaseTimedOut& timeout) {
-            const bool rounds_per_slot = replica_traits(roster_.group_of(event.agent)).rounds_per_slot;
-            if (timeout.phase != "fetch")
-              replicas_of(event.agent).timed_out.emplace(timeout.view, rounds_per_slot ? timeout.sequence : 0);
-          },
+      [&](const Voted& voted) {
+        if (voted.sequence == 0 && voted.phase == "election")
+          replicas_of(event.agent).elections[voted.view].candidates.insert(voted.digest);
+      },
+      [&](const Certified& certified) {
+        if (certified.sequence != 0 || certified.phase != "election") return;
+        replicas_of(event.agent).elections[certified.view].won = true;
+        note_leader(replicas_of(event.agent));
+      },
+      [&](const Executed& executed) {
+        if (std::exchange(reached, executed.sequence) == executed.sequence) return;
+        Replicas& replicas = replicas_of(event.agent);
+        if (!replicas.first_executed.empty() && replicas.highest_executed >= reached) return;
+        replicas.first_executed.push_back({reached, event.time});
+        replicas.highest_executed = reached;
+        note_leader(replicas);
+      },
+      [&](const Checkpointed& checkpointed) { reached = std::max(reached, checkpointed.sequence); },
+      [&](const PhaseTimedOut& timeout) {
+        const bool rounds_per_slot = replica_traits(roster_.group_of(event.agent)).rounds_per_slot;
+        if (timeout.phase != "fetch")
+          replicas_of(event.agent).timed_out.emplace(timeout.view, rounds_per_slot ? timeout.sequence : 0);
+      },
+      [&](const ViewEntered& entered) {
+        if (reached == 0 && entered.leader != kNobody) note_leader(replicas_of(event.agent));
       });
 }
 
@@ -127,6 +127,7 @@ std::vector<std::string> ConsensusDiagnosis::late_first_leaders(const WorkAccoun
     first_offer = std::min(first_offer, request.offered);
     longest_wait = std::max(longest_wait, std::min(request.ended, end) - request.offered);
   });
+
   std::vector<std::string> causes;
   for (const auto& [first, replicas] : groups_) {
     const Group& group = roster_.group_of(first);
@@ -158,14 +159,14 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
                                            RunCauses& causes) const {
   const Stake& stake = members.stake;
   std::uint64_t byzantine = 0;
-  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // of the weight that is down
+  std::map<Time, std::int64_t> changes{{members.window.from, 0}};  // The changes of the weight that is down.
   for (const AgentId id : group.agents) {
     const std::uint64_t weight = stake.weight(group.agents.rank(id));
     if (roster_.is_attacker(id)) {
       byzantine += weight;
       continue;
     }
-    Time counted_until = members.window.from;  // an agent's periods can overlap
+    Time counted_until = members.window.from;  // An agent's downtimes can overlap.
     for (const Downtime& downtime : timeline_.downtimes(id)) {
       if (downtime.window.until <= counted_until || downtime.window.from >= members.window.until) continue;
       changes[std::max(downtime.window.from, counted_until)] += static_cast<std::int64_t>(weight);
@@ -173,6 +174,7 @@ void ConsensusDiagnosis::add_excess_faults(const Group& group, const Configurati
       counted_until = downtime.window.until;
     }
   }
+
   std::int64_t down = 0, most_down = 0;
   Time since = members.window.from;
   for (const auto& [at, change] : changes) {
@@ -256,6 +258,7 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
   const auto& slots = replicas.first_executed;
   const Duration grace = std::max<Duration>(2 * leader_timeout(estimate_, group), std::chrono::seconds(1));
   const Stake stake = changes_.periods(group).back().stake;
+
   std::uint32_t behind = 0;
   AgentId last = kNobody;
   for (const AgentId id : group.agents) {
@@ -266,6 +269,7 @@ void ConsensusDiagnosis::add_laggards(const Group& group, const Replicas& replic
     if (end - std::max(lacked->at, timeline_.up_since(id, end)) < grace) continue;
     if (behind++ == 0 || reached_[id] < reached_[last]) last = id;
   }
+
   if (behind == 0) return;
   causes.push_back({fmt::format("{} is up but has executed only up to slot {} of {}{}", roster_.name(last),
                                 reached_[last], replicas.highest_executed,

@@ -20,8 +20,10 @@ class LeaderSlots {
     std::uint64_t& highest = highest_[group];
     if (decided.sequence <= highest) return;
     highest = decided.sequence;
+
     Count& count = decided.committed ? committed_ : skipped_;
-    (decided.direct ? count.direct : count.indirect)++;
+    std::uint64_t& slots = decided.direct ? count.direct : count.indirect;
+    slots++;
   }
 
   bool empty() const { return highest_.empty(); }

@@ -29,12 +29,14 @@ void Correctness::observe(const Event& event) {
     on_answer(*given);
   } else if (const auto* review = record.as<ReviewGiven>()) {
     Reviews& counts = key_.is_right(TaskAnswer{review->task, review->answer}) ? of_right_ : of_wrong_;
-    (review->accepted ? counts.accepted : counts.rejected)++;
+    std::uint64_t& verdicts = review->accepted ? counts.accepted : counts.rejected;
+    verdicts++;
   } else if (const auto* inverted = record.as<ReviewInverted>()) {
     Reviews& counts = key_.is_right(TaskAnswer{inverted->task, inverted->answer}) ? of_right_ : of_wrong_;
     // A Byzantine provider can send a verdict that no model gave.
     if (std::uint64_t& before = inverted->accepted ? counts.rejected : counts.accepted; before > 0) before--;
-    (inverted->accepted ? counts.accepted : counts.rejected)++;
+    std::uint64_t& after = inverted->accepted ? counts.accepted : counts.rejected;
+    after++;
   } else if (results_.observe(event)) {
     if (const auto* accepted = record.as<ResultAccepted>()) return on_accepted(*accepted);
     if (const auto accuracy = single_accuracy(record.as<ResultAbandoned>()->task)) single_.add(*accuracy);
@@ -57,6 +59,7 @@ void Correctness::on_accepted(const ResultAccepted& result) {
     if (!accuracy) return;
     all_right *= *accuracy;
   }
+
   has_jobs_ = has_jobs_ || !result.parts.empty();
   single_accepted_.add(all_right);
   single_.add(all_right);
@@ -80,6 +83,7 @@ OrderedJson Correctness::value(double cost) const {
   const auto right = static_cast<double>(correct());
   const ShareInterval interval = total > 0 ? results_.interval(correct()) : ShareInterval{};
   const std::optional<double> single = single_agent_accuracy();
+
   auto by_model = OrderedJson::array();
   for (const auto& [name, answers] : answers_)
     by_model.push_back({{"model", name.first},
@@ -87,6 +91,7 @@ OrderedJson Correctness::value(double cost) const {
                         {"answers", answers.count},
                         {"right", answers.right},
                         {"input_accuracy", in_option_steps(answers.accuracy)}});
+
   return {{"results", total},
           {"distinct_tasks", results_.distinct_tasks()},
           {"correct", correct()},
@@ -121,6 +126,7 @@ void Correctness::add_figures(double cost, SummaryFigures& figures) const {
     if (cost > 0 && correct() > 0)
       figures.add(fmt::format("cost {} per correct result", rounded_number(cost / static_cast<double>(correct()))));
     figures.new_line();
+
     const ShareInterval interval = results_.interval(correct());
     const std::uint64_t distinct = results_.distinct_tasks();
     figures.add_key(fmt::format("accuracy {:.1f}% (95% interval {:.1f}% to {:.1f}%{})", 100 * results_.accuracy(),
@@ -131,6 +137,7 @@ void Correctness::add_figures(double cost, SummaryFigures& figures) const {
     figures.add_key("a model's accuracy is an input");
     figures.new_line();
   }
+
   if (reviews() > 0)
     figures.add(fmt::format("reviews accepted {} right and {} wrong answers, and rejected {} right and {} wrong",
                             of_right_.accepted, of_wrong_.accepted, of_right_.rejected, of_wrong_.rejected));

@@ -23,7 +23,7 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
   std::uint64_t epoch = 0;
   std::uint32_t lane = 0;
   std::uint64_t first = 0;
-  std::uint64_t below = 0;  ///< the first number after the dead letters
+  std::uint64_t below = 0;  ///< The first number after the dead letters.
   static void fields(auto& self, auto& field) {
     field("epoch", self.epoch);
     field("lane", self.lane);
@@ -35,6 +35,9 @@ struct SequencedDiscard : RecordOf<SequencedDiscard> {
 
 /// From a reliable layer to the ordering layer of the same agent: a receiver has all earlier messages, but no room for
 /// this declaration. The reliable layer keeps retransmitting it. Turns::hear() ends its way through the stack.
+///
+/// `fifo` and `per_key` then tell a receiver without state where that lane continues, which they otherwise do with the
+/// lane's next message. `causal` repeats the announcement of its own restart, which is a declaration too.
 struct DeclarationRefused : RecordOf<DeclarationRefused> {
   static constexpr std::string_view kName = "declaration_refused";
   AgentId to = kNobody;
@@ -104,7 +107,11 @@ class Declarations {
     if (notice.state == "delivered") return;
     const Lane to{notice.to, lane};
     if (policy_ != AfterDeadLetter::skip) return discard(to, number, number + 1, timer, out);
-    notice.attempts > 0 ? say(to, number, number + 1, out) : say_later(to, number, number + 1, timer, out);
+    if (notice.attempts > 0) {
+      say(to, number, number + 1, out);
+    } else {
+      say_later(to, number, number + 1, timer, out);
+    }
   }
   /// Handles a notice about a declaration, and schedules it again if it was given up. Returns false for other notices.
   bool hear(const DeliveryNotice& notice, TimerKey timer, Outbox& out) {

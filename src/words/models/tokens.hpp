@@ -13,13 +13,15 @@ namespace conclave {
 inline constexpr std::uint64_t kCallTokensMax = 100'000'000;
 
 struct TokenUsage {
-  std::uint64_t input = 0;  ///< includes `cached`
+  std::uint64_t input = 0;  ///< It includes `cached`.
   std::uint64_t cached = 0;
   std::uint64_t output = 0;
 
   bool operator==(const TokenUsage&) const = default;
   TokenUsage& operator+=(const TokenUsage& other) {
-    input += other.input, cached += other.cached, output += other.output;
+    input += other.input;
+    cached += other.cached;
+    output += other.output;
     return *this;
   }
   static void fields(auto& self, auto& field) {
@@ -39,7 +41,7 @@ struct TokenCount {
   std::optional<std::uint64_t> cap{};
 
   static TokenCount fixed(std::uint64_t tokens) { return {.mean = tokens, .distribution = DurationLaw::fixed}; }
-  /// Rounded to the nearest integer, and at most kCallTokensMax.
+  /// The sample is rounded to the nearest integer, and is at most kCallTokensMax.
   std::uint64_t sample(const Stream& draws) const;
   static const ParamTable& keys();
 };

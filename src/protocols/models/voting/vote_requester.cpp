@@ -2,12 +2,14 @@
 // answer with enough votes becomes the result. The requester can compare answers, but cannot tell the right one.
 //
 // The answers come from the requester's own conversations, or from voters. The requester counts the votes, unless the
-// replicas of a consensus protocol do (vote_tally.cpp). Then it accepts the result that f + 1 of them report.
+// replicas of a consensus protocol do (vote_tally.cpp). Then it accepts the result that f + 1 of them report, or
+// more than a third of the stake.
 
 #include <map>
 #include <optional>
 #include <tuple>
 
+#include "core/groups/group_stack.hpp"
 #include "core/promises.hpp"
 #include "core/stake.hpp"
 #include "protocols/consensus/fixed_members.hpp"
@@ -46,13 +48,16 @@ class VoteRequester final : public Protocol {
         deadline_(options.deadline) {
     if (!rule_.has_voters()) caller_.emplace(options.caller, deployment);
     if (!options.log.client) return;
+
     log_.emplace(options.log, deployment);
     const Group& replicas = *deployment.roster.find(options.log.replicas());
     replicas_ = replicas.agents;
     stake_ = Stake(replicas);
-    const std::uint32_t f = client_option<std::uint32_t>(options, "f").value_or(most_liars(replicas));
+
+    const Value* client_options = &options.log.client->options;
+    const std::uint32_t f = option_in<std::uint32_t>(client_options, "f").value_or(most_liars(replicas));
     witnesses_ = stake_.weighted() ? stake_.witness() : honest_witness(f);
-    retry_ = *client_option<Duration>(options, "retry");
+    retry_ = *option_in<Duration>(client_options, "retry");
   }
 
   static void check(const Options& options, const Deployment& deployment, const Value& written,
@@ -79,17 +84,11 @@ class VoteRequester final : public Protocol {
   struct Poll {
     PollTally tally;
     TallyWitnesses witnesses{};
-    std::optional<Time> due{};  ///< of its timer
+    std::optional<Time> due{};  ///< The expiry of its timer.
     std::uint32_t closes = 0;
   };
   using Polls = std::map<std::uint64_t, Poll>;
 
-  template <class T>
-  static std::optional<T> client_option(const Options& options, std::string_view name) {
-    const Value* value = options.log.client->options.find(name);
-    Diagnostics already_checked;
-    return value && value->is_scalar() ? ParamType<T>::read(*value, already_checked) : std::nullopt;
-  }
   static TaskKey task_of(const View& view, std::uint64_t poll) { return task_key(view.peers.rank(view.self), poll); }
   static TimerKey timer_of(std::uint64_t poll) { return {.name = kDeadlineTimer, .id = poll}; }
   static std::uint64_t conversation_key(std::uint64_t poll, std::uint32_t sample) {
@@ -119,8 +118,10 @@ class VoteRequester final : public Protocol {
     if (!is_new) return;
     out.emit(ResultWanted{.task = task_of(view, number)});
     out.emit(PollOpened{.poll = number, .task = task_of(view, number)});
+
     // Replicas ignore votes that precede the opening in the log, so the voters are asked after it.
-    log_ ? log_->submit(view, {PollEntry::Kind::open, view.self, number}, out) : ask(view, poll, out);
+    if (log_) return log_->submit(view, {PollEntry::Kind::open, view.self, number}, out);
+    ask(view, poll, out);
   }
 
   void ask(const View& view, Polls::iterator poll, Outbox& out) {
@@ -202,6 +203,7 @@ class VoteRequester final : public Protocol {
       out.emit(ResultAccepted{.task = task_of(view, number), .answer = report.answer});
     else
       out.emit(ResultAbandoned{.task = task_of(view, number), .reason = report.reason});
+
     if (poll->second.due) out.cancel_timer(timer_of(number));
     for (std::uint32_t sample = 0; sample < rule_.samples() && !report.all_voted; sample++) {
       if (poll->second.tally.has(sample)) continue;
@@ -217,8 +219,8 @@ class VoteRequester final : public Protocol {
   const CallPlan plan_;
   const ReplayedTokens replayed_;
   const std::optional<Duration> deadline_;
-  std::optional<ModelCaller> caller_;  ///< without voters
-  std::optional<VoteLog> log_;         ///< with replicas, as the next four
+  std::optional<ModelCaller> caller_;  ///< It exists only without voters.
+  std::optional<VoteLog> log_;         ///< It exists only with replicas, which the next four fields describe.
   AgentRange replicas_{};
   Stake stake_{1U};
   std::uint64_t witnesses_ = 1;
