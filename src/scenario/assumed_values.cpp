@@ -11,11 +11,11 @@
 #include "core/options/implied_options.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/wording.hpp"
+#include "import/file_report.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/edition.hpp"
 #include "scenario/groups/host_demand.hpp"
 #include "scenario/groups/program_group.hpp"
-#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 

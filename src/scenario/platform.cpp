@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "core/text/join_text.hpp"
+#include "import/datasets/round_trip_table.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/files/named_file.hpp"
-#include "scenario/import/datasets/round_trip_table.hpp"
 
 namespace conclave {
 

@@ -9,7 +9,7 @@
 
 #include "core/ids.hpp"
 #include "core/params.hpp"
-#include "scenario/import/graphs/graph_links.hpp"
+#include "import/graphs/graph_links.hpp"
 
 namespace conclave {
 

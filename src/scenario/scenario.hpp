@@ -18,6 +18,7 @@
 #include "core/crypto.hpp"
 #include "core/faults/moment.hpp"
 #include "core/ids.hpp"
+#include "core/input_limits.hpp"
 #include "core/params.hpp"
 #include "core/roster.hpp"
 #include "core/time.hpp"
@@ -30,8 +31,6 @@ class LinkWatcher;
 /// The entry of a fault that a search adds.
 inline constexpr std::uint32_t kUnlistedFault = UINT32_MAX;
 
-/// Agents of one run at most. Their numbers must fit 32 bits with room, and the fixed tables of a run some gigabytes.
-inline constexpr std::uint32_t kAgentsMax = 4'000'000;
 /// Hosts of a generated platform at most.
 inline constexpr std::uint32_t kHostsMax = 1'000'000;
 

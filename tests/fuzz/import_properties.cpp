@@ -7,17 +7,17 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "scenario/import/datasets/arrival_table.hpp"
-#include "scenario/import/datasets/round_trip_table.hpp"
-#include "scenario/import/datasets/stake_table.hpp"
-#include "scenario/import/datasets/track_table.hpp"
-#include "scenario/import/graphs/edge_list.hpp"
-#include "scenario/import/graphs/graph_links.hpp"
-#include "scenario/import/gzip.hpp"
-#include "scenario/import/recordings/recorded_calls.hpp"
-#include "scenario/import/tables/table_options.hpp"
-#include "scenario/import/workflows/workflow.hpp"
-#include "scenario/natural_order.hpp"
+#include "core/text/natural_order.hpp"
+#include "import/datasets/arrival_table.hpp"
+#include "import/datasets/round_trip_table.hpp"
+#include "import/datasets/stake_table.hpp"
+#include "import/datasets/track_table.hpp"
+#include "import/graphs/edge_list.hpp"
+#include "import/graphs/graph_links.hpp"
+#include "import/gzip.hpp"
+#include "import/recordings/recorded_calls.hpp"
+#include "import/tables/table_options.hpp"
+#include "import/workflows/workflow.hpp"
 
 namespace conclave::fuzz {
 

@@ -1,5 +1,5 @@
 // Measured calls of a language model, as the value of an option: `recording: calls.csv`. The loader reads the file
-// (scenario/import/recordings/), so a protocol sees only rows. Copies of an option share the rows.
+// (import/recordings/), so a protocol sees only rows. Copies of an option share the rows.
 #pragma once
 
 #include <cstdint>

@@ -10,10 +10,10 @@
 #include <xbt/config.hpp>
 
 #include "core/assert.hpp"
+#include "core/text/natural_order.hpp"
 #include "engine/platform/graph_platform.hpp"
 #include "engine/platform/zones.hpp"
 #include "scenario/files/input_files.hpp"
-#include "scenario/natural_order.hpp"
 
 namespace conclave {
 

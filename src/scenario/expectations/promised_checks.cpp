@@ -14,10 +14,10 @@
 #include "core/promises.hpp"
 #include "core/setting_scope.hpp"
 #include "core/variants.hpp"
+#include "import/file_report.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/expectations/merged_checks.hpp"
 #include "scenario/groups/stack_components.hpp"
-#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "core/diagnostics.hpp"
-#include "scenario/import/tables/row_labels.hpp"
+#include "import/tables/row_labels.hpp"
 
 namespace conclave {
 

@@ -1,4 +1,4 @@
-// How the loader calls the readers of import/: it finds the file, gives errors their position, and keeps the report.
+// How the loader calls the readers of src/import: it finds the file, gives errors their position, and keeps the report.
 #pragma once
 
 #include <filesystem>
@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "import/file_report.hpp"
 #include "scenario/files/other_files.hpp"
-#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "core/text/natural_order.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/files/named_file.hpp"
-#include "scenario/natural_order.hpp"
 
 namespace conclave {
 

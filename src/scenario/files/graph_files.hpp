@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/value.hpp"
-#include "scenario/import/graphs/edge_list.hpp"
+#include "import/graphs/edge_list.hpp"
 #include "scenario/platform_graph.hpp"
 
 namespace conclave {

@@ -10,12 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "core/input_limits.hpp"
 #include "core/user_error.hpp"
 
 namespace conclave {
-
-/// Size limit of a table, workflow or platform file. YAML files have a lower one, kScenarioBytesMax.
-inline constexpr std::uint64_t kInputBytesMax = std::uint64_t{256} << 20;
 
 /// A file that cannot be read. what() is `PATH: PROBLEM`.
 class InputError : public UserError {

@@ -10,9 +10,9 @@
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
 #include "core/work/offered_jobs.hpp"
+#include "import/workflows/workflow.hpp"
 #include "scenario/files/named_file.hpp"
 #include "scenario/files/shipped.hpp"
-#include "scenario/import/workflows/workflow.hpp"
 
 namespace conclave {
 

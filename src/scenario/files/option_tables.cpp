@@ -8,10 +8,10 @@
 #include "core/component.hpp"
 #include "core/options/other_columns.hpp"
 #include "core/options/table_of.hpp"
+#include "import/recordings/recorded_calls.hpp"
+#include "import/tables/open_table.hpp"
+#include "import/tables/table_options.hpp"
 #include "scenario/files/agent_tables.hpp"
-#include "scenario/import/recordings/recorded_calls.hpp"
-#include "scenario/import/tables/open_table.hpp"
-#include "scenario/import/tables/table_options.hpp"
 
 namespace conclave {
 

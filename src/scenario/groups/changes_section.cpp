@@ -9,10 +9,10 @@
 #include "core/groups/group_stake.hpp"
 #include "core/member_plan.hpp"
 #include "core/text/join_text.hpp"
+#include "import/datasets/stake_table.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/groups/selection.hpp"
 #include "scenario/groups/stake_section.hpp"
-#include "scenario/import/datasets/stake_table.hpp"
 
 namespace conclave {
 

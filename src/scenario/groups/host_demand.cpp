@@ -5,7 +5,7 @@
 #include <set>
 #include <string_view>
 
-#include "scenario/natural_order.hpp"
+#include "core/text/natural_order.hpp"
 
 namespace conclave {
 

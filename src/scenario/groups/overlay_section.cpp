@@ -6,8 +6,8 @@
 
 #include "core/containers/plane_grid.hpp"
 #include "core/groups/geography.hpp"
+#include "import/graphs/edge_list.hpp"
 #include "scenario/draft.hpp"
-#include "scenario/import/graphs/edge_list.hpp"
 #include "scenario/overlay_generators.hpp"
 
 namespace conclave {

@@ -9,7 +9,7 @@
 
 #include "core/movement.hpp"
 #include "core/params.hpp"
-#include "scenario/import/datasets/track_table.hpp"
+#include "import/datasets/track_table.hpp"
 
 namespace conclave {
 

@@ -11,10 +11,10 @@
 #include "core/hash.hpp"
 #include "core/stake.hpp"
 #include "core/text/join_text.hpp"
+#include "import/datasets/stake_table.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/faults/fault_count.hpp"
 #include "scenario/groups/stake_selection.hpp"
-#include "scenario/import/datasets/stake_table.hpp"
 
 namespace conclave {
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/options/random_duration.hpp"
-#include "scenario/import/datasets/arrival_table.hpp"
+#include "import/datasets/arrival_table.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {

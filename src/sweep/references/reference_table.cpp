@@ -12,7 +12,7 @@
 #include "core/text/json.hpp"
 #include "core/text/utf8.hpp"
 #include "core/text/wording.hpp"
-#include "scenario/import/tables/table.hpp"
+#include "import/tables/table.hpp"
 #include "sweep/design/presentation.hpp"
 #include "sweep/design/unit_conversion.hpp"
 #include "sweep/statistics/point_statistics.hpp"

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenario/import/file_report.hpp"
+#include "import/file_report.hpp"
 #include "sweep/storage/plan.hpp"
 
 namespace conclave {

@@ -6,8 +6,8 @@ import unittest
 
 from support import CliTest, OK, PROJECT
 
-GENERIC = ("checkers", "core", "engine", "explorer", "host", "observe", "outcomes", "process", "regression", "report", "run",
-           "scenario", "sweep", "trace")
+GENERIC = ("checkers", "core", "engine", "explorer", "host", "import", "observe", "outcomes", "process", "regression", "report",
+           "run", "scenario", "sweep", "trace")
 
 # These files write scenarios, so they choose components by name as a user does.
 WRITERS = {"explorer/act_traits.hpp", "explorer/deviation.cpp", "explorer/shrinking/named_faults.cpp",
@@ -57,18 +57,18 @@ OTHER_MEANINGS = {
     "run/judge/fault_log.cpp slow": "a word of a sentence",
     "run/trials/seed_range.cpp crash": "a crash of the simulator",
     "scenario/schema/choices.hpp fifo": "a queueing discipline",
-    "scenario/import/datasets/arrival_table.cpp partition": "the title of a column",
-    "scenario/import/graphs/edge_columns.cpp capacity": "the title of a column",
-    "scenario/import/graphs/edge_columns.cpp delay": "the title of a column",
-    "scenario/import/graphs/edge_columns.cpp loss": "the title of a column",
-    "scenario/import/datasets/job_log.cpp partition": "the title of a column",
-    "scenario/import/recordings/call_columns.cpp completion": "the title of a column",
-    "scenario/import/recordings/call_spans.cpp completion": "an operation of OpenTelemetry",
-    "scenario/import/datasets/round_trip_table.cpp delay": "a word in the title of a column",
-    "scenario/import/tables/sheet_caption.cpp delay": "a word in a caption",
-    "scenario/import/tables/sheet_matrix.cpp bidder": "the title of a column",
-    "scenario/import/tables/table.cpp jitter": "a word in the title of a column",
-    "scenario/import/workflows/workflow_dax.cpp dag": "an XML element",
+    "import/datasets/arrival_table.cpp partition": "the title of a column",
+    "import/graphs/edge_columns.cpp capacity": "the title of a column",
+    "import/graphs/edge_columns.cpp delay": "the title of a column",
+    "import/graphs/edge_columns.cpp loss": "the title of a column",
+    "import/datasets/job_log.cpp partition": "the title of a column",
+    "import/recordings/call_columns.cpp completion": "the title of a column",
+    "import/recordings/call_spans.cpp completion": "an operation of OpenTelemetry",
+    "import/datasets/round_trip_table.cpp delay": "a word in the title of a column",
+    "import/tables/sheet_caption.cpp delay": "a word in a caption",
+    "import/tables/sheet_matrix.cpp bidder": "the title of a column",
+    "import/tables/table.cpp jitter": "a word in the title of a column",
+    "import/workflows/workflow_dax.cpp dag": "an XML element",
     "scenario/groups/overlay_section.cpp loss": "a key of `columns`",
     "scenario/workload/section.cpp replay": "a key of workloads",
     "sweep/cluster/sbatch_options.cpp partition": "an option of Slurm",
@@ -134,7 +134,7 @@ class GenericCodeTest(CliTest):
             self.assertRegex(line, SENTENCE_TEST)
         paths = {file.relative_to(PROJECT / "src").as_posix() for file in (PROJECT / "src").rglob("*.[ch]pp")
                  if SENTENCE_TEST.search(code_of(file))}
-        self.assertEqual(sorted(SENTENCE_READERS), sorted(path for path in paths if not path.startswith("scenario/import/")))
+        self.assertEqual(sorted(SENTENCE_READERS), sorted(path for path in paths if not path.startswith("import/")))
 
     def test_built_in_components_declare_their_traits(self):
         required = {"protocol": "reads", "layer": "reads", "checker": "property"}

@@ -1,4 +1,4 @@
-#include "scenario/import/tables/row_labels.hpp"
+#include "import/tables/row_labels.hpp"
 
 #include <doctest/doctest.h>
 

@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "core/options/table_of.hpp"
+#include "import/tables/table_options.hpp"
 #include "scenario/document/yaml.hpp"
-#include "scenario/import/tables/table_options.hpp"
 #include "scenario/load.hpp"
 
 using namespace conclave;

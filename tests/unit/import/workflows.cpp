@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "scenario/import/workflows/workflow.hpp"
+#include "import/workflows/workflow.hpp"
 
 namespace conclave {
 

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "scenario/import/graphs/edge_list.hpp"
+#include "import/graphs/edge_list.hpp"
 
 namespace conclave {
 namespace {

@@ -33,13 +33,14 @@ const std::map<std::string, std::set<std::string>> kArrows{
     {"outcomes", {"core", "words", "observe", "observe/FAMILY"}},
     {"trace", {"core"}},
     {"compat", {"core"}},
-    {"scenario", {"core", "host"}},
+    {"import", {"core"}},
+    {"scenario", {"core", "host", "import"}},
     {"engine", {"core", "host", "observe", "links", "scenario", "trace"}},
     {"process", {"core", "trace"}},
     {"python", {"core", "words", "observe", "protocols", "scenario", "process"}},
-    {"run", {"core", "host", "observe", "scenario", "trace", "engine", "process"}},
+    {"run", {"core", "host", "observe", "import", "scenario", "trace", "engine", "process"}},
     {"regression", {"core", "scenario", "trace", "process", "run", "explorer"}},
-    {"sweep", {"core", "observe", "scenario", "trace", "engine", "process", "programs", "run"}},
+    {"sweep", {"core", "observe", "import", "scenario", "trace", "engine", "process", "programs", "run"}},
     {"explorer", {"core", "words", "observe", "scenario", "trace", "engine", "process", "run", "report"}},
     {"report", {"core", "observe", "scenario", "trace", "process", "run", "sweep"}},
     {"cli",
@@ -58,7 +59,7 @@ const std::map<std::string, std::set<std::string>> kLibraries{{"simgrid", {"engi
                                                               {"sodium.h", {"core"}},
                                                               {"duktape.h", {"report"}},
                                                               {"xxhash.h", {"core"}},
-                                                              {"boost", {"regression", "run", "scenario", "sweep"}}};
+                                                              {"boost", {"import", "regression", "run", "sweep"}}};
 
 /// The folder under src, or an empty string. The families' folders in `observe` form one module.
 std::string module_of(const std::string& path) {

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "engine/platform/placement.hpp"
+#include "import/file_report.hpp"
 #include "run/results/report.hpp"
 #include "scenario/edition.hpp"
-#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 

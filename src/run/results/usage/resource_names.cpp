@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "engine/platform/placement.hpp"
-#include "scenario/import/file_report.hpp"
+#include "import/file_report.hpp"
 
 namespace conclave {
 

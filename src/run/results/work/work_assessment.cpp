@@ -10,10 +10,10 @@
 
 #include "core/text/join_text.hpp"
 #include "core/units.hpp"
+#include "import/file_report.hpp"
 #include "observe/served_work.hpp"
 #include "run/results/report.hpp"
 #include "run/results/work/work_summary.hpp"
-#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 

@@ -1,0 +1,27 @@
+// The places of a graph's nodes on the Earth, and the distances between them.
+#pragma once
+
+#include <map>
+#include <span>
+#include <string>
+
+#include "import/tables/table.hpp"
+
+namespace conclave {
+
+/// In degrees.
+struct NodePosition {
+  double latitude = 0, longitude = 0;
+};
+
+/// The latitude and the longitude.
+std::span<const Column> position_columns();
+
+/// By the first cell of each row that has both coordinates. `table` has the rows `nodes` and position_columns(). Throws
+/// CellError.
+std::map<std::string, NodePosition> read_positions(const TableRows& nodes, Table& table);
+
+/// Along a great circle of the mean radius. It uses only basic arithmetic, so it is the same on every platform.
+double distance_km(NodePosition from, NodePosition to);
+
+}  // namespace conclave

@@ -1,0 +1,112 @@
+#include "import/tables/row_labels.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "core/assert.hpp"
+#include "core/text/utf8.hpp"
+#include "import/tables/sheet_cell.hpp"
+#include "import/tables/sheet_matrix.hpp"
+
+namespace conclave {
+
+namespace {
+
+/// All pairs of columns are compared, so only this many columns of a table can label its rows.
+constexpr std::size_t kLabelColumnsMax = 16;
+
+/// A spreadsheet drops the leading zeros of a number.
+std::string label_key(const std::string& cell) {
+  if (cell.empty() || !is_whole_number(cell)) return folded(cell);
+  return cell.substr(std::min(cell.find_first_not_of('0'), cell.size() - 1));
+}
+
+RowMatch match_label_cells(const std::vector<std::string>& own, const std::vector<std::string>& reference) {
+  CONCLAVE_ASSERT(own.size() == reference.size());
+  std::map<std::string, std::size_t> positions;
+  for (std::size_t row = 0; row < reference.size(); row++) positions.try_emplace(label_key(reference[row]), row);
+  const std::size_t none = own.size();
+  std::vector<std::size_t> order(own.size(), none);
+  std::optional<std::size_t> unmatched;
+  bool is_moved = false, is_equal = true;
+  for (std::size_t row = 0; row < own.size(); row++) {
+    const std::string label = label_key(own[row]);
+    const auto known = label.empty() ? positions.end() : positions.find(label);
+    const bool stays = label == label_key(reference[row]);
+    is_equal = is_equal && stays;
+    is_moved = is_moved || (known != positions.end() && !stays);
+    if (known != positions.end() && order[known->second] == none)
+      order[known->second] = row;
+    else if (!unmatched)
+      unmatched = row;
+  }
+  if (!unmatched) return {.kind = RowMatch::Kind::matched, .order = std::move(order)};
+  if (is_equal) return {};  // Repeated labels, such as a category, do not identify rows.
+  RowMatch match{.kind = is_moved ? RowMatch::Kind::conflict : RowMatch::Kind::unrelated,
+                 .row = *unmatched,
+                 .label = own[*unmatched]};
+  for (const auto& [label, row] : positions)
+    if (order[row] == none && !label.empty()) match.unused.push_back(reference[row]);
+  return match;
+}
+
+}  // namespace
+
+void RowLabels::add_column(const std::string& title, std::vector<std::string> cells) {
+  CONCLAVE_ASSERT(columns_.empty() || cells.size() == columns_.front().cells.size());
+  const auto is_name = [](const std::string& cell) { return !cell.empty() && !is_number(cell); };
+  const bool is_text = 2 * static_cast<std::size_t>(std::ranges::count_if(cells, is_name)) > cells.size();
+  const bool is_identifier = is_label_title(title) && std::ranges::all_of(cells, is_whole_number);
+  if ((!is_text && !is_identifier) || columns_.size() == kLabelColumnsMax) return;
+  const auto place = is_text ? std::ranges::find(columns_, false, &LabelColumn::is_text) : columns_.end();
+  columns_.insert(place, {std::move(cells), is_text, !title.empty()});
+}
+
+void RowLabels::add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column) {
+  std::vector<std::string> cells;
+  cells.reserve(rows.size());
+  for (const SheetRow& row : rows) cells.push_back(row.cell(column));
+  add_column(header.cell(column), std::move(cells));
+}
+
+void RowLabels::set_first_column(const SheetRow& header, std::span<const SheetRow> rows) {
+  first_title_ = header.cell(0);
+  first_cells_.clear();
+  for (const SheetRow& row : rows) first_cells_.push_back(row.cell(0));
+  if (!std::ranges::all_of(first_cells_, is_whole_number)) first_cells_.clear();
+}
+
+std::string RowLabels::permuted_first_column(const RowLabels& reference) const {
+  if (first_cells_.size() != reference.first_cells_.size() || folded(first_title_) != folded(reference.first_title_))
+    return {};
+  return std::ranges::is_sorted(match_label_cells(first_cells_, reference.first_cells_).order) ? "" : first_title_;
+}
+
+RowMatch RowLabels::match(const RowLabels& reference) const {
+  RowMatch best;
+  for (const LabelColumn& own : columns_)
+    for (const LabelColumn& other : reference.columns_) {
+      if (own.is_text != other.is_text) continue;
+      // Programs number the rows of any table, from 0 or from 1, so such numbers say nothing about the order.
+      const bool are_same_ids = own.is_titled && other.is_titled && own.cells == other.cells;
+      if (counts_up(own.cells) && counts_up(other.cells) && !are_same_ids) continue;
+      RowMatch found = match_label_cells(own.cells, other.cells);
+      if (found.kind > best.kind) best = std::move(found);
+    }
+  return best;
+}
+
+void RowLabels::reorder(std::span<const std::size_t> order) {
+  first_cells_.clear();
+  for (LabelColumn& column : columns_) {
+    CONCLAVE_ASSERT(order.size() == column.cells.size());
+    std::vector<std::string> cells;
+    cells.reserve(order.size());
+    for (const std::size_t row : order) cells.push_back(std::move(column.cells[row]));
+    column.cells = std::move(cells);
+  }
+}
+
+}  // namespace conclave

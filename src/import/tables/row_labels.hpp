@@ -1,0 +1,61 @@
+// The labels of a table's rows, and how the rows of two tables about the same things correspond.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "import/tables/sheet.hpp"
+
+namespace conclave {
+
+struct RowMatch {
+  enum class Kind : std::uint8_t {
+    unlabelled,  ///< A table has no labels, or only row numbers.
+    unrelated,   ///< The labels differ, but none contradicts the order of the rows.
+    conflict,    ///< The labels differ, and a shared one is in different rows.
+    matched      ///< The tables have the same labels.
+  };
+  Kind kind = Kind::unlabelled;
+  /// If the labels match, it has the position of the own row for each row of the reference.
+  std::vector<std::size_t> order{};
+  /// If the labels differ, this is the position of a row whose label is repeated, or missing from the reference.
+  std::size_t row = 0;
+  std::string label{};                ///< The label of that row.
+  std::vector<std::string> unused{};  ///< The labels of the reference that no row has.
+};
+
+class RowLabels {
+ public:
+  /// Offers a column that holds no values. It is kept if it has texts, or numbers under a title such as `id`. Requires
+  /// the same number of cells in each call.
+  void add_column(const std::string& title, std::vector<std::string> cells);
+  /// The same for a column of a sheet.
+  void add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column);
+
+  /// Notes the first column, whose integers can be labels or values.
+  void set_first_column(const SheetRow& header, std::span<const SheetRow> rows);
+  /// Returns the title of the first column if the reference has that title and the same distinct integers in another
+  /// order, and otherwise an empty text.
+  std::string permuted_first_column(const RowLabels& reference) const;
+
+  /// Letter case is ignored, and texts take precedence over numbers. Requires equally many rows.
+  RowMatch match(const RowLabels& reference) const;
+  /// Applies RowMatch::order.
+  void reorder(std::span<const std::size_t> order);
+
+ private:
+  struct LabelColumn {
+    std::vector<std::string> cells;
+    bool is_text = false;
+    bool is_titled = false;
+  };
+
+  std::vector<LabelColumn> columns_;  ///< Columns of text come first.
+  std::string first_title_;
+  std::vector<std::string> first_cells_;  ///< It is empty unless all cells are integers.
+};
+
+}  // namespace conclave
