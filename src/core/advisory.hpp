@@ -3,6 +3,11 @@
 //   advisories.warn("open_orders", fmt::format("{} orders are open", open), {{"open", open}});
 //
 // docs/reference/advisories.md lists the built-in kinds.
+//
+// Kinds exist because a search of the text would break silently when the text is reworded. They are strings, because an
+// enumeration would exclude users' components, and generic code would have to name every family. The text is not
+// formatted from the kind and the values, because its template would be far from the code that knows the facts. The
+// compiler accepts a bare text, so a test looks for them in the source and in the results of the shipped scenarios.
 #pragma once
 
 #include <concepts>
@@ -37,7 +42,7 @@ struct NamedValue {
 };
 using NamedValues = std::vector<NamedValue>;
 
-/// The text with this name; empty if there is none.
+/// Returns the text value with this name, or an empty text if there is none.
 std::string_view text_named(const NamedValues& values, std::string_view name);
 
 /// The kind of a warning or note that was given as a bare text.
@@ -46,11 +51,11 @@ inline constexpr std::string_view kOtherAdvisory = "other";
 /// The kind for a setting that cannot have an effect. Its value `option` is the setting's path.
 inline constexpr std::string_view kNoEffect = "no_effect";
 
-/// Values that are texts say what it is about. Those that vary from run to run must be numbers or lists, because sweeps
-/// count advisories of the same kind and with the same texts together.
+/// A warning or a note. Its text values identify its subject. Values that vary from run to run must be numbers or
+/// lists, because sweeps count advisories of the same kind and with the same text values together.
 struct Advisory {
   Advisory(std::string_view its_kind, std::string its_text, NamedValues its_values = {});
-  /// Has the kind kOtherAdvisory.
+  /// Makes an advisory of the kind kOtherAdvisory.
   Advisory(std::string bare_text);
 
   std::string kind;  ///< a name in snake case, shared by all texts that differ only in their values
@@ -60,11 +65,11 @@ struct Advisory {
 
 std::vector<std::string> texts_of(const std::vector<Advisory>& advisories);
 
-/// A text that is already there is not added again.
+/// The warnings and notes of a run. A text that is already there is not added again.
 struct Advisories {
-  /// A reason why the result may mislead. It fails `--strict`.
+  /// Adds a reason why the result may mislead. It fails `--strict`.
   void warn(std::string_view kind, std::string text, NamedValues values = {});
-  /// Advice that does not fail `--strict`.
+  /// Adds advice that does not fail `--strict`.
   void note(std::string_view kind, std::string text, NamedValues values = {});
 
   std::vector<Advisory> warnings{};

@@ -8,7 +8,8 @@ namespace conclave {
 /// Throws std::logic_error with a report of a bug in Conclave.
 [[noreturn, gnu::cold]] void fail_assertion(const char* condition, const char* file, int line);
 
-/// The same for an assertion that was compiled as part of a user's program. The report gives the file's whole path.
+/// Throws likewise for an assertion that was compiled as part of a user's program. The report gives the file's whole
+/// path.
 [[noreturn, gnu::cold]] void fail_user_assertion(const char* condition, const char* path, int line);
 
 /// Sets the command that such a report gives to reproduce the failure.

@@ -29,7 +29,7 @@ inline Time true_time(const View& view) {
   return view.clock ? view.clock->true_view.now : view.now;
 }
 
-/// Can be before kStartOfRun.
+/// Returns the reading of the agent's wall clock, which can be before kStartOfRun.
 Time wall_time(const View& view);
 
 /// The first true time at which the monotonic clock reads `local` or more; kFarFuture if it never does. It is for

@@ -22,6 +22,7 @@ ClockTolerance::ClockTolerance(const NetworkEstimate& estimate)
 
 Time ClockTolerance::latest_wall(AgentId agent, Time reading, AgentId other) const {
   if (perfect()) return reading;
+
   const ClockBounds slow = of(agent), fast = of(other);
   const ToleranceProduct elapsed = ToleranceProduct{nanoseconds(reading)} + nanoseconds(slow.offset);
   const ToleranceProduct slow_rate = kTrueRatePpm - slow.drift_ppm, fast_rate = kTrueRatePpm + fast.drift_ppm;

@@ -13,7 +13,7 @@ struct ClockBounds {
   std::uint64_t drift_ppm = 0;  ///< the drift is less than 10^6 ppm
 };
 
-/// For estimates that were written against earlier releases. NetworkEstimate has these functions itself.
+/// An interface for estimates that were written against earlier releases. NetworkEstimate has these functions itself.
 class DeclaredClocks {
  public:
   virtual ~DeclaredClocks() = default;

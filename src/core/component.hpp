@@ -1,5 +1,5 @@
-// Components: what a scenario can pick by name, and what is known of each before it is made. Who configures components
-// needs no more; core/catalog.hpp also brings what they are made of.
+// Components are the parts that a scenario picks by name. This header has their descriptions and their catalogs, which
+// is enough to configure them. core/catalog.hpp also includes the interfaces that they implement.
 #pragma once
 
 #include <concepts>
@@ -16,7 +16,7 @@
 #include "core/options/time_window.hpp"
 #include "core/params.hpp"
 #include "core/traits.hpp"
-#if __has_include("core/headers_fit.hpp")  // among installed headers: refuses the objects of other headers
+#if __has_include("core/headers_fit.hpp")  // only installed headers have it; it rejects objects built with others
 #include "core/headers_fit.hpp"
 #endif
 
@@ -33,7 +33,7 @@ struct Group;
 struct LinkContext;
 struct RunFacts;
 
-/// A component's table of options, made when somebody first asks for it: most runs need few of them.
+/// A component's table of options. It is made on first use, because most runs need few of these tables.
 struct TableOnDemand {
   const ParamTable& (*make)() = nullptr;
   const ParamTable* made = nullptr;  ///< the finished table of a component that is declared at run time
@@ -42,19 +42,19 @@ struct TableOnDemand {
   const ParamTable* operator->() const { return *this; }
 };
 
-/// What explain and list know of a component.
+/// The description of a component, which `explain` and `list` print.
 struct ComponentInfo {
   std::string_view name;
   std::string_view family;   ///< the family is consensus, auction, hierarchy, delivery, gossip, membership, or any
   std::string_view summary;  ///< a description in one line
   bool uses_host = false;  ///< the protocol computes or transfers, so SimGrid must be asked at the instant of its step
-  /// A behaviour while which nothing of the agent can be seen: others of the same agent have no effect.
+  /// The behaviour hides everything that its agent does, so the agent's other behaviours have no effect meanwhile.
   bool silences = false;
-  /// A behaviour that only stops or slows its agent, which therefore is not Byzantine. See observe/fault_timeline.hpp.
+  /// The behaviour only stops or slows its agent, which therefore is not Byzantine. See observe/fault_timeline.hpp.
   bool benign = false;
   std::string_view about{};    ///< a few sentences on what the component does, and what it is for
   std::string_view example{};  ///< a line of a scenario that uses the component
-  /// A consensus protocol whose replicas never lie: its clients believe one answer.
+  /// The replicas of this consensus protocol are never Byzantine, so its clients accept a single answer.
   bool crash_faults_only = false;
   bool persists = false;    ///< the component stores its state if the agent has a disk, and can recover from it
   std::string_view kind{};  ///< the catalog fills in its own kind, such as protocol, behaviour or checker
@@ -67,14 +67,15 @@ struct ComponentInfo {
 /// Every component of every catalog, by kind and name.
 const std::vector<ComponentInfo>& all_components();
 void note_component(const ComponentInfo& info);
-/// For Catalog::declare(). Throws UserError if `taken`, and otherwise replaces a withdrawn component of that name.
+/// Records a component for Catalog::declare(). Throws UserError if `taken`, and otherwise replaces a withdrawn
+/// component of that name.
 void note_declared_component(const ComponentInfo& info, bool taken);
 /// A user's component takes the name of a built-in one of its kind, which is then called `built_in_NAME`. Returns the
 /// name that the built-in component has now.
 std::string_view built_in_component_name(std::string_view kind, std::string_view name);
 /// The component of that kind and name, or nullptr.
 const ComponentInfo* find_component(std::string_view kind, std::string_view name);
-/// The traits of that component; the defaults if there is none.
+/// Returns the traits of that component, or the default traits if there is no such component.
 const Traits& traits_of(std::string_view kind, std::string_view name);
 /// The class of an agent that has this behaviour; Byzantine if the name is unknown.
 FaultClass fault_class_of(std::string_view behaviour);
@@ -195,7 +196,7 @@ class Catalog {
     return nullptr;
   }
 
-  /// All that a component brings by itself: the rest is the same for all of a kind.
+  /// The functions that are specific to one component. All other code is shared by the components of a kind.
   struct Maker {
     const ParamTable& (*params)();
     void* (*new_options)();
@@ -273,8 +274,10 @@ typename Catalog<Kind>::Chosen Catalog<Kind>::configure(std::string_view name, c
                                                         Diagnostics& diagnostics) {
   const auto& [maker, silences, built_in, declared] = entries().find(name)->second;
   if (declared) return declared(written, diagnostics);
+
   const std::shared_ptr<void> options(maker->new_options(), maker->delete_options);
   maker->params().read(written, options.get(), diagnostics);
+
   Chosen chosen;
   chosen.name = name;
   chosen.options = maker->params().write(options.get());
@@ -285,6 +288,7 @@ typename Catalog<Kind>::Chosen Catalog<Kind>::configure(std::string_view name, c
   chosen.check = [options, check = maker->check, given = chosen.written](const Context& context, Diagnostics& found) {
     check(options.get(), context, *given, found);
   };
+
   if (!maker->derive && !maker->params().embeds()) return chosen;
   chosen.derive = [own = maker, given = chosen.written](const Context& context, Derivation& derivation) {
     const std::shared_ptr<void> derived(own->new_options(), own->delete_options);
@@ -308,7 +312,7 @@ std::map<std::string, typename Catalog<Kind>::Entry, std::less<>>& Catalog<Kind>
   return all;
 }
 
-/// Where an agent finds itself: for protocols and layers.
+/// The context in which an agent's protocol and layers are made.
 struct Deployment {
   const Roster& roster;
   const Group& group;
@@ -324,19 +328,19 @@ struct ProtocolKind {
   using Product = Protocol;
   using Context = Deployment;
 };
-/// Delivery guarantees and other honest layers: named in `stack`.
+/// Delivery guarantees and other honest layers, which a scenario names in `stack`.
 struct LayerKind {
   static constexpr std::string_view kName = "layer";
   using Product = Layer;
   using Context = Deployment;
 };
-/// Byzantine and crash behaviours: named in `faults`.
+/// Byzantine and crash behaviours, which a scenario names in `faults`.
 struct BehaviourKind {
   static constexpr std::string_view kName = "behaviour";
   using Product = Layer;
   using Context = Deployment;
 };
-/// What links do to messages: named in `faults`.
+/// Link faults, which a scenario names in `faults`.
 struct LinkKind {
   static constexpr std::string_view kName = "link";
   using Product = LinkRule;
@@ -360,7 +364,7 @@ using LinkCatalog = Catalog<LinkKind>;
 using CheckerCatalog = Catalog<CheckerKind>;
 using OutcomeCatalog = Catalog<OutcomeKind>;
 
-// Compiled once, in catalog.cpp.
+// These templates are compiled once, in catalog.cpp.
 extern template class Catalog<ProtocolKind>;
 extern template class Catalog<LayerKind>;
 extern template class Catalog<BehaviourKind>;

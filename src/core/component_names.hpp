@@ -53,7 +53,7 @@ class ComponentNames {
   ComponentAuthor author_ = ComponentAuthor::user;
 };
 
-/// It changes only while no simulation is running.
+/// Returns the names of this process. They change only while no simulation is running.
 ComponentNames& component_names();
 
 /// Facts that are declared for components by their names. A user's component inherits none from a built-in namesake.

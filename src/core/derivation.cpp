@@ -24,6 +24,7 @@ std::string overridden(const Value& written, const Value& before, const Value& a
     const Value* is = after.find(entry.key);
     if (!was) continue;
     if (!is) return entry.key;
+
     if (!entry.value.is_map() || !was->is_map() || !is->is_map()) {
       if (!same_value(*was, *is)) return entry.key;
     } else if (const std::string inner = overridden(entry.value, *was, *is); !inner.empty()) {
@@ -40,6 +41,7 @@ bool is_given(const Value& written, std::string_view option) {
   const std::size_t dot = option.find('.');
   const Value* value = written.find(option.substr(0, dot));
   if (!value) return false;
+
   // A section may have a short form, such as a single word, which sets all of it.
   return dot == std::string_view::npos || !value->is_map() || is_given(*value, option.substr(dot + 1));
 }
@@ -84,6 +86,7 @@ void Derivation::at_least(std::string_view option, Duration& value, Duration wan
                           std::string_view reason) {
   at_least(option, value, std::max(wanted, needed));
   if (value >= std::min(needed, kLongestDuration)) return;
+
   warn("timer_too_short", option,
        fmt::format("is {}, but it needs at least {}, because {}", text(value), text(rounded_up(needed)), reason),
        {{"value_ns", value}, {"needed_ns", rounded_up(needed)}});
@@ -119,14 +122,17 @@ void Derivation::apply(std::string_view key, LayerCatalog::Chosen& layer) {
 template <class Catalog>
 void Derivation::apply_in(std::string_view key, typename Catalog::Chosen& chosen) {
   if (!chosen.derive) return;
+
   Derivation own = *this;
   own.path_ = fmt::format("{}.{}", path_, key);
   own.written_ = chosen.written.get();
   const Value options = chosen.derive(*deployment_, own);
   if (same_value(options, chosen.options)) return;
+
   if (const std::string name = overridden(*chosen.written, chosen.options, options); !name.empty())
     throw UserError(
         fmt::format("`{}.{}` is set, but the `derive` function of `{}` changed it", own.path_, name, chosen.name));
+
   // The component is built from the text, exactly as when the recorded scenario is run again.
   Diagnostics diagnostics;
   typename Catalog::Chosen derived = Catalog::configure(chosen.name, options, diagnostics);
@@ -136,6 +142,7 @@ void Derivation::apply_in(std::string_view key, typename Catalog::Chosen& chosen
     throw UserError(fmt::format("`{}` rejects the options derived for this platform: {}{}{}", own.path_, first.message,
                                 first.hint.empty() ? "" : "; ", first.hint));
   }
+
   chosen = std::move(derived);
 }
 

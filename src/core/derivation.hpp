@@ -39,9 +39,9 @@ class Derivation {
  public:
   /// `path` begins the names in warnings, for example "agents.replica". References are borrowed.
   Derivation(const Deployment& deployment, std::string path, Advisories& advisories);
-  /// The same, but it keeps only the texts of the warnings.
+  /// This overload keeps only the texts of the warnings.
   Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings);
-  /// The same, with the texts of the notes.
+  /// This overload keeps only the texts of the warnings and of the notes.
   Derivation(const Deployment& deployment, std::string path, std::vector<std::string>& warnings,
              std::vector<std::string>& notes);
 
@@ -51,7 +51,7 @@ class Derivation {
   /// If the user did not set the option, raises `value` to `wanted`, rounded up; a larger default stays. If the user
   /// set it to less than `needed`, keeps it and warns. `reason` completes "... it needs at least 2s, because ".
   void at_least(std::string_view option, Duration& value, Duration wanted, Duration needed, std::string_view reason);
-  /// The same without a warning.
+  /// Raises the value in the same way, but never warns.
   void at_least(std::string_view option, Duration& value, Duration wanted) const;
 
   /// Adds the warning "`PATH.OPTION` TEXT" to the run. Its first value is `option`, with that path.

@@ -53,8 +53,8 @@ class Disk {
   /// Whether the agent has a disk. Test it before building a record that is expensive.
   explicit operator bool() const { return state_ != nullptr; }
 
-  /// See DiskView. After a process kill the last records may not be durable yet, so call barrier() or sync() before
-  /// sending anything that depends on them.
+  /// DiskView describes these three functions. After a process kill the last records may not be durable yet, so call
+  /// barrier() or sync() before sending anything that depends on them.
   std::span<const RecordPtr> recovered() const { return state_ ? state_->recovered() : std::span<const RecordPtr>(); }
   std::uint64_t restarts() const { return state_ ? state_->restarts() : 0; }
   std::size_t records() const { return state_ ? state_->records() : 0; }

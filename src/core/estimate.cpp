@@ -34,14 +34,17 @@ Duration exchange_time(const PathEstimate& path, MessageEstimate sent, std::uint
       path.initial_window > 0 ? with_segment_headers(sent.bytes) : sent.bytes + path.header_bytes;
   const Duration sending = path.senders.handling + (sent.signatures > 0 ? path.senders.sign : Duration::zero());
   const Duration processing = path.receivers.handling + repeated(path.receivers.verify, sent.signatures);
+
   const Duration crossing = time_on_link(path.bandwidth, bytes);
   const Duration downlink = path.receivers.transmission(bytes);
   // A slow link behind the access links queues a sender's copies too; a slow receiver does not delay the sender.
   const Duration uplink = crossing > downlink ? crossing : path.senders.transmission(bytes);
   const Bandwidth download = path.receivers.download;
   const Duration receiving = download.bits_per_second == 0 ? downlink : time_on_link(download, bytes);
+
   const auto all_but_one = [](Duration each, std::uint64_t count) { return repeated(each, count > 0 ? count - 1 : 0); };
   const Duration queueing = all_but_one(uplink, out) + all_but_one(std::max(receiving, processing), in);
+
   const Duration unlimited = std::min(sending + path.worst + crossing + processing + queueing, kLongestDuration);
   return std::min(unlimited + window_delay(path, sent.bytes) + path.hold, kLongestDuration);
 }

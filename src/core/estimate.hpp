@@ -83,15 +83,15 @@ struct PathEstimate {
     double lowest = 1;   ///< equals `lasting`
   } bandwidth_share{};
 
-  /// One message from one sender to one receiver.
+  /// The time of one message from one sender to one receiver.
   Duration message(MessageEstimate sent = {}) const;
-  /// A message and its reply.
+  /// The time of a message and its reply.
   Duration round_trip(MessageEstimate request = {}, MessageEstimate reply = {}) const;
-  /// One sender sends `copies` copies, by default one per receiver, and the last is processed.
+  /// The time until the last of one sender's `copies` is processed. By default, there is one copy per receiver.
   Duration broadcast(MessageEstimate sent = {}, std::optional<std::uint64_t> copies = {}) const;
-  /// One receiver processes `messages` messages sent at the same time, by default one per sender.
+  /// The time until one receiver has processed `messages` that were sent at once. By default, each sender sends one.
   Duration fan_in(MessageEstimate sent = {}, std::optional<std::uint64_t> messages = {}) const;
-  /// Every sender broadcasts at the same time, and every receiver processes all the messages.
+  /// The time until every receiver has processed all messages, if every sender broadcasts at the same time.
   Duration all_to_all(MessageEstimate sent = {}) const;
   /// The time that TCP adds to a message if it loses one segment: a retransmission timeout. 0 without TCP.
   Duration repair() const;
@@ -111,7 +111,7 @@ class NetworkEstimate {
 
   virtual AgentsEstimate of(AgentRange agents) const;
   virtual PathEstimate between(AgentRange senders, AgentRange receivers) const;
-  /// One way between two agents, without relays; kLongestDuration if there is no route.
+  /// The one-way latency between two agents, without relays; kLongestDuration if there is no route.
   virtual Duration latency(AgentId from, AgentId to) const;
   /// The options, defaults included, of a protocol or layer in a group's stack; nullptr if it is not there. While
   /// options are being derived, these are the values before derivation. Afterwards they are the final values.
@@ -130,11 +130,11 @@ class NetworkEstimate {
   virtual const NetworkEstimate& direct() const { return *this; }
   /// The estimate without `hold` and `stall`, for the layers that hold messages and those outside them.
   virtual const NetworkEstimate& unheld() const { return *this; }
-  /// Nothing unless a layer of the group relays only large broadcasts.
+  /// Returns the estimate for large broadcasts if a layer of the group relays only those, and otherwise nothing.
   virtual std::optional<BulkEstimate> bulk(const Group& group) const;
 
-  /// This group, and at least those in whose stack an option is set to its name, in the order of the roster. It saves
-  /// each of many shards a search of all groups.
+  /// Returns this group, and at least the groups in whose stack an option is set to its name, in the order of the
+  /// roster. It saves each of many shards a search of all groups.
   virtual std::vector<const Group*> groups_naming(const Roster& roster, const Group& group) const;
 };
 

@@ -31,7 +31,7 @@ using MakeLeaderOrder = std::unique_ptr<const LeaderOrder> (*)(const Value& opti
 /// Registers a protocol's order. Call it during static initialisation.
 bool declare_leader_order(std::string_view protocol, MakeLeaderOrder make);
 
-/// Like MakeLeaderOrder, for a protocol whose leaders follow the stake. It is also called for groups without stake.
+/// Builds the order for a protocol whose leaders follow the stake. It is also called for groups without stake.
 using MakeWeightedLeaderOrder = std::unique_ptr<const LeaderOrder> (*)(const Value& options, const Group& group);
 bool declare_weighted_leader_order(std::string_view protocol, MakeWeightedLeaderOrder make);
 

@@ -71,6 +71,7 @@ std::string MainFigure::text(double value) const {
   constexpr double kLargestInteger = 1e18;
   if (share) return rounded_number(100 * value) + "%";
   if (std::abs(value) > kLargestInteger) return fmt::format("{:.4g}", value);
+
   const std::string unit = unit_of_path(path), sign = value < 0 ? "-" : "";
   const std::int64_t size = std::llround(std::abs(value));
   if (unit == "ns") return sign + rounded(Duration(size));
@@ -92,6 +93,7 @@ std::vector<MainFigure> figures_of_work(std::string_view kind) {
   const auto filled = [](std::string_view pattern, std::string_view text) {
     return std::string(pattern).replace(pattern.find("{}"), 2, text);
   };
+
   std::vector<MainFigure> figures;
   for (const WorkFigureRow& row : kWorkFigureRows) {
     const auto [name, label, path] = row.of_kind;
@@ -111,6 +113,7 @@ std::vector<MainFigure> figures_of_outcome(std::string_view outcome) {
   std::vector<MainFigure> figures;
   const auto* declared = outcome_figure_registry().find(OutcomeKind::kName, outcome);
   if (!declared) return figures;
+
   for (const OutcomeFigure& each : *declared) {
     const std::string name = fmt::format("{}.{}", outcome, each.key);
     figures.push_back({name, each.label.empty() ? result_key_in_words(each.key) : each.label, "outcome." + name,

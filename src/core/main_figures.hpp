@@ -46,13 +46,13 @@ struct MainFigure {
 
 /// The figures of the measured work after the warm-up, which are under `performance`. The first is the mean latency.
 std::vector<MainFigure> measured_work_figures();
-/// The same figures for one kind of work in the whole run. Their names and labels contain the kind.
+/// The figures of one kind of work in the whole run. Their names and labels contain the kind.
 std::vector<MainFigure> figures_of_work(std::string_view kind);
 /// The messages and the bytes that were sent.
 std::vector<MainFigure> traffic_figures();
-/// Empty if the outcome has declared none.
+/// Returns the figures that the outcome has declared, which may be none.
 std::vector<MainFigure> figures_of_outcome(std::string_view outcome);
-/// Those of the measured work, of every outcome that has been declared so far, and of the traffic.
+/// Returns the figures of the measured work, of every outcome that has been declared so far, and of the traffic.
 std::vector<MainFigure> all_main_figures();
 
 }  // namespace conclave

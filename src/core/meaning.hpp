@@ -1,5 +1,5 @@
-// What a message is for, in words that protocols share: an attack on votes, or a fault in the second view, is then one
-// thing for all of them. A kind declares it beside its fields; one that does not has no role:
+// The purpose of a message, in terms that all protocols share. A fault can then select votes, or the messages of the
+// second view, in any protocol. A kind of message declares its meaning beside its fields, and otherwise has no role:
 //
 //   Meaning meaning() const { return {MessageRole::vote, "prepare", view, sequence}; }
 #pragma once
@@ -20,8 +20,8 @@ enum class MessageRole : std::uint8_t {
   reply,            ///< the service's answer to a client
   proposal,         ///< a leader's value for a slot, a block, entries of a log
   vote,             ///< a vote in favour of a proposal or a leader, in any phase
-  view_change,      ///< a wish to leave a view, a round, a leader
-  new_view,         ///< a leader's word that a view has begun
+  view_change,      ///< a request to leave a view, a round or a leader
+  new_view,         ///< a leader's announcement that a view has begun
   acknowledgement,  ///< a confirmation that messages have arrived
   announcement,     ///< an announcement of what is to be auctioned
   bid,

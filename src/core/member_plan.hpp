@@ -1,5 +1,14 @@
 // The planned configurations of a group with `members` or `changes`. Each gives a weight to every rank of the group,
 // and the weight 0 to those that are not members. The protocol decides only in which slot each change takes effect.
+//
+// Ranks, keys, sets of voters and the engine's tables all assume a fixed group, so a group contains every replica that
+// ever takes part. Logs and snapshots carry only one integer, the stage. Checkers, clients and the search read the same
+// plan. Fault bounds must hold for every configuration at all times, because faults can delay a change without limit.
+//
+// A generic layer of epochs would still need edits to every protocol: signed votes name no epoch, each protocol
+// executes and replies by itself, and slots in events and on disk would restart. Layers also disable vote batching. The
+// cost of a plan is that it cannot express competing or aborted changes, and that clients know all configurations in
+// advance.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +33,7 @@ struct PlannedConfiguration {
   Stake stake;
 };
 
-/// Stages passed to it must not exceed last_stage().
+/// The configurations of one group. Stages passed to its functions must not exceed last_stage().
 class MemberPlan {
  public:
   /// Requires at least one configuration, and ascending times. A quorum has more than half of a configuration's weight

@@ -52,6 +52,7 @@ void request_move(const View& view, const MoveRequest& move, Outbox& out) {
   if (!(speed > 0 && speed <= most))
     throw UserError(fmt::format("the speed is {}: expected more than 0, and at most the group's {}", speed, most));
   checked_point(move.to);
+
   out.emit(WorkControl{.action = WorkControl::Action::move, .note = share(move)});
 }
 

@@ -23,7 +23,7 @@ struct Point2 {
   double distance(Point2 to) const { return std::sqrt(squared_distance(to)); }
 };
 
-/// An agent at the beginning of its step.
+/// The position and speed of an agent at the beginning of its step.
 class BodyView {
  public:
   Point2 position;
@@ -43,7 +43,7 @@ struct AgentMoved : RecordOf<AgentMoved> {
   }
 };
 
-// These two reach the engine in a WorkControl, so they are no events.
+// The two requests reach the engine in a WorkControl, so they are not events.
 
 struct MoveRequest : RecordOf<MoveRequest> {
   static constexpr std::string_view kName = "move_request";
@@ -61,10 +61,10 @@ struct MarkRequest : RecordOf<MarkRequest> {
   static void fields(auto&, auto&) {}
 };
 
-/// Rounded up, so that no agent exceeds its speed.
+/// Returns the time for this distance. It is rounded up, so that no agent exceeds its speed.
 Duration travel_time(Point2 from, Point2 to, double speed);
 
-// These throw UserError if the agent has no position, or if it cannot do what is asked.
+// The following functions throw UserError if the agent has no position, or if it cannot do what is asked.
 
 Point2 position_of(const View& view);
 /// Replaces the current leg, emits AgentMoved, and returns the true time until the arrival.

@@ -19,7 +19,7 @@ struct RecordedTokens;
 struct OfferSchedule {
   Time start{};
   Duration every{};
-  /// If `times` lists them, only the first of the requests after the end of the run is counted.
+  /// The number of requests. If `times` lists them, only the first of those after the end of the run is counted.
   std::uint64_t requests = 0;
   std::uint32_t payload = 0;               ///< the size in bytes of each request that `sizes` does not list
   std::span<const Time> times{};           ///< the times of all requests; empty if they follow from `start` and `every`
@@ -67,7 +67,7 @@ class OfferedLoad {
   /// The most requests that the group is offered in any window of this length. For random arrivals it is the mean plus
   /// three standard deviations.
   virtual std::uint64_t most_within(Duration window) const = 0;
-  /// The same for a single agent.
+  /// The most requests that a single agent is offered in any window of this length.
   virtual std::uint64_t most_for_one_agent(Duration window) const = 0;
   virtual std::uint64_t mean_payload_bytes() const = 0;
   virtual Time last_offer() const = 0;
@@ -77,21 +77,22 @@ class OfferedLoad {
   virtual std::span<const RecordedTokens> tokens(std::uint32_t rank) const;
 };
 
-/// For estimates that were written against earlier releases. NetworkEstimate has these functions itself.
+/// An interface for estimates that were written against earlier releases. NetworkEstimate has these functions itself.
 class OfferSchedules {
  public:
   virtual ~OfferSchedules() = default;
   virtual OfferSchedule offers(AgentId id) const = 0;
-  /// Of the agent's group; null if it has no requests.
+  /// Returns the load of the agent's group, or null if it has no requests.
   virtual const OfferedLoad* load(AgentId /*id*/) const { return nullptr; }
 };
 
-/// Has no requests if the agent has no workload, or if the estimate is not the engine's.
+/// Returns an agent's schedule. It has no requests if the agent has no workload, or if the estimate is not the
+/// engine's.
 inline OfferSchedule offer_schedule(const NetworkEstimate& estimate, AgentId id) {
   return estimate.offers(id);
 }
 
-/// Of a whole group. Null if it has no requests, or if the estimate is not the engine's.
+/// Returns the load of a whole group, or null if it has no requests or the estimate is not the engine's.
 inline const OfferedLoad* offered_load(const NetworkEstimate& estimate, AgentRange group) {
   return group.count > 0 ? estimate.load(group.first) : nullptr;
 }

@@ -15,7 +15,7 @@ namespace conclave {
 
 inline constexpr std::uint64_t kOptionalPartMarker = 0xf3a9'c71d'85e4'6bb2;
 
-/// Also sees the parts that are absent, which are created for it.
+/// A visitor that also sees the absent parts, which are created for it.
 class EveryPartVisitor : public codec::FieldVisitor {
  public:
   /// Announces that the next field is such a part.
@@ -43,6 +43,7 @@ void optional_part(Visitor& field, std::string_view name, Part& part) {
     lister->before_part();
     if (!part) part.emplace();
   }
+
   if (part) field(name, *part);
 }
 

@@ -28,6 +28,7 @@ std::uint32_t search_distances(const Overlay& overlay, std::vector<std::uint32_t
   std::vector<std::uint64_t> spreading;  // parallel to `frontier`
   for (std::size_t i = 0; i < frontier.size(); i++)
     spreading.push_back(sources[frontier[i]].seen = std::uint64_t{1} << i);
+
   std::vector<std::uint32_t> next;
   for (std::uint32_t distance = 1;; distance++) {
     next.clear();
@@ -40,6 +41,7 @@ std::uint32_t search_distances(const Overlay& overlay, std::vector<std::uint32_t
       }
     }
     if (next.empty()) return frontier.front();
+
     statistics.diameter = std::max(statistics.diameter, distance);
     spreading.clear();
     for (const std::uint32_t rank : next) {
@@ -71,6 +73,7 @@ void measure_sampled_distances(const Overlay& overlay, OverlayStatistics& statis
   sources.reserve(kSourcesPerSearch);
   for (std::uint32_t part = 0; part < kSourcesPerSearch; part++)
     sources.push_back(static_cast<std::uint32_t>(bound(part) + random.below(bound(part + 1) - bound(part))));
+
   const std::uint32_t farthest = search_distances(overlay, std::move(sources), statistics);
   OverlayStatistics second;
   search_distances(overlay, {farthest}, second);
@@ -82,6 +85,7 @@ OverlayStatistics measure_overlay(const Overlay& overlay) {
   OverlayStatistics statistics{.members = overlay.size(), .edges = overlay.edges()};
   const std::vector<std::uint32_t> components = overlay.components();
   std::vector<std::uint32_t> sizes(overlay.size());
+
   for (std::uint32_t rank = 0; rank < overlay.size(); rank++) {
     const auto degree = static_cast<std::uint32_t>(overlay.neighbours(overlay.member(rank)).size());
     statistics.degree_min = rank == 0 ? degree : std::min(statistics.degree_min, degree);
@@ -89,6 +93,7 @@ OverlayStatistics measure_overlay(const Overlay& overlay) {
     if (components[rank] == rank) statistics.components++;
     statistics.largest_component = std::max(statistics.largest_component, ++sizes[components[rank]]);
   }
+
   if (overlay.size() <= kExactDistancesMax) {
     measure_all_distances(overlay, statistics);
   } else {
@@ -103,6 +108,7 @@ Overlay::Overlay(std::string name, std::vector<AgentRange> groups, std::span<con
     : name_(std::move(name)), groups_(std::move(groups)) {
   std::uint32_t members = 0;
   for (const AgentRange& group : groups_) members += group.count;
+
   offsets_.assign(std::size_t{members} + 1, 0);
   for (const OverlayEdge& edge : edges) {
     offsets_[edge.from + 1]++;
@@ -117,6 +123,7 @@ Overlay::Overlay(std::string name, std::vector<AgentRange> groups, std::span<con
     ends[filled[edges[i].from]++] = std::uint64_t{edges[i].to} << 32 | i << 1 | 1;
     ends[filled[edges[i].to]++] = std::uint64_t{edges[i].from} << 32 | i << 1;
   }
+
   neighbours_.reserve(ends.size());
   dialled_.reserve(ends.size());
   for (std::uint32_t own = 0; own < members; own++) {

@@ -53,7 +53,7 @@ class Overlay {
 
   /// `groups` must ascend. Of several edges between the same members, the first counts. Loops are not allowed.
   Overlay(std::string name, std::vector<AgentRange> groups, std::span<const OverlayEdge> edges);
-  /// A graph that depends on the run's seed.
+  /// Builds a graph that depends on the run's seed.
   Overlay(std::string name, std::vector<AgentRange> groups, Generator generate, std::uint64_t seed);
 
   /// The name of the group that declares the overlay.
@@ -68,13 +68,14 @@ class Overlay {
   /// Requires rank < size().
   AgentId member(std::uint32_t rank) const;
 
-  /// In ascending order; empty for an agent that is not a member. The span lives as long as the overlay.
+  /// Returns the neighbours in ascending order, or none if the agent is not a member. The span lives as long as the
+  /// overlay.
   std::span<const AgentId> neighbours(AgentId id) const;
   bool connected(AgentId a, AgentId b) const;
   /// True if `from` opened the connection to `to`. It holds for exactly one direction of each edge.
   bool dialled(AgentId from, AgentId to) const;
 
-  /// Of this graph. Computed on first use.
+  /// Returns the statistics of this graph, which are computed on first use.
   const OverlayStatistics& statistics() const;
   /// The statistics of a graph of this kind and size, independent of the run's seed. Derive timers from these.
   const OverlayStatistics& estimate() const;

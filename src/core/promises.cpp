@@ -38,8 +38,11 @@ bool declare_promises(std::string_view component, const Promises& promises) {
 
 const Promises& promises_of(std::string_view component) {
   static constexpr Promises kNoPromises;
+
   const std::string_view kind = find_component(ProtocolKind::kName, component) ? ProtocolKind::kName : LayerKind::kName;
   const Promises* found = declared_promises().find(kind, component);
+
+  // A variant that declares no promises has those of its original.
   if (!found && original_of(component) != component)
     found = declared_promises().find(kind, built_in_component_name(kind, original_of(component)));
   return found ? *found : kNoPromises;

@@ -16,7 +16,7 @@ namespace conclave {
 
 struct Deployment;
 
-/// Its texts must live as long as the process.
+/// The promises of one component. Their texts must live as long as the process.
 struct Promises {
   /// Computes a time from the component's resolved options and the size of its group.
   using TimeOf = Duration (*)(const Value& options, std::uint32_t agents);
@@ -46,12 +46,12 @@ struct PromisedCheck {
 
 /// Replaces an earlier declaration. Call it before main(), or while no scenario is being loaded or run. Returns true.
 bool declare_promises(std::string_view component, const Promises& promises);
-/// Empty promises if the protocol or layer has declared none.
+/// Returns the promises of a protocol or layer, which are empty if it has declared none.
 const Promises& promises_of(std::string_view component);
 
 std::vector<PromisedCheck> promised_checks(const Promises& promises);
 std::vector<std::string_view> promised_timers(const Promises& promises);
-/// The checks for people. Throws UserError if a condition is malformed.
+/// Describes the checks in words. Throws UserError if a condition is malformed.
 std::string promises_text(const Promises& promises);
 
 }  // namespace conclave

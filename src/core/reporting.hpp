@@ -38,7 +38,7 @@ class WorkLog {
   virtual void begin(std::string_view kind, const Key& key) = 0;
   /// Has no effect unless the work is open. `done` is false for work that failed.
   virtual void end(std::string_view kind, const Key& key, bool done = true) = 0;
-  /// For work that is only reported when it completes.
+  /// Logs work that is only reported when it completes.
   virtual void completed(std::string_view kind, Duration elapsed) = 0;
 
  protected:
@@ -71,7 +71,8 @@ class WarningSource : public Observer {
     return texts_of(advisories(facts).warnings);
   }
   virtual std::vector<std::string> notes(const RunFacts& facts) const { return texts_of(advisories(facts).notes); }
-  /// Valid after the checkers have concluded. It also lists the code that was not reached.
+  /// Returns how often each part of the code was reached, including the counts of 0. It is valid after the checkers
+  /// have concluded.
   virtual std::vector<ReachedCode> reached() const { return {}; }
 };
 struct WarningSourceInfo {

@@ -70,6 +70,7 @@ SettingTest parse_setting_test(std::string_view test) {
     if (words.size() == 3 && words[1] == "exceeds" && leading_number(last)) return {key, Form::exceeds, last};
     if (words.size() == 3 && key == "stack" && words[1] == "reads") return {key, Form::reads, last};
   }
+
   throw UserError(
       fmt::format("found the condition `{}`, expected `KEY is VALUE`, `KEY is not VALUE`, `KEY is given`, "
                   "`KEY is not given`, `KEY exceeds NUMBER` or `stack reads SETTING`",
@@ -103,6 +104,7 @@ std::string setting_test_text(const SettingTest& test) {
   std::string listed = fmt::format("`{}`", choices.back());
   choices.pop_back();
   if (!choices.empty()) listed = fmt::format("`{}` or {}", join_text(choices, "`, `"), listed);
+
   switch (test.form) {
     case Form::is: return fmt::format("`{}` is {}", test.key, listed);
     case Form::is_not: return fmt::format("`{}` is not {}", test.key, listed);
@@ -114,7 +116,7 @@ std::string setting_test_text(const SettingTest& test) {
   return fmt::format("a protocol or layer {}", shared_setting_text(test.operand));
 }
 
-/// An entry of Traits::reads as its setting and its condition.
+/// Splits an entry of Traits::reads into its setting and its condition.
 std::pair<std::string_view, std::string_view> read_setting_of(std::string_view entry) {
   constexpr std::string_view kIf = " if ";
   entry.remove_prefix(std::min(entry.find_first_not_of(' '), entry.size()));
@@ -135,6 +137,7 @@ bool SettingScope::passes(std::string_view text) const {
   using Form = SettingTest::Form;
   const SettingTest test = parse_setting_test(text);
   if (test.form == Form::reads) return stack_reads(test.operand);
+
   const std::vector<const Value*> found = values(test.key);
   const auto matches = [&test](const Value* value) { return is_any_of(*value, test.operand); };
   switch (test.form) {
@@ -160,6 +163,8 @@ std::vector<const Value*> SettingScope::values(std::string_view key) const {
     collect_values(scope->resolved_, key, found);
     return found;
   }
+
+  // No enclosing scope has the key, so it can only be `COMPONENT.option` in one of the groups.
   if (key.find('.') == key.npos) return found;
   for (const Value* group : groups()) {
     collect_values(*group, key, found);
@@ -184,6 +189,7 @@ bool SettingScope::stack_reads(std::string_view setting) const {
   const SettingScope* scope = this;
   for (; scope->outer_; scope = scope->outer_)
     if (!scope->outer_->outer_ && scope->owns("stack")) return scope->own_stack_reads(setting);
+
   return std::ranges::any_of(
       groups(), [&](const Value* group) { return SettingScope(*group, nullptr, scope).own_stack_reads(setting); });
 }
@@ -194,6 +200,7 @@ bool SettingScope::own_stack_reads(std::string_view setting) const {
     const ComponentInfo* info =
         find_component(element == stack.back() ? ProtocolKind::kName : LayerKind::kName, element->text);
     if (!info || info->traits.reads.empty() || (setting == "host" && info->uses_host)) return true;
+
     const Value none;
     const Value* options = resolved_.find(element->text);
     const SettingScope own(options ? *options : none, info->params, this);

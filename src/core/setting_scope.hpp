@@ -29,9 +29,9 @@ class SettingScope {
                         const Value* written = nullptr)
       : resolved_(resolved), table_(table), outer_(outer), written_(written) {}
 
-  /// True for an empty condition. Throws UserError if it is malformed.
+  /// Tests a condition; an empty one holds. Throws UserError if it is malformed.
   bool holds(std::string_view condition) const;
-  /// The values of a key; those of a list one by one.
+  /// Returns the values of a key. The items of a list are separate values.
   std::vector<const Value*> values(std::string_view key) const;
   /// Whether the user wrote this option of the component, even with its default value.
   bool is_written(std::string_view option) const;
@@ -51,11 +51,11 @@ class SettingScope {
   const Value* written_;
 };
 
-/// The condition for people: "`commits` is `macs`". Throws UserError if it is malformed.
+/// Returns the condition in words, such as "`commits` is `macs`". Throws UserError if it is malformed.
 std::string condition_text(std::string_view condition);
-/// The same for an option; empty if it always applies.
+/// Returns an option's condition in words, or an empty text if the option always applies.
 std::string condition_text(const ParamTable::Param& option);
-/// The value of Traits::reads for people. Throws UserError if it is malformed.
+/// Returns the value of Traits::reads in words. Throws UserError if it is malformed.
 std::string reads_text(std::string_view reads);
 
 }  // namespace conclave

@@ -40,7 +40,10 @@ std::uint32_t Stake::owner_of(std::uint64_t unit) const {
 
 std::uint32_t Stake::leader(std::uint64_t turn) const {
   if (!sums_) return static_cast<std::uint32_t>(turn % members_);
-  // The multiples of the golden ratio, modulo 1, cover the unit interval evenly.
+
+  // The multiples of the golden ratio, modulo 1, cover the unit interval evenly. They give the leader of any turn at
+  // once, even of one that a Byzantine replica invents. Random leaders would give a faulty member runs of turns of any
+  // length, during which timeouts double.
   constexpr std::uint64_t kGoldenFraction = 0x9e3779b97f4a7c15;
   const std::uint64_t position = turn * kGoldenFraction;
   return owner_of(static_cast<std::uint64_t>((static_cast<__uint128_t>(position) * total_) >> 64));

@@ -1,4 +1,8 @@
-// The voting weights of a group's members. A group without `stake` gives each member the weight 1.
+// The voting weights of a group's members. A group without `stake` gives each member the weight 1, so protocols and
+// checkers need only one code path.
+//
+// Weights are integers, because thresholds must be exact. They are not scaled to a fixed total, such as Sui's 10,000,
+// because that would move the thresholds of groups of thousands. Summing the weights of a certificate takes O(n).
 #pragma once
 
 #include <cstdint>
@@ -17,7 +21,7 @@ inline constexpr std::uint64_t kTotalStakeMax = std::uint64_t{1} << 60;
 
 class ProposerPriorities;
 
-/// Members are given by their rank in the group. Copies share the weights.
+/// The weights of one group, whose members are given by their ranks. Copies share the weights.
 class Stake {
  public:
   /// Each of `members` has the weight 1.
@@ -38,7 +42,7 @@ class Stake {
   std::uint64_t quorum() const { return 2 * total_ / 3 + 1; }
   /// The least weight above one third of the total. Such a set contains an honest member.
   std::uint64_t witness() const { return total_ / 3 + 1; }
-  /// The same for a protocol with an option `f`, which applies only without weights.
+  /// The least weight with an honest member, for a protocol with an option `f`, which applies only without weights.
   std::uint64_t witness(std::uint32_t f) const { return sums_ ? witness() : honest_witness(f); }
   /// The largest weight below one third of the total.
   std::uint64_t most_faulty() const { return (total_ - 1) / 3; }
@@ -59,13 +63,13 @@ class Stake {
   std::uint64_t total_ = 0;
 };
 
-/// "34 of 100 (34.0%)"
+/// Returns a text such as "34 of 100 (34.0%)".
 std::string stake_text(std::uint64_t weight, std::uint64_t total);
 
 /// A set of voters and their weight.
 class WeightedVotes {
  public:
-  /// False if the voter is already in the set.
+  /// Adds a voter. Returns false if it is already in the set.
   bool add(std::uint32_t rank, const Stake& stake) {
     if (!voters_.add(rank, stake.members())) return false;
     weight_ += stake.weight(rank);

@@ -9,13 +9,13 @@ namespace conclave {
 /// The items of a line are joined by " · ". Empty items are left out.
 class SummaryFigures {
  public:
-  /// For the full summary. The short one gets `key_item` in its place.
+  /// Adds an item to the full summary. The short one gets `key_item` in its place.
   void add(std::string_view item, std::string_view key_item = {}) {
     append(all_, item);
     append(key_, key_item);
   }
-  /// For both summaries: a figure that the family exists for, or one that needs attention. The short summary has the
-  /// counts, rate and latency of each kind of work anyway.
+  /// Adds an item to both summaries: a figure that the family exists for, or one that needs attention. The short
+  /// summary has the counts, rate and latency of each kind of work anyway.
   void add_key(std::string_view item) { add(item, item); }
   /// Ends a line of the full summary. The key figures share one line, which the console wraps.
   void new_line() {

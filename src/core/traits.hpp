@@ -38,7 +38,7 @@ enum class VotePattern : std::uint8_t {
   to_leader,       ///< the leader collects the votes, and it alone replies to the client
 };
 
-/// Of a consensus protocol. Clients derive their defaults and timers from these.
+/// The traits of a consensus protocol. Clients derive their defaults and timers from them.
 struct ReplicaTraits {
   QuorumRule quorum = QuorumRule::undeclared;
   std::string_view leader_timeout{};         ///< the option after which a silent leader is replaced
@@ -57,7 +57,8 @@ struct ReplicaTraits {
   bool every_replica_proposes = false;
   /// The option that says when the log is synced. With `periodic` or `never`, a power failure can lose decisions.
   std::string_view sync_option{};
-  /// It follows the group's `members` and `changes` (core/member_plan.hpp). Other protocols reject these keys.
+  /// The protocol follows the group's `members` and `changes` (core/member_plan.hpp). Other protocols reject these
+  /// keys.
   bool changes_members = false;
   /// A stage decided in slot s applies from slot s + change_delay. With 0, it applies once it is in a replica's log.
   std::uint8_t change_delay = 0;
@@ -121,7 +122,7 @@ enum class BenignFault : std::uint8_t {
   segments,   ///< the fault divides what the agent writes to streams, as any network may
 };
 
-/// Of a behaviour or a link rule.
+/// The traits of a behaviour or a link rule.
 struct FaultTraits {
   bool loses_messages = false;  ///< the fault drops messages; a link rule must also say so by LinkRule::loses()
   BenignFault kind = BenignFault::undeclared;

@@ -1,5 +1,5 @@
-// What the user can mend: a file that cannot be read, an option that makes no sense. The command line catches it in one
-// place, prints it and exits with 2; whatever else is thrown is a fault of the program.
+// An error that the user can fix, such as an unreadable file or an invalid option. The command line catches it in one
+// place, prints it and exits with 2. Any other exception is a bug in the program.
 #pragma once
 
 #include <stdexcept>

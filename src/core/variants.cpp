@@ -9,7 +9,7 @@ namespace conclave {
 
 namespace {
 
-/// Each original that has a copy is listed too.
+/// Maps the name of each copy to that of its original. An original that has a copy is mapped to itself.
 std::map<std::string_view, std::string_view>& originals_by_version() {
   static std::map<std::string_view, std::string_view> all;
   return all;

@@ -9,10 +9,10 @@
 
 namespace conclave {
 
-/// Call it before the copy is registered. The texts must live as long as the process.
+/// Declares a copy. Call it before the copy is registered. The texts must live as long as the process.
 void declare_variant(std::string_view name, std::string_view original);
 
-/// The name itself if it is not that of a copy.
+/// Returns the name of a copy's original, and any other name as it is.
 std::string_view original_of(std::string_view name);
 
 inline bool is_version_of(std::string_view name, std::string_view component) {

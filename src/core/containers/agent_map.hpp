@@ -56,10 +56,11 @@ class AgentMap {
   }
 
  private:
-  /// The size if there is no such key.
+  /// Returns the index of the key, or the size if there is no such key.
   std::ptrdiff_t position(AgentId id) const {
     const std::ptrdiff_t count = std::ssize(keys_);
     if (count <= 1) return count == 1 && entries_[0].first != id ? 1 : 0;
+
     const AgentId* key = keys_.data();  // a binary search without unpredictable branches
     for (std::ptrdiff_t left = count; left > 1; left -= left / 2) key += key[left / 2] <= id ? left / 2 : 0;
     return *key == id ? key - keys_.data() : count;

@@ -20,7 +20,7 @@ class FlatMap {
 
   std::size_t size() const { return size_; }
 
-  /// Null if there is no such key.
+  /// Returns the value with this key, or null.
   const Mapped* find(const Key& key) const {
     const Slot& slot = slots_[position(key)];
     return slot.used ? &slot.value : nullptr;
@@ -30,6 +30,7 @@ class FlatMap {
   /// Keeps an existing value. Returns the value with this key, and whether it is new.
   std::pair<Mapped*, bool> insert(const Key& key, Mapped value = {}) {
     if (4 * (size_ + 1) > 3 * slots_.size()) grow();
+
     Slot& slot = slots_[position(key)];
     if (slot.used) return {&slot.value, false};
     slot = {key, std::move(value), true};
@@ -42,16 +43,18 @@ class FlatMap {
   bool erase(const Key& key) {
     std::size_t gap = position(key);
     if (!slots_[gap].used) return false;
+
     // An entry moves into the gap if a search for it would pass there.
     for (std::size_t at = (gap + 1) & mask(); slots_[at].used; at = (at + 1) & mask())
       if (((at - home(slots_[at].key)) & mask()) >= ((at - gap) & mask()))
         slots_[std::exchange(gap, at)] = std::move(slots_[at]);
+
     slots_[gap] = {};
     size_--;
     return true;
   }
 
-  /// In ascending order.
+  /// Returns the keys in ascending order.
   std::vector<Key> keys() const {
     std::vector<Key> all;
     for (const Slot& slot : slots_)
@@ -78,7 +81,7 @@ class FlatMap {
     for (std::size_t i = 0; i < kWords; i++) difference |= one[i] ^ other[i];
     return difference == 0;
   }
-  /// Of the key, or of the vacant slot where it belongs.
+  /// Returns the index of the key's slot, or of the vacant slot where the key belongs.
   std::size_t position(const Key& key) const {
     std::size_t at = home(key);
     while (slots_[at].used && !same(slots_[at].key, key)) at = (at + 1) & mask();
@@ -90,7 +93,7 @@ class FlatMap {
       if (slot.used) slots_[position(slot.key)] = std::move(slot);
   }
 
-  std::vector<Slot> slots_ = std::vector<Slot>(4);  ///< a power of two, of which at least one is vacant
+  std::vector<Slot> slots_ = std::vector<Slot>(4);  ///< their number is a power of two, and at least one is vacant
   std::size_t size_ = 0;
 };
 

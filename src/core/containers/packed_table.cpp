@@ -95,10 +95,11 @@ struct ColumnLine {
       lowest = std::min(lowest, offset);
       highest = std::max(highest, offset);
     }
+
     const std::uint64_t range = static_cast<std::uint64_t>(highest) - static_cast<std::uint64_t>(lowest);
     return {static_cast<unsigned>(std::bit_width(range)), values[0] + static_cast<std::uint64_t>(lowest), slope};
   }
-  /// A level line, or one that rises from the first value to the last. Requires a value.
+  /// Returns the better of a level line and one that rises from the first value to the last. Requires a value.
   static ColumnLine fit(std::span<const std::uint64_t> values) {
     if (values.back() <= values.front()) return below(values, 0);
     const ColumnLine rising = below(values, (values.back() - values.front()) / (values.size() - 1));
@@ -113,6 +114,7 @@ struct ColumnLine {
 const PackedRows::Page* PackedRows::page_at(std::uint64_t number) const {
   if (number == recent_.number) return recent_.page;
   if (pages_.empty()) return nullptr;
+
   const auto& [last_number, last] = *std::prev(pages_.end());
   if (number >= last_number) return number == last_number ? &last : nullptr;
   const auto found = pages_.find(number);
@@ -137,9 +139,12 @@ std::pair<std::byte*, bool> PackedRows::insert(std::uint64_t key) {
     plain_.push_back(number);
   }
   if (page->packed) unpack(number, *page);
+
   const bool fresh = (page->present >> at & 1) == 0;
   page->present |= std::uint64_t{1} << at;
   size_ += fresh;
+
+  // A small table grows its page by doubling, so that a table of a few rows stays small.
   if (page->bytes.size() <= at * row_bytes())
     page->bytes.resize((size_ > kPageRows ? kPageRows : std::bit_ceil(at + 1)) * row_bytes());
   return {use(number, *page) + at * row_bytes(), fresh};
@@ -160,6 +165,7 @@ bool PackedRows::read(std::uint64_t key, std::byte* out) const {
     std::memcpy(out, page->bytes.data() + at * row_bytes(), row_bytes());
     return true;
   }
+
   const auto rank = static_cast<std::size_t>(std::popcount(page->present & ((std::uint64_t{1} << at) - 1)));
   const auto rows = static_cast<std::size_t>(std::popcount(page->present));
   BitReader bits(page->bytes.data());
@@ -179,6 +185,7 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
   const std::size_t stride = row_bytes();
   for (std::size_t offset = 0; offset < stride; offset += 8) {
     const ColumnLine line = ColumnLine::read(bits);
+
     std::uint64_t on_line = line.base;
     if (line.width == 0 && page.present == ~std::uint64_t{0}) {  // most columns of most pages
 #pragma GCC unroll 8
@@ -186,6 +193,7 @@ void PackedRows::read_page(const Page& page, std::byte* out) const {
         std::memcpy(out + row * stride + offset, &on_line, sizeof on_line);
       continue;
     }
+
     for (std::uint64_t left = page.present; left != 0; left &= left - 1, on_line += line.slope) {
       const std::uint64_t value = line.width == 0 ? on_line : on_line + bits.take(line.width);
       std::memcpy(out + static_cast<std::size_t>(std::countr_zero(left)) * stride + offset, &value, sizeof value);
@@ -207,6 +215,7 @@ void PackedRows::pack(Page& page) const {
     else
       for (std::uint64_t left = page.present; left != 0; left &= left - 1)
         values[rows++] = load_word(column + static_cast<std::size_t>(std::countr_zero(left)) * stride);
+
     const ColumnLine line = ColumnLine::fit({values.data(), rows});
     bits.put(line.width, kWidthBits);
     bits.put_sized(line.base);
@@ -214,6 +223,7 @@ void PackedRows::pack(Page& page) const {
     for (std::size_t i = 0; i < rows && line.width > 0; i++)
       bits.put(values[i] - line.base - line.slope * i, line.width);
   }
+
   page.bytes = bits.finish();
   page.packed = true;
 }
@@ -234,6 +244,7 @@ void PackedRows::sweep() {
     if (!std::exchange(page.used, false)) pack(page);
     return page.packed;
   });
+
   sweep_every_ = unpacked_ > created_ ? std::min(2 * sweep_every_, kSweepEveryMax) : std::max(sweep_every_ - 1, 1U);
   created_ = unpacked_ = 0;
 }

@@ -48,7 +48,7 @@ class PackedRows {
   /// Copies each row of the page to its position in `out`, which has room for kPageRows.
   void read_page(const Page& page, std::byte* out) const;
   void pack_all();
-  /// Of all pages, without the allocator's overhead.
+  /// Returns the size of all pages, without the allocator's overhead.
   std::size_t stored_bytes() const;
 
  private:
@@ -99,13 +99,13 @@ class PackedTable {
   }
   /// Requires that the keys so far are 0 to size() - 1.
   void push_back(const Row& row) { insert(size(), row); }
-  /// For changes: it unpacks the row's page. Null if there is no such row.
+  /// Returns a row that may be changed, and unpacks its page for that. Returns null if there is no such row.
   [[gnu::always_inline]] Row* find(std::uint64_t key) {
     if (std::byte* const known = rows_.find_recent(key, kRowBytes)) return typed(known);
     std::byte* const bytes = rows_.find(key);
     return bytes ? typed(bytes) : nullptr;
   }
-  /// Leaves the page packed.
+  /// Returns a copy of the row, and leaves its page packed.
   std::optional<Row> get(std::uint64_t key) const {
     if (std::byte* const known = rows_.find_recent(key, kRowBytes)) return *typed(known);
     alignas(8) std::array<std::byte, kRowBytes> bytes;

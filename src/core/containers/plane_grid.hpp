@@ -13,7 +13,8 @@ namespace conclave {
 
 class PlaneGrid {
  public:
-  /// For numbers below `size`. Queries are fastest for a radius of about `cell_side`, which must be at least 1e-6.
+  /// Makes a grid for numbers below `size`. Queries are fastest for a radius of about `cell_side`, which must be at
+  /// least 1e-6.
   PlaneGrid(std::size_t size, double cell_side) : side_(cell_side), cells_(size), buckets_(std::bit_ceil(2 * size)) {}
 
   /// Adds the number, or moves it.
@@ -32,6 +33,7 @@ class PlaneGrid {
         if (cells_[number] != Cell()) visit(number);
       return;
     }
+
     const Cell first{line_of(centre.x - radius), line_of(centre.y - radius)};
     const Cell last{line_of(centre.x + radius), line_of(centre.y + radius)};
     for (Cell cell = first; cell.x <= last.x; cell.x++)
@@ -41,7 +43,7 @@ class PlaneGrid {
   }
 
  private:
-  /// By default, that of a number without a place.
+  /// The default cell belongs to the numbers that have no place.
   struct Cell {
     std::int64_t x = INT64_MIN, y = 0;
     bool operator==(const Cell&) const = default;

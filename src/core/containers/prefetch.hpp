@@ -21,7 +21,7 @@ inline constexpr std::size_t kCacheLineBytes = 64;
   asm volatile("");  // GCC 12 drops the call of a function that only prefetches.
 }
 
-/// The same for a shared record of the usual size. Its reference count lies before it.
+/// Starts loading a shared record of the usual size. Its reference count lies before it.
 [[gnu::always_inline]] inline void prefetch_record(const Record* record) {
   constexpr std::size_t kCountBytes = 16, kUsualBytes = 96;
   if (record) prefetch_bytes(reinterpret_cast<const char*>(record) - kCountBytes, kCountBytes + kUsualBytes);

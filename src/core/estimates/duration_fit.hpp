@@ -23,14 +23,14 @@ class DurationFit {
     Duration duration;
   };
 
-  /// Nothing if the points do not determine the slope, or if their times per token fit as well as a line does.
+  /// Fits a line. Returns nothing if the points do not determine the slope, or if their times per token fit as well.
   static std::optional<DurationFit> of(std::vector<Point> points);
 
-  /// Both are of the time after `fixed`.
+  /// The intercept and the slope describe the time after `fixed`.
   double intercept_ns() const { return intercept_ns_; }
   double slope_ns() const { return slope_ns_; }
-  /// The duration of a call with the luck of `sampled`. If the noise has both parts, its shape depends on the length,
-  /// so the random word replaces `sampled` with a point of a similar length.
+  /// Returns the duration of a call that has the standardised residual of `sampled`. If the noise has both parts, its
+  /// shape depends on the length, so the random word replaces `sampled` with a point of a similar length.
   Duration duration(Point sampled, std::uint64_t output_tokens, std::uint64_t word) const;
 
  private:
