@@ -180,7 +180,11 @@ bool PackedRows::read(std::uint64_t key, std::byte* out) const {
 }
 
 void PackedRows::read_page(const Page& page, std::byte* out) const {
-  if (!page.packed) return void(std::memcpy(out, page.bytes.data(), page.bytes.size()));
+  if (!page.packed) {
+    std::memcpy(out, page.bytes.data(), page.bytes.size());
+    return;
+  }
+
   BitReader bits(page.bytes.data());
   const std::size_t stride = row_bytes();
   for (std::size_t offset = 0; offset < stride; offset += 8) {

@@ -56,7 +56,10 @@ class PackedRows {
   struct RecentPage {
     RecentPage() = default;
     RecentPage(const RecentPage&) noexcept {}
-    RecentPage& operator=(const RecentPage&) noexcept { return number = UINT64_MAX, *this; }
+    RecentPage& operator=(const RecentPage&) noexcept {
+      number = UINT64_MAX;
+      return *this;
+    }
 
     std::uint64_t number = UINT64_MAX;
     Page* page = nullptr;
@@ -118,7 +121,11 @@ class PackedTable {
   std::uint64_t partition_point(std::uint64_t first, std::uint64_t last, const Test& passes) const {
     while (first < last) {
       const std::uint64_t middle = first + (last - first) / 2;
-      passes(*get(middle)) ? first = middle + 1 : last = middle;
+      if (passes(*get(middle))) {
+        first = middle + 1;
+      } else {
+        last = middle;
+      }
     }
     return first;
   }
