@@ -30,12 +30,12 @@ class AssumedValues {
   void report(Diagnostics& diagnostics) const;
 
  private:
-  /// For the seed and the numbers of hosts, which a run's summary gives anyway.
+  /// Adds the seed or a number of hosts, which a run's summary gives anyway.
   void add_count(std::string option, std::string words);
 
   std::vector<std::string> options_;
   std::vector<std::string> words_;
-  std::vector<std::string> shown_;  ///< in the summary
+  std::vector<std::string> shown_;  ///< the words that the summary shows
 };
 
 }  // namespace conclave

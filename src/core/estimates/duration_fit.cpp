@@ -10,7 +10,7 @@ namespace {
 
 using FitPoints = std::vector<DurationFit::Point>;
 
-/// So far above all token counts that the spread is constant.
+/// This pivot is so far above all token counts that the spread is constant.
 constexpr double kPivotOfCalls = 1e18;
 
 double spread_at(double tokens, double pivot) {
@@ -21,11 +21,11 @@ double varying_ns(const DurationFit::Point& point) {
   return static_cast<double>((point.duration - point.fixed).count());
 }
 
-/// By least squares, weighted for the pivot.
+/// A line that is fitted by least squares, with the weights that follow from the pivot.
 struct FittedLine {
   double intercept = 0;
   double slope = 0;
-  double intercept_error = 0;  ///< standard errors
+  double intercept_error = 0;  ///< the standard error of the intercept, like that of the slope below
   double slope_error = 0;
 
   /// Requires three points, and two lengths.
@@ -40,6 +40,7 @@ struct FittedLine {
     }
     mean_tokens /= weights;
     mean_time /= weights;
+
     double squares = 0, products = 0, residuals = 0;
     for (const DurationFit::Point& point : points) {
       const double apart = point.output_tokens - mean_tokens;
@@ -48,6 +49,7 @@ struct FittedLine {
     }
     slope = std::max(0.0, products / squares);
     intercept = mean_time - slope * mean_tokens;
+
     for (const DurationFit::Point& point : points)
       residuals += weight_of(point.output_tokens) * residual(point) * residual(point);
     const double variance = residuals / static_cast<double>(points.size() - 2);
@@ -79,6 +81,7 @@ double best_pivot(const FitPoints& points) {
   FitPoints some;
   const std::size_t count = std::min(points.size(), kComparedMax);
   for (std::size_t i = 0; i < count; i++) some.push_back(points[i * (points.size() - 1) / (count - 1)]);
+
   const double of_tokens = misfit_of(some, 0), of_calls = misfit_of(some, kPivotOfCalls);
   double best = of_tokens <= of_calls ? 0 : kPivotOfCalls;
   double least = std::min(of_tokens, of_calls) - kSignificantGain;
@@ -96,9 +99,11 @@ double best_pivot(const FitPoints& points) {
 std::optional<DurationFit> DurationFit::of(std::vector<Point> points) {
   std::ranges::stable_sort(points, {}, &Point::output_tokens);
   if (points.size() < 3 || points.front().output_tokens == points.back().output_tokens) return std::nullopt;
+
   DurationFit fit;
   fit.pivot_ = best_pivot(points);
   const FittedLine line(points, fit.pivot_);
+
   double time_ns = 0, tokens = 0;
   for (const Point& point : points) {
     time_ns += varying_ns(point);
@@ -107,6 +112,7 @@ std::optional<DurationFit> DurationFit::of(std::vector<Point> points) {
   constexpr double kSlopeErrorMax = 0.25, kSignificantErrors = 3;
   if (line.slope_error > kSlopeErrorMax * time_ns / tokens) return std::nullopt;
   if (fit.pivot_ == 0 && std::abs(line.intercept) <= kSignificantErrors * line.intercept_error) return std::nullopt;
+
   fit.intercept_ns_ = line.intercept;
   fit.slope_ns_ = line.slope;
   if (fit.pivot_ > 0 && fit.pivot_ < kPivotOfCalls) fit.by_length_ = std::move(points);
@@ -126,6 +132,7 @@ Duration DurationFit::duration(Point sampled, std::uint64_t output_tokens, std::
     const std::size_t first = std::min(middle - std::min(middle, width / 2), all - width);
     sampled = by_length_[first + draw_below(word, width - 1)];
   }
+
   const double from = sampled.output_tokens, to = static_cast<double>(output_tokens);
   const double residual = varying_ns(sampled) - intercept_ns_ - slope_ns_ * from;
   const double ns = static_cast<double>(sampled.duration.count()) + slope_ns_ * (to - from) +

@@ -31,6 +31,7 @@ bool holds_messages(const ComponentInfo& layer) {
 LayerHold declared_hold(const ComponentInfo& layer, const Deployment& deployment) {
   for (const std::string_view name : {layer.name, original_of(layer.name)})
     if (const auto* declared = hold_profilers().find(layer.kind, name)) return (*declared)(deployment);
+
   const StackTraits& traits = layer.traits.stack;
   const Value* options = deployment.estimate.options(deployment.group.name, layer.name);
   return {.hold = option_in<Duration>(options, traits.holds_for).value_or(Duration::zero()),
@@ -58,6 +59,7 @@ class HeldEstimate final : public ForwardingEstimate {
     constexpr MessageEstimate kRepairMessage{.bytes = 70};
     PathEstimate path = unheld_->between(senders, receivers);
     const Duration round_trip = path.round_trip(kRepairMessage, kRepairMessage);
+
     const std::scoped_lock lock(mutex_);
     for (HoldingStack& stack : stacks_) {
       if (!has_member_in(*stack.group, senders) && !has_member_in(*stack.group, receivers)) continue;
@@ -78,6 +80,7 @@ class HeldEstimate final : public ForwardingEstimate {
     const Group& group = *stack.group;
     const Value* current = unheld_->options(group.name, stack.layers.front().name);
     if (std::exchange(stack.profiled, current) == current) return stack.total;
+
     const Deployment deployment{.roster = roster_, .group = group, .self = group.agents.first, .estimate = *unheld_};
     LayerHold total;
     for (const ComponentInfo& layer : stack.layers) {
@@ -108,6 +111,7 @@ std::shared_ptr<const NetworkEstimate> with_holds(std::shared_ptr<const NetworkE
       if (holds_messages(*layer)) layers.push_back(*layer);
     if (!layers.empty()) stacks.push_back({&group, std::move(layers)});
   }
+
   if (stacks.empty()) return unheld;
   return std::make_shared<const HeldEstimate>(std::move(unheld), roster, std::move(stacks));
 }

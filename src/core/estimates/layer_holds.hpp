@@ -26,7 +26,8 @@ struct LayerHold {
   std::uint32_t stall_round_trips = 0;  ///< the stall lasts at least so many round trips of the message's own path
 };
 
-/// `deployment.estimate` has no holds. While options are being derived, it has those from before the derivation.
+/// Computes a layer's hold. `deployment.estimate` has no holds. While options are being derived, it has the options
+/// from before the derivation.
 using HoldProfiler = LayerHold (*)(const Deployment& deployment);
 
 /// `layer` must live as long as the process.

@@ -21,7 +21,7 @@ ComponentFacts<RelayProfiler>& relay_profilers() {
   return by_layer;
 }
 
-/// `bandwidth` × `factor` / `divisor`. Unlimited stays unlimited.
+/// Returns `bandwidth` × `factor` / `divisor`. An unlimited bandwidth stays unlimited.
 Bandwidth scaled_bandwidth(Bandwidth bandwidth, std::uint64_t factor, std::uint64_t divisor) {
   if (bandwidth.bits_per_second == 0) return bandwidth;
   __extension__ using Wide = unsigned __int128;
@@ -74,6 +74,7 @@ class RelayedEstimate final : public ForwardingEstimate {
       if (relay.group->name != group.name) continue;
       RelayProfile profile = profile_of(relay);
       if (profile.bulk_origin_copies == 0) continue;
+
       profile.origin_copies = profile.bulk_origin_copies;
       const PathEstimate path = direct_->between(group.agents, group.agents);
       return BulkEstimate{.least_bytes = profile.bulk_bytes,
@@ -96,6 +97,7 @@ class RelayedEstimate final : public ForwardingEstimate {
     const AgentId first = members.front().first;
     const AgentRange all{first, index(members.back().first) + members.back().count - index(first)};
     const PathEstimate among = direct_->between(all, all);
+
     path.worst = std::max(path.worst, among.worst);
     const std::uint64_t own = path.bandwidth.bits_per_second, others = among.bandwidth.bits_per_second;
     if (others > 0 && (own == 0 || others < own)) path.bandwidth = among.bandwidth;
@@ -132,6 +134,7 @@ std::shared_ptr<const NetworkEstimate> with_relays(std::shared_ptr<const Network
     for (const std::string_view layer : layers)
       if (direct->options(group.name, layer))
         relays.push_back({&group, layer, *relay_profilers().find(LayerKind::kName, layer)});
+
   if (relays.empty()) return direct;
   return std::make_shared<const RelayedEstimate>(std::move(direct), roster, std::move(relays));
 }
@@ -151,10 +154,12 @@ std::optional<BulkEstimate> bulk_estimate(const NetworkEstimate& estimate, const
 
 PathEstimate relayed_path(const PathEstimate& direct, const RelayProfile& profile) {
   const std::uint64_t hops = std::max(profile.hops, 1u), copies = std::max(profile.copies, 1u);
+
   // A relay verifies a message before it forwards it, and the origin signs it once more than the protocol does.
   const Duration per_hop = profile.hop_delay + direct.receivers.verify;
   const Duration added = repeated(per_hop, hops) + repeated(direct.receivers.handling, hops - 1) +
                          profile.origin_delay + direct.senders.sign;
+
   PathEstimate path = direct;
   path.worst = std::min(repeated(direct.worst, hops) + added, kLongestDuration);
   path.typical = std::min(repeated(direct.typical, hops) + added, kLongestDuration);

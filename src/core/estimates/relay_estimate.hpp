@@ -42,7 +42,8 @@ struct BulkEstimate {
   Duration broadcast(MessageEstimate largest) const;
 };
 
-/// `options` are those of the layer, as NetworkEstimate::options() returns them. `deployment.estimate` is direct.
+/// Computes a layer's profile. `options` are those of the layer, as NetworkEstimate::options() returns them.
+/// `deployment.estimate` is the direct estimate.
 using RelayProfiler = RelayProfile (*)(const Value& options, const Deployment& deployment);
 
 /// `layer` must live as long as the process.
@@ -55,7 +56,7 @@ std::shared_ptr<const NetworkEstimate> with_relays(std::shared_ptr<const Network
 /// The estimate for messages that go straight from their sender to their receiver.
 const NetworkEstimate& direct_estimate(const NetworkEstimate& estimate);
 
-/// Nothing unless a layer of the group relays only large broadcasts.
+/// Returns the estimate for large broadcasts if a layer of the group relays only those, and otherwise nothing.
 std::optional<BulkEstimate> bulk_estimate(const NetworkEstimate& estimate, const Group& group);
 
 /// The path on which `direct.receivers.count` agents get a relayed broadcast. Unicasts are faster than it predicts.

@@ -10,12 +10,12 @@ namespace conclave {
 
 /// Payload of a full segment: 1,500 bytes less the headers.
 inline constexpr std::uint64_t kSegmentBytes = 1448;
-/// IPv4 and TCP with timestamps.
+/// The size of the headers of IPv4 and of TCP with timestamps.
 inline constexpr std::uint64_t kSegmentHeaderBytes = 52;
 /// The retransmission timeout exceeds the round-trip time by at least this.
 inline constexpr Duration kRetransmissionMarginMin = std::chrono::milliseconds(200);
 
-/// At least 1: an empty segment is sent too.
+/// Returns the number of segments, which is at least 1, because an empty segment is sent too.
 constexpr std::uint64_t segments_for(std::uint64_t bytes) {
   return bytes <= kSegmentBytes ? 1 : (bytes - 1) / kSegmentBytes + 1;
 }

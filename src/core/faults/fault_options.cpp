@@ -10,7 +10,7 @@ namespace conclave {
 
 namespace {
 
-/// By kind and name, because a behaviour and a link rule can have the same name.
+/// The declarations are keyed by kind and name, because a behaviour and a link rule can have the same name.
 std::map<std::string, ComponentFacts<FaultOptions>, std::less<>>& declared_fault_options() {
   static std::map<std::string, ComponentFacts<FaultOptions>, std::less<>> all;
   return all;

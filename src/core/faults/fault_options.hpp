@@ -24,7 +24,7 @@ struct FaultOptions {
 /// `kind` is BehaviourKind::kName or LinkKind::kName. Replaces an earlier declaration. Call it before main(), or while
 /// no scenario is being loaded or run. Returns true.
 bool declare_fault_options(std::string_view kind, std::string_view fault, FaultOptions options);
-/// Empty if the fault has declared nothing.
+/// Returns the fault's declaration, which is empty if it has made none.
 const FaultOptions& fault_options_of(std::string_view kind, std::string_view fault);
 
 }  // namespace conclave

@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-/// Empty if there is no source, or if it is unknown. That includes a set that does not fit.
+/// A small set of positions. It is empty if there is no source, if the source is unknown, or if the sources do not fit.
 class FaultSources {
  public:
   /// Requires ascending positions.

@@ -19,11 +19,11 @@ struct Choices<RestartState> {
       {RestartState::kept, "kept"}, {RestartState::lost, "lost"}, {RestartState::disk, "disk"}};
 };
 
-/// BenignFault::undeclared for a Byzantine or unknown behaviour.
+/// Returns what a benign behaviour does, and BenignFault::undeclared for a Byzantine or unknown one.
 BenignFault benign_fault(std::string_view behaviour);
-/// Nothing unless the behaviour restarts its agent.
+/// Returns the state with which the behaviour restarts its agent, or nothing if it does not restart it.
 std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behaviour);
-/// True if its crashes lose the messages that have not left.
+/// True if the behaviour's crashes lose the messages that have not left the agent.
 bool loses_unsent(const BehaviourCatalog::Chosen& behaviour);
 /// True if the behaviour sends commands to a disk layer, and so needs one.
 bool controls_disk(const BehaviourCatalog::Chosen& behaviour);

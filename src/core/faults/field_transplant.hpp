@@ -1,5 +1,5 @@
-// Changes one field of a record whose kind is not known here, whatever type it has: by what stands there in another
-// record of the kind. FieldEditor sees the content of fields; this sees fields as a whole, so a list can be left out.
+// Replaces one field of a record of any kind by the same field of another record. FieldEditor sees the content of
+// fields, whereas these functions see a field as a whole, so they can also leave out a list.
 #pragma once
 
 #include <memory>
@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// The names of a record's fields but for its signature, in order.
+/// Returns the names of a record's fields in order, without its signature.
 inline std::vector<std::string_view> field_names(const RecordType& type) {
   struct Names final : codec::FieldVisitor {
     void visit(std::string_view name, void*, const codec::FieldType& field) override {
@@ -35,7 +35,7 @@ void each_held_record(FieldReference field, Visit& visit) {
 
 /// A copy that has this field from `donor`, which is of the same kind; nullptr if there is no such field.
 inline RecordPtr transplanted(const Record& record, const Record& donor, std::string_view name) {
-  // All of the donor is read, into a third record, but for that one field.
+  // The donor's bytes are decoded into a third record, except for the wanted field, which is decoded into the copy.
   const std::shared_ptr<Record> copy = record.type->make(&record), rest = record.type->make(nullptr);
   struct Take final : codec::FieldVisitor {
     Take(std::string_view bytes, std::string_view wanted_name) : decoder(bytes), wanted(wanted_name) {}
@@ -46,6 +46,7 @@ inline RecordPtr transplanted(const Record& record, const Record& donor, std::st
     const std::string_view wanted;
     void* in_copy = nullptr;
   };
+
   Encoding encoding;
   donor.type->encode(donor, encoding);
   Take take(encoding.bytes, name);
@@ -55,8 +56,8 @@ inline RecordPtr transplanted(const Record& record, const Record& donor, std::st
   return take.decoder.ok() ? copy : nullptr;
 }
 
-/// A copy in which this field is read from these bytes; nullptr if there is no such field, or they are none of its
-/// type.
+/// Returns a copy in which this field is decoded from these bytes. Returns nullptr if there is no such field, or if the
+/// bytes are no value of its type.
 inline RecordPtr with_field(const Record& record, std::string_view name, std::string_view bytes) {
   const std::shared_ptr<Record> copy = record.type->make(&record);
   struct Put final : codec::FieldVisitor {
@@ -70,6 +71,7 @@ inline RecordPtr with_field(const Record& record, std::string_view name, std::st
     const std::string_view bytes, wanted;
     bool done = false;
   } put(bytes, name);
+
   record.type->show(*copy, put);
   return put.done ? copy : nullptr;
 }

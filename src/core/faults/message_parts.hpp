@@ -1,5 +1,7 @@
 // The parts of a message: its content, and the envelopes around that (Record::enclosed()). Code that alters fields
 // works on the content and puts it back, so a fault does the same whether a protocol sends, asks, or has layers.
+//
+// Placing behaviours inside all layers instead would not open `ask`, and no fault could name a layer's messages.
 #pragma once
 
 #include <algorithm>
@@ -18,6 +20,7 @@ inline FieldReference body_field(const Record& envelope) {
   FieldReference found;
   const Record* body = envelope.enclosed();
   if (!body) return found;
+
   FieldCallback find([&](std::string_view, FieldReference field) {
     const auto get_record = field.type->shape.get_record;
     if (!found.type && get_record && get_record(field.address).get() == body) found = field;
@@ -26,7 +29,7 @@ inline FieldReference body_field(const Record& envelope) {
   return found;
 }
 
-/// The content first, then each envelope from the inside out. The last part is the message itself.
+/// Returns the content first, then each envelope from the inside out. The last part is the message itself.
 inline std::vector<const Record*> parts_of(const Record& message) {
   std::vector<const Record*> parts{&message};
   while (body_field(*parts.back()).type) parts.push_back(parts.back()->enclosed());
@@ -56,6 +59,7 @@ inline RecordPtr with_part(const Record& message, const Record& part, RecordPtr 
   if (&message == &part || !replacement) return replacement;
   const AgentId signer = signature_of(message).signer;
   if (signer != kNobody && signer != self) return nullptr;
+
   const RecordPtr body = with_part(*message.enclosed(), part, std::move(replacement), crypto, self);
   if (!body) return nullptr;
   const RecordPtr changed = with_enclosed(message, body);

@@ -31,7 +31,7 @@ std::optional<NumberRanges::Range> range(const Value& value) {
   return first && last && *first <= *last ? std::optional(NumberRanges::Range{*first, *last}) : std::nullopt;
 }
 
-/// `pre-prepare` and `pre_prepare` are one phase: papers write the one, names of messages the other.
+/// `pre-prepare` and `pre_prepare` are the same phase, because papers use the first form and message names the second.
 bool same_phase(std::string_view a, std::string_view b) {
   return std::equal(a.begin(), a.end(), b.begin(), b.end(),
                     [](char x, char y) { return x == y || (x == '_' && y == '-') || (x == '-' && y == '_'); });
@@ -95,6 +95,7 @@ std::optional<FieldValues> ParamType<FieldValues>::read(const Value& value, Diag
     params_detail::wrong_type(value, "fields with their values, such as `{ order: 5 }`", diagnostics);
     return std::nullopt;
   }
+
   FieldValues fields;
   for (const Value::Entry& entry : value.entries) {
     if (!entry.value.is_scalar())
@@ -136,6 +137,7 @@ std::optional<NumberRanges> ParamType<NumberRanges>::read(const Value& value, Di
     params_detail::wrong_type(written, "a number such as `2`, a range such as `2..4` or `2..`, or a list of these",
                               diagnostics);
   };
+
   if (!value.is_list() || value.items.empty()) {
     add(value);
   } else {

@@ -61,15 +61,16 @@ struct Moment {
   std::optional<std::string> phase;
   std::optional<NumberRanges> view;
   std::optional<NumberRanges> slot;
-  /// Ordinals among the matching messages, from 1 for each sender. The caller counts them; covers() and matches() do
-  /// not.
+  /// Ordinals among the matching messages, from 1 for each sender. The caller counts them, because covers() and
+  /// matches() do not.
   std::optional<NumberRanges> nth;
   std::optional<FieldValues> fields{};
-  /// Like `nth`, but counted for each pair of sender and receiver. Only link faults support it.
+  /// Ordinals like `nth`, but counted for each pair of sender and receiver. Only link faults support them.
   std::optional<NumberRanges> nth_on_link{};
 
   bool covers(const Meaning& meaning) const;
-  /// True if it covers the meaning and the fields of the message, or of one that the message encloses or forwards.
+  /// True if the moment covers the meaning and the fields of the message, or of one that the message encloses or
+  /// forwards.
   bool matches(const Record& message) const;
   /// False if no message can match both.
   bool overlaps(const Moment& other) const;

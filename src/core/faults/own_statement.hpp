@@ -1,5 +1,5 @@
-// What an agent has signed of a message: the message itself, or a statement that travels inside of it, as a proposal
-// does beside the requests that it orders. A liar changes that statement and signs it anew, wherever it is.
+// The part of a message that an agent has signed: the message itself, or a statement inside it, such as a proposal
+// beside the requests that it orders. A Byzantine agent changes that statement and signs it again, wherever it is.
 #pragma once
 
 #include <optional>
@@ -24,7 +24,7 @@ class StatementEditor : public FieldEditor {
   AgentId signer = kNobody;           ///< the signer of the signature that the editor has seen last
 };
 
-/// The signature that covers a record; one of nobody if there is none.
+/// Returns the signature that covers a record. Its signer is kNobody if there is none.
 inline Signature signature_of(const Record& record) {
   struct Take final : FieldEditor {
     void own_signature(std::string_view, Signature& value) override { taken = value; }
@@ -38,6 +38,7 @@ inline Signature signature_of(const Record& record) {
 inline const Record* own_statement(const Record& message, AgentId self) {
   const AgentId signer = signature_of(message).signer;
   if (signer != kNobody) return signer == self ? &message : nullptr;
+
   struct Find final : FieldEditor {
     explicit Find(AgentId id) : author(id) {}
     bool enters(const Record& inside) override {
@@ -51,13 +52,14 @@ inline const Record* own_statement(const Record& message, AgentId self) {
   return find.found;
 }
 
-/// The message as `editor` changes it, with the author's statement signed anew. Requires that the editor makes the same
-/// of the same fields each time.
+/// Returns the message as `editor` changes it, with the author's statement signed again. Requires that the editor
+/// always makes the same changes to the same fields.
 template <class Editor>
 RecordPtr restated(AgentId self, Crypto& crypto, const Record& message, Editor& editor) {
   const Record* statement = own_statement(message, self);
   if (!statement) return message.type->edit(message, editor);
   if (statement == &message) return crypto.sign_again(*message.type->edit(message, editor));
+
   const RecordPtr changed = crypto.sign_again(*statement->type->edit(*statement, editor));
   editor.statement = statement;
   editor.made = signature_of(*changed);

@@ -71,6 +71,7 @@ std::vector<AgentId> Standings::advance(Time now) {
   now_ = std::max(now_, now);
   std::vector<AgentId> byzantine;
   if (now_ < next_byzantine_) return byzantine;
+
   next_byzantine_ = kNever;
   for (std::size_t i = 0; i < starts_.size(); i++) {
     if (at(agent(i), now_) == Standing::byzantine)

@@ -54,7 +54,7 @@ class Standings {
   }
   /// True if the agent's behaviour can explain why work that was open in this period, ends included, is not done.
   bool excuses(AgentId id, TimeWindow open) const { return excuses_as(Standing::excused, id, open); }
-  /// The same question about the behaviours that give at least this standing.
+  /// Answers the same question for the behaviours that give at least this standing.
   bool excuses_as(Standing least, AgentId id, TimeWindow open) const {
     return index(id) < excuses_.size() && has_excuse(least, id, open);
   }

@@ -1,13 +1,16 @@
 // A layer sees a byte stream only as packets, in which it cannot alter a message without breaking the stream. So a
 // behaviour that needs whole messages announces itself in the View. The protocol inside then shows it each message
 // before it writes the bytes.
+//
+// A layer that rewrote packets would need a second implementation of the stream, and the host of a killed process would
+// bypass it.
 #pragma once
 
 #include "core/protocol.hpp"
 
 namespace conclave {
 
-/// It exists during one step of its behaviour. Derived classes define what they are asked.
+/// An interceptor exists during one step of its behaviour. Derived classes define what the protocol can ask it.
 class StreamInterceptor {
  public:
   explicit StreamInterceptor(const View& outer) : view_(outer), outer_(outer.stream_interceptor) {

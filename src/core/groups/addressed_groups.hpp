@@ -9,7 +9,7 @@
 
 namespace conclave {
 
-/// Applies to every option with this name and this default, also in a section.
+/// A declaration that applies to every option with this name and this default, also in a section.
 struct AddressOption {
   std::string_view name;
   std::string_view usual_group;

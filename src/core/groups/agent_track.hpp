@@ -1,4 +1,8 @@
 // Where an agent is at any time: straight legs between waypoints, with no time step.
+//
+// The engine keeps the tracks, and moves reach it as WorkControl records. Tracks made of events alone would change the
+// fingerprints of CBBA with `travel`, and a sampled trace would lose them. So the trace does not show prescribed
+// tracks.
 #pragma once
 
 #include <vector>
@@ -16,7 +20,7 @@ struct Waypoint {
 struct TrackLeg {
   Waypoint from, to;
 
-  /// Requires a time from its beginning to before its end.
+  /// Returns the place at a time, which must be from the leg's beginning to before its end.
   Point2 at(Time time) const {
     const double part =
         static_cast<double>((time - from.time).count()) / static_cast<double>((to.time - from.time).count());
@@ -24,12 +28,12 @@ struct TrackLeg {
   }
 };
 
-/// The functions require a waypoint.
+/// The path of one agent. Its functions require at least one waypoint.
 struct AgentTrack {
   /// The waypoints ascend in time from 0, and the agent stays at the last. An agent without a position has none.
   std::vector<Waypoint> points;
 
-  /// The last leg lasts until kNever.
+  /// Returns the leg that contains this time. The last leg lasts until kNever.
   TrackLeg leg(Time time) const;
   Point2 at(Time time) const { return leg(time).at(time); }
   void append(Point2 to, double speed);

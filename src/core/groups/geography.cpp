@@ -28,10 +28,12 @@ const GroupPlaces* places_of(const Roster& roster, AgentId id) {
 AgentTrack planned_track(const Roster& roster, AgentId id, std::uint64_t seed, Time until) {
   const GroupPlaces* places = places_of(roster, id);
   if (!places) return {};
+
   const std::uint32_t rank = roster.group_of(id).agents.rank(id);
   const Stream draws = Stream(seed, "places").child(0).child(roster.random_key(id));
   AgentTrack track = rank < places->given.size() ? places->given[rank] : AgentTrack();
   if (track.points.empty()) track.points.push_back({kStartOfRun, places->random_point(draws)});
+
   if (places->motion != GroupPlaces::Motion::random_waypoints) return track;
   for (std::uint64_t leg = 0; track.points.back().time < until; leg++) {
     track.append(places->random_point(draws.child(leg)), places->speed);

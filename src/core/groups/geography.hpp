@@ -1,4 +1,8 @@
 // What a scenario says about places and range. It does not depend on the seed, and all agents share it.
+//
+// The range belongs to the network, which applies it once for each transmission, before the copies are made. As an
+// entry of `faults`, it would need an exemption wherever faults are healed, removed, shrunk or replaced. It would also
+// judge, send and drop a copy for every agent, although among 1,000 agents only 15 may be in range.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +27,7 @@ struct GroupPlaces {
   Duration pause{};
   double range = 0;  ///< the range of the group's transmissions; 0 without `network.range`
 
-  /// In the area, or else in the unit square.
+  /// Returns a point in the area, or in the unit square if there is no area.
   Point2 random_point(const Stream& draws) const;
 };
 
@@ -38,7 +42,7 @@ struct Geography {
   double reach_factor() const;
 };
 
-/// Null if the agent has no position.
+/// Returns the places of the agent's group, or null if the agent has no position.
 const GroupPlaces* places_of(const Roster& roster, AgentId id);
 inline bool has_radio_range(const Roster& roster) {
   return roster.geography() && roster.geography()->range > 0;

@@ -16,10 +16,10 @@ namespace conclave {
 /// The layers in the group's stack, in the order of their names.
 std::vector<const ComponentInfo*> stack_layers(const NetworkEstimate& estimate, const Group& group);
 
-/// The first of them with this role, or nullptr.
+/// Returns the first of these layers that has this role, or nullptr.
 const ComponentInfo* layer_with(const NetworkEstimate& estimate, const Group& group, StackRole role);
 
-/// True if one of them serves this kind of work (Traits::serves).
+/// True if a layer of the group serves this kind of work (Traits::serves).
 bool has_layer_serving(const NetworkEstimate& estimate, const Group& group, std::string_view kind);
 
 /// True if a layer has other agents perform the computations of the group's protocol.

@@ -1,6 +1,8 @@
 // CometBFT's weighted round robin ("Proposer Selection Procedure" of its specification) for a fixed set of members.
 // In each turn every priority grows by its member's weight. The member with the highest priority leads, and the total
 // weight is subtracted from its priority. Priorities start at 0, and the lowest rank wins a tie.
+//
+// Each turn costs O(n), so all replicas of a group share one object.
 #pragma once
 
 #include <cstdint>

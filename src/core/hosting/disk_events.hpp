@@ -27,7 +27,7 @@ struct DiskWritten : RecordOf<DiskWritten> {
   }
 };
 
-/// Also reported when a sync starts again after a restart with state.
+/// A sync has started. It is also reported when a sync starts again after a restart with state.
 struct DiskSyncStarted : RecordOf<DiskSyncStarted> {
   static constexpr std::string_view kName = "disk_sync_started";
   std::uint64_t through = 0;  ///< the last write that the sync covers

@@ -25,7 +25,7 @@ class HostSockets {
   /// Resets the established streams to the selected agents.
   virtual void reset(const View& view, const std::function<bool(AgentId)>& selects, Outbox& out) = 0;
 
-  /// It expires when a restart destroys the protocol.
+  /// Returns a handle that expires when a restart destroys the protocol.
   std::weak_ptr<HostSockets> handle() {
     if (!handle_) handle_ = std::shared_ptr<HostSockets>(this, [](HostSockets*) {});
     return handle_;

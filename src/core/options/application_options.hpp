@@ -8,7 +8,7 @@
 
 namespace conclave {
 
-/// A user's option of the same name is another one unless its family and its type agree too.
+/// A user's option of the same name matches this declaration only if its family and its type agree too.
 struct ApplicationOption {
   std::string_view family;
   std::string_view name;

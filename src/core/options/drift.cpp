@@ -14,6 +14,7 @@ std::optional<Drift> ParamType<Drift>::read(const Value& value, Diagnostics& dia
     if (const auto ppm = decimal_steps(number, Factor::kOne / millionths_per_ppm, Factor::kMost / millionths_per_ppm))
       return Drift{*ppm};
   }
+
   params_detail::wrong_type(value, "a whole number of parts per million, such as `200ppm` or `2%`", diagnostics);
   return std::nullopt;
 }

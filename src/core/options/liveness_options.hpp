@@ -5,19 +5,19 @@
 
 namespace conclave {
 
-/// With it, `within` does not run while older work is being completed (observe/older_work.hpp).
+/// With this option, `within` does not run while older work is being completed (observe/older_work.hpp).
 inline constexpr const char* kAfterOlderWorkOption = "after_older_work";
 inline constexpr std::string_view kAfterOlderWorkMeaning =
     "count `within` from the last completion of older work, so that a queue is no violation; by default only a "
     "derived bound counts in that way";
 
-/// With it, a checker also judges the units that any protocol marks with work events, whatever its family.
+/// With this option, a checker also judges the units that any protocol marks with work events, whatever its family.
 inline constexpr const char* kMarkedWorkOption = "marked_work";
 
 /// Work that is requested this long after `heal_at` must be done. A search sets it, and adds such a request.
 inline constexpr const char* kRecoveryOption = "recovery";
 
-/// Excuses work between agents that stay cut off from each other. It comes with a derived bound.
+/// This option excuses work between agents that stay cut off from each other. It comes with a derived bound.
 inline constexpr const char* kCutExcuseOption = "excuse_cut_off";
 
 }  // namespace conclave

@@ -16,6 +16,7 @@ double gamma_function(double x) {
   constexpr int kShift = 10;  // the series is accurate only for large arguments
   double divisor = 1;
   for (int i = 0; i < kShift; i++) divisor *= x + i;
+
   const double y = x + kShift;
   const double series = (1.0 / 12 - (1.0 / 360 - 1 / (1260 * y * y)) / (y * y)) / y;
   return exponential_of((y - 0.5) * natural_log(y) - y + kHalfLogTwoPi + series) / divisor;
@@ -68,24 +69,28 @@ void DurationOptions::check(const Value& written, Diagnostics& diagnostics) cons
   };
   const bool pareto = distribution == DurationLaw::pareto;
   const bool needs_shape = distribution == DurationLaw::weibull || distribution == DurationLaw::lognormal;
+
   if (deviation && distribution != DurationLaw::normal) refuse("deviation", "normal");
   if (alpha && !pareto) refuse("alpha", "pareto");
   if (alpha && shape)
     diagnostics.error(at("alpha"), "`alpha` is another name for `shape`", "expected only one of them");
   if (alpha && alpha->millionths <= Factor::kOne)
     diagnostics.error(at("alpha"), fmt::format("a tail of index {} has no mean", text(*alpha)), "expected more than 1");
+
   if (!shape) {
     if (needs_shape)
       diagnostics.error(written.at, fmt::format("`distribution: {}` needs a `shape`", name),
                         "for example, `shape: 0.5`");
     return;
   }
+
   if (!pareto && !needs_shape)
     diagnostics.error(at("shape"), fmt::format("`distribution: {}` has no `shape`", name),
                       "it belongs to pareto, weibull and lognormal");
   if (pareto && shape->millionths <= Factor::kOne)
     diagnostics.error(at("shape"), fmt::format("a Pareto distribution of shape {} has no mean", text(*shape)),
                       "expected more than 1");
+
   // Beyond this, nearly all samples would be shorter than a nanosecond.
   constexpr Factor kSigmaMax = Factor::of(4);
   if (distribution == DurationLaw::lognormal && *shape > kSigmaMax)
@@ -120,6 +125,7 @@ Duration RandomDuration::sample_delay(const Stream& draws) const {
     case DurationLaw::pareto: ns = mean * (shape_ - 1) / shape_ * draw_pareto(draws.at(1), shape_); break;
     default: ns = scale_ns_ * standard_variate(keys_.distribution, shape_, draws.at(1), draws);
   }
+
   const double rounded_ns = std::clamp(ns, 0.0, static_cast<double>(kLongestDuration.count())) + 0.5;
   return std::min(cap_, Duration(static_cast<std::int64_t>(rounded_ns)));
 }
@@ -133,8 +139,10 @@ std::optional<RandomDuration> ParamType<RandomDuration>::read(const Value& value
     params_detail::wrong_type(value, "a mean such as `10min`, or `{ mean: 10min, distribution: fixed }`", diagnostics);
     return std::nullopt;
   }
+
   Value written = value.is_map() ? value : Value::map(value.at);
   if (value.is_scalar()) written.set("mean", value);
+
   DurationOptions keys;
   Diagnostics found;
   DurationOptions::params().read(written, &keys, found);

@@ -65,7 +65,7 @@ Params<Options> with_shape_params(Params<Options> table) {
       .only_if("distribution is normal");
 }
 
-/// Samples are the same on every machine.
+/// A distribution of durations, whose samples are the same on every machine.
 class RandomDuration {
  public:
   RandomDuration() = default;

@@ -74,9 +74,11 @@ Params<CallRecording> make_recording_params(RecordingUse use) {
       .add("columns", &CallRecording::columns, "titles of the columns, if they are not the usual ones")
       .add("where", &CallRecording::where, "only the rows with these values are calls, as in `{ region: eu }`");
   if (use == RecordingUse::tokens) return table;
+
   table.add("time_unit", &CallRecording::time_unit, "duration of the number 1 in a table's columns that give no unit",
             {.least = Duration(1)});
   if (use == RecordingUse::replies) return table;
+
   table
       .add("first_token", &CallRecording::first_token,
            "time to the first token of the calls for which the file lacks it, if their lengths are too similar for a "
@@ -109,16 +111,19 @@ std::optional<CallRecording> read_recording_option(const Value& value, Recording
     return params_detail::wrong_type(value, "the name of a file, or a map of options", diagnostics), std::nullopt;
   Value written = value.is_map() ? value : Value::map(value.at);
   if (value.is_scalar()) written.set("file", value);
+
   const std::size_t errors = diagnostics.count();
   CallRecording recording;
   recording_params(use).read(written, &recording, diagnostics);
   if (diagnostics.count() != errors) return std::nullopt;
+
   recording.rows = AttachedRows::all().find(written.text);
   return recording;
 }
 
 Value write_recording_option(const CallRecording& recording, RecordingUse use) {
   if (recording.file.empty()) return {};
+
   Value option = recording_params(use).write(&recording);
   std::erase_if(option.entries,
                 [](const Value::Entry& entry) { return entry.value.is_map() && entry.value.entries.empty(); });

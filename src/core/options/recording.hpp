@@ -101,7 +101,7 @@ std::optional<RecordingUse> recording_use(const ParamTable* section);
 
 /// Reads the short or the long form, and takes the rows that attach_rows() gave the value.
 std::optional<CallRecording> read_recording_option(const Value& value, RecordingUse use, Diagnostics& diagnostics);
-/// A null value if the option was not given.
+/// Returns the option's long form, or a null value if the option was not given.
 Value write_recording_option(const CallRecording& recording, RecordingUse use);
 /// Makes the long form of an option, and its copies, refer to the rows. It does not own them.
 void attach_rows(Value& option, const std::shared_ptr<const RecordedCalls>& rows);

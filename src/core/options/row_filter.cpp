@@ -9,6 +9,7 @@ std::optional<RowFilter> ParamType<RowFilter>::read(const Value& value, Diagnost
     params_detail::wrong_type(value, "titles with their values, such as `{ status: active }`", diagnostics);
     return std::nullopt;
   }
+
   RowFilter filter;
   for (const Value::Entry& entry : value.entries) {
     const Value list = entry.value.items.empty() ? Value::list({entry.value}) : entry.value;

@@ -1,6 +1,5 @@
-// Lists that may stand in a table of their own: a scenario says `tasks: tasks.csv` instead of writing them out. The
-// loader puts the rows in place of the name (scenario/files/option_tables.hpp), so whoever reads such an option sees a
-// list.
+// Lists that can come from a table: a scenario says `tasks: tasks.csv` instead of writing them out. The loader replaces
+// the name by the rows (scenario/files/option_tables.hpp), so a component always reads a list.
 #pragma once
 
 #include <optional>
@@ -18,7 +17,7 @@ struct TableOf : std::vector<T> {
   using std::vector<T>::vector;
 };
 
-/// How the type of such an option ends, which is how the loader knows it.
+/// The ending of the type name of such an option, by which the loader recognises it.
 inline constexpr std::string_view kOrTable = ", or a table";
 
 template <class T>

@@ -173,6 +173,7 @@ std::vector<ResultKeys> common_result_keys() {
     const std::string closing(std::ranges::count(opening, '{'), '}');
     for (const auto& [keys, meaning] : inner) all.push_back({fmt::format("{}{}{}", opening, keys, closing), meaning});
   };
+
   add("performance{", performance_keys());
   add("work{KIND{", {{"offered completed failed open", "units of one kind of work"},
                      {"cancelled expired refused", "units that were ended on purpose; absent if there are none"},

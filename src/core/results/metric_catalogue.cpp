@@ -56,6 +56,7 @@ struct ResultNode {
       if (found) keys.remove_prefix(token.size());
       return found;
     };
+
     while (!keys.empty() && !take("}")) {
       if (take(" ")) continue;
       ResultNode* node = &child(keys.substr(0, keys.find_first_of(" {}[$%+~")));
@@ -95,15 +96,18 @@ const ResultNode& result_tree() {
   static const ResultNode tree = [] {
     ResultNode root;
     for (const auto& [keys, meaning] : common_result_keys()) root.add(keys, meaning);
+
     ResultNode& outcomes = root.child("outcome");
     for (const OutcomeKeys& each : declared_outcomes())
       for (const auto& [keys, meaning] : each.keys()) outcomes.child(each.outcome).add(keys, meaning);
     outcomes.add("NAME{...}", "the results of your own outcome");
+
     ResultNode instance{"GROUP"};
     instance.add("groups{FAMILY[]$}", "the groups of an instance, if its family has several");
     instance.add("checks{NAME{state$ detail$ judged}}", "the verdicts for that instance");
     for (const std::string_view key : kInstanceFigures) instance.children.push_back(*root.find(key));
     root.child("instances").children.push_back(std::move(instance));
+
     return root;
   }();
   return tree;
@@ -119,21 +123,25 @@ class ResultWalk {
     if (path_.substr(at).starts_with('.')) at++;
     const std::string_view key = path_.substr(at, end_of_key(at) - at);
     if (node.find(kAnyKeys) || key == kShortenedKey) return found;
+
     if (at == path_.size()) {
       found.shape = !node.children.empty() ? Shape::container : node.text ? Shape::text : Shape::number;
       if (!node.children.empty())
         found.hint = fmt::format("expected such as `{}`", node.children.front().path_from(std::string(path_)));
       return found;
     }
+
     const bool is_outcome = found.pattern == "outcome" || found.pattern == std::string(kInstancePath) + "outcome";
     if (is_outcome) found.outcome = key;
     if (is_outcome && OutcomeCatalog::built_in_name(key) != key) return by_any_name(node.children.back(), at, found);
+
     const bool position =
         key.starts_with('[') && key.ends_with(']') && key.find_first_not_of("0123456789", 1) == key.size() - 1;
     const ResultNode* next = node.find(position ? kListEntry : key);
     if (next && !next->is_placeholder()) return into(*next, at + key.size(), std::move(found));
     if (!node.children.empty() && node.children.back().is_placeholder())
       return by_any_name(node.children.back(), at, found);
+
     found.problem = fmt::format("unknown result `{}`", path_.substr(0, at + key.size()));
     found.hint = hint(node, at, key);
     return found;
@@ -153,11 +161,13 @@ class ResultWalk {
       if (node.name == "KIND") found.kind = path_.substr(at, end - at);
       return into(node, end, found);
     };
+
     if (node.name == "GROUP" && found.pattern == "instances") {
       found.instance = path_.substr(at, end_of_key(at) - at);
       if (found.instance == kListEntry) found.instance.clear();
       return until(end_of_key(at));
     }
+
     if (node.children.empty()) return until(path_.size());
     // The name ends before the first key that can follow it.
     for (std::size_t end = end_of_key(at); end < path_.size(); end = end_of_key(end))
@@ -182,6 +192,7 @@ class ResultWalk {
     for (const ResultNode& each : node.children) keys.push_back(each.name);
     const std::string near = nearest(key, keys);
     if (near.empty() && at == 0) return "`conclave explain metrics` lists the results";
+
     const std::string meant =
         near.empty() ? node.path_to(key, std::string(parent)) : std::string(path_.substr(0, at)) + near;
     if (meant.empty()) return suggestion(key, keys);
@@ -235,6 +246,7 @@ ResultLookup look_up_result(std::string_view path) {
   if (const std::size_t open = path.find('('); open != path.npos && path.ends_with(')')) {
     found.function = path.substr(0, open);
     path = path.substr(open + 1, path.size() - open - 2);
+
     const std::vector<std::string> functions{"count", "max", "mean", "median", "min", "p99", "sum"};
     const auto percent = found.function.starts_with('p') ? parse_quantity(found.function.substr(1)) : std::nullopt;
     const bool percentile = percent && percent->kind == Quantity::Kind::integer && percent->steps - 1 < 100;
@@ -244,6 +256,7 @@ ResultLookup look_up_result(std::string_view path) {
       return found;
     }
   }
+
   return ResultWalk(path).from(result_tree(), 0, std::move(found));
 }
 

@@ -22,7 +22,7 @@ struct ResultKeys {
   std::string_view meaning;
 };
 
-/// `key{count min mean p50 …}`, for a DurationSummary.
+/// Returns the keys of a DurationSummary: `key{count min mean p50 …}`.
 std::string summary_keys(std::string_view key);
 
 struct OutcomeKeys {
@@ -36,7 +36,7 @@ struct OutcomeKeys {
   std::vector<std::string> summed{};
 };
 
-/// To be called before main(). An outcome that declares nothing can have any keys.
+/// Declares the keys of outcomes. Call it before main(). An outcome that declares nothing can have any keys.
 bool declare_outcome_keys(std::vector<OutcomeKeys> outcomes);
 std::span<const OutcomeKeys> declared_outcomes();
 
@@ -48,10 +48,10 @@ struct MetricInfo {
   std::string_view meaning;
   bool text = false;
 };
-/// In the order of their declaration.
+/// Returns all paths of the results, in the order of their declaration.
 std::vector<MetricInfo> all_metrics();
-/// `0..1` for a share, `sum` for a sum of shares, `+/-` for a signed number, and otherwise empty. Requires a path of
-/// all_metrics().
+/// Returns `0..1` for a share, `sum` for a sum of shares, `+/-` for a signed number, and otherwise an empty text.
+/// Requires a path of all_metrics().
 std::string_view declared_range(std::string_view path);
 
 /// What the catalogue knows of a path as trace/results/result_path.hpp reads it.

@@ -22,6 +22,8 @@ void ObserverList::add(Observer& observer) {
   interests_ = interests_ | kinds;
   for (std::size_t kind = 0; kind < by_event_kind_.size(); kind++)
     if (kinds.contains(static_cast<EventKind>(kind))) by_event_kind_[kind].push_back(&observer);
+
+  // The readers of each kind of record are found again, so that they include the new observer.
   by_record_kind_.assign(1, Readers());
   tag_mask_ = record_kinds_ = 0;
 }
@@ -46,11 +48,13 @@ ObserverList::Readers& ObserverList::slot_of(std::uint32_t tag) {
 
 const ObserverList::Observers& ObserverList::find_readers(const RecordType& kind) {
   if (const Readers& known = slot_of(kind.tag); known.is_used) return known.observers;
+
   if (4 * ++record_kinds_ > by_record_kind_.size()) {
     tag_mask_ = 4 * by_record_kind_.size() - 1;
     for (Readers& readers : std::exchange(by_record_kind_, std::vector<Readers>(tag_mask_ + 1)))
       if (readers.is_used) slot_of(readers.tag) = std::move(readers);
   }
+
   Readers& readers = slot_of(kind.tag);
   readers = {.is_used = true, .tag = kind.tag};
   for (Observer* observer : of(EventKind::emitted))

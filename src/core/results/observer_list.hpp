@@ -19,7 +19,7 @@ class ObserverList {
   /// Borrows the observer. Requires that no call of notify() is in progress.
   void add(Observer& observer);
 
-  /// These three combine the declarations of all observers.
+  /// These three functions combine the declarations of all observers.
   EventKinds interests() const { return interests_; }
   bool reads_record(const RecordType& kind) const;
   bool follows_agent(AgentId agent) const;

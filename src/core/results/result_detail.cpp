@@ -13,12 +13,14 @@ void ResultDetail::cover(std::string_view path) {
   // Such a path reads lists that it does not name, or their lengths.
   const bool reads_any = path.find(kShortenedKey) != path.npos || path.find("[][") != path.npos;
   if (reads_any && uncovered_ == Uncovered::omitted) uncovered_ = Uncovered::usual;
+
   for (std::size_t open = path.find('['); open != std::string_view::npos; open = path.find('[', open + 1)) {
     const std::string_view before = path.substr(0, open);
     covered_.emplace(before.substr(before.find_last_of(".(") + 1));
   }
+
   const std::string_view last = path.substr(std::min(path.rfind('.'), path.size()));
-  covered_.emplace(last.substr(0, last.find(')')));  // with its dot, which tells it from a list
+  covered_.emplace(last.substr(0, last.find(')')));  // the key keeps its dot, which distinguishes it from a list
 }
 
 bool ResultDetail::asks_for(std::string_view key) const {

@@ -14,14 +14,15 @@ namespace conclave {
 /// The member of an object that names its shortened lists: `"shortened": {"rounds": {"listed": 1000, "total": 3001}}`.
 inline constexpr std::string_view kShortenedKey = "shortened";
 
-/// Of a list with `results.lists: short`.
+/// The most entries of a list with `results.lists: short`.
 inline constexpr std::size_t kShortListEntries = 100;
 
 class ResultDetail {
  public:
   /// Makes every list complete.
   void cover_all() { uncovered_ = Uncovered::complete; }
-  /// For results that are only read through covered paths: all other lists get one entry. Call it before cover().
+  /// Limits all lists that no covered path names to one entry, for results that are only read through such paths. Call
+  /// it before cover().
   void omit_unread() { uncovered_ = Uncovered::omitted; }
   /// Makes the lists complete that a path into the results names, as `rounds` in
   /// `p99(outcome.consensus.rounds[].view)`.
@@ -30,11 +31,11 @@ class ResultDetail {
   bool asks_for(std::string_view key) const;
   /// Limits the lists that need not be complete to kShortListEntries.
   void shorten() { short_ = true; }
-  /// Limits them to this many entries, whatever else is set. Requires at least 1.
+  /// Limits those lists to this many entries, whatever else is set. Requires at least 1.
   void limit(std::size_t entries) { limit_ = entries; }
   /// The most entries that the list with this key may have; `usual` unless it must be complete or short.
   std::size_t entries_most(std::string_view key, std::size_t usual) const;
-  /// The same without omit_unread(), which must change no number in the results.
+  /// Returns that limit without the effect of omit_unread(), which must change no number in the results.
   std::size_t entries_shown(std::string_view key, std::size_t usual) const;
 
   /// The run needs the auxiliary kinds of work (observe/work_account.hpp), for a time series or a table.

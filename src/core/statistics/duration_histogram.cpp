@@ -19,6 +19,7 @@ std::uint64_t DurationHistogram::upper_end(std::size_t bucket) {
 
 Duration DurationHistogram::percentile(std::uint32_t percent) const {
   if (count_ == 0) return Duration::zero();
+
   const std::uint64_t rank = (count_ * percent + 99) / 100;
   std::uint64_t seen = 0;
   for (std::size_t i = 0; i < buckets_.size(); i++) {

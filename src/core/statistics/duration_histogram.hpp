@@ -1,4 +1,4 @@
-// How long things took, in buckets: 32 for each power of two.
+// A histogram of durations, with 32 buckets for each power of two.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 
 namespace conclave {
 
-/// Minimum, maximum and mean are exact, quantiles as far as kWithin says.
+/// The minimum, maximum and mean are exact. kWithin bounds the error of the quantiles.
 class DurationHistogram {
  public:
   /// How far a quantile may be above the true one.
@@ -21,7 +21,7 @@ class DurationHistogram {
   void add(Duration value) {
     add(1, [value](std::size_t) { return value; });
   }
-  /// The same for so many, which `nth` gives by position, each once and in order: the sums stay in registers.
+  /// Adds `count` values, and keeps the sums in registers meanwhile. It calls `nth` once for each position, in order.
   template <class Nth>
   [[gnu::always_inline]] void add(std::size_t count, const Nth& nth) {
     std::uint64_t sum = sum_, least = least_, most = most_;
@@ -32,6 +32,7 @@ class DurationHistogram {
       least = std::min(least, ns);
       most = std::max(most, ns);
     }
+
     count_ += count;
     sum_ = sum, least_ = least, most_ = most;
   }
@@ -46,7 +47,8 @@ class DurationHistogram {
  private:
   static constexpr int kSubBits = 5;
   static constexpr std::size_t bucket(std::uint64_t ns) {
-    const int exponent = (63 ^ std::countl_zero(ns | 1u << kSubBits)) - kSubBits;  // 0 for the smallest
+    // the smallest values have the exponent 0
+    const int exponent = (63 ^ std::countl_zero(ns | 1u << kSubBits)) - kSubBits;
     return (static_cast<std::size_t>(exponent) << kSubBits) + (ns >> exponent);
   }
   static std::uint64_t upper_end(std::size_t bucket);

@@ -1,4 +1,4 @@
-// The median as statistics has it: of an even number of values, the mean of the middle two.
+// The median. For an even number of values, it is the mean of the middle two.
 #pragma once
 
 #include <algorithm>
@@ -7,7 +7,7 @@
 
 namespace conclave {
 
-/// Requires a value. Of integers and durations the mean is rounded towards zero.
+/// Requires at least one value. For integers and durations, the mean is rounded down.
 template <class T>
 T median(std::vector<T> values) {
   const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);

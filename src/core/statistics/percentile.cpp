@@ -6,6 +6,7 @@ namespace conclave {
 
 DurationSummary::DurationSummary(std::vector<Duration> values) : count(values.size()) {
   if (values.empty()) return;
+
   __extension__ __int128 sum = 0;
   min = max = values.front();
   for (const Duration each : values) {
@@ -14,6 +15,7 @@ DurationSummary::DurationSummary(std::vector<Duration> values) : count(values.si
     max = std::max(max, each);
   }
   mean = Duration(static_cast<std::int64_t>(sum / static_cast<std::int64_t>(count)));
+
   p50 = percentile(values, 50);
   p90 = percentile(values, 90);
   p95 = percentile(values, 95);

@@ -16,8 +16,8 @@ constexpr std::size_t nearest_rank(std::uint64_t count, std::uint64_t percent) {
   return std::max<std::uint64_t>((count * percent + 99) / 100, 1) - 1;
 }
 
-/// The value of the nearest rank. The 50th percentile is the median: of an even number of values, the mean of the
-/// middle two, rounded down for integers. Requires a value and percent <= 100. Reorders the values.
+/// Returns the value of the nearest rank, and reorders the values. The 50th percentile is the median: for an even
+/// number of values it is the mean of the middle two, rounded down for integers. Requires a value and percent <= 100.
 template <class T>
 T percentile(std::vector<T>& values, std::uint64_t percent) {
   const auto at = values.begin() + static_cast<std::ptrdiff_t>(nearest_rank(values.size(), percent));

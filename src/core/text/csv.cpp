@@ -24,6 +24,7 @@ std::string csv_line(const std::vector<std::string>& cells) {
   std::string line;
   for (const std::string& cell : cells) {
     if (&cell != cells.data()) line += ',';
+
     // Some spreadsheets also split at semicolons and tabs, which would let a formula begin inside the cell.
     const bool quoted = cell.find_first_of("\",;\t\r\n") != std::string::npos;
     if (quoted) line += '"';

@@ -26,6 +26,7 @@ std::int64_t take_decimal_exponent(std::string_view& text) {
   const bool negative = text[1] == '-';
   const std::size_t first = negative || text[1] == '+' ? 2 : 1;
   if (!has_digit_at(text, first)) return 0;
+
   std::int64_t exponent = 0;
   for (text.remove_prefix(first); has_digit_at(text, 0); text.remove_prefix(1))
     exponent = std::min(exponent * 10 + (text[0] - '0'), kSaturation);
@@ -36,6 +37,7 @@ std::int64_t take_decimal_exponent(std::string_view& text) {
 
 std::optional<Decimal> Decimal::take(std::string_view& text) {
   if (!has_digit_at(text, 0)) return std::nullopt;
+
   Decimal number;
   const auto take_digits = [&](std::int64_t places_per_digit) {
     for (; has_digit_at(text, 0); text.remove_prefix(1)) {
@@ -46,6 +48,7 @@ std::optional<Decimal> Decimal::take(std::string_view& text) {
         number.places--;
     }
   };
+
   take_digits(0);
   if (text.starts_with('.') && has_digit_at(text, 1)) {
     text.remove_prefix(1);
@@ -61,8 +64,10 @@ DecimalSteps Decimal::steps(std::uint64_t factor, std::uint64_t most) const {
   DecimalWord scaled = mantissa * factor, scale = 1;
   if (scaled == 0) return {};
   if (places > kDecimalPlacesMax) return {DecimalSteps::Fit::too_fine};
+
   for (std::int64_t i = places; i < 0 && scaled <= most; i++) scaled *= 10;
   for (std::int64_t i = 0; i < places; i++) scale *= 10;
+
   const DecimalWord count = (scaled + scale / 2) / scale, change = std::min(scaled % scale, scale - scaled % scale);
   if (count > most) return {DecimalSteps::Fit::too_large};
   if (change > (scaled - 1) / kToleranceDivisor) return {DecimalSteps::Fit::too_fine};

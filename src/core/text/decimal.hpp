@@ -29,7 +29,7 @@ struct Decimal {
   double divided_by(double divisor) const;
 };
 
-/// Decimal::steps() for a text that holds only a number. Returns nothing if it is no number or does not fit.
+/// Applies Decimal::steps() to a text that holds only a number. Returns nothing if it is no number or does not fit.
 std::optional<std::uint64_t> decimal_steps(std::string_view text, std::uint64_t factor, std::uint64_t most);
 
 }  // namespace conclave

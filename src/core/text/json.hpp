@@ -1,5 +1,5 @@
-// JSON values to text and back, for nlohmann::json and nlohmann::ordered_json. The library's own `dump` and `parse` are
-// compiled anew wherever they are called, which takes seconds, and `dump` throws at text that is no UTF-8.
+// Converts nlohmann::json and nlohmann::ordered_json to text and back. The library's own `dump` and `parse` are
+// compiled again wherever they are called, which takes seconds, and `dump` throws if a text is not UTF-8.
 #pragma once
 
 #include <iosfwd>
@@ -9,20 +9,20 @@
 
 namespace conclave {
 
-/// One line without its end. Bytes that are no UTF-8, as in the name of an old folder, become U+FFFD.
+/// Returns one line without its end. Bytes that are not UTF-8, as in the name of an old folder, become U+FFFD.
 template <class AnyJson = nlohmann::ordered_json>
 std::string json_line(const AnyJson& value);
-/// The same with escapes for all that is not ASCII.
+/// Returns one line in which all characters outside ASCII are escaped.
 std::string json_ascii_line(const nlohmann::json& value);
-/// A line for each member, indented.
+/// Returns an indented text with one line for each member.
 std::string json_page(const nlohmann::ordered_json& value);
 
-/// What becomes of a text that is no JSON: the library's exception, or a value that `is_discarded()`.
+/// How a parser reports invalid JSON: by the library's exception, or by a value that `is_discarded()`.
 enum class BadJson { throws, discarded };
 
 template <class AnyJson>
 AnyJson parse_json(std::string_view text, BadJson bad = BadJson::throws);
-/// Of all that the stream has left.
+/// Parses the rest of the stream.
 template <class AnyJson>
 AnyJson parse_json(std::istream& stream, BadJson bad = BadJson::throws);
 

@@ -99,7 +99,7 @@ class TextSink final : public JsonSink {
   }
   void put(std::string_view text) { text_.append(text); }
   void put_integer(const fmt::format_int& digits) { put({digits.data(), digits.size()}); }
-  /// With the library's own conversion, whose digits are not always the shortest.
+  /// Uses the library's own conversion, whose digits are not always the shortest.
   void put_real(double number) {
     std::array<char, 64> digits;
     put({digits.data(), nlohmann::detail::to_chars(digits.data(), digits.data() + digits.size(), number)});
@@ -114,7 +114,7 @@ class TextSink final : public JsonSink {
 
   const std::function<void(std::string_view)>& write_;
   fmt::memory_buffer text_;
-  std::string closers_;  ///< of the open objects and arrays
+  std::string closers_;  ///< the closing brackets of the open objects and arrays
   bool needs_comma_ = false;
 };
 

@@ -11,6 +11,8 @@ bool natural_before(const std::string& a, const std::string& b) {
       i++, j++;
       continue;
     }
+
+    // Both names have a number here. Without leading zeros, the number with fewer digits is the smaller one.
     while (i < a.size() && a[i] == '0') i++;
     while (j < b.size() && b[j] == '0') j++;
     const std::size_t first_i = i, first_j = j;
@@ -19,6 +21,8 @@ bool natural_before(const std::string& a, const std::string& b) {
     if (i - first_i != j - first_j) return i - first_i < j - first_j;
     if (const int order = a.compare(first_i, i - first_i, b, first_j, j - first_j); order != 0) return order < 0;
   }
+
+  // A name precedes its extensions. Names that differ only in leading zeros are ordered as plain texts.
   if ((i < a.size()) != (j < b.size())) return j < b.size();
   return a < b;
 }

@@ -45,6 +45,7 @@ bool move_singular(std::string_view& rest, std::string& out) {
     rest.remove_prefix(plural.size());
     return true;
   }
+
   for (std::string_view word = word_at(rest); !word.empty(); word = word_at(rest)) {
     const bool plural = word.ends_with('s') && is_among(kRegularNouns, word.substr(0, word.size() - 1));
     if (!plural && !(is_among(kModifiers, word) && rest.substr(word.size()).starts_with(' '))) break;
@@ -77,6 +78,7 @@ std::string with_singulars(std::string_view text) {
     const bool counts = may_precede_count(out);
     out += "1 ";
     text.remove_prefix(one + 2);
+
     if (!counts || !move_singular(text, out)) continue;
     for (const auto& [plural, singular] : kVerbs) {
       if (!text.starts_with(plural)) continue;

@@ -8,7 +8,7 @@ namespace conclave {
 /// The time limit of such a run.
 inline constexpr Duration kNoStopAt = kLongestDuration;
 
-/// For a checker whose deadlines depend on the work, so that they do not follow from its options.
+/// An interface for a checker whose deadlines depend on the work, so that they do not follow from its options.
 class OwnDeadlines {
  public:
   /// The latest deadline of the cases that are open now; kStartOfRun if none has one. Called between events.
@@ -20,7 +20,7 @@ class OwnDeadlines {
   ~OwnDeadlines() = default;
 };
 
-/// For an observer of a protocol in which the effects of a fault can appear after that fault has ended.
+/// An interface for an observer of a protocol in which the effects of a fault can appear after that fault has ended.
 class DelayedEffects {
  public:
   /// The time by which the effects of the faults up to `faults_end` will have appeared, as far as the events before

@@ -25,7 +25,7 @@ struct RecordedJob {
 class OfferedJobs {
  public:
   virtual ~OfferedJobs() = default;
-  /// Those of the whole group, whose agents take them in turn. Empty unless it replays a job log.
+  /// Returns the jobs of the whole group, whose agents take them in turn. There are none unless it replays a job log.
   virtual std::span<const RecordedJob> jobs() const = 0;
 };
 

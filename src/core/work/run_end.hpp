@@ -28,7 +28,7 @@ class IdleRunReader {
 /// A checker or outcome that also derives from this class can keep a run going after all its work has ended.
 class TimeDemand {
  public:
-  /// True if it waits for an event. Called between events.
+  /// True if the observer waits for an event. It is called between events.
   virtual bool needs_time(Time stop_at) const = 0;
 
  protected:

@@ -14,7 +14,8 @@ inline bool is_unpaced(const OfferSchedule& offers) {
   return offers.requests > 0 && offers.every == Duration::zero();
 }
 
-/// Emitted to ask for requests. They come at once or at the workload's start, unless it has ended. It is no event.
+/// An agent emits this record to ask for requests. They come at once or at the workload's start, unless it has ended.
+/// The record is not an event.
 struct RequestsWanted : RecordOf<RequestsWanted> {
   static constexpr std::string_view kName = "requests_wanted";
   std::uint32_t count = 0;

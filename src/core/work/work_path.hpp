@@ -42,7 +42,8 @@ struct WorkPath {
 };
 
 bool add_work_path(WorkPath path);
-/// By family, and those of any family last. A family registers all its paths in one file, which orders them.
+/// Returns the paths in the order of their families, and those of any family last. A family registers all its paths in
+/// one file, which orders them.
 std::span<const WorkPath> work_paths();
 
 }  // namespace conclave
