@@ -107,8 +107,11 @@ std::optional<RecordingUse> recording_use(const ParamTable* section) {
 }
 
 std::optional<CallRecording> read_recording_option(const Value& value, RecordingUse use, Diagnostics& diagnostics) {
-  if (!value.is_scalar() && !value.is_map())
-    return params_detail::wrong_type(value, "the name of a file, or a map of options", diagnostics), std::nullopt;
+  if (!value.is_scalar() && !value.is_map()) {
+    params_detail::wrong_type(value, "the name of a file, or a map of options", diagnostics);
+    return std::nullopt;
+  }
+
   Value written = value.is_map() ? value : Value::map(value.at);
   if (value.is_scalar()) written.set("file", value);
 

@@ -34,7 +34,9 @@ class DurationHistogram {
     }
 
     count_ += count;
-    sum_ = sum, least_ = least, most_ = most;
+    sum_ = sum;
+    least_ = least;
+    most_ = most;
   }
   void merge(const DurationHistogram& other);
   std::uint64_t count() const { return count_; }

@@ -8,7 +8,8 @@ bool natural_before(const std::string& a, const std::string& b) {
   while (i < a.size() && j < b.size()) {
     if (!digit(a[i]) || !digit(b[j])) {
       if (a[i] != b[j]) return a[i] < b[j];
-      i++, j++;
+      i++;
+      j++;
       continue;
     }
 
