@@ -64,6 +64,7 @@ std::vector<std::string> set_address(Value& parent, const std::string& key, cons
   const Value* written = parent.find(key);
   Value section = written && written->kind != Value::Kind::null ? *written : Value::map(parent.at);
   if (!section.is_map()) return {};
+
   std::vector<std::string> paths;
   for (const ParamTable::Param& param : table.params()) {
     const bool is_written = section.find(param.name) != nullptr;
@@ -79,11 +80,12 @@ std::vector<std::string> set_address(Value& parent, const std::string& key, cons
         paths.push_back(fmt::format("{}.{}", key, path));
     }
   }
+
   if (!paths.empty()) parent.set(key, std::move(section));
   return paths;
 }
 
-/// The hosts of each zone: `even`, or more where the groups ask for more, as far as kHostsMax allows.
+/// Returns the number of hosts in each zone: `even`, or more where the groups ask for more, as far as kHostsMax allows.
 std::vector<std::uint32_t> zone_sizes(const std::vector<std::string>& stems, std::uint32_t even, const Draft& draft) {
   std::vector<std::uint32_t> sizes =
       host_demand(stems, draft.scenario.groups, draft.section.placement.value_or(PlacementOrder::packed));
@@ -108,6 +110,7 @@ void AssumedValues::complete_document(Value& document) {
     document.set("platform", Value::map(document.at));
     document.find("platform")->set("star", Value::map(document.at));
   }
+
   Value* groups = document.find("agents");
   if (!groups) return;
   std::vector<std::string> single;
@@ -118,6 +121,7 @@ void AssumedValues::complete_document(Value& document) {
     single.push_back(written_group_name(entry));
     options_.push_back(fmt::format("agents.{}.count", single.back()));
   }
+
   if (!single.empty())
     words_.push_back(fmt::format("1 agent {}in {}", single.size() > 1 ? "each " : "", listed_names(single)));
 }
@@ -140,6 +144,7 @@ void AssumedValues::count_hosts(Draft& draft) {
   if (written.entries.size() != 1) return;  // already reported
   const Value::Entry& kind = written.entries.front();
   if (kind.value.find("hosts") || kind.value.find("sizes")) return;
+
   const auto hosts_in_each_of = [&draft](std::size_t zones) {
     const std::size_t parts = std::clamp<std::size_t>(zones, 1, kHostsMax);
     return static_cast<std::uint32_t>(
@@ -147,6 +152,7 @@ void AssumedValues::count_hosts(Draft& draft) {
   };
   const std::string option = fmt::format("platform.{}.hosts", kind.key);
   PlatformSection& platform = draft.section.platform;
+
   if (platform.star) {
     StarPlatform& star = *platform.star;
     star.hosts = hosts_in_each_of(1);

@@ -23,6 +23,7 @@ std::span<const EditionOption> edition_options_of(const ComponentInfo& component
 /// Dots in the path separate sections, such as that of an embedded protocol.
 void add_edition_option(Value& options, std::string_view path, std::string_view value) {
   if (!options.is_map()) return;
+
   const std::size_t dot = path.find('.');
   const std::string key(path.substr(0, dot));
   const Value* given = options.find(key);
@@ -30,6 +31,7 @@ void add_edition_option(Value& options, std::string_view path, std::string_view 
     if (!given) options.set(key, Value::scalar(std::string(value), false, options.at));
     return;
   }
+
   if (!given || given->kind == Value::Kind::null) options.set(key, Value::map(options.at));
   add_edition_option(*options.find(key), path.substr(dot + 1), value);
 }
@@ -50,15 +52,18 @@ void apply_edition(Draft& draft) {
   ScenarioSection& section = draft.section;
   Scenario& scenario = draft.scenario;
   scenario.edition = static_cast<int>(section.edition.value_or(1));
+
   const Value* crypto = draft.document.find("crypto");
   scenario.signatures_given = crypto && crypto->is_map() && crypto->find("signatures");
   if (!scenario.signatures_given) section.crypto.signatures = edition_defaults(scenario).crypto.signatures;
+
   if (scenario.edition >= 2) {
     if (!section.stop_after_work && draft.document.find("stop_at"))
       section.stop_early = section.stop_early.value_or(true);
     const ResultsSection given = section.results.value_or(ResultsSection());
     section.results = {given.trace.value_or(TraceKept::small), given.lists.value_or(ListLength::brief)};
   }
+
   if (scenario.edition >= 3) {
     section.placement = section.placement.value_or(edition_defaults(scenario).placement);
     section.inconclusive_checks = section.inconclusive_checks.value_or(InconclusiveChecks::fail);
@@ -66,7 +71,9 @@ void apply_edition(Draft& draft) {
     if (!section.promised_checks && (section.merge_checks == true || !draft.document.find("checks")))
       section.promised_checks = PromisedChecks{.of_stacks = true};
   }
+
   if (scenario.edition >= 4) section.derived_waits = section.derived_waits.value_or(DerivedWaits::actual);
+
   scenario.stop_early = section.stop_early.value_or(false);
   scenario.stop_after_work = section.stop_after_work;
   scenario.results = section.results.value_or(ResultsSection());
@@ -80,11 +87,13 @@ void add_edition_options(Value& options, const ComponentInfo& component, const S
 Value with_edition_options(Value entry, const Scenario& scenario) {
   const Value* stack = entry.find("stack");
   if (!stack) return entry;
+
   const std::vector<Value> names = stack->items;  // a copy, because the entry grows
   for (const Value& name : names) {
     const bool is_protocol = &name == &names.back();
     const ComponentInfo* component = find_component(is_protocol ? ProtocolKind::kName : LayerKind::kName, name.text);
     if (!component || edition_options_of(*component).empty()) continue;
+
     const Value* given = entry.find(name.text);
     Value options = given && given->kind != Value::Kind::null ? *given : Value::map(name.at);
     add_edition_options(options, *component, scenario);

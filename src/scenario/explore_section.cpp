@@ -37,6 +37,7 @@ void check_searched_names(const Value* written, std::string_view what, const std
     if (!contains(known, name))
       diagnostics.error(at, fmt::format("unknown {} `{}`", what, name), suggestion(name, known));
   };
+
   if (written->is_scalar()) check(written->text, written->at);
   for (const Value& item : written->items) check(item.text, item.at);
   for (const Value::Entry& entry : written->entries) check(entry.key, entry.at);
@@ -48,6 +49,7 @@ void check_searched_groups(const ExploreSection& section, const Value& written, 
   for (const Group& group : roster.groups()) names.push_back(group.name);
   for (const char* key : {"group", "crashes", "lost_state"})
     check_searched_names(written.find(key), "group", names, diagnostics);
+
   if (!section.correct.empty()) select_agents(*written.find("correct"), roster, diagnostics);
   for (const auto& [name, count] : section.crashes.counts)
     if (const Group* group = roster.find(name); group && count > group->agents.count)
@@ -106,6 +108,7 @@ std::optional<ExploreSection> ParamType<ExploreSection>::read(const Value& value
   } else {
     params_detail::wrong_type(value, "a map such as `{ schedules: 500 }`, `true` or `false`", diagnostics);
   }
+
   return diagnostics.count() == errors_before ? std::optional(std::move(section)) : std::nullopt;
 }
 
@@ -114,12 +117,14 @@ void check_explore(Draft& draft) {
   if (!draft.section.explore || !written->is_map()) return;
   const ExploreSection& section = *draft.section.explore;
   Diagnostics& diagnostics = draft.diagnostics;
+
   check_searched_names(written->find("method"), "method", {kSearchMethods.begin(), kSearchMethods.end()}, diagnostics);
   check_searched_names(written->find("without"), "kind of fault", {kSearchedFaults.begin(), kSearchedFaults.end()},
                        diagnostics);
   check_searched_names(written->find("without_generator"), "generator",
                        {kSearchGenerators.begin(), kSearchGenerators.end()}, diagnostics);
   if (draft.roster_complete) check_searched_groups(section, *written, draft.scenario.roster, diagnostics);
+
   const auto refuse_both = [&](std::string_view key, std::string_view other) {
     diagnostics.error(place_of(*written, key), fmt::format("`{}` and `{}` exclude each other", key, other),
                       "remove one of them");

@@ -18,16 +18,16 @@ struct Draft;
 
 inline constexpr const char* kExploreKey = "explore";
 
-/// In the order of SearchedFault.
+/// The names of the kinds of faults, in the order of SearchedFault.
 inline constexpr auto kSearchedFaults = std::to_array<std::string_view>(
     {"losses", "delays", "duplicates", "partitions", "one_way_partitions", "restarts", "pauses", "disk_faults",
      "byzantine", "late_requests", "clock_faults", "permanent_crashes", "long_outages", "process_kills",
      "connection_resets", "lost_state", "kills_at_writes", "short_reads"});
-/// In the order of SearchMethod.
+/// The names of the methods, in the order of SearchMethod.
 inline constexpr auto kSearchMethods =
     std::to_array<std::string_view>({"all", "single", "varied", "by_view", "twins", "timed", "random", "walk",
                                      "crashes", "outages", "splits", "writes", "segments", "repeats", "attacks"});
-/// In the order of the table in explorer/generation/generators.cpp.
+/// The names of the generators, in the order of the table in explorer/generation/generators.cpp.
 inline constexpr auto kSearchGenerators =
     std::to_array<std::string_view>({"noise",         "fault_sequence",   "race",
                                      "fault_at_step", "late_delivery",    "variation",
@@ -74,7 +74,8 @@ struct ParamType<ExploreSection> {
 /// Checks the names in the section, and the keys that exclude each other. Requires the roster.
 void check_explore(Draft& draft);
 
-/// The section of a document with all that it includes; nothing if it is absent or `false`. Reports no errors.
+/// Returns the section of a document whose includes are resolved, or nothing if it is absent or `false`. It reports no
+/// errors.
 std::optional<ExploreSection> explore_in(const Value& document);
 
 }  // namespace conclave

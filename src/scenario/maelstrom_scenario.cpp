@@ -106,6 +106,7 @@ class Nemesis {
   std::vector<std::string> partition(const std::vector<std::uint32_t>& nodes) {
     const std::size_t n = nodes.size();
     if (n < 2) return {};
+
     const std::uint64_t kind = draws_.below(n > 2 ? 4 : 3);
     if (kind == 3) return ring(nodes);
     const std::size_t minority = kind == 0 ? 1 : kind == 1 ? std::max<std::size_t>(1, (n - 1) / 3) : n / 2;
@@ -119,6 +120,7 @@ class Nemesis {
   static std::vector<std::string> ring(const std::vector<std::uint32_t>& nodes) {
     const std::size_t n = nodes.size(), majority = n / 2 + 1;
     const std::size_t behind = majority / 2, ahead = n > 5 ? behind : majority - 1 - behind;
+
     std::vector<std::string> cuts;
     for (std::size_t i = 0; i < n; i++) {
       std::vector<std::uint32_t> unheard;
@@ -146,6 +148,7 @@ std::string checks(const MaelstromTest& test) {
                                ? fmt::format("{{ operations: {{ available: {:.6g}% }} }}", test.available * 100)
                                : std::string("operations");
   std::string checker = kCheckers.find(test.workload)->second;
+
   // Without operations, Maelstrom's other checkers have nothing to report.
   if (test.rate == 0 && checker != "set_full" && checker != "counter" && checker != "transactions") return "[programs]";
   if (checker == "transactions")
@@ -180,6 +183,7 @@ std::string maelstrom_scenario(const MaelstromTest& test) {
   std::string naming = fmt::format("first: {}", test.first), names;
   for (const std::string& name : test.names) names += (names.empty() ? "" : ", ") + quoted(name);
   if (!names.empty()) naming = fmt::format("names: [{}]", names);
+
   std::string out = fmt::format("title: {}\nseed: {}\n", quoted(test.workload + " with " + test.program[0]), test.seed);
   out += fmt::format("platform: {{ star: {{ hosts: {}, latency: {} }} }}\nagents:\n", test.nodes + 1,
                      constant ? duration(test.latency_ms * 0.5e-3) : "50us");
@@ -187,6 +191,7 @@ std::string maelstrom_scenario(const MaelstromTest& test) {
       "  - {{ group: n, count: {}, program: [{}], speaks: maelstrom, hosts: [{}], "
       "maelstrom: {{ {}, disk: {} }} }}\n",
       test.nodes, program, hosts, naming, test.disk);
+
   out += fmt::format(
       "  - group: c\n    count: {}\n    stack: [maelstrom_client]\n    hosts: [{}]\n    maelstrom_client: {{ workload: "
       "{}, {}, rate: {}, start: {}, time_limit: {}, timeout: {}, calm: {}, topology: {}, keys: {}, operations_most: "
@@ -195,6 +200,7 @@ std::string maelstrom_scenario(const MaelstromTest& test) {
       test.clients, hosts, test.workload, naming, test.rate, duration(start_s(test)), duration(test.time_limit_s),
       duration(timeout_s(test)), duration(kCalm_s), test.topology, test.keys, test.operations_most,
       test.writes_per_key);
+
   for (const auto& [service, what] :
        {std::pair("lin-kv", "maelstrom_kv: { consistency: linearizable }"),
         std::pair("seq-kv", "maelstrom_kv: { consistency: sequential }"),
@@ -203,6 +209,7 @@ std::string maelstrom_scenario(const MaelstromTest& test) {
     out += fmt::format("  - {{ group: {}, count: 1, stack: [{}], hosts: [host-{}]{}{} }}\n", service, stack, test.nodes,
                        *what ? ", " : "", what);
   }
+
   const std::string faults = links(test) + Nemesis(test).lines();
   if (!faults.empty()) out += "faults:\n" + faults;
   out +=

@@ -10,12 +10,12 @@ namespace conclave {
 
 struct MaelstromTest {
   std::string workload;
-  std::vector<std::string> program;  ///< the file, absolute, and its arguments
+  std::vector<std::string> program;  ///< the absolute path of the file, and its arguments
   std::uint32_t nodes = 5;
   std::uint32_t first = 0;         ///< number of the first node
-  std::vector<std::string> names;  ///< of the nodes, instead of numbers
+  std::vector<std::string> names;  ///< names that the nodes have instead of numbers
   std::uint32_t clients = 5;
-  double rate = 5;  ///< operations a second
+  double rate = 5;  ///< operations per second
   double time_limit_s = 60;
   double latency_ms = 0;
   std::string latency_shape = "constant";
@@ -23,8 +23,8 @@ struct MaelstromTest {
   std::vector<std::string> consistency{"strict-serializable"};
   double available = 0;  ///< share of operations that must succeed
   std::vector<std::string> faults;
-  double interval_s = 10;     ///< from one fault to its end, and to the next, on average
-  std::string disk = "kept";  ///< after a kill
+  double interval_s = 10;     ///< the mean length of a fault, and of the time until the next one
+  std::string disk = "kept";  ///< what happens to a node's files after a kill
   unsigned keys = 10;
   unsigned operations_most = 4;
   unsigned writes_per_key = 16;
@@ -32,11 +32,11 @@ struct MaelstromTest {
 };
 
 std::vector<std::string> maelstrom_workloads();
-/// What --nemesis knows.
+/// Returns the names that --nemesis accepts.
 std::vector<std::string> maelstrom_faults();
 /// The rule of the link faults that the nemesis creates; empty if it creates behaviours.
 std::string_view maelstrom_link_rule(std::string_view fault);
-/// In YAML. Requires a workload and faults of those names.
+/// Returns the scenario in YAML. Requires that the workload and the faults are among the names above.
 std::string maelstrom_scenario(const MaelstromTest& test);
 
 }  // namespace conclave

@@ -27,7 +27,7 @@ class UndirectedEdgeSet {
   }
 
  private:
-  /// Never 0, which marks an empty slot.
+  /// Returns the edge's key. It is never 0, which marks an empty slot.
   static std::uint64_t key(OverlayEdge edge) {
     return std::uint64_t{std::max(edge.from, edge.to)} << 32 | std::min(edge.from, edge.to);
   }
@@ -56,6 +56,7 @@ bool add_by_switching(OverlayEdge rejected, std::vector<OverlayEdge>& edges, Und
     const OverlayEdge first{rejected.from, reversed ? chosen.to : chosen.from};
     const OverlayEdge second{reversed ? chosen.from : chosen.to, rejected.to};
     if (!present.accepts(first) || !present.accepts(second)) continue;
+
     present.erase(chosen);
     present.insert(first);
     present.insert(second);
@@ -73,6 +74,7 @@ std::optional<std::vector<OverlayEdge>> pair_stubs(std::uint32_t members, std::u
     stubs[i] = static_cast<std::uint32_t>(i / degree);
     std::swap(stubs[i], stubs[random.below(i + 1)]);
   }
+
   UndirectedEdgeSet present(stubs.size() / 2);
   std::vector<OverlayEdge> edges;
   edges.reserve(stubs.size() / 2);
@@ -82,6 +84,7 @@ std::optional<std::vector<OverlayEdge>> pair_stubs(std::uint32_t members, std::u
     edges.push_back(edge);
     return true;
   };
+
   std::vector<OverlayEdge> rejected;
   for (std::size_t i = 0; i < stubs.size(); i += 2)
     if (!add({stubs[i], stubs[i + 1]})) rejected.push_back({stubs[i], stubs[i + 1]});
@@ -136,10 +139,12 @@ std::vector<OverlayEdge> small_world_edges(std::uint32_t members, std::uint32_t 
   edges.reserve(std::size_t{members} * degree / 2);
   for (std::uint32_t step = 1; step <= degree / 2; step++)
     for (std::uint32_t from = 0; from < members; from++) edges.push_back({from, (from + step) % members});
+
   UndirectedEdgeSet present(edges.size());
   for (const OverlayEdge edge : edges) present.insert(edge);
   std::vector<std::uint32_t> degrees(members, degree);
   Random random(stream);
+
   // In a nearly complete graph few targets are free. The edge then stays, which keeps the time linear.
   constexpr int kRewireAttemptsMax = 64;
   for (OverlayEdge& edge : edges) {
@@ -147,6 +152,7 @@ std::vector<OverlayEdge> small_world_edges(std::uint32_t members, std::uint32_t 
     for (int attempt = 0; attempt < kRewireAttemptsMax; attempt++) {
       const OverlayEdge moved{edge.from, rank_below(random, members)};
       if (!present.accepts(moved)) continue;
+
       present.erase(edge);
       present.insert(moved);
       degrees[edge.to]--;
@@ -163,6 +169,7 @@ std::vector<OverlayEdge> scale_free_edges(std::uint32_t members, std::uint32_t l
   edges.reserve(std::size_t{members} * links);
   for (std::uint32_t from = 1; from <= links; from++)
     for (std::uint32_t to = 0; to < from; to++) edges.push_back({from, to});
+
   std::vector<std::uint32_t> chosen_by(members, 0);
   Random random(stream);
   for (std::uint32_t from = links + 1; from < members; from++) {

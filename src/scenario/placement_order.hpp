@@ -18,7 +18,7 @@ struct Choices<PlacementOrder> {
                                                                            {PlacementOrder::spread, "spread"}};
 };
 
-/// Nothing if the scenario leaves it to the default.
+/// Returns the order that the resolved scenario states, or nothing if it leaves the order to the default.
 inline std::optional<PlacementOrder> stated_placement(const Scenario& scenario) {
   const Value* stated = scenario.resolved.is_map() ? scenario.resolved.find("placement") : nullptr;
   Diagnostics none;

@@ -26,7 +26,7 @@ bool declares_its_activity(const ComponentInfo& component) {
          traits.replica.quorum != QuorumRule::undeclared || traits.idle_when_silent == true;
 }
 
-/// Empty if the end can be derived.
+/// Returns the reason why the end cannot be derived, or an empty text if it can.
 std::string why_end_is_unknown(const Scenario& scenario) {
   bool has_work = false;
   for (const GroupSection& group : scenario.groups) {
@@ -41,11 +41,12 @@ std::string why_end_is_unknown(const Scenario& scenario) {
     }
     has_work = has_work || group.workload || promises_of(protocol.name).creates_work_until;
   }
+
   if (has_work || last_planned_event(scenario) > kStartOfRun) return {};
   return "no group has a `workload`";
 }
 
-/// Workloads count with their mean rates.
+/// Returns the length of the plan, in which workloads count with their mean rates.
 Duration expected_plan_length(const Scenario& scenario) {
   Duration length = last_planned_event(scenario) - kStartOfRun;
   for (const GroupSection& group : scenario.groups)
@@ -74,6 +75,7 @@ bool has_lasting_disturbance(const Scenario& scenario) {
   const auto cuts_for_good = [&](const OutageSection& outage) {
     return outage.link && (!outage.until || Time(*outage.until) >= end);
   };
+
   return std::ranges::any_of(scenario.faults, lasts) || std::ranges::any_of(scenario.outages, cuts_for_good) ||
          std::ranges::any_of(scenario.link_faults, [&](const LinkFault& fault) { return fault.until >= end; });
 }
@@ -85,6 +87,7 @@ std::vector<TimeWindow> fault_windows(const Scenario& scenario) {
   for (const LinkFault& fault : scenario.link_faults) windows.push_back({fault.from, fault.until});
   for (const OutageSection& outage : scenario.outages)
     windows.push_back({Time(outage.at), outage.until ? Time(*outage.until) : kNever});
+
   std::ranges::stable_sort(windows, {}, &TimeWindow::from);
   return windows;
 }
@@ -118,11 +121,13 @@ Duration nominal_stop_at(const Scenario& scenario) {
 
 void check_derived_end(const Scenario& scenario, const Value& document, Diagnostics& diagnostics) {
   if (!has_derived_end(scenario)) return;
+
   const Duration planned = expected_plan_length(scenario);
   const std::string reason = planned < kNoStopAt ? why_end_is_unknown(scenario) : "the workload outlasts any run";
   if (!reason.empty())
     return diagnostics.error(document.at, "missing key `stop_at`: " + reason,
                              "the end of the run cannot be derived; add a limit such as `stop_at: 60s`");
+
   const Duration least = planned / OverTimeSection::kStepsMax;
   if (scenario.over_time && scenario.over_time->every < least)
     diagnostics.error(place_of(*document.find("over_time"), "every"),

@@ -25,10 +25,10 @@ std::vector<TimeWindow> fault_windows(const Scenario& scenario);
 /// work that a protocol creates by itself.
 Time last_planned_event(const Scenario& scenario);
 
-/// The same, including the workloads.
+/// The last time that is planned, including the workloads.
 Time end_of_plan(const Scenario& scenario, const NetworkEstimate& estimate);
 
-/// For executions that need a fixed length: `stop_at`, or else the planned time and 10 s to recover.
+/// Returns a length for executions that need a fixed one: `stop_at`, or else the planned time and 10 s to recover.
 Duration nominal_stop_at(const Scenario& scenario);
 
 /// Asks for `stop_at` if the scenario has none and its end cannot be derived. Requires an otherwise valid scenario.

@@ -36,7 +36,7 @@ struct PlatformGraph {
   GraphSection section;
   std::vector<std::string> hosts;  ///< the nodes' labels, in natural order like the hosts of every platform
   std::vector<GraphLink> links;
-  std::map<AgentId, std::uint32_t> host_of_agent{};  ///< for the members of overlays whose nodes are hosts
+  std::map<AgentId, std::uint32_t> host_of_agent{};  ///< the hosts of the members of overlays whose nodes are hosts
 };
 
 }  // namespace conclave

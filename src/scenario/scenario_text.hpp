@@ -17,10 +17,10 @@ struct FileReading;
 class ScenarioText {
  public:
   ScenarioText() = default;
-  /// As if `text` stood in `file`.
+  /// Parses `text` as if it were the content of `file`.
   ScenarioText(std::string text, std::filesystem::path file);
   Loaded load(const Overrides& overrides = {}) const;
-  /// Also says what was read of each table, graph and workflow.
+  /// This overload also reports what was read of each table, graph and workflow.
   Loaded load(const Overrides& overrides, std::vector<FileReading>& readings) const;
   /// The document as the user states it: with its includes and overrides, but without defaults. Requires that it loads.
   Value stated(const Overrides& overrides) const;
@@ -29,7 +29,7 @@ class ScenarioText {
   std::string text_;
   std::filesystem::path file_;
   Diagnostics diagnostics_;        ///< why there is no document
-  std::optional<Value> document_;  ///< without what it includes
+  std::optional<Value> document_;  ///< the document before its includes are resolved
 };
 
 }  // namespace conclave

@@ -26,12 +26,13 @@ void shift_lines(Value& value, std::uint32_t by) {
 
 Value laid_over(const Value& base, const Value& own);
 
-/// Groups of one name become one; new ones come after the others.
+/// Merges the groups that have the same name, and appends the new ones.
 Value groups_laid_over(const Value& base, const Value& own) {
   const auto name = [](const Value& group) {
     const Value* written = group.is_map() ? group.find("group") : nullptr;
     return written ? written->text : std::string();
   };
+
   Value all = base;
   for (const Value& group : own.items) {
     const auto known = std::find_if(all.items.begin(), all.items.end(), [&](const Value& each) {
@@ -50,6 +51,7 @@ Value groups_laid_over(const Value& base, const Value& own) {
 
 Value laid_over(const Value& base, const Value& own) {
   if (!base.is_map() || !own.is_map()) return own;
+
   Value all = base;
   for (const Value::Entry& entry : own.entries) {
     const Value* known = all.find(entry.key);
@@ -73,6 +75,7 @@ class Includer {
     const Value* written = document.is_map() ? document.find(kKey) : nullptr;
     Value own = without_anchor_keys(document);
     if (!written) return own;
+
     std::erase_if(own.entries, [](const Value::Entry& entry) { return entry.key == kKey; });
     Value all = Value::map(document.at);
     for (const Value& name : written->is_list() ? written->items : std::vector<Value>{*written}) {
@@ -83,6 +86,7 @@ class Includer {
                            "expected a scenario's file, or a list of files");
       }
     }
+
     return laid_over(all, own);
   }
 
@@ -92,19 +96,23 @@ class Includer {
     const std::filesystem::path path =
         find_named_file(files_.folder(name.at), name.text, name.at, diagnostics_, InputKind::yaml);
     if (path.empty()) return nothing;
+
     if (std::find(open_.begin(), open_.end(), path) != open_.end()) {
       diagnostics_.error(name.at, fmt::format("`{}` includes itself", name.text));
       return nothing;
     }
+
     const auto lines_before = files_.add(name.text, path, name.at, diagnostics_);
     if (!lines_before) return nothing;
     const std::string text = text_of_file(path, InputKind::yaml);
+
     Diagnostics found;
     std::optional<Value> document = parse_yaml(text, found);
     if (document && !document->is_map()) found.error(document->at, "this is no scenario", "expected a map of sections");
     for (const Diagnostic& each : found.all())
       diagnostics_.error({each.at.line + *lines_before, each.at.column}, each.message, each.hint);
     if (!found.empty()) return nothing;
+
     shift_lines(*document, *lines_before);
     open_.push_back(path);
     Value all = whole(*document);
@@ -114,7 +122,7 @@ class Includer {
 
   OtherFiles& files_;
   Diagnostics& diagnostics_;
-  std::vector<std::filesystem::path> open_;  ///< those that are being read: a file in the next one
+  std::vector<std::filesystem::path> open_;  ///< the files that are being read; each includes the next one
 };
 
 }  // namespace
@@ -139,11 +147,13 @@ std::optional<Value> parse_scenario(std::string_view text, Diagnostics& diagnost
 std::optional<Value> read_document(std::string_view text, const std::filesystem::path& file, Diagnostics& diagnostics) {
   const std::optional<Value> document = parse_scenario(text, diagnostics);
   if (!document) return std::nullopt;
+
   const InputRecord read_once;
   OtherFiles files(file.parent_path());
   Diagnostics found;
   Value all = with_included(*document, files, found);
   if (found.empty()) return all;
+
   const Diagnostics told = files.told(found);
   for (const Diagnostic& each : told.all()) diagnostics.error(each.at, each.message, each.hint);
   return std::nullopt;

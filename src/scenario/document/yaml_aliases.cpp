@@ -40,6 +40,7 @@ void apply_merge_key(Value& map, std::size_t position, Diagnostics& diagnostics)
   CONCLAVE_ASSERT(position < map.entries.size());
   Value merged = std::move(map.entries[position].value);
   const auto place = map.entries.erase(map.entries.begin() + static_cast<std::ptrdiff_t>(position));
+
   std::set<std::string> keys;
   for (const Value::Entry& entry : map.entries) keys.insert(entry.key);
   std::vector<Value::Entry> added;
@@ -50,6 +51,7 @@ void apply_merge_key(Value& map, std::size_t position, Diagnostics& diagnostics)
     for (Value::Entry& entry : source.entries)
       if (keys.insert(entry.key).second) added.push_back(std::move(entry));
   }
+
   map.entries.insert(place, std::make_move_iterator(added.begin()), std::make_move_iterator(added.end()));
 }
 

@@ -11,9 +11,9 @@ namespace conclave {
 
 /// The size of a value, as the limits of a document count it.
 struct ValueExtent {
-  std::size_t nodes = 0;  ///< values and keys
-  std::size_t bytes = 0;  ///< of their texts
-  std::size_t depth = 0;  ///< of nested lists and maps
+  std::size_t nodes = 0;  ///< the number of values and keys
+  std::size_t bytes = 0;  ///< the size of their texts
+  std::size_t depth = 0;  ///< the deepest nesting of lists and maps
 };
 
 /// The anchored values of one document, by the number that the parser gives each anchor.

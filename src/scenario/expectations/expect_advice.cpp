@@ -12,6 +12,7 @@ ExpectAdvice::ExpectAdvice(const Value& document) {
   const Value* written = document.find("expect");
   if (!written) return;
   replaces_ = true;
+
   // A resolved scenario also has the keys that were left at their empty defaults.
   for (const auto& [key, at, value] : written->entries)
     if (!value.text.empty() || !value.items.empty() || !value.entries.empty() || (key == "warnings" && value.is_list()))
@@ -31,6 +32,7 @@ void ExpectAdvice::set_checks(const std::vector<std::string>& violated, const st
     if (!checks.find(name)) checks.set(name, Value::scalar("fail"));
   for (const std::string& name : vacuous)
     if (!checks.find(name)) checks.set(name, Value::scalar("pass"));
+
   std::erase_if(section_.entries, [&](const Value::Entry& entry) {
     return (entry.key == "verdict" && entry.value.text == "fail") || (entry.key == "variations" && !violated.empty());
   });

@@ -23,7 +23,7 @@ constexpr const char* kValueForms =
     "expected a value, a range such as `1ms..2ms` or `10..`, a bound such as `\"< 3s\"`, or "
     "`{ value: 1450, tolerance: 2% }`";
 
-/// `{ value: 1450, tolerance: 2% }`
+/// A value with a tolerance, as in `{ value: 1450, tolerance: 2% }`.
 struct Tolerant {
   std::string value;
   Probability tolerance;
@@ -47,16 +47,16 @@ class ExpectedPath {
   bool counts_work() const {
     return result_.is_below("work") && result_.shape == Shape::number && result_.function.empty();
   }
-  /// It can hold any text, as the results of a user's outcome can.
+  /// True if the result can hold any text, as the results of a user's outcome can.
   bool is_free() const {
     return result_.function.empty() && (result_.shape == Shape::text || result_.shape == Shape::unknown);
   }
-  /// The catalogue does not mark all texts of outcomes.
+  /// True if the result is certainly a number. The catalogue does not mark all texts of outcomes.
   bool is_numeric() const {
     return !is_free() && (!result_.function.empty() || result_.outcome.empty() || unit_ != "1");
   }
 
-  /// False after an error.
+  /// Reports a path that no run can have, and returns false in that case.
   bool check(Location at, Diagnostics& diagnostics) const {
     if (!result_.problem.empty()) diagnostics.error(at, result_.problem, result_.hint);
     return result_.problem.empty();
@@ -73,6 +73,7 @@ std::optional<ExpectedRange> exact_number(std::string_view text, const ExpectedP
   double number = 0;
   const auto [end, failed] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (failed == std::errc() && end == text.data() + text.size() && std::isfinite(number)) return {{number, number}};
+
   const std::optional<Quantity> quantity = parse_quantity(text);
   if (!quantity) return std::nullopt;
   number = quantity->number() / (quantity->kind == Quantity::Kind::duration && path.unit() == "s" ? 1e9 : 1);
@@ -87,10 +88,12 @@ std::string range_problem(const ExpectedRange& range, const ExpectedPath& path) 
   if (range.low > range.high) return "is an empty range";
   if (path.counts_work() && range.high < 0) return "is negative, and the result is a count";
   if (path.counts_work() && range.kind == Quantity::Kind::probability && range.low > 1) return "is more than all work";
+
   if (range.kind == Quantity::Kind::number)
     return path.counts_work() && std::ceil(range.low) > range.high ? "holds no whole number, and the result is a count"
                                                                    : "";
   if (range.kind != Quantity::Kind::duration) return in_time ? "is no duration, and the result is one" : "";
+
   // A closed range is compared in nanoseconds, which a user's result of any name may have.
   const bool closed = std::isfinite(range.low) && std::isfinite(range.high);
   return in_time || (closed && !path.counts_work())
@@ -115,6 +118,7 @@ ExpectedValue read_expected_value(const Value::Entry& entry, Diagnostics& diagno
     return value;
   };
   if (!path.check(entry.at, diagnostics)) return value;
+
   if (entry.value.is_map()) {
     const std::size_t errors = diagnostics.count();
     Tolerant terms;
@@ -133,11 +137,13 @@ ExpectedValue read_expected_value(const Value::Entry& entry, Diagnostics& diagno
   } else {
     return reject("found " + entry.value.describe());
   }
+
   const std::string problem = value.range ? range_problem(*value.range, path) : text_problem(value.written, path);
   if (entry.key == "verdict" && !contains({"pass", "fail"}, value.written))
     diagnostics.error(entry.value.at, fmt::format("unknown verdict `{}`", value.written),
                       suggestion(value.written, {"pass", "fail"}));
   if (!problem.empty()) return reject(fmt::format("`{}` can never match: it {}", value.written, problem));
+
   if (value.range && value.range->kind == Quantity::Kind::probability && path.counts_work())
     value.share_of = entry.key.substr(0, entry.key.rfind('.')) + ".offered";
   return value;

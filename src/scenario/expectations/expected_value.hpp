@@ -11,11 +11,11 @@
 
 namespace conclave {
 
-/// Both ends are included, and have the unit of the path.
+/// A range of results. Both ends are included, and have the unit of the path.
 struct ExpectedRange {
   double low = -std::numeric_limits<double>::infinity();
   double high = std::numeric_limits<double>::infinity();
-  Quantity::Kind kind = Quantity::Kind::number;  ///< as written; `number` if it has no unit
+  Quantity::Kind kind = Quantity::Kind::number;  ///< the kind as it was written; `number` if it has no unit
 };
 
 /// A result that is a number must lie in the range. Any other one must equal `written`.

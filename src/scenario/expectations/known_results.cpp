@@ -36,6 +36,7 @@ std::optional<ResultAbsence> absence_of_kind(const std::string& kind, bool auxil
   };
   if (!scenario.python.empty() || kind.starts_with("user_") || std::ranges::any_of(scenario.groups, undeclared))
     return std::nullopt;
+
   std::vector<std::string> own, others;
   for (const OutcomeKeys& each : declared_outcomes()) {
     std::vector<std::string>& kinds = reports_outcome(scenario, each.outcome) ? own : others;
@@ -45,6 +46,7 @@ std::optional<ResultAbsence> absence_of_kind(const std::string& kind, bool auxil
   for (const ComponentInfo* component : stacked_components(scenario))
     if (!component->traits.serves.empty() && !contains(own, component->traits.serves))
       own.emplace_back(component->traits.serves);
+
   if (own.empty() || contains(own, kind) || (!contains(others, kind) && nearest(kind, own).empty()))
     return std::nullopt;
   return ResultAbsence{fmt::format("the scenario has no work of the kind `{}`", kind), suggestion(kind, own),
@@ -61,6 +63,7 @@ std::optional<ResultAbsence> absence_of_instance(const std::string& name, const 
     for (const FamilyInstance& instance : instances.all)
       if (instances.has_several() && !contains(names, instance.name)) names.push_back(instance.name);
   }
+
   if (names.empty())
     return ResultAbsence{"no family of the scenario has several instances", "use the path without `instances.GROUP`"};
   if (name.empty() || contains(names, name)) return std::nullopt;
@@ -86,6 +89,7 @@ std::optional<ResultAbsence> absence_of(const ResultLookup& result, const Scenar
     return ResultAbsence{fmt::format("unknown outcome `{}`", result.outcome),
                          suggestion(result.outcome, OutcomeCatalog::names()), true};
   if (result.function == "count") return std::nullopt;  // it is 0
+
   if (result.is_below("instances"))
     if (auto absence = absence_of_instance(result.instance, scenario)) return absence;
   if (!result.outcome.empty() && !reports_outcome(scenario, result.outcome))

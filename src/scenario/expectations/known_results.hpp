@@ -19,7 +19,7 @@ std::vector<std::string> measured_kinds(const Scenario& scenario);
 struct ResultAbsence {
   std::string problem;
   std::string hint;
-  bool misspelt = false;  ///< otherwise, another scenario can have it
+  bool misspelt = false;  ///< false if another scenario can have the result
 };
 
 /// Why no run of the scenario has a path that the catalogue knows; nothing if one may have it.

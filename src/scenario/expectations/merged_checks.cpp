@@ -8,7 +8,7 @@ namespace conclave {
 
 namespace {
 
-/// Null if the entry has no map of options.
+/// Returns the entry's map of options, or null if it has none.
 const Value* options_of_check_entry(const Value& entry) {
   return entry.entries.size() == 1 && entry.entries.front().value.is_map() ? &entry.entries.front().value : nullptr;
 }
@@ -26,6 +26,7 @@ Value with_promised_options(Value listed, const Value& promised) {
   if (listed.is_scalar() || (listed.entries.size() == 1 && listed.entries.front().value.kind == Value::Kind::null))
     return promised;
   if (!options_of_check_entry(listed)) return listed;
+
   Value& options = listed.entries.front().value;
   for (const Value::Entry& option : others->entries)
     if (!options.find(option.key)) options.entries.push_back(option);
@@ -56,6 +57,7 @@ void merge_check_entries(Value& listed, Value& promised) {
       last = &other;
     }
   }
+
   std::stable_partition(promised.items.begin(), promised.items.end(), [&listed](const Value& other) {
     return std::ranges::none_of(listed.items, [&other](const Value& entry) { return is_same_check(entry, other); });
   });

@@ -29,11 +29,12 @@ std::set<std::string_view> checks_promised_for(const ComponentInfo& serving, con
   return names;
 }
 
-/// With the component's liveness check, or else with the first check that its protocol promises.
+/// Returns the service with the component's liveness check, or else with the first check that its protocol promises.
 std::optional<OwedService> service_of_component(const ComponentInfo& serving, std::size_t owner,
                                                 const Scenario& scenario) {
   const GroupSection& group = scenario.groups[owner];
   const std::set<std::string_view> promised = checks_promised_for(serving, group);
+
   std::optional<OwedService> first;
   for (std::size_t i = 0; i < scenario.checks.size(); i++) {
     const CheckerCatalog::Chosen& check = scenario.checks[i];
@@ -41,6 +42,7 @@ std::optional<OwedService> service_of_component(const ComponentInfo& serving, st
                              ? option_in<bool>(&check.options, kMarkedWorkOption) == true
                              : promised.contains(check.name);
     if (!applies || option_in<std::string>(&check.options, "group").value_or(group.name) != group.name) continue;
+
     if (traits_of(CheckerKind::kName, check.name).checker.property == PropertyKind::liveness)
       return OwedService{serving.traits.serves, owner, i, true, serving.family};
     if (!first && serving.kind == ProtocolKind::kName && is_promised_check(scenario, i))
@@ -55,6 +57,7 @@ std::vector<AgentRange> servers_of_service(const OwedService& service, const Sce
     return traits.client || traits.instance.leads || traits.submits_jobs ||
            (component.info->kind == LayerKind::kName && !service.kind.empty() && traits.serves == service.kind);
   };
+
   std::vector<AgentRange> servers, all;
   for (const std::size_t position : service.groups) {
     const GroupSection& group = scenario.groups[position];
@@ -74,7 +77,7 @@ class InstancesByGroup {
       for (const std::size_t group : instances_.all[i].groups) positions_[group] = i;
   }
 
-  /// A group outside every instance can work with all others.
+  /// Returns the groups of this group's instance. A group outside every instance can work with all others.
   std::vector<std::size_t> groups_with(std::size_t group) const {
     if (positions_[group]) return instances_.all[*positions_[group]].groups;
     std::vector<std::size_t> all(positions_.size());
@@ -103,12 +106,14 @@ std::vector<OwedService> owed_services(const Scenario& scenario) {
       if (component.info->traits.serves.empty() && !may_mark) continue;
       const std::optional<OwedService> service = service_of_component(*component.info, group, scenario);
       if (!service || !has_derived_rules(scenario, service->check)) continue;
+
       const InstancesByGroup& instances =
           families.try_emplace(service->family, scenario, service->family).first->second;
       OwedService& known =
           found.try_emplace({service->kind, service->family, instances.instance_of(group)}, *service).first->second;
       if (service->has_liveness && !known.has_liveness) known = *service;
     }
+
   std::vector<OwedService> all;
   for (auto& [key, service] : found) {
     if (std::ranges::count(scenario.expected_to_pass, scenario.checks[service.check].name) > 0) continue;

@@ -11,15 +11,16 @@
 namespace conclave {
 
 struct OwedService {
-  std::string_view kind;      ///< of work; empty for the kinds that protocols mark without the trait `serves`
-  std::size_t owner = 0;      ///< the position of a group to which it is offered
-  std::size_t check = 0;      ///< its position in Scenario::checks
+  std::string_view kind;      ///< the kind of work; empty for the kinds that protocols mark without the trait `serves`
+  std::size_t owner = 0;      ///< the position of a group to which the work is offered
+  std::size_t check = 0;      ///< the position of the responsible check in Scenario::checks
   bool has_liveness = false;  ///< that check is one of liveness
   std::string_view family{};
-  std::vector<std::size_t> groups{};  ///< of the instance, in ascending order
+  std::vector<std::size_t> groups{};  ///< the positions of the instance's groups, in ascending order
   /// The instance's groups that only work for others. If it has none, its agents are peers, and all are servers.
   std::vector<AgentRange> servers{};
-  std::vector<bool> is_apart{};  ///< by group: it belongs to another instance, so its faults cannot affect this one
+  /// for each group, whether it belongs to another instance, so that its faults cannot affect this one
+  std::vector<bool> is_apart{};
 };
 
 /// One entry for each instance and kind of work, if a check with derived rules answers for it (has_derived_rules()).

@@ -40,6 +40,7 @@ std::vector<PromisedCheck> default_checks_of(const ComponentInfo& component) {
 std::string_view name_of_promised_checker(const ComponentInfo& component, std::string_view check) {
   const std::string_view built_in = CheckerCatalog::built_in_name(check);
   if (built_in == check || !is_shipped(component)) return check;
+
   const std::string_view original = built_in_component_name(component.kind, original_of(component.name));
   const std::vector<PromisedCheck> shipped = promised_checks(promises_of(original));
   return std::ranges::count(shipped, check, &PromisedCheck::name) > 0 ? built_in : check;
@@ -58,6 +59,7 @@ class PromiseTable {
       const AgentRange agents = roster.groups()[group].agents;
       if (std::any_of(agents.begin(), agents.end(), [&roster](AgentId id) { return !roster.truthful(id); }))
         settings.set("byzantine", Value::scalar("true"));
+
       const SettingScope scope(settings, &GroupSection::params(), &root);
       for (const StackComponent& component : stack_components(draft.scenario.groups[group]))
         add(*component.info, SettingScope(*component.options, component.info->params, &scope), group);
@@ -75,6 +77,7 @@ class PromiseTable {
         list.items.push_back(Value::scalar(name));
         continue;
       }
+
       for (const std::size_t group : groups) {
         Value options = Value::map();
         options.set("group", Value::scalar(draft_.scenario.groups[group].name, true));
@@ -84,7 +87,7 @@ class PromiseTable {
     return list;
   }
 
-  /// Users' components without promises.
+  /// Returns the names of the users' components that declare no promises.
   const std::vector<std::string>& undeclared() const { return undeclared_; }
 
  private:
@@ -92,6 +95,7 @@ class PromiseTable {
     const std::vector<PromisedCheck> checks =
         declares_checks(component) ? promised_checks(promises_of(component.name)) : default_checks_of(component);
     if (!declares_checks(component) && !contains(undeclared_, component.name)) undeclared_.emplace_back(component.name);
+
     for (const PromisedCheck& check : checks) {
       if (!CheckerCatalog::has(check.name)) {
         draft_.diagnostics.error(place_of(draft_.document.find("agents")->items.at(group), "stack"),
@@ -112,11 +116,13 @@ class PromiseTable {
   bool can_run(const std::string& name) const {
     const ScenarioSection& section = draft_.section;
     if (std::ranges::count(section.checks.written.items, name, name_of_check_entry) > 0) return true;
+
     Diagnostics found;
     const CheckerCatalog::Chosen chosen = CheckerCatalog::configure(name, Value::map(), found);
     if (found.empty())
       chosen.check({draft_.scenario.roster, section.seed, Time(section.heal_at), Time(section.stop_at)}, found);
     if (found.empty()) return true;
+
     draft_.diagnostics.note("unchecked_promise",
                             fmt::format("the promised check `{}` does not run: {}", name, found.all().front().message),
                             {{"check", name}});

@@ -14,6 +14,7 @@ std::vector<std::string> warnings_to_state(const Expect& expect, const std::vect
   std::set<std::string> kinds, entries;
   for (const std::string& entry : expect.warnings.value_or(std::vector<std::string>()))
     if (entry.starts_with(kOptionalWarning)) entries.insert(entry);
+
   for (const std::vector<std::string>& run : runs) kinds.insert(run.begin(), run.end());
   for (const std::string& kind : kinds) {
     const std::string optional = std::string(kOptionalWarning) + kind;

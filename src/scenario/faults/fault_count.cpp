@@ -52,6 +52,7 @@ std::vector<std::string> keys_without_count(const ParamTable& table) {
 
 std::optional<Value> VictimSampler::with_victims(Value entry) {
   if (!has_agent_count(entry)) return entry;
+
   Diagnostics& diagnostics = draft_.diagnostics;
   const Value written = *entry.find("count");
   std::erase_if(entry.entries, [](const Value::Entry& key) { return key.key == "count"; });
@@ -78,6 +79,7 @@ std::optional<Value> VictimSampler::with_victims(Value entry) {
   for (const AgentRange range : select_agents(*agents, draft_.scenario.roster, diagnostics))
     for (const AgentId id : range) order.emplace_back(sampled_.contains(id), draws.at(first_draw + order.size()), id);
   if (order.empty()) return std::nullopt;
+
   const std::size_t count = wanted->of(order.size());
   if (count > order.size())
     diagnostics.error(written.at,

@@ -15,12 +15,12 @@ namespace conclave {
 
 struct Draft;
 
-/// `2`, `25%` or `1/3`.
+/// A number of agents, written as `2`, `25%` or `1/3`.
 struct AgentCount {
   std::uint32_t number = 0;
   std::optional<StakeShare> share{};  ///< replaces `number`
 
-  /// A share is rounded down.
+  /// Returns how many of these agents are meant. A share is rounded down.
   std::size_t of(std::size_t agents) const;
 };
 
@@ -32,7 +32,7 @@ struct ParamType<AgentCount> {
   static Value write(const AgentCount& count);
 };
 
-/// False also if `count` is an option of the entry's own component.
+/// True if a fault's entry has the key `count`, unless that is an option of the entry's own component.
 bool has_agent_count(const Value& entry);
 
 /// The keys of an entry that has passed VictimSampler. A `count` that is left belongs to its component.
@@ -45,7 +45,7 @@ class VictimSampler {
   /// Requires the roster.
   explicit VictimSampler(Draft& draft) : draft_(draft) {}
 
-  /// The entry with the victims as its `agents`. Nothing after an error, or if there are none.
+  /// Returns the entry with the victims as its `agents`, or nothing after an error or if there are no victims.
   std::optional<Value> with_victims(Value entry);
 
  private:

@@ -20,7 +20,7 @@ Value with_declared_outage_periods(const Value& document, Diagnostics& diagnosti
 /// The behaviour that replaces a permanent stop whose entry has an end: a restart with all of its options. May be null.
 const ComponentInfo* restart_instead_of(const ComponentInfo& behaviour);
 
-/// The names, with the keys of a period that are accepted besides them.
+/// Returns the declared names, followed by the keys of a period that are accepted besides them.
 std::vector<std::string> with_period_aliases(std::vector<std::string> declared);
 /// The keys of a period that are accepted besides the declared ones.
 std::vector<std::string> period_aliases(const std::vector<std::string>& declared);
