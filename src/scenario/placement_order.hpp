@@ -20,9 +20,7 @@ struct Choices<PlacementOrder> {
 
 /// Returns the order that the resolved scenario states, or nothing if it leaves the order to the default.
 inline std::optional<PlacementOrder> stated_placement(const Scenario& scenario) {
-  const Value* stated = scenario.resolved.is_map() ? scenario.resolved.find("placement") : nullptr;
-  Diagnostics none;
-  return stated ? ParamType<PlacementOrder>::read(*stated, none) : std::nullopt;
+  return option_in<PlacementOrder>(&scenario.resolved, "placement");
 }
 
 }  // namespace conclave

@@ -1,5 +1,6 @@
 #include "core/faults/fault_traits.hpp"
 
+#include "core/groups/group_stack.hpp"
 #include "core/hosting/disk_request.hpp"
 
 namespace conclave {
@@ -16,9 +17,7 @@ std::optional<RestartState> restart_state(const BehaviourCatalog::Chosen& behavi
   const FaultTraits& traits = traits_of(BehaviourKind::kName, behaviour.name).fault;
   if (traits.kind != BenignFault::restart) return std::nullopt;
   if (traits.controls_disk) return RestartState::disk;
-  const Value* state = behaviour.options.find(traits.state_option);
-  Diagnostics reported_before;
-  return state ? ParamType<RestartState>::read(*state, reported_before) : std::nullopt;
+  return option_in<RestartState>(&behaviour.options, traits.state_option);
 }
 
 bool loses_unsent(const BehaviourCatalog::Chosen& behaviour) {

@@ -196,9 +196,7 @@ std::string path_of_check(const Scenario& scenario, std::size_t check) {
 }
 
 bool fails_inconclusive_checks(const Scenario& scenario) {
-  const Value* stated = scenario.resolved.find("inconclusive_checks");
-  Diagnostics none;
-  return stated && ParamType<InconclusiveChecks>::read(*stated, none) == InconclusiveChecks::fail;
+  return option_in<InconclusiveChecks>(&scenario.resolved, "inconclusive_checks") == InconclusiveChecks::fail;
 }
 
 }  // namespace conclave
