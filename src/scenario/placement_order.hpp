@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/groups/group_stack.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
