@@ -35,6 +35,7 @@ void replace_lasts(Value& entry, Diagnostics& diagnostics) {
   if (!start && entry.find("when"))
     diagnostics.error(lasts.at, "`lasts` needs a start time, because `when` only selects the messages of this fault",
                       "add `from`, or leave out `lasts`");
+
   Diagnostics reported_later;
   const Duration begins = start ? ParamType<Duration>::read(*start, reported_later).value_or(Duration{}) : Duration{};
   const std::optional<Duration> length = ParamType<Duration>::read(lasts, diagnostics);
@@ -84,6 +85,7 @@ const ComponentInfo* restart_instead_of(const ComponentInfo& behaviour) {
   if (behaviour.traits.fault.kind != BenignFault::stop) return nullptr;
   const std::vector<std::string> needed = behaviour.params->names();
   if (contains(needed, "until") || contains(needed, "lasts")) return nullptr;
+
   for (const ComponentInfo& other : all_components()) {
     const FaultTraits& fault = other.traits.fault;
     if (fault.kind != BenignFault::restart || fault.state_option.empty() || other.family != behaviour.family) continue;
@@ -100,12 +102,14 @@ Value with_declared_period(const Value& fault, Diagnostics& diagnostics) {
   const ComponentInfo* component =
       name ? find_component(link ? LinkKind::kName : BehaviourKind::kName, name->text) : nullptr;
   if (!component && !link) return fault;
+
   const bool ends = fault.find("until") || fault.find("lasts");
   if (const ComponentInfo* restart = ends && !link ? restart_instead_of(*component) : nullptr) {
     Value restarting = fault;
     restarting.find("behaviour")->text = restart->name;
     return with_declared_period(restarting, diagnostics);
   }
+
   std::vector<std::string> declared = component ? component->params->names() : std::vector<std::string>{};
   if (link) declared.insert(declared.end(), {"from", "until"});
   Value translated = translate_period(fault, declared, diagnostics);

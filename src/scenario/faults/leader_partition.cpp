@@ -15,13 +15,13 @@ bool names_leader(const Value& value) {
   return value.text.ends_with("[leader]") || std::ranges::any_of(value.items, names_leader);
 }
 
-/// The one name on a side, if that is a leader.
+/// Returns the only name on a side if that names a leader, and otherwise null.
 const Value* sole_leader(const Value* side) {
   if (side && side->items.size() == 1) side = &side->items.front();
   return side && side->is_scalar() && names_leader(*side) ? side : nullptr;
 }
 
-/// Whole groups by their names, and other agents one by one.
+/// Lists whole groups by their names, and other agents one by one.
 Value peer_names(const Value& written, Draft& draft) {
   const Roster& roster = draft.scenario.roster;
   Value names = Value::list({}, written.at);
@@ -42,13 +42,14 @@ struct LeaderCut {
   std::string_view direction = "both";
 };
 
-/// Without a leader if the entry has no valid form.
+/// Reads the two sides of the partition. The result has no leader if the entry has no valid form.
 LeaderCut leader_cut(const Value& entry) {
   const Value *agents = entry.find("agents"), *between = entry.find("between");
   const Value *senders = entry.find("senders"), *receivers = entry.find("receivers");
   if ((agents ? 1 : 0) + (between ? 1 : 0) + (senders || receivers ? 1 : 0) != 1) return {};
   if (agents) return {sole_leader(agents)};
   if (between && between->items.size() != 2) return {};
+
   const Value* first = between ? &between->items.front() : senders;
   const Value* second = between ? &between->items.back() : receivers;
   if (const Value* leader = sole_leader(first)) return {leader, second, between ? "both" : "outgoing"};
@@ -67,16 +68,19 @@ std::string isolating_behaviour() {
 std::optional<Value> with_isolated_leader(const Value& entry, Draft& draft) {
   const Value* link = entry.is_map() ? entry.find("link") : nullptr;
   if (!link || traits_of(LinkKind::kName, link->text).fault.kind != BenignFault::isolation) return entry;
+
   Value sides, rest;
   split(entry, {"link", "agents", "between", "senders", "receivers"}, sides, rest);
   const auto has_leader = [](const Value::Entry& side) { return names_leader(side.value); };
   if (entry.find("when") || !entry.find("from") || std::ranges::none_of(sides.entries, has_leader)) return entry;
+
   const LeaderCut cut = leader_cut(entry);
   if (!cut.leader || (cut.peers && names_leader(*cut.peers))) {
     draft.diagnostics.error(entry.at, "a partition at a given time needs the leader alone on one of two sides",
                             "expected for example `between: [\"replica[leader]\", replica]`");
     return std::nullopt;
   }
+
   const std::size_t errors_before = draft.diagnostics.count();
   rest.set("behaviour", Value::scalar(isolating_behaviour(), false, link->at));
   rest.set("agents", *cut.leader);

@@ -8,7 +8,8 @@
 
 namespace conclave {
 
-/// The entry itself unless it is such a partition; nothing after an error. Requires the declared keys of its period.
+/// Returns the replacement of such a partition, any other entry as it is, and nothing after an error. Requires that the
+/// entry's period has the declared keys.
 std::optional<Value> with_isolated_leader(const Value& entry, Draft& draft);
 
 }  // namespace conclave

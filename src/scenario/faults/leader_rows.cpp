@@ -38,6 +38,7 @@ class FaultyLeaders {
     for (const LinkFault& fault : scenario.link_faults)
       if (fault.until >= Time(scenario.stop_at))
         for (const LinkDirection& direction : fault.directions) add_if_tolerated(direction.senders);
+
     // If a quorum needs nearly all other replicas, a few lost votes end the view of an honest leader too.
     const auto is_random = [](const LinkFault& fault) { return fault.probability.value() < 1; };
     if (!is_tolerated(2 * count()) && std::ranges::any_of(scenario.link_faults, is_random)) unlucky_leaders_ = 3;
@@ -51,16 +52,19 @@ class FaultyLeaders {
   std::uint64_t longest_row(const LeaderOrder& order) const {
     const std::vector<Turn> turns = turns_of(order);
     if (turns.empty()) return count();
+
     // One view change skips the rest of a reign, and the length of every turn is a multiple of the reign.
     std::uint64_t reign = 0, honest_views = 0;
     for (const Turn& turn : turns) reign = std::gcd(reign, turn.views);
     if (traits_.honest_views == 1) reign = 1;
+
     std::vector<std::uint64_t> rows{0};
     for (const Turn& turn : turns) {
       honest_views = turn.is_faulty ? 0 : honest_views + turn.views;
       if (turn.is_faulty) rows.back() += turn.views / std::max<std::uint64_t>(reign, 1);
       if (honest_views >= traits_.honest_views && rows.back() > 0) rows.push_back(0);
     }
+
     // Each further leader that fails can join two rows.
     const std::uint64_t joins = unidentified_ + unlucky_leaders_;
     std::ranges::sort(rows, std::greater());
@@ -102,12 +106,14 @@ class FaultyLeaders {
     if (!is_tolerated(count())) by_rank_ = before;
   }
 
-  /// Two rotations contain every row of a round robin. Of a random order, these turns are a sample, and the bound's
-  /// other terms cover a slightly longer row. Empty if the leader hardly ever changes.
+  /// Returns the first turns of the order, or none if the leader hardly ever changes. Two rotations contain every row
+  /// of a round robin. For a random order these turns are a sample, and the bound's other terms cover a slightly longer
+  /// row.
   std::vector<Turn> turns_of(const LeaderOrder& order) const {
     constexpr std::uint64_t kTurnsLeast = 512, kViewsPerTurnMost = 64;
     const std::uint64_t wanted = std::max(kTurnsLeast, 2 * std::uint64_t{group_.agents.count});
     const auto is_faulty = [&](AgentId id) { return group_.agents.contains(id) && by_rank_[group_.agents.rank(id)]; };
+
     std::vector<Turn> turns;
     std::vector<AgentId> previous;
     for (std::uint64_t view = 1; view <= wanted * kViewsPerTurnMost; view++) {
@@ -125,8 +131,8 @@ class FaultyLeaders {
   const Group& group_;
   const ReplicaTraits& traits_;
   std::vector<bool> by_rank_;
-  std::uint64_t unidentified_ = 0;     ///< the number of further ones, whose ranks the scenario does not give
-  std::uint64_t unlucky_leaders_ = 0;  ///< the honest ones that may fail between two decisions
+  std::uint64_t unidentified_ = 0;     ///< the number of further faulty leaders, whose ranks the scenario does not give
+  std::uint64_t unlucky_leaders_ = 0;  ///< the number of honest leaders that may fail between two decisions
 };
 
 }  // namespace
@@ -137,10 +143,12 @@ FailedViews views_of_faulty_leaders(const Scenario& scenario, std::size_t group_
   FaultyLeaders faulty(scenario, group, traits);
   if (faulty.exceed_fault_model()) return {};
   if (!waits_for_actual_faults(scenario)) return doubling_views(faulty.count());
+
   faulty.add_unmarked(scenario);
   if (faulty.count() > 1 && !group.plan)
     if (const auto order = leader_order(group.protocol, scenario.groups.at(group_position).protocol.options, group))
       return doubling_views(faulty.longest_row(*order) + faulty.unlucky_leaders());
+
   // Randomised election timeouts do not back off.
   if (!traits.leader_timeout_spread.empty()) {
     const std::uint64_t elections = faulty.most_elections(scenario);

@@ -17,12 +17,12 @@ namespace conclave {
 
 namespace {
 
-/// Views, times slots where leaders go by both, that one entry may name.
+/// The most views that one entry may name. If leaders also depend on the slot, it limits the views times the slots.
 constexpr std::uint64_t kMomentsMax = 10'000;
 constexpr std::uint64_t kViewsSampled = 16;
 
-/// `replica[leader]`: whoever leads the view that a message is of, or the one after it. Where leaders are elected, they
-/// are known by their proposals.
+/// A term such as `replica[leader]`, which means the leader of a message's view or of a later one. Elected leaders are
+/// recognised by their proposals.
 struct Part {
   std::string_view group;
   std::uint64_t views_later = 0;
@@ -47,7 +47,7 @@ void each_scalar(AnyValue& value, const Visit& visit) {
 
 using Numbers = std::vector<std::uint64_t>;
 
-/// All of them one by one; nullopt if they have no end or are too many.
+/// Lists the numbers one by one. Returns nothing if they have no end or are too many.
 std::optional<Numbers> enumerated(const NumberRanges& numbers) {
   Numbers all;
   for (const auto& [first, last] : numbers.ranges) {
@@ -57,7 +57,7 @@ std::optional<Numbers> enumerated(const NumberRanges& numbers) {
   return all;
 }
 
-/// Which agents play the parts, in the order in which the entry names them.
+/// The agents that each leader term stands for, in the order in which the entry names the terms.
 using Cast = std::vector<std::vector<AgentId>>;
 
 class Spreading {
@@ -71,16 +71,18 @@ class Spreading {
       any = any || part;
       known = known && (!part || note_order(*part, scalar));
     });
+
     if (!any) return {entry_};
     if (!known) return {};
     if (elected_) return elected();
+
     const bool by_slot =
         std::any_of(orders_.begin(), orders_.end(), [](const auto& each) { return each.second->by_slot(); });
     const std::optional<Numbers> views = named("view"), slots = by_slot ? named("slot") : Numbers{0};
     if (!views || !slots) return {};
     if (views->size() * slots->size() > kMomentsMax) return report("view"), std::vector<Value>{};
 
-    std::vector<std::pair<Cast, std::uint64_t>> order;  // as they appear
+    std::vector<std::pair<Cast, std::uint64_t>> order;  // the keys of `led`, in the order of their appearance
     std::map<std::pair<Cast, std::uint64_t>, NumberRanges> led;
     for (const std::uint64_t slot : *slots)
       for (const std::uint64_t view : *views)
@@ -94,6 +96,7 @@ class Spreading {
             ranges.ranges.push_back({view, view});
           }
         }
+
     std::vector<Value> all;
     all.reserve(order.size());
     for (const auto& cast : order)
@@ -105,9 +108,10 @@ class Spreading {
   }
 
  private:
-  /// Remembers in which order the group's agents lead. False after reporting that there is none.
+  /// Remembers in which order the group's agents lead. Returns false after reporting that there is no usable order.
   bool note_order(const Part& part, const Value& scalar) {
     if (orders_.contains(part.group)) return true;
+
     const auto& groups = draft_.scenario.groups;
     const auto group =
         std::find_if(groups.begin(), groups.end(), [&](const GroupSection& each) { return each.name == part.group; });
@@ -119,7 +123,8 @@ class Spreading {
       draft_.diagnostics.error(scalar.at, fmt::format("unknown group `{}`", part.group), suggestion(part.group, names));
       return false;
     }
-    if (agents->agents.count == 0) return false;  // that is the error
+    if (agents->agents.count == 0) return false;  // the empty group has been reported
+
     auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
     if (order && agents->plan) {
       draft_.diagnostics.error(
@@ -134,11 +139,12 @@ class Spreading {
           "expected `[leader]` in the `agents` of a behaviour, or in the `senders` of a link");
       return false;
     }
+
     orders_.emplace(part.group, std::move(order));
     return true;
   }
 
-  /// True if the entry is about what the leader says.
+  /// True if the entry selects the messages that the leader sends.
   bool says_it_itself() const {
     const auto has_part = [this](std::string_view key) {
       bool found = false;
@@ -150,7 +156,7 @@ class Spreading {
                                     : has_part("senders") && !has_part("receivers") && !has_part("between");
   }
 
-  /// Where leaders are elected in the run: whoever makes proposals in these views.
+  /// Returns the entry for leaders that are elected during the run. It selects whoever makes proposals in these views.
   std::vector<Value> elected() const {
     if (!named("view")) return {};
     Value plain = entry_;
@@ -158,6 +164,7 @@ class Spreading {
       if (const std::optional<Part> part = part_in(scalar.text)) scalar.text = std::string(part->group);
       if (scalar.text.ends_with("[rest]")) scalar.text.resize(scalar.text.rfind('['));  // any member can be one of them
     });
+
     Value& when = *plain.find("when");
     const Value* role = when.find("role");
     if (role && role->text != "proposal") {
@@ -186,7 +193,7 @@ class Spreading {
                     entry_.find("behaviour") ? "; or leave out `when` and give a time, such as `at: 2s`" : ""));
   }
 
-  /// `replica[leader] in faults[2]`
+  /// Returns a name for the original entry, such as `replica[leader] in faults[2]`.
   std::string name_of_whole(std::size_t position) const {
     std::string selection;
     each_scalar(entry_, [&](const Value& scalar) {
@@ -202,6 +209,7 @@ class Spreading {
       if (const std::optional<Part> part = part_in(scalar.text))
         cast.push_back(orders_.at(part->group)->leaders(view + part->views_later, slot));
     });
+
     const Value* agents = entry_.find("behaviour") ? entry_.find("agents") : nullptr;
     if (cast.size() > 1 || !agents || !part_in(agents->text)) return {cast};
     std::vector<Cast> single;
@@ -209,7 +217,7 @@ class Spreading {
     return single;
   }
 
-  /// Replaces the parts by their agents. Several agents join the enclosing list, unless that lists `sides`.
+  /// Replaces the leader terms by their agents. Several agents join the enclosing list, unless that lists `sides`.
   void name_agents(Value& value, bool sides, Cast::const_iterator& next) const {
     if (value.is_scalar() && part_in(value.text)) {
       std::vector<Value> names;
@@ -218,6 +226,7 @@ class Spreading {
       value = names.size() == 1 ? names.front() : Value::list(names, value.at);
       return;
     }
+
     for (Value& item : std::exchange(value.items, {})) {
       const bool was_scalar = item.is_scalar();
       name_agents(item, false, next);
@@ -233,6 +242,7 @@ class Spreading {
     Value plain = entry_;
     auto next = cast.begin();
     name_agents(plain, false, next);
+
     Value& when = *plain.find("when");
     const Location at = when.at;
     when.set("view", ParamType<NumberRanges>::write(views));
@@ -245,8 +255,8 @@ class Spreading {
 
   const Value& entry_;
   Draft& draft_;
-  std::map<std::string_view, std::unique_ptr<const LeaderOrder>> orders_;  ///< by group
-  bool elected_ = false;                                                   ///< there is none
+  std::map<std::string_view, std::unique_ptr<const LeaderOrder>> orders_;  ///< the order of each named group
+  bool elected_ = false;  ///< a named group elects its leaders, so it has no order
 };
 
 /// A fault at a given time applies to one agent, also where a round has several leaders.
@@ -255,6 +265,7 @@ void note_further_leaders(const std::string& name, Draft& draft) {
   const Group* agents = draft.scenario.roster.find(name);
   if (!draft.diagnostics.empty() || group == draft.scenario.groups.end() || !agents || agents->agents.count == 0)
     return;
+
   const auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
   std::size_t most = 0;  // with stake, one agent can lead a whole round
   for (std::uint64_t view = 1; order && view <= kViewsSampled; view++)
@@ -287,6 +298,7 @@ std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position,
   // Without either key, the entry is no fault yet, and its reader reports that.
   if (!entry.is_map() || (!entry.find("behaviour") && !entry.find("link"))) return {entry};
   const std::optional<Value> timed = group_of_timed_leader(entry);
+
   if (!timed) return Spreading(entry, draft).entries(position);
   note_further_leaders(timed->text, draft);
   return {entry};

@@ -61,6 +61,7 @@ void warn_of_possible_labels(const LabelledTable& table, const LabelledTable& ea
 void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, Diagnostics& diagnostics) {
   if (tables.empty()) return;
   const RowLabels agents = agent_names_as_labels(group, tables.front().rows.size());
+
   std::vector<LabelledTable*> ordered, remaining;
   for (LabelledTable& table : tables) {
     const RowMatch match = table.labels.match(agents);
@@ -68,6 +69,7 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
     if (names_agents) apply_row_match(match, table, fmt::format("the group `{}`", group), diagnostics);
     (names_agents ? ordered : remaining).push_back(&table);
   }
+
   for (LabelledTable* table : remaining) {
     RowMatch best;
     std::string reference;
@@ -77,6 +79,7 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
       best = std::move(match);
       reference = earlier->file;
     }
+
     if (best.kind < RowMatch::Kind::conflict)
       for (const LabelledTable* earlier : ordered) warn_of_possible_labels(*table, *earlier, diagnostics);
     apply_row_match(best, *table, reference, diagnostics);

@@ -22,6 +22,7 @@ void add_file_texts(const std::string& file, const std::vector<std::string>& fou
     if (std::ranges::find(texts, named, &Advisory::text) == texts.end())
       texts.push_back({"input_file", std::move(named), {{"file", file}}});
   };
+
   for (std::size_t i = 0; i < std::min(found.size(), kFileTextsMax); i++) add(found[i]);
   if (found.size() > kFileTextsMax) add(fmt::format("{} more messages are not shown", found.size() - kFileTextsMax));
 }
@@ -46,6 +47,7 @@ std::filesystem::path DataFiles::read(const std::string& file, Location at, cons
   std::filesystem::path path = find(file, at);
   const auto lines_before = path.empty() ? std::nullopt : files_.add(file, path, at, diagnostics_);
   if (!lines_before) return {};
+
   FileReport report;
   const TableMessages messages{diagnostics_, report, *lines_before};
   guard(file, at, [&] { reader(text_of_file(path), messages); });

@@ -16,12 +16,12 @@ namespace conclave {
 struct Scenario;
 
 struct FileReading {
-  std::string file;  ///< as the scenario names it
+  std::string file;  ///< the name as the scenario writes it
   FileReport report;
 };
 
-/// For a table whose columns also have keys of their own: gives such a key the title from `columns`, if there is one.
-/// Reports a column that is named in both places.
+/// Gives a column's own key the title from `columns`, for a table whose columns can be named in both ways. Reports a
+/// column that has different titles in the two places.
 void take_column(std::optional<std::string>& own_key, const std::optional<std::string>& title, std::string_view column,
                  Location at, Diagnostics& diagnostics);
 
@@ -29,11 +29,11 @@ class DataFiles {
  public:
   using Reader = std::function<void(std::string_view text, const TableMessages& messages)>;
 
-  /// Borrows all three.
+  /// Borrows all three arguments.
   DataFiles(OtherFiles& files, Scenario& scenario, Diagnostics& diagnostics)
       : files_(files), scenario_(scenario), diagnostics_(diagnostics) {}
 
-  /// The canonical path of the file that the scenario names at that place. Empty after an error.
+  /// Returns the canonical path of the file that the scenario names at that place, or an empty path after an error.
   std::filesystem::path find(const std::string& file, Location at);
   /// Finds the file, runs the reader under guard(), and adds its report. Returns the result of find().
   std::filesystem::path read(const std::string& file, Location at, const Reader& reader);

@@ -32,11 +32,13 @@ bool holds_its_scenario(const std::filesystem::path& sweep) {
 FileKind file_kind(const std::filesystem::path& file) {
   std::error_code failed;
   if (!std::filesystem::is_regular_file(file, failed)) return FileKind::other;
+
   std::string start(kSignatureBytes, '\0');
   std::ifstream(file, std::ios::binary).read(start.data(), kSignatureBytes);
   if (start.starts_with("SQLite format 3")) return FileKind::database;
   if (start.starts_with(R"({"hash":")") && start.find("conclave_journal") != std::string::npos)
     return FileKind::journal;
+
   try {
     return is_sweep_text(*read_input(file, InputKind::yaml).text) ? FileKind::sweep : FileKind::other;
   } catch (const InputError&) {

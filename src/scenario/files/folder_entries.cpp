@@ -37,7 +37,7 @@ constexpr std::array kOutputSignatures{
     OutputSignature{"# What each scenario of this folder gives: "},
 };
 
-/// Empty unless it is a regular file.
+/// Returns the first bytes of a regular file, and an empty text for anything else.
 std::string head_of_file(const std::filesystem::path& file, std::size_t bytes) {
   if (std::error_code failed; !std::filesystem::is_regular_file(file, failed)) return {};
   std::string text(bytes, '\0');
@@ -77,10 +77,11 @@ bool is_output_file(const std::filesystem::path& file) {
   if (::stat(file.c_str(), &status) == 0 &&
       std::ranges::count(standard_stream_files, std::pair(status.st_dev, status.st_ino)) > 0)
     return true;
+
   const std::filesystem::path folder = file.parent_path();
   const std::string name = name_of_owning_database(file);
   std::error_code failed;
-  // A sweep is writing it. Opening and closing it here would release SQLite's locks.
+  // A database with both files is being written by a sweep. Opening and closing it here would release SQLite's locks.
   const bool is_in_use = std::filesystem::exists(folder / ("." + name + ".lock"), failed) &&
                          std::filesystem::exists(folder / (name + "-wal"), failed);
   return is_in_use || name.ends_with(".submitted.json") || has_output_signature(folder / name);
@@ -107,8 +108,10 @@ EntryRole role_in_folder(const std::filesystem::path& entry) {
   const std::string name = entry.filename().string();
   const EntryRole usual = name.starts_with('.') ? EntryRole::hidden : EntryRole::input;
   if (usual == EntryRole::hidden && name.find(".partial-") != std::string::npos) return EntryRole::output;
+
   std::error_code failed;
   if (!std::filesystem::is_directory(entry, failed)) return is_output_file(entry) ? EntryRole::output : usual;
+
   const auto has = [&](const char* file) { return std::filesystem::exists(entry / file, failed); };
   if (name == "__pycache__" || (has("verdict.json") && has("scenario.yaml") && has("metrics.json")))
     return EntryRole::output;

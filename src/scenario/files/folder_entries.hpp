@@ -6,7 +6,7 @@
 
 namespace conclave {
 
-/// `Role` in conclave/_applications/_listings.py has the same order.
+/// The role of a folder's entry. `Role` in conclave/_applications/_listings.py has the same order.
 enum class EntryRole : std::uint8_t {
   input,
   hidden,   ///< its name begins with a dot, so it can hold credentials

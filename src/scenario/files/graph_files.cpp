@@ -71,10 +71,12 @@ const NamedGraph* GraphFiles::read(const Value& name, const GraphColumns& column
                                    Draft& draft) {
   const std::filesystem::path path = draft.data.find(name.text, name.at);
   if (path.empty()) return nullptr;
+
   const std::string key =
       fmt::format("{}\n{}\n{}\n{}", path.string(), columns.from.value_or(""), columns.to.value_or(""),
                   params_detail::inline_text(ParamType<RowFilter>::write(where)));
   if (const auto known = graphs_.find(key); known != graphs_.end()) return &known->second;
+
   const NamedGraph* graph = nullptr;
   draft.data.guard(name.text, name.at, [&] {
     graph = &graphs_.emplace(key, NamedGraph{path, read_graph(text_of_file(path), columns, where)}).first->second;
@@ -87,12 +89,14 @@ void GraphFiles::read_platform(GraphSection& section, const Value& written, Draf
   const GraphColumns columns = section.columns.value_or(GraphColumnsSection{});
   const NamedGraph* file = name && name->is_scalar() ? read(*name, columns, section.where, draft) : nullptr;
   if (!file) return;
+
   draft.data.guard(name->text, name->at, [&] {
     if (file->graph.nodes.size() > kHostsMax)
       throw TableError(fmt::format("the graph has more than {} nodes, the limit for a platform", kHostsMax));
     GraphLinks links =
         graph_links(file->graph, columns, {section.latency, section.edge_bandwidth, section.latency_per_km});
     draft.data.add_report(name->text, links.report);
+
     section.file = file->path.string();
     platform_ = std::make_shared<PlatformGraph>(PlatformGraph{section, {}, std::move(links.links)});
     for (const GraphNode& node : file->graph.nodes) platform_->hosts.push_back(node.label);
@@ -109,6 +113,7 @@ bool GraphFiles::place_members(const GraphFile& graph, const EdgeList& list, con
     if (host == hosts.end() || *host != graph.nodes[node].label) return false;
     placed[overlay.member(list.ranks[node])] = static_cast<std::uint32_t>(host - hosts.begin());
   }
+
   platform_->host_of_agent.merge(placed);
   return true;
 }
@@ -118,6 +123,7 @@ Value with_count_of_graph(Value entry, Draft& draft) {
   const Value* name = overlay ? overlay->find("file") : nullptr;
   const Value* group = entry.find("group");
   if (entry.find("count") || !name || !name->is_scalar() || !group) return entry;
+
   GraphColumnsSection columns;
   Diagnostics reported_later;
   if (const Value* written = overlay->find("columns"))
@@ -125,12 +131,14 @@ Value with_count_of_graph(Value entry, Draft& draft) {
   const Value* filter = overlay->find("where");
   const auto where = filter ? ParamType<RowFilter>::read(*filter, reported_later) : std::nullopt;
   const NamedGraph* file = draft.graphs.read(*name, columns, where.value_or(RowFilter()), draft);
+
   const std::uint64_t count =
       file ? group_size_for(file->graph, group->text, joining_agents(*draft.document.find("agents"), group->text)) : 0;
   if (file && count == 0)
     draft.diagnostics.error(name->at,
                             fmt::format("{}: the graph has no node for the group `{}`", name->text, group->text),
                             "give the group a `count`");
+
   // After an error, any size keeps `count` from being reported as missing too.
   entry.set("count", Value::scalar(std::to_string(std::max<std::uint64_t>(count, 1)), false, name->at));
   return entry;

@@ -15,7 +15,7 @@ namespace conclave {
 struct Draft;
 
 struct NamedGraph {
-  std::filesystem::path path;  ///< canonical
+  std::filesystem::path path;  ///< the canonical path
   GraphFile graph;
 };
 
@@ -32,11 +32,11 @@ class GraphFiles {
   bool place_members(const GraphFile& graph, const EdgeList& list, const Overlay& overlay);
 
  private:
-  std::map<std::string, NamedGraph> graphs_;  ///< by path, columns of the ends and filter
+  std::map<std::string, NamedGraph> graphs_;  ///< the key combines the path, the columns of the ends and the filter
   std::shared_ptr<PlatformGraph> platform_;
 };
 
-/// A group without `count` gets it from the file of its overlay.
+/// Returns a group's entry with a `count`, which it takes from the file of its overlay if it has none.
 Value with_count_of_graph(Value entry, Draft& draft);
 
 }  // namespace conclave

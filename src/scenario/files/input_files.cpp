@@ -36,6 +36,7 @@ std::uint64_t regular_file_size(const std::filesystem::path& file, InputKind kin
     const bool missing = errno == ENOENT || errno == ENOTDIR;
     throw InputError(file, missing ? "there is no such file" : fmt::format("cannot read: {}", std::strerror(errno)));
   }
+
   if (S_ISDIR(status.st_mode))
     throw InputError(file, kind == InputKind::yaml ? "this is a folder, not a scenario file" : "this is a folder");
   if (!S_ISREG(status.st_mode)) throw InputError(file, "this is not a regular file");  // a pipe may never end
@@ -49,6 +50,7 @@ void read_from_disk(const std::filesystem::path& file, InputFile& input, bool ke
   input.stamp = file_stamp(file);
   std::ifstream stream(file, std::ios::binary);
   if (!stream) throw InputError(file, fmt::format("cannot read: {}", std::strerror(errno)));
+
   std::string text, block;
   if (keep_text) text.reserve(size);
   do {
@@ -62,6 +64,7 @@ void read_from_disk(const std::filesystem::path& file, InputFile& input, bool ke
     check_size(file, text.size() + block.size(), input.kind);  // the file may be growing
     text += block;
   } while (stream);
+
   if (stream.bad()) throw InputError(file, "cannot read to its end");
   if (input.kind == InputKind::yaml && text.starts_with("\xef\xbb\xbf")) text.erase(0, 3);
   if (keep_text) input.text = std::make_shared<const std::string>(std::move(text));
@@ -77,6 +80,7 @@ struct InputReader {
                     .name = name.empty() ? file.string() : name,
                     .kind = kind};
     if (failed) input.path = file;
+
     const InputFile* known = earlier_read(input.path);
     if (known && (known->text || !keep_text)) {
       input.hash = known->hash;
@@ -86,6 +90,7 @@ struct InputReader {
       read_from_disk(file, input, keep_text);
       if (known && known->hash != input.hash) throw InputError(file, "the file changed while it was in use");
     }
+
     for (InputRecord* record = innermost_record; record; record = record->outer_) add(*record, input);
     return input;
   }

@@ -35,16 +35,16 @@ enum class InputKind {
 
 /// Device, inode, size, modification time and change time. It differs after any write, even one that is undone.
 using FileStamp = std::array<std::int64_t, 7>;
-/// All zeros if the file does not exist.
+/// Returns the file's stamp, which is all zeros if the file does not exist.
 FileStamp file_stamp(const std::filesystem::path& file);
 
 struct InputFile {
-  std::filesystem::path path;  ///< canonical
-  std::string name;            ///< as the input that refers to it spells it
+  std::filesystem::path path;  ///< the canonical path
+  std::string name;            ///< the name as the referring input spells it
   InputKind kind = InputKind::data;
-  std::string hash;                         ///< of the content
-  FileStamp stamp{};                        ///< taken before the content was read
-  std::shared_ptr<const std::string> text;  ///< null after hash_input()
+  std::string hash;                         ///< the hash of the content
+  FileStamp stamp{};                        ///< the stamp from before the content was read
+  std::shared_ptr<const std::string> text;  ///< the content; null after hash_input()
 };
 
 /// Reads a regular file. Throws InputError, without reading, if it is larger than the limit for its kind.
@@ -66,9 +66,9 @@ class InputRecord {
   InputRecord(const InputRecord&) = delete;
   InputRecord& operator=(const InputRecord&) = delete;
 
-  /// In the order of their first use.
+  /// Returns the files in the order of their first use.
   const std::vector<InputFile>& files() const { return files_; }
-  /// Null if the file with this canonical path was not read.
+  /// Returns the file with this canonical path, or null if it was not read.
   const InputFile* find(const std::filesystem::path& path) const;
   /// An external file that was written to or removed after it was read, or null.
   const InputFile* changed_file() const;

@@ -20,7 +20,7 @@ namespace {
 
 /// The keys of `job` that may accompany `file`.
 constexpr std::string_view kBesideFile[] = {"file", "speed", "work", "uncertainty", "failure_cost"};
-/// Those that may accompany it too, and that remain options of the job.
+/// Further keys that may accompany `file`, and that remain options of the job.
 constexpr std::string_view kKeptBesideFile[] = {"priority",  "time_slice", "cores",   "memory",
                                                 "variation", "fails",      "review",  "attempts",
                                                 "creates",   "types",      "workers", "created_most"};
@@ -64,9 +64,11 @@ const Value* member_option(const Value* members, std::string_view key) {
 void match_roles(Workflow& workflow, const Value* roles) {
   constexpr std::size_t kListedMax = 8, kListedBytesMax = 60;
   if (!roles) return;
+
   std::set<std::string> offered, unmatched;
   for (const Value& role : roles->items)
     if (const Value* skill = role.is_map() ? role.find("skill") : nullptr) offered.insert(skill->text);
+
   bool matched = false;
   for (WorkflowTask& task : workflow.tasks) {
     for (const std::string& alias : task.skill_aliases)
@@ -74,6 +76,7 @@ void match_roles(Workflow& workflow, const Value* roles) {
     matched = matched || offered.contains(task.skill);
     if (!task.skill.empty() && unmatched.size() < kListedMax) unmatched.insert(cut_off(task.skill, kListedBytesMax));
   }
+
   if (matched || offered.empty() || unmatched.empty()) return;
   workflow.report.warnings.push_back(fmt::format(
       "no task has the skill of a role (`{}`), so any worker executes any task; the tasks' skills include `{}`",
@@ -100,12 +103,14 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
     if (in_file && !used)
       workflow.report.notes.push_back(fmt::format("the tasks' `{}` in the file are not used, because {}", need,
                                                   job.find(need) ? "the job sets that option" : lack));
+
     for (const FileReport::Column& read : workflow.report.columns)
       if (!used && read.read_as == need) workflow.report.unused.push_back(read.title);
     if (!used)
       std::erase_if(workflow.report.columns, [&](const FileReport::Column& read) { return read.read_as == need; });
     return in_file && used;
   };
+
   const Value* all_cores = member_option(members, "all_cores");
   Diagnostics reported_later;
   const auto [lowest, highest] = std::ranges::minmax_element(tasks, {}, &WorkflowTask::priority);
@@ -129,7 +134,7 @@ void warn_of_missing_run_times(Workflow& workflow, const Value& job) {
       std::ranges::count_if(workflow.tasks, lacks_time), workflow.tasks.size(), cut_off(first->name, 60)));
 }
 
-/// Throws TableError.
+/// Converts a task's operations to the type of the option `work`. Throws TableError if they are too many.
 ComputeSpeed work_of(const std::string& task, double flops) {
   if (flops > kRecordedFlopsMax)
     throw TableError(
@@ -153,6 +158,7 @@ Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, const U
     if (!task.skill.empty()) written.set("skill", Value::scalar(task.skill, true, at));
     for (const std::string_view key : {"work", "uncertainty", "failure_cost"})
       if (const Value* given = job.find(key)) written.set(std::string(key), *given);
+
     const std::uint32_t cores = needs.cores ? task.cores : 1;  // they share the work, so the run time stays
     if (task.flops) set("work", text(work_of(task.name, *task.flops * cores)));
     if (cores > 1) set("cores", std::to_string(cores));
@@ -161,6 +167,7 @@ Value graph_of(const std::vector<WorkflowTask>& tasks, const Value& job, const U
       set("priority",
           std::to_string(std::llround(std::min(task.priority - std::min(*needs.lowest_priority, 0.0), 4e9))));
     set("bytes", text(ByteCount{task.output_bytes}));
+
     Value after = Value::list({}, at), takes = Value::list({}, at);
     for (const WorkflowDependency& dependency : task.after) {
       after.items.push_back(Value::scalar(std::to_string(dependency.task), false, at));
@@ -188,6 +195,7 @@ void put_job(Value& entry, Value job) {
 Value with_tasks_of_file(const Value& entry, Draft& draft) {
   const Value* job = job_of(entry);
   if (!job) return entry;
+
   Value tasks = Value::map(job->at);
   for (const Value::Entry& key : job->entries) {
     if (std::find(std::begin(kBesideFile), std::end(kBesideFile), key.key) != std::end(kBesideFile)) continue;
@@ -197,6 +205,7 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
     }
     draft.diagnostics.error(key.at, fmt::format("`{}` beside `file`", key.key), "the file defines the tasks");
   }
+
   const Value& file = *job->find("file");
   const std::optional<ComputeSpeed> speed = speed_of(*job, draft.diagnostics);
   const std::filesystem::path path = file.is_scalar() ? draft.data.find(file.text, file.at) : std::filesystem::path();
@@ -212,6 +221,7 @@ Value with_tasks_of_file(const Value& entry, Draft& draft) {
       draft.data.add_report(file.text, workflow.report);
     });
   }
+
   Value full = entry;
   put_job(full, std::move(tasks));
   return full;
@@ -223,12 +233,14 @@ Value with_electors(Value entry, const Value& document) {
     if (electors) std::from_chars(electors->text.data(), electors->text.data() + electors->text.size(), number);
     return number;
   };
+
   const Value* owner = entry.find(protocol_of(entry));
   const Value* asked = owner && owner->is_map() ? owner->find("electors") : nullptr;
   if (!submits_jobs(entry) || (owner && !owner->is_map())) return entry;
   const Value* members = members_entry(owner, document);
   const Value* electors = member_option(members, "electors");
   if (!members || (asked ? count(electors) <= count(asked) : !electors)) return entry;
+
   if (!owner) entry.set(protocol_of(entry), Value::map(entry.at));
   entry.find(protocol_of(entry))->set("electors", electors ? *electors : Value::scalar("3", false, entry.at));
   return entry;
@@ -237,6 +249,7 @@ Value with_electors(Value entry, const Value& document) {
 void name_job_file(const Value& entry, const Draft& draft, Value& resolved) {
   const Value* job = job_of(entry);
   if (!job || !resolved.find(protocol_of(entry))) return;
+
   Value named = *job;
   std::error_code failed;
   Value& file = *named.find("file");

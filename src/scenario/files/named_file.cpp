@@ -11,6 +11,7 @@ std::filesystem::path find_named_file(const std::filesystem::path& folder, const
                                       Diagnostics& diagnostics, InputKind kind) {
   std::error_code failed;
   std::filesystem::path path = std::filesystem::canonical(or_shipped(folder, file), failed);
+
   std::string problem;
   if (failed) {
     problem = fmt::format("cannot find `{}`: {}", file, failed.message());
@@ -26,6 +27,7 @@ std::filesystem::path find_named_file(const std::filesystem::path& folder, const
       problem = fmt::format("`{}`: {}", file, error.problem());
     }
   }
+
   diagnostics.error(at, problem);
   return {};
 }

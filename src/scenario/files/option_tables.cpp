@@ -58,6 +58,7 @@ RecordChoice record_choice(const Value& option, const ParamTable* keys, Diagnost
 Value OptionTables::in_place(const Value& options, const ParamTable& declared, Agents agents,
                              Diagnostics& diagnostics) {
   if (!options.is_map()) return options;
+
   Value full = options;
   std::vector<LabelledTable> of_agents;
   for (const ParamTable::Param& param : declared.params()) {
@@ -67,6 +68,7 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, A
         given && given->is_map() && companion && param.type.starts_with(kOptionsOf))
       *given = in_place(*given, *companion->params, agents, diagnostics);
     if (!given || !names_file(*given) || !param.type.ends_with(kOrTable)) continue;
+
     const bool is_about_agents = !param.section || param.name == "members";
     LabelledTable table{.file = (given->is_map() ? given->find("file") : given)->text, .rows = {}, .labels = {}};
     *given = read_table(*given, param, agents.count, is_about_agents ? &table.labels : nullptr);
@@ -74,6 +76,7 @@ Value OptionTables::in_place(const Value& options, const ParamTable& declared, A
     table.rows = std::span(given->items).subspan(given->items.front().is_list() ? 1 : 0);
     if (table.rows.size() == agents.count) of_agents.push_back(std::move(table));
   }
+
   join_agent_tables(of_agents, agents.group, diagnostics);
   read_recordings(full, declared);
   return full;
@@ -94,14 +97,17 @@ void OptionTables::read_recording(Value& option, RecordingUse use) {
   Diagnostics of_option;
   const std::optional<CallRecording> recording = read_recording_option(option, use, of_option);
   if (!recording) return;
+
   if (option.is_scalar()) {
     const Value name = std::exchange(option, Value::map(option.at));
     option.entries.push_back({"file", name.at, name});
   }
+
   Value& name = *option.find("file");
   const std::filesystem::path path = files_.find(name.text, name.at);
   if (path.empty()) return;
   name.text = path.string();
+
   const std::string key = fmt::format("{} {}", static_cast<int>(use), params_detail::inline_text(option));
   const auto [known, added] = recordings_.try_emplace(key);
   if (added)

@@ -33,12 +33,13 @@ class OptionTables {
 
  private:
   Value read_table(const Value& option, const ParamTable::Param& declared, std::size_t agents, RowLabels* labels);
-  /// Of a section, a list of sections, or a map of names to sections, at any depth.
+  /// Reads the recordings in a section, a list of sections, or a map of names to sections, at any depth.
   void read_recordings(Value& value, const ParamTable& section);
   void read_recording(Value& option, RecordingUse use);
 
   DataFiles& files_;
-  /// By use and options, so that each is read once. Null after an error. Configured components own them afterwards.
+  /// The recordings by their use and options, so that each is read once. One with an error is null. Configured
+  /// components own them afterwards.
   std::map<std::string, std::shared_ptr<const RecordedCalls>> recordings_;
 };
 

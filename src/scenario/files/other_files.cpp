@@ -33,7 +33,8 @@ Diagnostics OtherFiles::told(const Diagnostics& found) const {
     }
     out.error(each.at, each.message, each.hint);
   }
-  // Those beyond the most that are shown: it is full by now, and counts them.
+
+  // The errors beyond the limit have no text. `out` is full by now, so it only counts these placeholders.
   for (std::size_t more = found.all().size(); more < found.count(); more++) out.error({}, std::to_string(more));
   return out;
 }

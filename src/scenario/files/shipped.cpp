@@ -6,7 +6,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// `bin/../share/conclave` of what is installed, `share/conclave` beside a program that has just been built.
+/// Looks in `bin/../share/conclave` for an installed program, and in `share/conclave` beside one that has just been
+/// built.
 fs::path shipped(const fs::path& name) {
   std::error_code failed;
   const fs::path program = fs::read_symlink("/proc/self/exe", failed);
@@ -14,6 +15,7 @@ fs::path shipped(const fs::path& name) {
     fs::path file = (program.parent_path() / share / name).lexically_normal();
     if (fs::exists(file, failed)) return file;
   }
+
   // The manual's examples are installed with the manual.
   const fs::path example = (program.parent_path() / "../share/doc/conclave" / name).lexically_normal();
   return name.string().starts_with("docs/") && fs::exists(example, failed) ? example : fs::path();

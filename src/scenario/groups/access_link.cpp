@@ -10,12 +10,13 @@ namespace conclave {
 
 namespace {
 
-/// Whether a group's link leaves no effect to this key of this kind of platform.
+/// True if a group's link replaces this key of this kind of platform.
 bool replaces_platform_key(const AccessLinkSection& link, const std::string& kind, const std::string& key) {
   if (key == "upload") return link.from_host().has_value();
   if (key == "download") return link.to_host().has_value();
   if (key == "bandwidth") return link.from_host() && link.to_host();
-  const bool access_latency = key == "spread" || (key == "latency" && kind != "graph");  // a graph's is that of edges
+  // a graph's latency is that of its edges
+  const bool access_latency = key == "spread" || (key == "latency" && kind != "graph");
   return access_latency && link.latency;
 }
 
@@ -61,15 +62,18 @@ void note_replaced_platform_keys(Draft& draft) {
   const ParamTable* table =
       std::ranges::find(PlatformSection::params().params(), platform.key, &ParamTable::Param::name)->section;
   if (!table) return;
+
   for (const ParamTable::Param& param : table->params()) {
     const Value* written = platform.value.find(param.name);
     if (!written || params_detail::inline_text(*written) == param.default_value) continue;
+
     const bool is_speed = param.name == "speed";
     const auto replaces = [&](const GroupSection& group) {
       if (is_speed) return group.host_speed != nullptr;
       return group.access_link && replaces_platform_key(*group.access_link, platform.key, param.name);
     };
     if (!std::ranges::all_of(draft.scenario.groups, replaces)) continue;
+
     const std::string path = fmt::format("platform.{}.{}", platform.key, param.name);
     draft.diagnostics.note(kNoEffect,
                            fmt::format("`{}` has no effect: the `{}` of every group replaces it", path,

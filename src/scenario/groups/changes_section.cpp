@@ -23,8 +23,9 @@ constexpr std::uint64_t kPlannedWeightsMax = 10'000'000;
 
 bool check_changes_members(const Value& entry, const GroupSection& group, Diagnostics& diagnostics) {
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol.name);
-  if (!protocol) return false;  // that is the error
+  if (!protocol) return false;  // the unknown protocol has been reported
   if (protocol->traits.replica.changes_members) return true;
+
   std::vector<std::string_view> names;
   for (const ComponentInfo& component : all_components())
     if (component.traits.replica.changes_members) names.push_back(component.name);
@@ -42,10 +43,12 @@ void check_options_with_plan(const Value& options, const Group& group, Diagnosti
       diagnostics.error(given->at, fmt::format("`{}` cannot be combined with `members` or `changes`", key),
                         fmt::format("remove `{}`: {}", key, reason));
   };
+
   reject("f", "each configuration has its own fault bound");
   reject("leaders", "the configurations determine the leaders");
   if (traits_of(ProtocolKind::kName, group.protocol).replica.rotates_leader)
     return reject("first_leader", "the configurations determine the leaders");
+
   const Value* first = options.find("first_leader");
   Diagnostics already_checked;
   const auto rank = first ? ParamType<std::uint32_t>::read(*first, already_checked) : std::nullopt;
@@ -66,11 +69,12 @@ class PlanBuilder {
         joining_(group_),
         weights_(section.count) {}
 
-  /// Null after an error.
+  /// Returns the plan, or null after an error.
   std::shared_ptr<const MemberPlan> build(const Value& entry, std::vector<ChangeSection>& changes) {
     const Value members = section_.members ? section_.members->written : Value::scalar(group_.name);
     for (const std::uint32_t rank : ranks(members)) weights_[rank] = joining_.weight(rank);
     add_configuration(kStartOfRun, members.at);
+
     for (std::size_t i = 0; i < changes.size() && !failed(); i++) apply(changes[i], entry.find("changes")->items[i]);
     if (failed()) return nullptr;
     return std::make_shared<const MemberPlan>(std::move(configurations_), decides_by_majority(group_));
@@ -92,6 +96,7 @@ class PlanBuilder {
       else if (term.text.ends_with("[leader]"))
         diagnostics_.error(term.at, "a plan is fixed before the run, when the leader is not known",
                            "name a replica; where leaders are elected, `first_leader` makes it the first one");
+
     std::set<std::uint32_t> all;
     if (failed()) return all;
     for (const AgentRange range : select_agents(selection, roster_, diagnostics_))
@@ -104,25 +109,30 @@ class PlanBuilder {
       return diagnostics_.error(place_of(written, "at"),
                                 fmt::format("a change at {} follows one at {}", text(change.at), text(previous)),
                                 "list the changes in the order of their times");
+
     const std::vector<std::uint64_t> before = weights_;
     const auto added = change.add ? ranks(change.add->written) : std::set<std::uint32_t>();
     const auto removed = change.remove ? ranks(change.remove->written) : std::set<std::uint32_t>();
+
     for (const std::uint32_t rank : removed) {
       const Location at = place_of(written, "remove");
       if (added.contains(rank)) report(at, rank, "is both added and removed", "write two changes");
       if (before[rank] == 0) report(at, rank, "is not a member before this change", "only a member can be removed");
       weights_[rank] = 0;
     }
+
     for (const std::uint32_t rank : added) {
       if (before[rank] > 0)
         report(place_of(written, "add"), rank, "is already a member",
                "`members` lists the members at the start, by default the whole group");
       weights_[rank] = joining_.weight(rank);
     }
+
     set_stake(change.stake.written, added);
     for (const std::uint32_t rank : added)
       if (weights_[rank] == 0)
         report(place_of(written, "add"), rank, "would join with a stake of 0", "give it a `stake` in this change");
+
     if (!failed() && weights_ == before)
       diagnostics_.error(written.at, "this change has no effect", "expected `add`, `remove`, or a different `stake`");
     add_configuration(Time(change.at), written.at);
@@ -135,6 +145,7 @@ class PlanBuilder {
           traits_of(ProtocolKind::kName, group_.protocol).replica.counts_stake
               ? "give the group a `stake` with one amount per replica"
               : fmt::format("`{}` has no weighted votes; use `add` and `remove`", group_.protocol));
+
     std::set<std::uint32_t> named;
     for (Value::Entry& amount : amounts.entries) {
       const std::uint64_t weight = read_weight(amount.value, section_.stake->exponent, diagnostics_);
@@ -157,6 +168,7 @@ class PlanBuilder {
     if (total > kWrittenStakeMax)
       return diagnostics_.error(at, "the total weight after this change is too large",
                                 fmt::format("expected at most {}; use fewer digits in `stake`", kWrittenStakeMax));
+
     configurations_.push_back({from, Stake(weights_)});
   }
 
@@ -166,7 +178,7 @@ class PlanBuilder {
   Diagnostics& diagnostics_;
   const std::size_t errors_before_;
   const Stake joining_;
-  std::vector<std::uint64_t> weights_;  ///< by rank, after the changes so far
+  std::vector<std::uint64_t> weights_;  ///< the weight of each rank after the changes so far
   std::vector<PlannedConfiguration> configurations_;
 };
 
@@ -214,16 +226,19 @@ void complete_plan(const Value& entry, GroupSection& group, Draft& draft) {
   Roster& roster = draft.scenario.roster;
   const bool unread =
       (entry.find("stake") && !roster.groups().back().stake) || (entry.find("members") && !group.members);
-  if (unread && !draft.diagnostics.empty()) return;  // that is the error
+  if (unread && !draft.diagnostics.empty()) return;  // the unreadable key has been reported
+
   ChangeList changes = group.changes ? *group.changes : ChangeList();
   if (changes.entries.size() > kPlannedWeightsMax / group.count)
     return draft.diagnostics.error(
         place_of(entry, "changes"),
         fmt::format("{} changes are too many for {} replicas", changes.entries.size(), group.count),
         fmt::format("expected at most {}", kPlannedWeightsMax / group.count));
+
   auto plan = PlanBuilder(group, draft).build(entry, changes.entries);
   if (!plan) return;
   roster.set_plan(roster.groups().size() - 1, std::move(plan));
+
   if (const Value* options = entry.find(group.protocol.name))
     check_options_with_plan(*options, roster.groups().back(), draft.diagnostics);
   warn_of_late_changes(group.name, changes.entries, draft);

@@ -27,6 +27,7 @@ double smallest_rate_ratio(const std::vector<RateFault>& faults, AgentRange agen
       fastest[index(id) - index(agents.first)] *= fault->leader_only ? std::max(rate, 1.0) : rate;
     }
   }
+
   const auto ratio = [&](std::size_t slow, std::size_t fast) {
     constexpr auto kMost = static_cast<double>(AgentClock::kRateMax);
     return slow == fast || fastest[fast] == 0 ? 1 : std::min(slowest[slow], kMost) / std::min(fastest[fast], kMost);
@@ -58,6 +59,7 @@ std::vector<SampledClock> sampled_clocks(const Scenario& scenario, std::uint64_t
 double largest_clock_drift(const GroupSection& group, const Scenario& scenario) {
   const Group* members = scenario.roster.find(group.name);
   if (!members || members->agents.count < 2) return 0;
+
   std::vector<RateFault> faults;
   std::set<Time> changes;
   for (const BehaviourFault& fault : scenario.faults) {
@@ -65,6 +67,7 @@ double largest_clock_drift(const GroupSection& group, const Scenario& scenario) 
     faults.push_back({&fault, clock_change(fault.behaviour)});
     changes.insert({fault.behaviour.window.from, fault.behaviour.window.until});
   }
+
   double ratio = 1;
   for (const Time at : changes) ratio = std::min(ratio, smallest_rate_ratio(faults, members->agents, at));
   const double drift = group.clock ? static_cast<double>(group.clock->drift.ppm) / 1e6 : 0;

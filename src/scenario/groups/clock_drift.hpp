@@ -21,10 +21,10 @@ struct ClockSetting {
 struct SampledClock {
   AgentId agent{};
   ClockSetting error;
-  ClockSetting bound;  ///< in both directions
+  ClockSetting bound;  ///< the largest error in either direction
 };
 
-/// Of each agent whose group has a `clock`, in a run with this seed and without clock faults.
+/// Returns the clock of each agent whose group has a `clock`, in a run with this seed and without clock faults.
 std::vector<SampledClock> sampled_clocks(const Scenario& scenario, std::uint64_t seed);
 
 }  // namespace conclave

@@ -20,6 +20,7 @@ class ConfiguredOptions final : public NetworkEstimate {
     if (!draft_.malformed_components.empty() &&
         draft_.malformed_components.contains({std::string(group), std::string(component)}))
       has_shown_malformed_ = true;
+
     for (std::size_t i = 0; i < draft_.scenario.groups.size(); i++) {
       const GroupSection& section = draft_.scenario.groups[i];
       if (section.name != group) continue;

@@ -63,6 +63,7 @@ void check_disk(const GroupSection& group, const Value& entry, Diagnostics& diag
       diagnostics.error(place_of(*layer.written, kDurableOption),
                         fmt::format("`{}` is durable, but the group `{}` has no disk", layer.name, group.name),
                         "add `disk: { sync: 1ms }` to the group");
+
   if (!group.disk || group.protocol.name.empty() || stack_persists(group)) return;
   diagnostics.error(
       place_of(entry, "disk"),

@@ -35,7 +35,7 @@ const LayerCatalog::Chosen* dissemination_layer(const GroupSection& group) {
   return found == group.layers.end() ? nullptr : &*found;
 }
 
-/// Where a group's stack names the element. If it does not, where the stack is.
+/// Returns where a group's stack names the element, or where the stack is if it does not name it.
 Location stack_place(const Draft& draft, const GroupSection& group, std::string_view element) {
   const Value& entries = *draft.document.find("agents");
   for (const Value& entry : entries.items) {
@@ -95,6 +95,7 @@ void check_overlay_members(Draft& draft, const Overlay& overlay) {
                                         gossip_wire_format(group), first->name, gossip_wire_format(*first)),
                             "expected the same dissemination layer, and the same layers before it, in both stacks");
   }
+
   const AgentRange last = overlay.groups().back();
   if (publisher && index(last.first) + last.count - index(overlay.groups().front().first) != overlay.size())
     draft.diagnostics.error(
@@ -117,6 +118,7 @@ void check_gossip_stacks(Draft& draft) {
                               fmt::format("expected a stack such as [flood, {}]", name));
     }
   }
+
   const Overlays* overlays = draft.scenario.roster.overlays();
   if (!overlays || !draft.diagnostics.empty()) return;
   for (const auto& overlay : overlays->all()) check_overlay_members(draft, *overlay);

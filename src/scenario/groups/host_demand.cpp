@@ -34,6 +34,7 @@ std::vector<std::uint32_t> host_demand(const std::vector<std::string>& stems, st
   const auto distribute = [&demand](std::uint32_t agents, const std::vector<std::size_t>& zones) {
     for (std::size_t i = 0; i < zones.size(); i++) demand[zones[i]] += round_robin_share(agents, i, zones.size());
   };
+
   std::set<std::string_view> single_hosts;
   std::uint32_t unconstrained = 0;
   for (const GroupSection& group : groups) {
@@ -46,6 +47,7 @@ std::vector<std::uint32_t> host_demand(const std::vector<std::string>& stems, st
         for (const std::size_t zone : whole_zones_of(entry.substr(0, entry.rfind('-')), stems)) demand[zone]++;
     }
   }
+
   if (order != PlacementOrder::spread) return demand;
   std::vector<std::size_t> by_first_host(stems.size());
   std::iota(by_first_host.begin(), by_first_host.end(), std::size_t{0});

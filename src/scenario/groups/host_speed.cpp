@@ -41,6 +41,7 @@ void check_host_speed(const GroupSection& group, const Value& entry, Draft& draf
     draft.diagnostics.error(at, "`host_speed` on a platform file, which defines its own hosts",
                             "expected one of the platforms star, regions, cluster and graph; or choose hosts of the "
                             "file with `hosts`");
+
   const std::size_t listed = group.host_speed->speeds.size();
   if (group.host_speed->is_list && listed != group.count)
     draft.diagnostics.error(at,

@@ -17,7 +17,8 @@ namespace {
 
 constexpr std::string_view kJoinsNothing = "nothing";
 
-/// Empty if the component does not say. Clients and replicas say it through their other traits.
+/// Returns the option that names the groups which a component joins, or an empty text if it declares none. For clients
+/// and replicas, it follows from their other traits.
 std::string_view joining_option(const Traits& traits) {
   if (!traits.instance.joins.empty()) return traits.instance.joins;
   if (traits.instance.addresses_groups || traits.replica.quorum != QuorumRule::undeclared) return kJoinsNothing;
@@ -113,16 +114,19 @@ InstanceFinder::Member InstanceFinder::member_of(std::size_t group, std::string_
   const auto is_of_family = [&](std::size_t other) {
     return std::ranges::any_of(stacks_[other], [&](const Stacked& each) { return each.info->family == family; });
   };
+
   Member member;
   for (const auto& [info, options] : stacks_[group]) {
     const Traits& traits = info->traits;
     const std::string_view option = joining_option(traits);
     std::vector<std::size_t> named;
     if (const Value* value = options && options->is_map() ? options->find(option) : nullptr) find_groups(*value, named);
+
     // A protocol of no family belongs to that of the groups which it joins.
     if (info->family != family && (info->family != "any" || std::ranges::none_of(named, is_of_family))) continue;
     const bool replicates = traits.replica.quorum != QuorumRule::undeclared;
     if (traits.instance.addresses_groups && !replicates) continue;  // a guest of the instances that it addresses
+
     member.belongs = true;
     member.known_peers = member.known_peers && (traits.known_peers || traits.external);
     member.leads = member.leads || traits.instance.leads;
@@ -155,6 +159,7 @@ const Group* InstanceFinder::undeclared_user(std::string_view family, const std:
   for (std::size_t group = 0; group < members.size(); group++)
     carries = carries || (is_open(group) && members[group].known_peers);
   const bool has_replicas = std::ranges::any_of(members, &Member::replicates);
+
   for (std::size_t group = 0; group < members.size(); group++)
     for (const auto& [info, options] : stacks_[group]) {
       const bool is_open_client = is_open(group) && info->traits.client && info->family == family;
@@ -174,6 +179,7 @@ std::vector<FamilyInstance> InstanceFinder::collect(std::string_view family, con
                                                     Links& links) const {
   std::map<std::size_t, std::vector<std::size_t>> sets;
   for (std::size_t group = 0; group < members.size(); group++) sets[links.first_of(group)].push_back(group);
+
   const auto rank = [&](std::size_t group) {
     const Member& member = members[group];
     return std::tuple(member.leads, member.replicates, links.is_joined(group), member.belongs);
@@ -184,6 +190,7 @@ std::vector<FamilyInstance> InstanceFinder::collect(std::string_view family, con
     return members[group].belongs && roster_.groups()[group].agents.count > 0 &&
            (!has_leaders || members[group].leads || members[group].serves);
   };
+
   const auto protocol = [&](std::size_t group) -> std::string_view { return roster_.groups()[group].protocol; };
   std::set<std::string_view> servers;  // protocols that work for groups of another protocol
   for (const auto& [first, groups] : sets) {
@@ -196,6 +203,7 @@ std::vector<FamilyInstance> InstanceFinder::collect(std::string_view family, con
   const auto is_spare = [&](std::size_t group) {
     return !members[group].declared && !offering_.contains(group) && servers.contains(protocol(group));
   };
+
   std::vector<FamilyInstance> all;
   for (auto& [first, groups] : sets) {
     if (std::ranges::none_of(groups, is_active)) continue;
@@ -225,14 +233,18 @@ FamilyInstances InstanceFinder::of(std::string_view family) const {
   std::vector<Member> members;
   members.reserve(stacks_.size());
   for (std::size_t group = 0; group < stacks_.size(); group++) members.push_back(member_of(group, family, links));
+
   bool all_declared = true;
   for (std::size_t group = 0; group < members.size(); group++)
     all_declared = all_declared && (!members[group].belongs || members[group].declared || links.is_joined(group));
   if (!all_declared) link_named_groups(links);
+
   FamilyInstances found{collect(family, members, links)};
   if (!found.has_several()) return found;
+
   const Group* user = undeclared_user(family, members, links);
   if (!user && knows_joins(family)) return found;
+
   const auto is_declared = [&](const FamilyInstance& instance) {
     return std::ranges::any_of(instance.groups, [&](std::size_t group) { return members[group].declared; });
   };

@@ -7,7 +7,7 @@
 //   - A built-in component, such as a delivery layer, carries whatever its group sends. Its group is joined with every
 //     group that an option of its stack names, and with those of its overlay.
 //   - A user's component can send to anybody, so its family has one instance.
-//   - The same holds for a component whose options are not known, as in a driver without a scenario.
+// - The same holds for a component whose options are not known, as in a driver without a scenario.
 #pragma once
 
 #include <cstddef>
@@ -24,15 +24,15 @@ namespace conclave {
 struct Scenario;
 
 struct FamilyInstance {
-  std::string name;                 ///< of its leading group
-  std::vector<std::size_t> groups;  ///< positions in the roster, in ascending order
+  std::string name;                 ///< the name of its leading group
+  std::vector<std::size_t> groups;  ///< the positions of its groups in the roster, in ascending order
   /// The checks that its components list in the trait `own_checks`.
   std::set<std::string_view> own_checks{};
   bool only_own_checks = true;
 };
 
 struct FamilyInstances {
-  /// In the order of their first groups.
+  /// The instances in the order of their first groups.
   std::vector<FamilyInstance> all;
   /// A user's group that does not say which groups it uses, if several instances have become one for that reason.
   std::string joined_by{};
@@ -44,10 +44,10 @@ class InstanceFinder {
  public:
   /// Borrows the scenario.
   explicit InstanceFinder(const Scenario& scenario);
-  /// For a driver without a scenario. Borrows both arguments.
+  /// This constructor is for a driver without a scenario. It borrows both arguments.
   InstanceFinder(const Roster& roster, const NetworkEstimate& estimate);
 
-  /// The family `any` has no instances.
+  /// Returns the instances of a family. The family `any` has none.
   FamilyInstances of(std::string_view family) const;
 
  private:
@@ -58,11 +58,11 @@ class InstanceFinder {
   struct Member;
   class Links;
 
-  /// Also adds the protocols that the component embeds, such as the client of `committed`.
+  /// Adds a component to the last stack, with the protocols that it embeds, such as the client of `committed`.
   void add(const ComponentInfo* info, const Value* options);
-  /// The positions of the groups that a value names, at any depth.
+  /// Appends the positions of the groups that a value names, at any depth.
   void find_groups(const Value& value, std::vector<std::size_t>& found) const;
-  /// Also links the group with those that it joins.
+  /// Returns the group's part in the family, and links the group with those that it joins.
   Member member_of(std::size_t group, std::string_view family, Links& links) const;
   void link_named_groups(Links& links) const;
   /// The first group that may use any instance of the family; null if there is none.
@@ -72,7 +72,7 @@ class InstanceFinder {
   std::vector<FamilyInstance> collect(std::string_view family, const std::vector<Member>& members, Links& links) const;
 
   const Roster& roster_;
-  std::vector<std::vector<Stacked>> stacks_;  ///< by group
+  std::vector<std::vector<Stacked>> stacks_;  ///< the components of each group
   std::set<std::size_t> offering_;            ///< the groups that have a workload
 };
 

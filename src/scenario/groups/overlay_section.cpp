@@ -27,6 +27,7 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
   }
   if (!kind)
     return diagnostics.error(written.at, "no overlay is given", fmt::format("expected one of: {}", kOverlayKinds));
+
   if (const Value* seed = written.find("seed"); seed && (kind->key == "file" || kind->key == "join"))
     diagnostics.error(seed->at, fmt::format("`seed` beside `{}`", kind->key), "only a generated graph has a seed");
   if (const Value* seed = written.find("seed"); seed && kind->key == "within")
@@ -42,12 +43,13 @@ void check_overlay_kind(const Value& written, Diagnostics& diagnostics) {
                         "name this column in `platform: { graph: { file: FILE, columns: … } }`");
 }
 
-/// The unit disk graph. It stops soon after `most` edges.
+/// Returns the edges of the unit disk graph. It stops soon after `most` edges.
 std::vector<OverlayEdge> edges_within(const Roster& roster, const std::vector<AgentRange>& groups, double range,
                                       std::uint64_t seed, std::uint64_t most = UINT64_MAX) {
   std::vector<Point2> places;
   for (const AgentRange group : groups)
     for (const AgentId id : group) places.push_back(planned_track(roster, id, seed).at(kStartOfRun));
+
   PlaneGrid grid(places.size(), range);
   std::vector<OverlayEdge> edges;
   for (std::uint32_t from = 0; from < places.size() && edges.size() <= most; from++) {
@@ -70,11 +72,12 @@ class OverlayBuilder {
     }
   }
 
-  /// Null after an error.
+  /// Returns the overlay, or null after an error.
   std::shared_ptr<const Overlay> build() {
     if (section_.file) return read_file();
     if (section_.within) return connect_within(section_.within->value);
     if (!check_generator()) return nullptr;
+
     Overlay::Generator generate = [section = owner_.overlay, members = members_,
                                    name = "overlay " + owner_.name](std::uint64_t seed) {
       const Stream stream(seed, name);
@@ -84,6 +87,7 @@ class OverlayBuilder {
       const SmallWorldSection ring = section->small_world.value_or(SmallWorldSection{});
       return small_world_edges(members, ring.degree, ring.rewire, stream);
     };
+
     if (section_.seed) return std::make_shared<const Overlay>(owner_.name, groups_, generate(*section_.seed));
     return std::make_shared<const Overlay>(owner_.name, groups_, std::move(generate), draft_.section.seed);
   }
@@ -100,6 +104,7 @@ class OverlayBuilder {
       return reject(kind, key, fmt::format("`{}: {}` is impossible in an overlay of {}", key, value, size_text()),
                     members_ == 1 ? "an overlay needs at least 2 members"
                                   : fmt::format("expected at most {}, the number of other members", members_ - 1));
+
     const std::uint64_t edges = std::uint64_t{members_} * value * ends / 2;
     return edges <= kOverlayEdgesMax ||
            reject(kind, key, fmt::format("`{}: {}` gives {} edges among {}", key, value, edges, size_text()),
@@ -115,6 +120,7 @@ class OverlayBuilder {
       return degree % 2 == 0 || reject("small_world", "degree", fmt::format("`degree: {}` is odd", degree),
                                        "expected an even degree: half of the neighbours are on each side of the ring");
     }
+
     const std::uint32_t degree = section_.random_regular.value_or(RandomRegularSection{}).degree;
     if (!check_size("random_regular", "degree", degree, 1)) return false;
     return degree % 2 == 0 || members_ % 2 == 0 ||
@@ -129,6 +135,7 @@ class OverlayBuilder {
   std::shared_ptr<const Overlay> connect_within(double range) {
     const Roster& roster = draft_.scenario.roster;
     if (!draft_.diagnostics.empty()) return nullptr;  // the places may not have been read
+
     const Location at = place_of(section_.written, "within");
     for (const AgentRange group : groups_) {
       const GroupPlaces* places = places_of(roster, group.first);
@@ -139,10 +146,12 @@ class OverlayBuilder {
           "an overlay needs fixed places; `network.range` limits who hears a moving agent");
       return nullptr;
     }
+
     if (edges_within(roster, groups_, range, draft_.section.seed, kOverlayEdgesMax).size() > kOverlayEdgesMax) {
       draft_.diagnostics.error(at, fmt::format("`within: {}` gives more than {} edges", range, kOverlayEdgesMax));
       return nullptr;
     }
+
     const auto generate = [roster, groups = groups_, range](std::uint64_t seed) {
       return edges_within(roster, groups, range, seed);
     };
@@ -154,10 +163,12 @@ class OverlayBuilder {
     const NamedGraph* file =
         draft_.graphs.read(name, section_.columns.value_or(GraphColumnsSection{}), section_.where, draft_);
     if (!file) return nullptr;
+
     // The resolved scenario must be usable from any folder.
     const auto position = static_cast<std::size_t>(&owner_ - draft_.scenario.groups.data());
     draft_.section.agents.written.items[position].find("overlay")->set("file",
                                                                        Value::scalar(file->path.string(), true));
+
     std::shared_ptr<const Overlay> overlay;
     draft_.data.guard(name.text, name.at, [&] {
       EdgeList list = overlay_edges(file->graph, draft_.scenario.roster, groups_);
@@ -176,6 +187,7 @@ class OverlayBuilder {
       report.notes.push_back(fmt::format("the nodes become agents in sorted order, from `{}` as {} to `{}` as {}",
                                          graph.nodes.front().label, roster.name(renumbered->member(0)),
                                          graph.nodes.back().label, roster.name(renumbered->member(members_ - 1))));
+
     const EdgeTable& table = graph.table;
     std::vector<std::string> unused;
     for (std::size_t i = 0; i < std::max(table.header.width(), table.rows[0].width()); i++) {
@@ -185,6 +197,7 @@ class OverlayBuilder {
       if (!placed && !table.header.cell(i).empty() && is_datum(table.rows[0].cell(i)))
         unused.push_back(table.header.cells[i]);
     }
+
     if (!unused.empty())
       report.notes.push_back(fmt::format(
           "an overlay does not use the column{} {}; `platform: {{ graph: {{ file: {} }} }}` reads latencies "
@@ -206,6 +219,7 @@ bool check_join(const GroupSection& group, Draft& draft) {
   for (const GroupSection& other : draft.scenario.groups)
     if (other.overlay && !other.overlay->join) owners.push_back(other.name);
   if (contains(owners, joined.text)) return true;
+
   const bool exists = draft.scenario.roster.find(joined.text) != nullptr;
   draft.diagnostics.error(joined.at,
                           exists ? fmt::format("the group `{}` declares no overlay graph", joined.text)
@@ -222,6 +236,7 @@ void warn_if_disconnected(const Overlay& overlay, Scenario& scenario) {
   for (const std::uint32_t component : components) sizes[component]++;
   const auto largest = std::max_element(sizes.begin(), sizes.end());
   if (*largest == overlay.size()) return;
+
   const auto inside = static_cast<std::uint32_t>(largest - sizes.begin());
   const auto outside = std::find_if(components.begin(), components.end(), [&](auto each) { return each != inside; });
   scenario.warnings.push_back(
@@ -290,6 +305,7 @@ std::optional<std::shared_ptr<const OverlaySection>> ParamType<std::shared_ptr<c
     params_detail::wrong_type(value, "an overlay, such as `{ random_regular: { degree: 8 } }`", diagnostics);
     return section;
   }
+
   // Diagnostics ignores an error that it already has, so its count would not show whether this section is valid.
   Diagnostics found;
   OverlaySection::params().read(value, section.get(), found);
@@ -306,6 +322,7 @@ void read_overlays(Draft& draft) {
   for (const GroupSection& group : groups)
     if (group.overlay && (!group.overlay->written.is_map() || (group.overlay->join && !check_join(group, draft))))
       valid = false;
+
   std::vector<std::shared_ptr<const Overlay>> overlays;
   for (const GroupSection& group : groups)
     if (valid && group.overlay && !group.overlay->join) overlays.push_back(OverlayBuilder(draft, group).build());
@@ -313,6 +330,7 @@ void read_overlays(Draft& draft) {
     draft.checks_of_components.clear();  // they would report that the overlay is missing
     return;
   }
+
   for (const std::shared_ptr<const Overlay>& overlay : overlays) warn_if_disconnected(*overlay, draft.scenario);
   if (!overlays.empty()) draft.scenario.roster.set_overlays(std::make_shared<const Overlays>(std::move(overlays)));
 }

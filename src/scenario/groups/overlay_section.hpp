@@ -15,7 +15,7 @@ namespace conclave {
 
 struct Draft;
 
-/// Edges of one overlay at most. Building that many takes about 1 GiB.
+/// The most edges of one overlay. Building that many takes about 1 GiB.
 inline constexpr std::uint64_t kOverlayEdgesMax = 32'000'000;
 
 struct RandomRegularSection {
@@ -51,11 +51,11 @@ struct OverlaySection {
   RowFilter where;
   std::optional<std::string> join;
   std::optional<std::uint64_t> seed;
-  Value written;  ///< for the positions of errors; null if the keys are malformed
+  Value written;  ///< the section as it was written, for the positions of errors; null if the keys are malformed
   static const ParamTable& params();
 };
 
-/// Requires the roster, to which it adds the overlays.
+/// Builds the overlays and adds them to the roster, which it requires.
 void read_overlays(Draft& draft);
 
 template <>
