@@ -49,7 +49,13 @@ Value translate_period(Value entry, const std::vector<std::string>& declared, Di
   for (const std::string& alias : period_aliases(declared)) {
     const std::string_view key = period_key(alias);
     require_one_of(entry, key, alias, diagnostics);
-    if (entry.find(alias)) alias == "lasts" ? replace_lasts(entry, diagnostics) : rename_key(entry, alias, key);
+    if (!entry.find(alias)) continue;
+
+    if (alias == "lasts") {
+      replace_lasts(entry, diagnostics);
+    } else {
+      rename_key(entry, alias, key);
+    }
   }
   return entry;
 }

@@ -80,7 +80,10 @@ class Spreading {
         std::any_of(orders_.begin(), orders_.end(), [](const auto& each) { return each.second->by_slot(); });
     const std::optional<Numbers> views = named("view"), slots = by_slot ? named("slot") : Numbers{0};
     if (!views || !slots) return {};
-    if (views->size() * slots->size() > kMomentsMax) return report("view"), std::vector<Value>{};
+    if (views->size() * slots->size() > kMomentsMax) {
+      report("view");
+      return {};
+    }
 
     std::vector<std::pair<Cast, std::uint64_t>> order;  // the keys of `led`, in the order of their appearance
     std::map<std::pair<Cast, std::uint64_t>, NumberRanges> led;
@@ -132,7 +135,10 @@ class Spreading {
           "name a replica, or give a behaviour of `[leader]` a time instead of `when`, such as `at: 2s`");
       return false;
     }
-    if (!order && part.views_later == 0 && says_it_itself()) return elected_ = true;
+    if (!order && part.views_later == 0 && says_it_itself()) {
+      elected_ = true;
+      return true;
+    }
     if (!order) {
       draft_.diagnostics.error(
           scalar.at, fmt::format("the leader is not known before the run: `{}` has no fixed order", agents->protocol),

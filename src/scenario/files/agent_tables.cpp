@@ -67,7 +67,8 @@ void join_agent_tables(std::span<LabelledTable> tables, std::string_view group, 
     const RowMatch match = table.labels.match(agents);
     const bool names_agents = match.kind >= RowMatch::Kind::conflict;
     if (names_agents) apply_row_match(match, table, fmt::format("the group `{}`", group), diagnostics);
-    (names_agents ? ordered : remaining).push_back(&table);
+    std::vector<LabelledTable*>& list = names_agents ? ordered : remaining;
+    list.push_back(&table);
   }
 
   for (LabelledTable* table : remaining) {

@@ -18,10 +18,7 @@ std::uint64_t joining_agents(const Value& groups, const std::string& group) {
   for (const Value& other : groups.items) {
     const Value* overlay = other.find("overlay");
     const Value* join = overlay ? overlay->find("join") : nullptr;
-    const Value* count = other.find("count");
-    Diagnostics reported_later;
-    if (join && join->text == group && count)
-      agents += ParamType<std::uint32_t>::read(*count, reported_later).value_or(0);
+    if (join && join->text == group) agents += option_in<std::uint32_t>(&other, "count").value_or(0);
   }
   return agents;
 }

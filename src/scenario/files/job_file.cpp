@@ -111,12 +111,11 @@ UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* member
     return in_file && used;
   };
 
-  const Value* all_cores = member_option(members, "all_cores");
-  Diagnostics reported_later;
+  const Value* options = members ? members->find(protocol_of(*members)) : nullptr;
   const auto [lowest, highest] = std::ranges::minmax_element(tasks, {}, &WorkflowTask::priority);
   UsedNeeds used;
   used.cores = is_used("cores", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.cores > 1; }),
-                       all_cores && ParamType<bool>::read(*all_cores, reported_later).value_or(false),
+                       option_in<bool>(options, "all_cores").value_or(false),
                        "the members lack `all_cores: true`; each task takes its run time on one core");
   used.memory =
       is_used("memory", std::ranges::any_of(tasks, [](const WorkflowTask& task) { return task.memory_bytes > 0; }),

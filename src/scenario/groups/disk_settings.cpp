@@ -38,8 +38,11 @@ bool stack_persists(const GroupSection& group) {
 
 std::string persisting_components() {
   std::vector<std::string_view> names, optional;
-  for (const ComponentInfo& component : all_components())
-    if (component.persists) (persists_by_option(component) ? optional : names).push_back(component.name);
+  for (const ComponentInfo& component : all_components()) {
+    std::vector<std::string_view>& list = persists_by_option(component) ? optional : names;
+    if (component.persists) list.push_back(component.name);
+  }
+
   return fmt::format("components that declare `persists`: {}; with `{}: true` also {}", join_text(names, ", "),
                      kDurableOption, join_text(optional, ", "));
 }
