@@ -15,6 +15,7 @@ namespace conclave {
 void FileReport::count_rows(std::span<const SheetRow> rows, std::span<const SheetRow> remarks, char separator) {
   taken = rows.size();
   skip(remarks.size(), "comment or caption");
+
   const auto is_like_row = [&](const SheetRow& remark) {
     const SheetRow row = uncommented(remark, separator);
     if (rows.empty() || row.cells.size() != rows[0].cells.size()) return false;
@@ -23,6 +24,7 @@ void FileReport::count_rows(std::span<const SheetRow> rows, std::span<const Shee
     const bool prose = remark.cells[0] == "#" || remark.cells[0].starts_with("# ") || !remark.is_comment();
     return holds_data(rows[0]) ? holds_data(row) : !prose;
   };
+
   if (const auto first = std::ranges::find_if(remarks, is_like_row); first != remarks.end())
     notes.push_back(fmt::format("line {}: `{}` is skipped as a {}, but has the shape of data ({} in all)", first->line,
                                 cut_off(join_text(first->cells, std::string(1, separator)), 60),

@@ -14,16 +14,16 @@ namespace conclave {
 
 struct FileReport {
   struct Column {
-    std::string title;  ///< or its number from 1
+    std::string title;  ///< the title, or the column's number from 1
     std::string read_as;
-    std::string unit;  ///< of its plain numbers
+    std::string unit;  ///< the unit of its plain numbers
   };
   std::vector<Column> columns;
   std::vector<std::string> warnings;
   std::vector<std::string> notes;
   std::vector<std::string> unused{};             ///< the titles of all other columns
-  std::size_t taken = 0;                         ///< rows
-  std::map<std::string, std::size_t> skipped{};  ///< rows, by reason
+  std::size_t taken = 0;                         ///< the number of rows that were read
+  std::map<std::string, std::size_t> skipped{};  ///< the number of skipped rows for each reason
 
   /// Takes the rows and skips the remarks, which are comments and captions. Notes those that have the shape of a row.
   void count_rows(std::span<const SheetRow> rows, std::span<const SheetRow> remarks, char separator);
@@ -35,7 +35,7 @@ struct FileReport {
 /// The first few names in backticks.
 std::string listed_names(const std::vector<std::string>& names, std::size_t most = 8);
 
-/// The column of a location is the number of the cell.
+/// Returns the location of a cell, whose column is the cell's number from 1.
 inline Location cell_place(const SheetRow& row, std::size_t column) {
   return {static_cast<std::uint32_t>(row.line), static_cast<std::uint32_t>(column + 1)};
 }

@@ -19,6 +19,7 @@ std::string gunzip(std::string_view bytes) {
   const std::unique_ptr<z_stream, int (*)(z_stream*)> end(&stream, &inflateEnd);
   stream.next_in = reinterpret_cast<const Bytef*>(bytes.data());
   stream.avail_in = static_cast<uInt>(bytes.size());
+
   std::string text;
   std::array<char, 1 << 16> block{};
   while (true) {
@@ -27,9 +28,12 @@ std::string gunzip(std::string_view bytes) {
     const int status = inflate(&stream, Z_NO_FLUSH);
     if (status != Z_OK && status != Z_STREAM_END)
       throw TableError(fmt::format("the gzip data is {}", status == Z_BUF_ERROR ? "cut off" : "damaged"));
+
     text.append(block.data(), block.size() - stream.avail_out);
     if (text.size() > kInputBytesMax)
       throw TableError(fmt::format("the content is larger than {} MiB, the limit for an input", kInputBytesMax >> 20));
+
+    // A member has ended unless the status is Z_OK. Another one can follow it, or padding with zeros.
     if (status == Z_OK) continue;
     if (bytes.substr(bytes.size() - stream.avail_in).find_first_not_of('\0') == std::string_view::npos) return text;
     inflateReset(&stream);

@@ -9,18 +9,18 @@
 
 namespace conclave {
 
-/// Limits of what the receiver has not taken.
+/// These limits apply to the values that the receiver has not taken.
 inline constexpr std::size_t kJsonDepthMax = 100;
 inline constexpr std::size_t kJsonValuesMax = 2'000'000;
 
 class JsonRecordReceiver {
  public:
-  /// A document, or an element of a document that is a list. Numbers and `true` are scalars without quotes.
+  /// Takes a document, or an element of a document that is a list. Numbers and `true` are scalars without quotes.
   virtual void take_record(const Value& record) = 0;
-  /// An object in a list that is the member `list` of another object. It is dropped from that list if the result is
-  /// true.
+  /// Takes an object in a list that is the member `list` of another object. It is dropped from that list if the result
+  /// is true.
   virtual bool take_element(std::string_view list, const Value& element) = 0;
-  /// Text between documents, up to the end of its line, unless that is a comment.
+  /// Learns of text between documents, which is skipped up to the end of its line. Comments are not reported.
   virtual void skip_line(Location at) = 0;
 
  protected:

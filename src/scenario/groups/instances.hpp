@@ -1,5 +1,12 @@
 // Finds the instances of a family: the sets of groups that work together, such as a shard with its clients.
 //
+// Checkers and outcomes are made for each instance, and get only the events of its agents. Keys by group in every
+// checker were easy to forget, and renumbering the agents of an instance would need a translation of every event. The
+// instances come from the scenario and not from the traffic, because a checker must see the first event. The totals
+// come from a further outcome that sees the whole run, because percentiles cannot be added up, so outcomes then process
+// each event twice. `belief`, `durability` and `certificates` still tell groups apart themselves, because one instance
+// has several groups if a user's protocol does not declare which groups it uses.
+//
 // A component names the other groups of its instance in the option that its trait `joins` declares, and groups that are
 // joined directly or through others form one instance. Where that trait is missing, the rules err towards one instance,
 // because a checker that sees only a part of an exchange would report a violation:

@@ -14,7 +14,7 @@ namespace conclave {
 namespace {
 
 constexpr double kMagnitudeMin = 1e-6;
-/// Of one group. They are generated before the run, and take up to 48 bytes each.
+/// The most waypoints of one group. They are generated before the run, and take up to 48 bytes each.
 constexpr double kRandomWaypointsMax = 2e7;
 
 void check_random_waypoints(const GroupPlaces& places, std::uint32_t agents, Location at, Draft& draft) {
@@ -23,6 +23,7 @@ void check_random_waypoints(const GroupPlaces& places, std::uint32_t agents, Loc
   if (!draft.document.find("stop_at"))
     return draft.diagnostics.error(at, "missing key `stop_at`: random waypoints have no end",
                                    "add a limit such as `stop_at: 60s`");
+
   const double mean_leg_s = std::max(places.area->x, places.area->y) / 3 / places.speed + seconds(places.pause);
   if (const double legs = agents * seconds(draft.section.stop_at) / mean_leg_s; legs > kRandomWaypointsMax)
     draft.diagnostics.error(
@@ -36,11 +37,13 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
   const auto reject = [&](std::string_view key, std::string problem, std::string hint) {
     draft.diagnostics.error(place_of(written, key), std::move(problem), std::move(hint));
   };
+
   GroupPlaces places{.area = section.area,
                      .speed = section.speed.value_or(Magnitude()).value,
                      .pause = section.pause,
                      .range = section.range.value_or(Magnitude()).value};
   if (section.speed) places.motion = GroupPlaces::Motion::steered;
+
   if (section.range && !draft.section.network.range)
     reject("range", "a group's `range` needs `network.range`", "add `network: { range: { within: … } }`");
   if (const auto area = section.area; area && (std::min(area->x, area->y) < 0 || area->x + area->y < kMagnitudeMin))
@@ -48,6 +51,7 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
   for (const char* key : {"columns", "where", "time_unit"})
     if (written.find(key) && !section.file)
       reject(key, fmt::format("`{}` has no effect here", key), "it applies only to `file`");
+
   if (section.at) {
     if (section.file) reject("file", "`file` beside `at`", "expected one of them");
     if (section.at->size() != group.agents.count)
@@ -65,6 +69,7 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
   } else if (!section.area) {
     reject("area", "no places are given", "expected `area`, `at` or `file`");
   }
+
   if (std::ranges::any_of(places.given, [](const AgentTrack& track) { return track.points.size() > 1; })) {
     places.motion = GroupPlaces::Motion::recorded;
     if (section.speed || section.random_waypoints)
@@ -76,13 +81,15 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
   return places;
 }
 
-/// Over the longest reach, or across the rectangle that holds all places if that is shorter.
+/// Returns a signal's travel time over the longest reach, or across the rectangle that holds all places if that is
+/// shorter.
 Duration longest_propagation_in(const Geography& world) {
   Point2 low{kCoordinateMax, kCoordinateMax}, high{-kCoordinateMax, -kCoordinateMax};
   const auto cover = [&](Point2 point) {
     low = {std::min(low.x, point.x), std::min(low.y, point.y)};
     high = {std::max(high.x, point.x), std::max(high.y, point.y)};
   };
+
   double reach = 0;
   for (const std::optional<GroupPlaces>& places : world.groups) {
     if (!places) continue;
@@ -91,6 +98,7 @@ Duration longest_propagation_in(const Geography& world) {
     for (const AgentTrack& track : places->given)
       for (const Waypoint& point : track.points) cover(point.place);
   }
+
   return std::min(travel_time({}, {std::min(reach, low.distance(high)), 0}, world.signal_speed), kLongestDuration);
 }
 
@@ -168,6 +176,7 @@ void read_places(Draft& draft) {
                   .range = radio.within.value,
                   .fading = radio.fading.value_or(Factor()).value(),
                   .signal_speed = radio.signal_speed.value_or(Magnitude()).value};
+
   bool any = false;
   for (std::size_t i = 0; i < draft.scenario.groups.size(); i++) {
     const GroupSection& group = draft.scenario.groups[i];
@@ -177,6 +186,7 @@ void read_places(Draft& draft) {
     const auto own = protocols_with_places().find(group.protocol.name);
     if (const Value* options = entry.find(group.protocol.name); options && own != protocols_with_places().end())
       own->second(group.protocol.options, *options, places, draft.diagnostics);
+
     if (places && places->area && places->speed == 0 && !places->given.empty())
       draft.diagnostics.note(kNoEffect,
                              fmt::format("`places.area` of `{}` has no effect, because no place is random", group.name),
@@ -184,6 +194,7 @@ void read_places(Draft& draft) {
     if (places && places->range == 0) places->range = world.range;
     any = any || places;
   }
+
   if (world.range > 0) {
     const Location at = place_of(*draft.document.find("network"), "range");
     if (!any)
@@ -193,6 +204,7 @@ void read_places(Draft& draft) {
       draft.diagnostics.error(at, "`range` beside `transport: tcp`",
                               "the TCP model has no radio links; the layer `at_least_once` retransmits messages");
   }
+
   if (world.signal_speed > 0) world.longest_propagation = longest_propagation_in(world);
   if (any) draft.scenario.roster.set_geography(std::make_shared<const Geography>(std::move(world)));
 }

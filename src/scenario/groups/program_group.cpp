@@ -18,7 +18,7 @@ bool is_short(std::string_view key) {
   return std::find(kProgramKeys.begin(), kProgramKeys.end(), key) != kProgramKeys.end();
 }
 
-/// Names of protocols that are spoken by programs.
+/// Returns the names of the protocols that run an external program.
 std::vector<std::string> spoken() {
   std::vector<std::string> names;
   for (const ComponentInfo& component : all_components()) {
@@ -29,7 +29,7 @@ std::vector<std::string> spoken() {
   return names;
 }
 
-/// A name without `/` is looked for where the shell would look for it.
+/// Makes the path of the program absolute. A name without `/` stays, and is looked for where the shell would look.
 Value from_folder(Value program, const std::filesystem::path& folder) {
   std::string& file = program.items.front().text;
   if (file.find('/') == std::string::npos) return program;
@@ -45,6 +45,7 @@ Value in_full(const Value& entry, const std::filesystem::path& folder, Diagnosti
   const Value* program = entry.find("program");
   const Value* speaks = entry.find("speaks");
   if (!program && !speaks && !entry.find("environment")) return entry;
+
   Value full = Value::map(entry.at);
   for (const Value::Entry& key : entry.entries)
     if (!is_short(key.key)) full.entries.push_back(key);
@@ -56,8 +57,9 @@ Value in_full(const Value& entry, const std::filesystem::path& folder, Diagnosti
                       suggestion(protocol, protocols));
     protocol = protocols.front();
   }
+
   Value stack = entry.find("stack") ? *entry.find("stack") : Value::list();
-  if (!stack.is_list()) return entry;  // which is an error of its own
+  if (!stack.is_list()) return entry;  // the reader of the stack reports that
   if (!entry.find("stack")) stack.at = speaks ? speaks->at : program ? program->at : entry.at;
   stack.items.push_back(Value::scalar(protocol, false, stack.at));
   full.set("stack", stack);
@@ -71,6 +73,7 @@ Value in_full(const Value& entry, const std::filesystem::path& folder, Diagnosti
          : diagnostics.error(program->at, fmt::format("`program` is {}", program->describe()), kExample);
     if (!good) options.set("program", Value::list({Value::scalar("none")}, program->at));
   }
+
   if (const Value* environment = entry.find("environment")) options.set("environment", *environment);
   full.set(protocol, options);
   return full;

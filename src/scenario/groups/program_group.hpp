@@ -13,10 +13,11 @@
 
 namespace conclave {
 
-/// Keys of that form.
+/// The keys of that form.
 inline constexpr std::array<std::string_view, 3> kProgramKeys{"program", "speaks", "environment"};
 
-/// The entry in its long form; one without any of those keys as it is. A program's relative path starts in `folder`.
+/// Returns the entry in its long form. An entry without any of those keys is unchanged. A program's relative path
+/// starts in `folder`.
 Value in_full(const Value& entry, const std::filesystem::path& folder, Diagnostics& diagnostics);
 
 }  // namespace conclave

@@ -10,10 +10,10 @@ namespace conclave {
 
 struct StackComponent {
   const ComponentInfo* info;
-  const Value* options;  ///< before derivation; borrowed from the group
+  const Value* options;  ///< the options before derivation, which are borrowed from the group
 };
 
-/// Outermost first. Requires a valid stack.
+/// Returns the components from the outermost to the protocol. Requires a valid stack.
 inline std::vector<StackComponent> stack_components(const GroupSection& group) {
   std::vector<StackComponent> components;
   components.reserve(group.layers.size() + 1);

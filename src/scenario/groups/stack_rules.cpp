@@ -64,6 +64,7 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
     std::rotate(outside, inside, inside + 1);
     return diagnostics.error(at, what, fmt::format("reliability outside, order inside: [{}]", join_text(order, ", ")));
   }
+
   const std::string& protocol = order.back();
   const StackTraits& traits = traits_of(ProtocolKind::kName, protocol).stack;
   const Value* asks = written_option(entry.find(protocol), traits.needs_reliability);
@@ -72,6 +73,7 @@ void check_stack_order(const Value& entry, const Value& stack, Diagnostics& diag
     diagnostics.error(asks->at, "no layer in this stack tracks the delivery of a message",
                       fmt::format("put `{}` around `{}`", join_text(reliable, "` or `"), protocol));
   }
+
   const Value* to = written_option(entry.find(protocol), traits.receivers);
   const Value* group = entry.find("group");
   const auto total = std::ranges::find(order, StackRole::total_order, stack_role);
@@ -89,6 +91,7 @@ void check_receiver_stacks(std::span<const GroupSection> groups, Diagnostics& di
     if (!to || !sender.workload) continue;
     const auto receiver = std::ranges::find(groups, to->text, &GroupSection::name);
     if (receiver == groups.end() || receiver->protocol.name != sender.protocol.name) continue;
+
     const DeliveryLayers sent = delivery_layers(sender), expected = delivery_layers(*receiver);
     if (!sent.known || !expected.known || sent.envelopes == expected.envelopes) continue;
     diagnostics.error(to->at,

@@ -40,6 +40,7 @@ void check_stake_keys(const StakeSection& stake, Diagnostics& diagnostics) {
   if (stake.distribution.has_value() == stake.file.has_value())
     return diagnostics.error(written.at, "`stake` needs either `distribution` or `file`",
                              "or give a list with one amount per member, such as `[34, 22, 22, 22]`");
+
   const auto only_with = [&](std::string_view key, bool applies, std::string_view condition) {
     if (written.find(key) && !applies)
       diagnostics.error(place_of(written, key), fmt::format("`{}` has no effect here", key),
@@ -74,6 +75,7 @@ std::vector<std::uint64_t> sampled_weights(const StakeSection& stake, const Grou
   std::vector<double> amounts(group.count);
   for (std::uint32_t rank = 0; rank < group.count; rank++)
     amounts[rank] = sampled_amount(stake, rank, draws.child(hash64(group.name, rank)));
+
   const double scale = kMeanSampledStake * group.count / std::accumulate(amounts.begin(), amounts.end(), 0.0);
   std::vector<std::uint64_t> weights;
   weights.reserve(amounts.size());
@@ -82,11 +84,13 @@ std::vector<std::uint64_t> sampled_weights(const StakeSection& stake, const Grou
   return weights;
 }
 
-/// The engine judges the names on other platforms, whose hosts the loader does not know.
+/// Checks a row's place against the regions. On other platforms the loader does not know the hosts, so the engine
+/// checks the names.
 void check_stake_place(const StakeRow& row, const Scenario& scenario, const TableMessages& messages) {
   if (row.place.find('*') != std::string::npos)
     return messages.error(
         {row.place_at, fmt::format("`{}` is a pattern", row.place), "expected the name of one host or region"});
+
   const auto* regions = std::get_if<RegionsPlatform>(&scenario.platform);
   if (!regions || regions->names.empty() || contains(regions->names, row.place)) return;
   const std::size_t dash = row.place.find_last_not_of("0123456789");
@@ -96,7 +100,7 @@ void check_stake_place(const StakeRow& row, const Scenario& scenario, const Tabl
       {row.place_at, fmt::format("the platform has no region `{}`", row.place), suggestion(row.place, regions->names)});
 }
 
-/// Also gives the group the hosts that the table names.
+/// Reads the amounts of a table, and gives the group the hosts that the table names.
 std::vector<StakeAmount> amounts_in_table(std::string_view text, const TableMessages& messages, GroupSection& group,
                                           Draft& draft) {
   const StakeSection& stake = *group.stake;
@@ -107,9 +111,11 @@ std::vector<StakeAmount> amounts_in_table(std::string_view text, const TableMess
     messages.report.drop(rows.size() - group.count, "beyond the group's `count`");
     rows.resize(group.count);
   }
+
   if (stake.host_column && !group.hosts.empty())
     draft.diagnostics.error(place_of(stake.written, "host_column"), "`host_column` and `hosts` both place the members",
                             "remove one of them");
+
   std::vector<StakeAmount> amounts;
   for (const StakeRow& row : rows) {
     amounts.push_back(row.amount);
@@ -120,7 +126,7 @@ std::vector<StakeAmount> amounts_in_table(std::string_view text, const TableMess
   return amounts;
 }
 
-/// Of a list or a table. Empty after an error. Sets the exponent.
+/// Returns the weights of a list or a table, or none after an error. It also sets the exponent.
 std::vector<std::uint64_t> written_weights(StakeSection& stake, GroupSection& group, Draft& draft) {
   const std::size_t errors_before = draft.diagnostics.count();
   std::vector<StakeAmount> amounts;
@@ -133,6 +139,7 @@ std::vector<std::uint64_t> written_weights(StakeSection& stake, GroupSection& gr
     amounts = read_stake_list(stake.written, draft.diagnostics);
   }
   if (draft.diagnostics.count() > errors_before) return {};
+
   if (amounts.size() != group.count) {
     draft.diagnostics.error(stake.written.at,
                             fmt::format("{} has {} amounts, but the group has {} members",
@@ -142,11 +149,13 @@ std::vector<std::uint64_t> written_weights(StakeSection& stake, GroupSection& gr
                                 : "expected one amount per member");
     return {};
   }
+
   ScaledStake scaled = scaled_stake(amounts);
   if (std::ranges::max(scaled.weights) == 0) {
     draft.diagnostics.error(stake.written.at, "the total stake is 0", "expected at least one amount above 0");
     return {};
   }
+
   if (scaled.exponent != 0 || scaled.rounded)
     draft.diagnostics.note(
         "scaled_stake",
@@ -160,15 +169,17 @@ std::vector<std::uint64_t> written_weights(StakeSection& stake, GroupSection& gr
 
 bool check_counts_stake(const GroupSection& group, Diagnostics& diagnostics) {
   const ComponentInfo* protocol = find_component(ProtocolKind::kName, group.protocol.name);
-  if (!protocol) return false;  // that is the error
+  if (!protocol) return false;  // the unknown protocol has been reported
   const ReplicaTraits& traits = protocol->traits.replica;
   if (traits.counts_stake) return true;
+
   // A layer can use the weights too, unless the protocol has quorums that would ignore them.
   const auto reads_stake = [](const LayerCatalog::Chosen& layer) {
     return traits_of(LayerKind::kName, layer.name).replica.counts_stake;
   };
   const bool has_quorums = traits.quorum != QuorumRule::undeclared || !traits.why_no_stake.empty();
   if (!has_quorums && std::ranges::any_of(group.layers, reads_stake)) return true;
+
   std::vector<std::string_view> names;
   for (const ComponentInfo& component : all_components())
     if (component.kind == ProtocolKind::kName && component.traits.replica.counts_stake) names.push_back(component.name);
@@ -238,10 +249,12 @@ std::optional<std::shared_ptr<const StakeSection>> ParamType<std::shared_ptr<con
 
 void complete_stake(GroupSection& group, Draft& draft) {
   if (!group.stake || !check_counts_stake(group, draft.diagnostics)) return;
+
   auto stake = std::make_shared<StakeSection>(*group.stake);
   stake->weights =
       stake->distribution ? sampled_weights(*stake, group, draft.section.seed) : written_weights(*stake, group, draft);
   if (stake->weights.empty()) return;
+
   Roster& roster = draft.scenario.roster;
   roster.set_stake(roster.groups().size() - 1, std::make_shared<const Stake>(stake->weights));
   group.stake = std::move(stake);

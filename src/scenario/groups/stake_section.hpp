@@ -1,4 +1,8 @@
 // `stake` of a group: its keys, and the part of the loader that turns them into weights.
+//
+// Amounts can come from distributions, and from tables with 20 or more digits. The loader resolves every form to
+// integers, and every selection by share to names, because the search and `conclave shrink` run a loaded scenario with
+// other seeds.
 #pragma once
 
 #include <cstdint>
@@ -30,11 +34,11 @@ struct StakeSection {
   std::optional<std::string> file;
   std::optional<std::string> column;
   std::optional<std::string> host_column;
-  std::optional<StakeColumnsSection> columns;  ///< reading it sets the two above
+  std::optional<StakeColumnsSection> columns;  ///< reading it sets `column` and `host_column`
   RowFilter where;
   StakeRows rows = StakeRows::all;
   Value written;                       ///< the list, or the map of the keys above
-  std::vector<std::uint64_t> weights;  ///< by rank; set by complete_stake()
+  std::vector<std::uint64_t> weights;  ///< the weight of each rank, which complete_stake() sets
   long exponent = 0;                   ///< a weight is its amount times ten to this power
   static const ParamTable& params();
 };

@@ -51,7 +51,7 @@ struct ShareTerm {
   }
 };
 
-/// Of the text from the opening bracket on.
+/// Parses a term from its opening bracket on.
 std::optional<ShareTerm> parse_share_term(std::string spaced) {
   std::erase(spaced, ' ');
   std::string_view text = spaced;
@@ -60,6 +60,7 @@ std::optional<ShareTerm> parse_share_term(std::string spaced) {
     if (found) text.remove_prefix(prefix.size());
     return found;
   };
+
   ShareTerm term;
   if (!take("[") || !text.ends_with(']')) return std::nullopt;
   text.remove_suffix(1);
@@ -67,6 +68,7 @@ std::optional<ShareTerm> parse_share_term(std::string spaced) {
     term.order = take("smallest") ? ShareTerm::Order::smallest
                  : take("random") ? ShareTerm::Order::random
                                   : ShareTerm::Order::largest;
+
   term.below = take("stake<");
   if (!term.below && !take("stake>")) return std::nullopt;
   term.inclusive = take("=");
@@ -80,7 +82,7 @@ Stake initial_stake(const Group& group) {
   return group.plan ? group.plan->stake(0) : Stake(group);
 }
 
-/// By rank: whether the member is selected.
+/// Returns for each rank whether the member is selected.
 std::vector<bool> members_with_share(const ShareTerm& term, const Group& group, std::uint64_t seed) {
   const Stake stake = initial_stake(group);
   const Stream draws(seed, "stake selection");
@@ -94,6 +96,7 @@ std::vector<bool> members_with_share(const ShareTerm& term, const Group& group, 
                        rank);
   }
   std::ranges::sort(order);
+
   std::vector<bool> selected(stake.members());
   std::uint64_t sum = 0;
   for (const auto& [key, rank] : order) {
@@ -103,7 +106,7 @@ std::vector<bool> members_with_share(const ShareTerm& term, const Group& group, 
   return selected;
 }
 
-/// With `ranges`, neighbours are joined: `replica[0..2]`, `replica[5]`.
+/// Returns the names of the selected members. With `ranges`, neighbours are joined: `replica[0..2]`, `replica[5]`.
 std::vector<std::string> member_names(const Group& group, const std::vector<bool>& selected, bool ranges) {
   std::vector<std::string> names;
   for (std::size_t first = 0; first < selected.size(); first++) {
@@ -127,12 +130,14 @@ class StakeSelector {
     const std::size_t errors_before = draft_.diagnostics.count();
     replace_terms(is_share_term, &StakeSelector::by_share);
     each_side([&](Value& side, bool) { note_named(side); });
+
     // Each view has another rest. A link fault at a given time takes the whole group, because the leader has no link to
     // itself.
     const bool by_view = !leader_.empty() && entry_.find("when");
     beside_leaders_ = beside_leaders_ || !leader_.empty();
     if (!leader_.empty() && !entry_.find("link")) unknown_ = leader_;
     if (!by_view) replace_terms(is_rest_term, &StakeSelector::rest);
+
     if (empty_side_ || draft_.diagnostics.count() > errors_before) return std::nullopt;
     return std::move(entry_);
   }
@@ -158,6 +163,7 @@ class StakeSelector {
     each_side([&](Value& side, bool ranges) {
       const std::vector<Value> terms = side.is_list() ? side.items : std::vector<Value>{side};
       if (std::ranges::none_of(terms, is_term)) return;
+
       side = Value::list({}, side.at);
       for (const Value& term : terms) {
         if (!is_term(term)) {
@@ -177,13 +183,14 @@ class StakeSelector {
     const Group* group = roster.find(name);
     if (!group) select_agents(Value::scalar(name, true, term.at), roster, draft_.diagnostics);  // reports it
     if (!group || group->agents.count == 0) return {};
+
     const std::vector<bool> selected = (this->*select)(term, *group);
     if (selected.empty()) return {};
     report(term, *group, selected, member_names(*group, selected, true));
     return member_names(*group, selected, ranges);
   }
 
-  /// Empty after an error.
+  /// Returns for each rank whether the term selects it, or an empty list after an error.
   std::vector<bool> by_share(const Value& term, const Group& group) {
     const std::optional<ShareTerm> parsed = parse_share_term(term.text.substr(group.name.size()));
     if (!parsed) {
@@ -198,6 +205,7 @@ class StakeSelector {
                                "use `<=` or `>=`");
       return {};
     }
+
     asks_for_nobody_ = parsed->share.numerator == 0;
     return members_with_share(*parsed, group, draft_.section.seed);
   }
@@ -206,13 +214,14 @@ class StakeSelector {
     for (const Value& term : side.items) note_named(term);
     if (!side.is_scalar() || is_rest_term(side) || side.text.starts_with("host:")) return;
     if (is_leader_term(side)) return void(leader_ = side.text);
+
     Diagnostics reported_later;
     const std::vector<AgentRange> ranges = select_agents(side, draft_.scenario.roster, reported_later);
     if (ranges.empty()) unknown_ = side.text;
     named_.insert(named_.end(), ranges.begin(), ranges.end());
   }
 
-  /// Empty after an error.
+  /// Returns for each rank whether the entry leaves it unnamed, or an empty list after an error.
   std::vector<bool> rest(const Value& term, const Group& group) {
     if (!unknown_.empty() || (named_.empty() && leader_.empty() && !empty_side_)) {
       draft_.diagnostics.error(
@@ -223,6 +232,7 @@ class StakeSelector {
           fmt::format(R"(expected such as `between: ["{0}[0..1]", "{0}[rest]"]`)", group.name));
       return {};
     }
+
     std::vector<bool> selected(group.agents.count, true);
     for (const AgentRange range : named_)
       for (const AgentId id : range)
@@ -240,6 +250,7 @@ class StakeSelector {
                               : draft_.diagnostics.warn("empty_selection", std::move(text), values);
     }
     if (beside_leaders_) return;
+
     const Stake stake = initial_stake(group);
     std::uint64_t weight = 0;
     for (std::uint32_t rank = 0; rank < stake.members(); rank++) weight += selected[rank] ? stake.weight(rank) : 0;
@@ -258,7 +269,7 @@ class StakeSelector {
   Value entry_;
   Draft& draft_;
   bool beside_leaders_;
-  std::vector<AgentRange> named_;  ///< by the entry, apart from `rest`
+  std::vector<AgentRange> named_;  ///< the agents that the entry names, apart from `rest`
   std::string leader_;             ///< a term such as `replica[leader]`, if the entry has one
   std::string unknown_;            ///< a term whose members are not known
   bool empty_side_ = false;

@@ -10,8 +10,9 @@ namespace conclave {
 
 struct Draft;
 
-/// An entry of `faults`, or the section `swarm`, with these selections replaced by the names of the members. Notes the
-/// share that each has selected. Nothing after an error, or if a key is left without agents. Requires the roster.
+/// Returns an entry of `faults`, or the section `swarm`, with these selections replaced by the names of the members,
+/// and notes the share of each. Returns nothing after an error, or if a key is left without agents. Requires the
+/// roster.
 std::optional<Value> with_stake_selections(const Value& entry, Draft& draft);
 
 /// Beside a leader of given views, with_stake_selections() leaves `replica[rest]` as it is. This replaces it, in an

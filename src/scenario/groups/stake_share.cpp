@@ -28,6 +28,8 @@ std::optional<StakeShare> StakeShare::of(std::string_view text) {
     valid = decimals.size() <= kDecimalsMax &&
             read_share_part(std::string(text.substr(0, point)).append(decimals), share.numerator);
     for (std::size_t i = 0; valid && i < decimals.size() + 2; i++) share.denominator *= 10;
+
+    // A percentage with more decimals or with an exponent is rounded instead.
     constexpr std::uint64_t kStepsPerPercent = 10'000'000'000'000;
     if (const auto steps = valid ? std::nullopt : decimal_steps(text, kStepsPerPercent, 100 * kStepsPerPercent))
       return StakeShare{*steps, 100 * kStepsPerPercent, share.text};
@@ -35,6 +37,7 @@ std::optional<StakeShare> StakeShare::of(std::string_view text) {
     valid = read_share_part(text.substr(0, slash), share.numerator) &&
             read_share_part(text.substr(slash + 1), share.denominator);
   }
+
   if (!valid || share.denominator == 0 || share.numerator > share.denominator) return std::nullopt;
   return share;
 }

@@ -16,7 +16,7 @@ struct StakeShare {
   std::uint64_t denominator = 1;
   std::string text;
 
-  /// `1/3` or `33.4%`, from 0 to 1.
+  /// Parses a share from 0 to 1, such as `1/3` or `33.4%`.
   static std::optional<StakeShare> of(std::string_view text);
   /// The order of `weight / total` and this share.
   std::strong_ordering compare(std::uint64_t weight, std::uint64_t total) const;

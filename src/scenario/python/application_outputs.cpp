@@ -31,9 +31,11 @@ ApplicationOutputs* ApplicationOutputs::current() {
 void ApplicationOutputs::collect(const std::vector<Written>& files) {
   kept_.clear();  // a run asks for its advisories more than once
   left_out_.clear();
+
   std::multimap<std::uintmax_t, const Written*> by_size;
   std::error_code unknown;  // the size is then the largest number, so the file is left out
   for (const Written& file : files) by_size.emplace(std::filesystem::file_size(file.path, unknown), &file);
+
   std::uint64_t bytes_left = kKeptOutputBytesMax;
   for (const auto& [size, file] : by_size) {
     std::ifstream stream;
@@ -52,6 +54,7 @@ std::optional<Advisory> ApplicationOutputs::note(std::string_view subfolder) con
   std::vector<std::string> names;
   names.reserve(kept_.size());
   for (const auto& [name, content] : kept_) names.push_back(name);
+
   std::string text = "applications wrote " + counted(kept_.size() + left_out_.size(), "file");
   if (!names.empty()) text += fmt::format("; `{}/` in the result folder has {}", subfolder, first_file_names(names));
   if (!left_out_.empty())

@@ -47,7 +47,7 @@ class ApplicationOutputs {
   std::vector<std::string> left_out_;
 };
 
-/// "`a`, `b`, `c` and 4 more"
+/// Returns a text such as "`a`, `b`, `c` and 4 more".
 std::string first_file_names(std::vector<std::string> names);
 
 }  // namespace conclave

@@ -20,7 +20,7 @@ bool runs_application(const Value& group) {
   return stack && std::ranges::any_of(stack->items, [](const Value& name) { return name.text == kPythonApplication; });
 }
 
-/// Null unless the group has a map of them.
+/// Returns the options of the group's application, or null unless the group has a map of them.
 template <class Group>
 Group* application_options(Group& group) {
   Group* options = runs_application(group) ? group.find(kPythonApplication) : nullptr;
@@ -61,6 +61,7 @@ Value with_application(Value entry, Draft& draft) {
     disk.set("sync", Value::scalar("1ms"));
     entry.set("disk", std::move(disk));
   }
+
   Value* options = application_options(entry);
   if (!options || !options->find("run")) return entry;
   if (!options->find("source")) options->set("source", Value::scalar(".", true, options->find("run")->at));
@@ -69,6 +70,7 @@ Value with_application(Value entry, Draft& draft) {
   make_folder_absolute(&source, draft);
   make_folder_absolute(options->find("folder"), draft);
   if (draft.diagnostics.count() > errors_before || !source.is_scalar() || !run.text.ends_with(".py")) return entry;
+
   // Python finds a script's modules beside it.
   const std::filesystem::path script = find_named_file(source.text, run.text, run.at, draft.diagnostics);
   if (script.empty()) return entry;
@@ -85,6 +87,7 @@ void complete_application(const Value& written, Draft& draft, Value& resolved) {
   } catch (const UserError& error) {
     draft.diagnostics.error(place_of(written, kPythonApplication), error.what());
   }
+
   if (written.find("disk")) {
     draft.diagnostics.note("unused_disk",
                            fmt::format("the `disk` of `{}` has no effect on the files of its application: writes take "
@@ -101,6 +104,7 @@ void move_application(Value& entry, const Value& resolved, const std::filesystem
   if (!options) return;
   for (const char* key : {"run", "arguments", "environment"})  // no text of these is relative to the file
     if (options->find(key)) options->set(key, *resolved.find(key));
+
   for (const char* key : {"source", "folder"}) {
     const Value* absolute = resolved.find(key);
     if (!absolute || !absolute->is_scalar()) continue;

@@ -23,7 +23,7 @@ ImportedPython load_python(const std::vector<std::filesystem::path>& files, bool
   return files.empty() ? ImportedPython() : throw UserError("this program was built without support for Python");
 }
 
-/// Empty after an error.
+/// Returns the path of the file, or an empty path after an error.
 std::filesystem::path find_python_file(const std::filesystem::path& folder, const Value& name,
                                        Diagnostics& diagnostics) {
   if (name.is_scalar() && name.text.ends_with(".py")) return find_named_file(folder, name.text, name.at, diagnostics);
@@ -37,6 +37,7 @@ void note_unlisted_checkers(Draft& draft) {
   std::erase_if(own, [](const std::string& name) { return find_component(CheckerKind::kName, name)->source.empty(); });
   const auto is_own = [&](const CheckerCatalog::Chosen& check) { return contains(own, check.name); };
   if (own.empty() || std::ranges::any_of(draft.scenario.checks, is_own)) return;
+
   draft.diagnostics.note(
       "unlisted_checkers",
       fmt::format("no checker of the Python files runs, because `checks` does not list `{}`", join_text(own, "` or `")),
@@ -79,9 +80,11 @@ bool read_python(Draft& draft) {
     params_detail::wrong_type(*written, "a list of files, such as `[my_protocol.py]`", draft.diagnostics);
   for (const Value& name : written ? written->items : std::vector<Value>())
     paths.push_back(find_python_file(draft.files.folder(name.at), name, draft.diagnostics));
+
   const Value* access = paths.empty() ? nullptr : draft.document.find("python_outside_access");
   const bool outside_access = access && ParamType<bool>::read(*access, draft.diagnostics).value_or(false);
   if (draft.diagnostics.count() > errors_before) return false;
+
   try {
     if (has_application(draft.document)) paths.push_back(application_module());
     ImportedPython imported = load_python(paths, outside_access);

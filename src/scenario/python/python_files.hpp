@@ -27,10 +27,10 @@ struct ImportedPython {
 using PythonLoader = ImportedPython (*)(const std::vector<std::filesystem::path>& files, bool outside_access);
 bool set_python_loader(PythonLoader loader);
 
-/// For commands that describe components without a scenario. Throws UserError.
+/// Imports the files for a command that describes components without a scenario. Throws UserError.
 void import_python_files(const std::vector<std::string>& files);
 
-/// Call it before any other section is read. Returns false after an error.
+/// Imports the scenario's files, and returns false after an error. Call it before any other section is read.
 bool read_python(Draft& draft);
 /// Requires read_checks(). Appends kExceptionCheck, and kApplicationStateCheck if a group needs it. Neither
 /// appears in the resolved scenario.

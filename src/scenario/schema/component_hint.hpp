@@ -23,7 +23,8 @@ inline bool is_family_name(std::string_view name) {
          });
 }
 
-/// A near name, or else the components whose summaries have the word, and the command that describes all of this kind.
+/// Suggests a near name. Without one, it lists the components whose summaries have the word, and names the command that
+/// describes all of this kind.
 inline std::string component_hint(std::string_view kind, std::string_view wanted,
                                   const std::vector<std::string>& names) {
   constexpr std::size_t kWordLeast = 5;  // Shorter words are mostly articles and prepositions.
@@ -44,8 +45,8 @@ inline std::string component_hint(std::string_view kind, std::string_view wanted
   return fmt::format("{}{}`conclave list {}s` describes them", hint, hint.empty() ? "" : "; ", kind);
 }
 
-/// For an entry that mixes keys of its own with the options of a component: reports and removes the unknown options,
-/// with a hint that covers both kinds of key.
+/// Reports and removes the unknown options of an entry that mixes keys of its own with the options of a component. The
+/// hint covers both kinds of key.
 template <class Catalog>
 void reject_unknown_keys(const ComponentInfo& component, std::vector<std::string> known, Value& options,
                          Diagnostics& diagnostics) {
@@ -54,6 +55,7 @@ void reject_unknown_keys(const ComponentInfo& component, std::vector<std::string
     return std::find(known.begin(), known.end(), entry.key) != known.end();
   };
   if (std::all_of(options.entries.begin(), options.entries.end(), is_listed)) return;
+
   Diagnostics found;  // only the component knows the aliases of its options
   Catalog::configure(std::string(component.name), options, found);
   std::erase_if(options.entries, [&](const Value::Entry& entry) {

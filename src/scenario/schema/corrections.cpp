@@ -62,6 +62,7 @@ KeyLikeness key_likeness(std::string_view written, std::string_view declared) {
   if (written == declared) return KeyLikeness::equal;
   for (const auto& [key, synonyms] : kKeySynonyms)
     if (key == declared && has_whole_word(synonyms, written, ' ')) return KeyLikeness::synonym;
+
   constexpr std::size_t kPartLeast = 4;
   const bool is_part = has_whole_word(written, declared, '_') || has_whole_word(declared, written, '_');
   return is_part && std::min(written.size(), declared.size()) >= kPartLeast ? KeyLikeness::part : KeyLikeness::none;
@@ -78,7 +79,7 @@ const ComponentInfo* written_protocol(const Value& group) {
   return stack && !stack->items.empty() ? find_component(ProtocolKind::kName, stack->items.back().text) : nullptr;
 }
 
-/// Those that are no clients come first.
+/// Returns the names of the groups, with those of clients last.
 std::vector<std::string> written_group_names(const Value& document) {
   std::vector<std::string> names, clients;
   const Value* groups = document.find("agents");
@@ -100,6 +101,7 @@ std::vector<Value> fault_entries_for(const ComponentInfo& fault, const Value& va
     if (param.required) keys.push_back(param.name);
   if (keys.empty()) keys = {"probability", "between", "agents", "at", "count"};
   if (fault.kind == BehaviourKind::kName) base.set("agents", Value::scalar(victims));
+
   std::vector<Value> entries;
   if (value.is_map()) {
     entries.push_back(base);
@@ -107,6 +109,7 @@ std::vector<Value> fault_entries_for(const ComponentInfo& fault, const Value& va
   } else {
     for (const std::string& key : keys) entries.emplace_back(base).set(key, value);
   }
+
   Diagnostics ignored;
   const std::optional<Value> example = parse_yaml(fault.example, ignored);
   if (!example || example->items.empty()) return entries;
@@ -179,9 +182,11 @@ class KeyCorrector {
     const bool is_value = entry_.value.text == fault.name, is_key = entry_.key == fault.name;
     if (is_unnamed_fault && is_value) return found_.push_back({here_, "", map_with_entry(fault.kind, entry_.value)});
     if (!is_key && (is_misspelt_ || !(is_value || has_whole_word(entry_.key, fault.name, '_')))) return;
+
     const Value* own = is_inside("agents") ? value_at_path(document_, item_around(here_)).find("group") : nullptr;
     const std::vector<std::string> groups = own ? std::vector{own->text} : written_group_names(document_);
     if (groups.empty()) return;
+
     std::size_t rank = fault.kind == LinkKind::kName && (is_key || !own) ? kLinkFault : kBehaviour;
     for (Value& item : fault_entries_for(fault, is_value ? Value::map() : entry_.value, groups.front() + "[0]")) {
       if (item.find("count") && !entry_.value.find("agents")) item.set("agents", Value::scalar(groups.front()));
@@ -213,6 +218,7 @@ class KeyCorrector {
     const bool is_near = item_around(home.written) == item_around(here_);
     // An option of one check says nothing about another one, or about a group.
     if (!is_near && !item_around(home.written).empty() && is_inside("checks")) return;
+
     std::vector<std::string> keys = home.table->names();
     if (is_here(home)) keys = with_period_aliases(keys);
     // A crash does not declare `until`, but the loader makes a restart of it.
@@ -221,11 +227,13 @@ class KeyCorrector {
       keys.emplace_back("until");
     if (const Value* stack = home.table == &GroupSection::params() ? map.find("stack") : nullptr)
       for (const Value& name : stack->items) keys.push_back(name.text);
+
     const std::string least = entry_.key + "_least", most = entry_.key + "_most";
     if (is_here(home) && std::ranges::count(keys, least) > 0 && !map.find(least) && !map.find(most)) {
       found_.push_back({here_, "", map_with_entry(least, entry_.value), kRenamed});
       found_.back().content.set(most, entry_.value);
     }
+
     for (const std::string& key : keys) {
       const KeyLikeness likeness = key_likeness(entry_.key, key);
       const bool is_free = !home.missing.empty() || !map.find(key);
@@ -244,10 +252,12 @@ class KeyCorrector {
     const std::string& outermost = home.missing.empty() ? key : home.missing.front();
     if (outermost == "workload" && protocol && protocol->built_in && protocol->traits.reads.find(outermost) == key.npos)
       return;
+
     const auto param = std::ranges::find(home.table->params(), key, &ParamTable::Param::name);
     const bool needs_list =
         param != home.table->params().end() && param->type.starts_with("list") && !entry_.value.is_list();
     if (needs_list && !is_here(home)) return;
+
     Value content = map_with_entry(key, needs_list ? Value::list({entry_.value}) : entry_.value);
     for (std::size_t i = home.missing.size(); i-- > 0;) content = map_with_entry(home.missing[i], content);
     found_.push_back({home.written, home.name, std::move(content), rank + home.missing.size()});
@@ -268,11 +278,13 @@ Value entry_with_name(const Value::Entry& entry, const Value& word, std::string_
   return map_with_entry(entry.key, value);
 }
 
-/// For a stack that names a part of a protocol's name or one of its choices, or that lacks its protocol.
+/// Returns the corrections for a stack that names a part of a protocol's name or one of its choices, or that lacks its
+/// protocol.
 std::vector<Correction> stack_corrections(const ValuePath& group, const Value::Entry& stack, const Value& word) {
   std::vector<Correction> found;
   if (&word != &stack.value.items.back() || ProtocolCatalog::has(word.text)) return found;
   if (is_family_name(word.text) && !LayerCatalog::has(word.text)) return found;
+
   for (const ComponentInfo& protocol : all_components()) {
     if (protocol.kind != ProtocolKind::kName) continue;
     const Value replaced = entry_with_name(stack, word, protocol.name);
@@ -321,6 +333,7 @@ std::vector<Correction> value_corrections(const Value& document, const ValuePath
   if (entry.key == "stack" && entry.value.is_list()) return stack_corrections(here, entry, word);
   if (entry.key == "stack") return {{here, "", map_with_entry(entry.key, Value::list({word}))}};
   if (entry.key == "platform") return {{here, "", map_with_entry(entry.key, map_with_entry("file", word))}};
+
   if (const std::size_t of = word.text.find(" of "); of != word.text.npos) {
     Value share = entry_with_name(entry, word, word.text.substr(of + std::string_view(" of ").size()));
     share.set("count", Value::scalar(word.text.substr(0, of)));

@@ -21,9 +21,11 @@ class HomeCollector {
   void add(KeyHome home, const ParamTable& table) {
     const Value& map = value_at_path(document_, home.written);
     if (!map.is_map() || home.missing.size() > kMissingMax) return;
+
     const bool is_link = &table == &FaultSection::params() && map.find(LinkKind::kName);
     home.table = is_link ? &LinkFaultSection::params() : &table;
     homes_.push_back(home);
+
     if (&table == &FaultSection::params()) add_fault(home, map, is_link ? LinkKind::kName : BehaviourKind::kName);
     if (&table == &GroupSection::params()) add_stack(home, map);
     for (const ParamTable::Param& param : home.table->params()) {

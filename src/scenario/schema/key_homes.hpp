@@ -11,7 +11,7 @@ namespace conclave {
 /// The way from a document to one of its values: at each level, the position of an item or entry.
 using ValuePath = std::vector<std::size_t>;
 
-/// Requires that the path exists.
+/// Returns the value at a path, which must exist.
 template <class Document>
 Document& value_at_path(Document& document, const ValuePath& path) {
   Document* value = &document;
@@ -21,12 +21,12 @@ Document& value_at_path(Document& document, const ValuePath& path) {
 
 struct KeyHome {
   ValuePath written{};                 ///< the innermost map that the document has
-  std::string name{};                  ///< of that map, as `--set` spells it; empty for the document
+  std::string name{};                  ///< that map's name as `--set` spells it; empty for the document
   std::vector<std::string> missing{};  ///< the sections that must be added below it, outermost first
   const ParamTable* table = nullptr;   ///< a fault has two homes: its declared keys, and its component's options
 };
 
-/// Outer homes come before inner ones. Only components that the document uses have a home.
+/// Returns all homes, the outer ones before the inner ones. Only components that the document uses have a home.
 std::vector<KeyHome> key_homes(const Value& document, const ParamTable& top_level);
 
 }  // namespace conclave

@@ -28,12 +28,14 @@ std::string stacked_hints(const std::string& first, const std::string& second) {
 Diagnostics with_hints(const Diagnostics& found, const std::function<std::string(const Diagnostic&)>& hint_of) {
   Diagnostics out;
   for (const Diagnostic& error : found.all()) out.error(error.at, error.message, hint_of(error));
-  // It is full by now, and only counts these.
+
+  // The errors beyond the limit have no text. `out` is full by now, so it only counts these placeholders.
   for (std::size_t more = found.all().size(); more < found.count(); more++) out.error({}, std::to_string(more));
   return out;
 }
 
-/// Within braces, any text between two commas is a key without a value.
+/// Returns the remedy for a key that a typing mistake has made. Within braces, any text between two commas is a key
+/// without a value.
 std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous) {
   const std::string& key = entry.key;
   if (entry.value.kind != Value::Kind::null || key.empty()) return {};
@@ -43,13 +45,14 @@ std::string slip_remedy(const Value::Entry& entry, const Value::Entry* previous)
     return fmt::format("a comma ends the value of `{}`; write `{}{}{}`", previous->key, whole, thousands ? "" : ".",
                        key);
   }
+
   const std::size_t mark = key.find_first_of(":= "), value = key.find_first_not_of(":= ", mark);
   if (value != key.npos)
     return fmt::format("a colon and a space follow a key; write `{}: {}`", key.substr(0, mark), key.substr(value));
   return {};
 }
 
-/// For a key with which a user tries to repeat a fault.
+/// Returns the remedy for a key with which a user tries to repeat a fault.
 std::string repetition_remedy(const Value::Entry& entry, const Value& fault) {
   if (entry.key != "every" && entry.key != "period" && entry.key != "interval" && entry.key != "repeat") return {};
   std::string remedy = "a fault does not repeat; write one entry for each time";
@@ -58,6 +61,7 @@ std::string repetition_remedy(const Value::Entry& entry, const Value& fault) {
   if (Duration start{}, period{};
       written_start && !parse(written_start->text, start) && !parse(entry.value.text, period))
     remedy += fmt::format(", the next one with `{}: {}`", start_key, text(std::min(start + period, kLongestDuration)));
+
   std::vector<std::string> recurring;
   for (const ComponentInfo& component : all_components())
     if (!fault_options_of(component.kind, component.name).intervals.empty())
@@ -83,7 +87,7 @@ class RemedySearch {
   RemedySearch(const Diagnostics& found, const Value& document, const ParamTable& top_level, const TrialLoad& load)
       : found_(found), document_(document), load_(load), homes_(key_homes(document, top_level)) {}
 
-  /// The whole hint; empty if there is no remedy.
+  /// Returns the whole hint for an error, or an empty text if there is no remedy.
   std::string hint_for(const Diagnostic& error) {
     ValuePath path;
     return search(error, document_, path);
@@ -118,10 +122,12 @@ class RemedySearch {
       const std::string repetition = correction.empty() && is_key_of_fault ? repetition_remedy(entry, map) : "";
       return repetition.empty() ? correction : stacked_hints(repetition, error.hint);
     }
+
     // The loader does not know the keys of a fault without a name, so it rejects the whole entry.
     if (map.at == error.at && path.size() == 3 && document_.entries[path[0]].key == "faults" &&
         !map.find(LinkKind::kName) && !map.find(BehaviourKind::kName))
       return accepted(error, path, key_corrections(document_, path, homes_));
+
     std::string hint;
     const auto correct = [&](const Value& word) {
       if (hint.empty() && word.is_scalar() && word.at == error.at)
@@ -129,7 +135,9 @@ class RemedySearch {
     };
     correct(entry.value);
     std::ranges::for_each(entry.value.items, correct);
-    // Such as a component's name, which is a key only of a group that has it in its stack.
+
+    // Other errors at a key count too, such as for a component's name, which is a key only of a group that has it in
+    // its stack.
     if (hint.empty() && entry.at == error.at && error.at.line > 0 && map.at != error.at)
       hint = accepted(error, path, key_corrections(document_, path, homes_));
     return hint;
@@ -147,6 +155,7 @@ class RemedySearch {
       best = &correction;
       lines.push_back(correction_text(correction, here));
     }
+
     if (!best) return {};
     const std::string remedy = fmt::format("replace `{}` with {}", key, join_text(lines, "\nor with "));
     // The valid keys of this map still help if the key was not meant for another one.
@@ -159,6 +168,7 @@ class RemedySearch {
     if (!is_item) content = content.substr(1, content.size() - 2);
     if (const std::size_t cut = content.find(' ', kContentColumnsMax); cut != content.npos)
       content.replace(cut, content.npos, " …");
+
     const std::string where = correction.target == here   ? ""
                               : correction.target.empty() ? " at the top level"
                                                           : fmt::format(" in `{}`", correction.target_name);
@@ -168,10 +178,12 @@ class RemedySearch {
                        overwrites ? ", instead of the value there" : "");
   }
 
-  /// The new content takes the error's position, so any complaint about it appears there, at its map, or without a
-  /// position. Errors that the mistake has hidden may appear elsewhere.
+  /// Loads the document with a correction, and returns whether that removes the error. The new content takes the
+  /// error's position, so any error about it appears there, at its map, or without a position. Errors that the mistake
+  /// has hidden may appear elsewhere.
   bool works(const Diagnostic& error, const ValuePath& here, const std::string& key, const Correction& correction) {
     if (trials_++ >= kTrialsMax) return false;
+
     Value edited = document_, content = correction.content;
     relocate_value(content, error.at);
     Value& target = value_at_path(edited, correction.target);
@@ -186,12 +198,14 @@ class RemedySearch {
     }
     if (correction.target != here || !content.find(key))
       std::erase_if(value_at_path(edited, here).entries, [&](const Value::Entry& entry) { return entry.key == key; });
+
     Diagnostics errors;
     load_(edited, errors);
     const auto is_new = [&](const Diagnostic& now) {
       return std::ranges::count(touched, now.at) > 0 && !lists_error(found_.all(), now);
     };
     if (lists_error(errors.all(), error) || std::ranges::any_of(errors.all(), is_new)) return false;
+
     if (error.message != unknown_key(key) || correction.target != here) return true;
     for (const Diagnostic& other : found_.all())
       if (other.at == value_at_path(document_, here).at && other.message != error.message &&
@@ -220,10 +234,12 @@ std::string list_remedy(const Diagnostic& error, const Value& document, const Pa
 std::string typing_remedy(std::string_view line) {
   if (line.substr(0, line.size() - 1).find('\r') != line.npos)
     return "the lines end with CR alone; save the file with LF or CRLF";
+
   line = line.substr(0, line.find('#'));
   const auto has = [&](std::string_view part) { return line.find(part) != line.npos; };
   if (has("“") || has("”") || has("„") || has("‘")) return "typographic quotes do not quote; write \" instead";
   if (has("\u00a0") || has("\u202f")) return "there is a no-break space; replace it with an ordinary one";
+
   line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
   if (line.starts_with("–") || line.starts_with("—") || (line.size() > 1 && line[0] == '-' && is_letter(line[1])))
     return "an entry of a list begins with a plain `-` and a space";
@@ -243,6 +259,7 @@ Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, c
     return hint.empty() ? stacked_hints(list_remedy(error, document, top_level), error.hint) : hint;
   });
   if (hinted.count() > hinted.all().size()) return hinted;  // an error may be absent from a trial only for lack of room
+
   Diagnostics causes;
   for (const Diagnostic& error : hinted.all())
     if (!search.is_consequence(error)) causes.error(error.at, error.message, error.hint);
@@ -265,10 +282,12 @@ Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view sour
       above = std::exchange(line, rest.substr(0, rest.find('\n')));
       rest.remove_prefix(std::min(line.size() + 1, rest.size()));
     }
+
     if (const std::size_t anchor = line.find(": &"); error.at.column == 1 && anchor != line.npos)
       if (const std::string key(line.substr(0, anchor)); error.message == unknown_key(key))
         return stacked_hints(fmt::format("a key that only holds an anchor must begin with `x-`, as in `x-{}`", key),
                              error.hint);
+
     // A line that is no `key: value` continues in the next one, which gets the error.
     const std::string remedy = typing_remedy(line);
     return stacked_hints(remedy.empty() && above.find(": ") == above.npos ? typing_remedy(above) : remedy, error.hint);

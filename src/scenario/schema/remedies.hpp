@@ -14,11 +14,11 @@ struct Scenario;
 /// Loads an edited copy of the document, and reports its errors.
 using TrialLoad = std::function<void(const Value& edited, Diagnostics& errors)>;
 
-/// The same errors, with the slip that has made a key, or with replacements that `load` has accepted.
+/// Returns the errors with hints that name the typing mistake behind a key, or replacements that `load` has accepted.
 Diagnostics with_key_remedies(const Diagnostics& found, const Value& document, const ParamTable& top_level,
                               const TrialLoad& load);
 
-/// The same errors, which also name typographic characters and missing spaces in their lines of `source`.
+/// Returns the errors with hints that name typographic characters and missing spaces in their lines of `source`.
 Diagnostics with_typing_remedies(const Diagnostics& found, std::string_view source);
 
 /// Converts the times that are given for tasks into work. `scenario` is what the loader has made of the document.

@@ -33,11 +33,13 @@ Schema take_required_keys(Schema& map) {
     taken[keyword] = std::move(map[keyword]);
     map.erase(keyword);
   }
+
   if (map.contains("anyOf")) {
     const Schema complete = map["anyOf"];
     for (Schema& alternative : map["anyOf"]) take_required_keys(alternative);
     if (complete != map["anyOf"]) taken["anyOf"] = complete;
   }
+
   if (!map.contains("properties")) return taken;
   for (const auto& property : map["properties"].items())
     if (Schema inner = take_required_keys(property.value()); !inner.empty())
@@ -79,6 +81,7 @@ Schema take_known_names(Schema& properties) {
     for (const Schema& fault : faults)
       if (const Schema::json_pointer name(std::string("/properties/") + key + "/const"); fault.contains(name))
         names.push_back(fault.at(name));
+
     Schema other = requiring(key);
     other["type"] = "object";
     other["properties"][key]["not"]["enum"] = names;
@@ -95,6 +98,7 @@ void allow_loader_spellings(Schema& schema) {
     if (schema.contains(keyword))
       for (Schema& inner : schema[keyword]) allow_loader_spellings(inner);
   if (schema.contains("items")) allow_loader_spellings(schema["items"]);
+
   if (!schema.contains("type")) return;
   Schema& type = schema["type"];
   if (type == "string" && schema.contains("pattern")) {
@@ -117,10 +121,12 @@ void allow_includes_and_python(Schema& scenario_schema) {
   complete["properties"]["agents"] = {{"minItems", 1}, {"items", take_required_keys(properties["agents"]["items"])}};
   properties["agents"].erase("minItems");
   properties["agents"]["items"].update(requiring("group"));
+
   Schema application = requiring("agents");
   application["properties"]["agents"]["contains"] = requiring(std::string(kPythonApplication).c_str());
   const Schema either = {{"anyOf", {requiring("include"), requiring("python"), application}}};
   const Schema built_in = take_known_names(properties);
+
   scenario_schema["allOf"] = {{{"if", requiring("include")}, {"else", complete}}, {{"if", either}, {"else", built_in}}};
 }
 

@@ -25,6 +25,7 @@ std::set<ComputeSpeed> written_host_speeds(const Generated& platform) {
 /// Only the engine parses a SimGrid file, so this searches its text. A host starts at the first speed of its list.
 std::set<ComputeSpeed> written_host_speeds(const PlatformFile& file) {
   if (file.graph) return {file.graph->section.speed};
+
   std::set<ComputeSpeed> speeds;
   const std::string xml = file.path.empty() ? std::string() : text_of_file(file.path);
   constexpr std::string_view kAttribute = "speed=";
@@ -45,6 +46,7 @@ std::string work_for_time(const std::string& key, const std::string& option, Dur
   const ComputeSpeed speed = speeds.empty() ? StarPlatform().speed : *speeds.rbegin();
   __extension__ const auto work = static_cast<unsigned __int128>(time.count()) * speed.flops / 1'000'000'000;
   if (work > UINT64_MAX) return {};
+
   return fmt::format("replace `{}` with `{}: {}`, which takes {} on {} of {}", key, option,
                      text(ComputeSpeed{static_cast<std::uint64_t>(work)}), text(time),
                      speeds.size() > 1 ? "the fastest hosts, with cores" : "a core", text(speed));

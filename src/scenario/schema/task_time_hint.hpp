@@ -8,8 +8,8 @@
 
 namespace conclave {
 
-/// Gives the entry that takes the written time on the platform's hosts. Empty unless the error is about such a time in
-/// this home.
+/// Returns a hint with the entry that takes the written time on the platform's hosts. It is empty unless the error is
+/// about such a time in this home.
 std::string task_time_hint(const Diagnostic& error, const Value& document, const KeyHome& home,
                            const Platform& platform);
 

@@ -43,6 +43,7 @@ std::string unknown_name_in(const std::string& test, const ParamTable& table, co
   const std::vector<std::string> words = split_text(test, " ");
   const std::string& key = words.front();
   if (key.find('.') != std::string::npos) return {};  // it may belong to a component that the scenario does not use
+
   const auto own = std::ranges::find(table.params(), key, &ParamTable::Param::name);
   if (own == table.params().end()) {
     const bool outer = contains(GroupSection::params().names(), key) ||
@@ -50,6 +51,7 @@ std::string unknown_name_in(const std::string& test, const ParamTable& table, co
                        find_component(LayerKind::kName, key) || find_component(ProtocolKind::kName, key);
     return outer ? "" : fmt::format("key `{}`: {}", key, suggestion(key, table.names()));
   }
+
   const std::vector<std::string> choices = split_text(own->type, " | ");
   if (choices.size() < 2 || own->type.starts_with("list") || words.back() == "given") return {};
   for (const std::string& choice : split_text(words.back(), "|"))
@@ -83,6 +85,7 @@ class UnusedSettings {
     for (const ParamTable::Param& param : ScenarioSection::params().params())
       if (param.name != "agents" && param.name != "faults")
         visit_option("", param, scenario_.resolved, {&root, 1}, param.name == "crypto" ? &crypto_text : nullptr);
+
     for (std::size_t i = 0; i < groups_.size(); i++) visit_group(i);
     for (const BehaviourFault& fault : scenario_.faults) visit_behaviour(fault);
     for (const LinkFault& fault : scenario_.link_faults)
@@ -112,6 +115,7 @@ class UnusedSettings {
       else
         visit_option(prefix, param, entry_of(position), {&scope, 1});
     }
+
     // The resolved entry names a job's file, where the options hold its content.
     const auto visit = [&](std::string_view kind, const auto& chosen) {
       check_conditions(*find_component(kind, chosen.name), group);
@@ -183,17 +187,20 @@ class UnusedSettings {
                      const Value* written = nullptr) {
     for (const Value& item : options.items) visit_section(prefix, table, item, outer);
     if (!options.is_map()) return;
+
     std::deque<SettingScope> own;
     std::vector<const SettingScope*> scopes;
     for (const SettingScope* scope : outer) scopes.push_back(&own.emplace_back(options, &table, scope, written));
     for (const ParamTable::Param& param : table.params()) visit_option(prefix, param, options, scopes);
   }
 
-  /// `by_edition` replaces the default that the table declares.
+  /// Notes an option that has no effect, or else visits its section. `by_edition` replaces the default that the table
+  /// declares.
   void visit_option(const std::string& prefix, const ParamTable::Param& param, const Value& options, OuterScopes scopes,
                     const std::string* by_edition = nullptr) {
     const Value* value = options.find(param.name);
     if (!value) return;
+
     const ComponentInfo* embedded =
         param.section || !value->is_map() ? nullptr : find_component(ProtocolKind::kName, param.name);
     const ParamTable* section = embedded ? static_cast<const ParamTable*>(embedded->params) : param.section;
@@ -201,6 +208,7 @@ class UnusedSettings {
     if (param.condition.empty() && !nested) return;
     if (params_detail::inline_text(*value) == (by_edition ? *by_edition : param.default_value)) return;
     if (is_edition_option(scenario_, param.name, value->text)) return;
+
     const auto applies = [&param](const SettingScope* scope) {
       return param.applies ? param.applies(*scope) : scope->holds(param.condition);
     };

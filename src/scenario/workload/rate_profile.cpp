@@ -32,6 +32,7 @@ double RateProfile::time_of(double nominal) const {
   // A pause has the same nominal begin as the step after it, which is the one found.
   const Step& step = std::ranges::upper_bound(steps_, rest, {}, &Step::nominal_begin)[-1];
   const double wanted = rest - step.nominal_begin;
+
   // The root of factor * t + slope * t^2 / 2 = wanted, in the form that also holds for a slope of 0.
   const double reached = std::sqrt(std::max(0.0, step.factor * step.factor + 2 * step.slope * wanted));
   const double elapsed = wanted > 0 ? 2 * wanted / (step.factor + reached) : 0;

@@ -13,7 +13,7 @@ namespace conclave {
 /// factor 1 gives as many requests as the profile gives until that instant. The steps repeat.
 class RateProfile {
  public:
-  /// Without steps the factor is always 1. Requires that some step has a factor above 0.
+  /// Builds the profile. Without steps the factor is always 1. Otherwise some step must have a factor above 0.
   explicit RateProfile(const std::optional<std::vector<RateStep>>& steps);
 
   double nominal_at(double time) const;

@@ -30,6 +30,7 @@ Duration interval_of_rows(const ReplaySection& replay, FileReport& report) {
     if (replay.interval) report.notes.emplace_back("`interval` has no effect, because each row is one request");
     return {};
   }
+
   if (!table.sizes.empty() || !table.tokens.empty())
     report.notes.emplace_back("the size or the tokens of a row are read as those of each of its requests");
   if (replay.interval) return *replay.interval;
@@ -51,7 +52,8 @@ std::vector<ReplayedRequest> first_requests(const ReplaySection& replay, Duratio
     return scaled_time(table.times[row] + (i == 0 ? Duration() : scaled_time(interval, i, count_of(row))), Factor::kOne,
                        replay.speed.millionths);
   };
-  std::vector<std::uint64_t> wanted;  // by row; they are counted before any memory is taken
+
+  std::vector<std::uint64_t> wanted;  // the requests of each row, which are counted before any memory is taken
   std::uint64_t total = 0;
   Duration latest{};
   for (std::uint32_t row = 0; row < table.times.size() && (total < most || time_of(row, 0) < latest); row++) {
@@ -63,10 +65,12 @@ std::vector<ReplayedRequest> first_requests(const ReplaySection& replay, Duratio
     if (low > 0 && total < most) latest = std::max(latest, time_of(row, low - 1));
     total += wanted.emplace_back(low);
   }
+
   if (total > kListedRequestsMax)
     throw TableError(
         fmt::format("the rows count {} requests, and the limit is {}; set the workload's `duration` or `requests`",
                     total, kListedRequestsMax));
+
   std::vector<ReplayedRequest> requests;
   requests.reserve(total);
   for (std::uint32_t row = 0; row < wanted.size(); row++)
@@ -90,6 +94,7 @@ void select_requests(ReplaySection& replay, const WorkloadSection& workload, std
   const std::vector<ReplayedRequest> requests =
       first_requests(replay, interval_of_rows(replay, report), workload.duration.value_or(Duration::max()),
                      workload.requests_max ? *workload.requests_max * agents : UINT64_MAX);
+
   ArrivalTable& table = replay.table;
   std::vector<bool> used(table.times.size());
   table.times.clear();
@@ -97,9 +102,11 @@ void select_requests(ReplaySection& replay, const WorkloadSection& workload, std
     table.times.push_back(request.time);
     used[request.row] = true;
   }
+
   const auto empty = std::ranges::count(table.counts, 0);
   report.drop(empty, "a count of 0");
   report.drop(std::count(used.begin(), used.end(), false) - empty, "beyond `duration` or `requests`");
+
   table.counts.clear();
   list_by_request(table.sizes, requests);
   list_by_request(table.tokens, requests);

@@ -19,7 +19,7 @@ namespace conclave {
 
 namespace {
 
-/// Requests of one agent at most.
+/// The most requests of one agent.
 constexpr std::uint64_t kRequestsMax = 1'000'000'000;
 constexpr std::uint32_t kBurstMax = 1'000'000;
 constexpr std::size_t kRateStepsMax = 10'000;
@@ -53,7 +53,7 @@ void check_profile(const std::vector<RateStep>& steps, Location at, Diagnostics&
                       "use `replay` for a recording");
 }
 
-/// A column of a job implies `jobs`.
+/// Moves the titles of `columns` to the replay's own keys. A column of a job implies `jobs`.
 void take_replay_columns(ReplaySection& replay, Location at, Diagnostics& diagnostics) {
   if (!replay.columns) return;
   const ReplayColumnsSection columns = *std::exchange(replay.columns, std::nullopt);
@@ -63,6 +63,7 @@ void take_replay_columns(ReplaySection& replay, Location at, Diagnostics& diagno
   take_column(replay.input_tokens, columns.input_tokens, "input_tokens", at, diagnostics);
   take_column(replay.cached_tokens, columns.cached_tokens, "cached_tokens", at, diagnostics);
   take_column(replay.output_tokens, columns.output_tokens, "output_tokens", at, diagnostics);
+
   JobLogSection jobs = replay.jobs ? *replay.jobs : JobLogSection();
   bool named = false;
   for (const auto& [column, name] :
@@ -73,6 +74,7 @@ void take_replay_columns(ReplaySection& replay, Location at, Diagnostics& diagno
     take_column(jobs.*column, columns.*column, name, at, diagnostics);
     named = named || columns.*column;
   }
+
   if (named && !jobs.enabled)
     diagnostics.error(at, "`columns` describes jobs, but `jobs` is false", "remove one of them");
   if (named) replay.jobs = std::make_shared<const JobLogSection>(std::move(jobs));
@@ -103,6 +105,7 @@ void end_with_run(WorkloadSection& workload, const Value& written, const std::st
     return draft.diagnostics.error(written.at, "the workload has no end",
                                    has_load ? "expected `requests` or `duration`, or a `stop_at` for the scenario"
                                             : "expected `requests`, `duration` or `replay`");
+
   workload.duration = std::max(draft.section.stop_at - workload.start, Duration(1));
   draft.assumed.add(fmt::format("agents.{}.workload.duration", group), "a workload until `stop_at`");
 }
@@ -114,11 +117,12 @@ void check_generated(const WorkloadSection& workload, const Value& written, Diag
   if (workload.profile) check_profile(*workload.profile, place_of(written, "profile"), diagnostics);
 }
 
-/// Nothing unless it is a positive rate.
+/// Returns the value as a rate, or nothing unless it is a positive one.
 std::optional<double> requests_per_second(const Value& written) {
   auto rate = parse_quantity(written.text + "/s");
   if (!rate) rate = parse_quantity(written.text);
   if (!rate || rate->kind != Quantity::Kind::rate || rate->steps == 0) return std::nullopt;
+
   // Further decimals count, because 66.666667/s offers one request more in 30 s than 66.66666666666667/s.
   constexpr std::int64_t kQuantityPlaces = 6;
   std::string_view unit = written.text;
@@ -137,7 +141,8 @@ bool has_default_sessions(const Value& entry, const GroupSection& group) {
   return !sessions || !sessions->is_scalar();
 }
 
-/// A user's protocol may have an option of this name, but cannot ask for requests.
+/// True if a built-in protocol has `closed_loop: true`. A user's protocol may have an option of this name, but cannot
+/// ask for requests.
 bool states_closed_loop(const Value& entry, const GroupSection& group) {
   const ComponentInfo* protocol =
       group.stack.empty() ? nullptr : find_component(ProtocolKind::kName, group.stack.back());
@@ -151,6 +156,7 @@ double fit_gap_and_duration(WorkloadSection& workload, double per_second) {
   constexpr double kCountTolerance = 1e-6;
   const double exact = 1e9 / per_second, gap = std::round(exact);
   if (!workload.duration || gap < 1) return gap;
+
   const double nominal = RateProfile(workload.profile).nominal_at(static_cast<double>(workload.duration->count()));
   const double requests = std::max(std::ceil(nominal / exact - kCountTolerance), 1.0);
   if (gap == exact || std::ceil(nominal / gap) == requests) return gap;
@@ -167,11 +173,13 @@ void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t
   const Value *rate = written.find("rate"), *every = written.find("every");
   const std::optional<double> per_second = rate ? requests_per_second(*rate) : std::nullopt;
   if (!per_second) return;
+
   const auto source = [](Location at) { return std::pair(at.line / OtherFiles::kLinesMax, at.line ? 0 : at.column); };
   if (every && source(every->at) == source(rate->at))
     return diagnostics.error(rate->at, "`rate` and `every` both give the load", "remove one of them");
   const auto precedence = [&](const Value* key) { return std::pair(source(key->at).second, key); };
   if (every && precedence(every) > precedence(rate)) return;
+
   const bool one_stream = workload.arrivals != ArrivalPattern::poisson &&
                           workload.phase.value_or(ArrivalPhase::staggered) == ArrivalPhase::staggered;
   const double gap_ns = one_stream && diagnostics.empty() ? fit_gap_and_duration(workload, *per_second) : 0;
@@ -179,6 +187,7 @@ void convert_rate(WorkloadSection& workload, const Value& written, std::uint32_t
   if (interval_ns < 1 || interval_ns > static_cast<double>(kLongestDuration.count()))
     return diagnostics.error(rate->at, fmt::format("the rate `{}` is out of range", rate->text),
                              fmt::format("expected intervals from 1ns to {} for each agent", text(kLongestDuration)));
+
   workload.every = Duration(static_cast<std::int64_t>(interval_ns));
   if (default_sessions && !has_listed_times(workload)) workload.arrivals = ArrivalPattern::periodic;
   if (one_stream && agents > 1) workload.phase = ArrivalPhase::staggered;
@@ -193,6 +202,7 @@ void count_generated(WorkloadSection& workload, const Value& written, std::uint3
                                    fmt::format("each agent would get more than {} requests", kRequestsMax),
                                    "shorten `duration`, or raise `every`");
   workload.requests = static_cast<std::uint64_t>(requests);
+
   if (!has_listed_times(workload) && !workload.sizes) return;
   const Duration run = std::max(draft.section.stop_at - workload.start, Duration::zero());
   if (std::min(requests, requests_within(workload, run)) * agents > kListedRequestsMax)
@@ -201,7 +211,8 @@ void count_generated(WorkloadSection& workload, const Value& written, std::uint3
                             "lower `requests`, `duration` or `stop_at`, or raise `every`");
 }
 
-/// Only a protocol that declares it, so that such columns stay without meaning for all others.
+/// True if the group's protocol declares that it reads this setting. For all other protocols, such columns have no
+/// meaning.
 bool reads_of_workload(const GroupSection& group, std::string_view setting) {
   return !group.stack.empty() &&
          traits_of(ProtocolKind::kName, group.stack.back()).reads.find(setting) != std::string_view::npos;
@@ -211,7 +222,8 @@ bool takes_jobs(const GroupSection& group) {
   return !group.stack.empty() && traits_of(ProtocolKind::kName, group.stack.back()).submits_jobs;
 }
 
-/// Null unless the rows are jobs, as those of the Standard Workload Format are by default.
+/// Returns the columns of the jobs, or null if the rows are not jobs. Those of the Standard Workload Format are jobs by
+/// default.
 const JobColumns* job_columns_of(ReplaySection& replay, std::string_view text, const GroupSection& group,
                                  FileReport& report) {
   if (!takes_jobs(group)) {
@@ -226,6 +238,7 @@ const JobColumns* job_columns_of(ReplaySection& replay, std::string_view text, c
 bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& group, bool sizes, Draft& draft) {
   ArrivalContent content{.sizes = sizes, .tokens = reads_of_workload(group, "workload.tokens")};
   content.beginning = group.workload->duration || group.workload->requests_max;
+
   bool has_rows = false;
   const auto read = [&](std::string_view text, const TableMessages& messages) {
     content.jobs = job_columns_of(replay, text, group, messages.report);
@@ -235,6 +248,7 @@ bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& gr
     const auto name = std::make_shared<const std::string>(replay.file);
     for (RecordedJob& job : replay.table.jobs) job.file = name;
     if (replay.table.times.empty()) return;
+
     if (!replay.table.models.empty() && !reads_of_workload(group, "workload.models"))
       messages.report.notes.push_back(
           fmt::format("`{}` does not use the models of the rows ({}); `model` in `replay` selects the rows of one",
@@ -242,6 +256,7 @@ bool read_replay_file(ReplaySection& replay, Location at, const GroupSection& gr
     if (takes_jobs(group) && !replay.jobs && replay.table.tokens.empty() && !messages.report.unused.empty())
       messages.report.notes.emplace_back(
           "all rows submit the same `job`; `jobs: true` in `replay` reads their run times and cores");
+
     select_requests(replay, *group.workload, group.count, messages.report);
     has_rows = true;
   };
@@ -256,14 +271,17 @@ void complete_replay(GroupSection& group, const Value& written, Draft& draft) {
     if (written.find(key))
       draft.diagnostics.error(place_of(written, key), fmt::format("`{}` has no effect with `replay`", key),
                               "remove it; `replay.speed` changes the rate");
+
   ReplaySection replay = *workload.replay;
   const bool own_sizes = written.find("payload") != nullptr;
   if (own_sizes && (replay.payload || replay.payload_unit))
     draft.diagnostics.error(place_of(written, "payload"), "the sizes are given both here and by the table",
                             "remove `payload` here, or the options for it in `replay`");
+
   const Value& section = *written.find("replay");
   if (!read_replay_file(replay, section.is_map() ? place_of(section, "file") : section.at, group, !own_sizes, draft))
     return;
+
   const ArrivalTable& table = replay.table;
   workload.requests = (table.times.size() + agents - 1) / agents;
   if (workload.requests > 1)
@@ -313,7 +331,7 @@ struct ParamType<std::shared_ptr<const SizeSection>> {
   static std::optional<std::shared_ptr<const SizeSection>> read(const Value& value, Diagnostics& diagnostics) {
     const auto sizes = read_short_or_long<SizeSection>(value, "distribution", diagnostics);
     if (!sizes) return std::nullopt;
-    if (sizes->distribution != DurationLaw::normal)  // whose `shape` is its deviation here
+    if (sizes->distribution != DurationLaw::normal)  // the `shape` of a normal distribution is its deviation here
       DurationOptions{.distribution = sizes->distribution, .shape = sizes->shape}.check(value, diagnostics);
     return std::make_shared<const SizeSection>(*sizes);
   }
@@ -497,15 +515,18 @@ bool has_listed_times(const WorkloadSection& workload) {
 void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
   const Value* written = entry.find("workload");
   if (!group.workload || !written->is_map() || group.count == 0) return;
+
   WorkloadSection& workload = *group.workload;
   workload.requests = workload.requests_max.value_or(0);
   if (workload.sizes && workload.payload.bytes == 0)
     draft.diagnostics.error(place_of(*written, "sizes"), "the distribution of sizes has no mean",
                             "expected a `payload` above 0B");
+
   if (written->find("replay")) {
     if (workload.replay) complete_replay(group, *written, draft);
     return;
   }
+
   const bool states_pace = written->find("every") || written->find("rate") || has_listed_times(workload);
   if (!states_pace && edition_defaults(draft.scenario).unpaced_loops && states_closed_loop(entry, group)) {
     workload.every = Duration::zero();
@@ -513,6 +534,7 @@ void complete_workload(const Value& entry, GroupSection& group, Draft& draft) {
   }
   end_with_run(workload, *written, group.name, draft);
   if (is_unpaced(workload)) return;
+
   check_generated(workload, *written, draft.diagnostics);
   convert_rate(workload, *written, group.count, has_default_sessions(entry, group), draft.diagnostics);
   if (edition_defaults(draft.scenario).opens_loops && has_default_sessions(entry, group) && !has_listed_times(workload))

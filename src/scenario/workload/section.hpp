@@ -25,7 +25,7 @@ struct SizeSection {
   static const ParamTable& params();
 };
 
-/// `true`, `false`, or the options.
+/// The key `jobs` of a replay: `true`, `false`, or the options.
 struct JobLogSection : JobColumns {
   bool enabled = true;
   static const ParamTable& params();
@@ -50,7 +50,7 @@ struct ReplaySection : ArrivalColumns {
 /// Whether the requests have other times than `start`, `start` + `every`, and so on.
 bool has_listed_times(const WorkloadSection& workload);
 
-/// See core/work/unpaced_workload.hpp. Its `requests` is only a limit.
+/// True if the workload has no times of its own (core/work/unpaced_workload.hpp). Its `requests` is then only a limit.
 inline bool is_unpaced(const WorkloadSection& workload) {
   return workload.every == Duration::zero();
 }
