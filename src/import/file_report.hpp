@@ -29,7 +29,10 @@ struct FileReport {
   void count_rows(std::span<const SheetRow> rows, std::span<const SheetRow> remarks, char separator);
   void skip(std::size_t rows, const std::string& reason) { skipped[reason] += rows; }
   /// Skips rows that have counted as taken.
-  void drop(std::size_t rows, const std::string& reason) { taken -= rows, skip(rows, reason); }
+  void drop(std::size_t rows, const std::string& reason) {
+    taken -= rows;
+    skip(rows, reason);
+  }
 };
 
 /// The first few names in backticks.

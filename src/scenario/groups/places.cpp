@@ -46,8 +46,10 @@ GroupPlaces read_group_places(std::size_t position, const Value& written, Draft&
 
   if (section.range && !draft.section.network.range)
     reject("range", "a group's `range` needs `network.range`", "add `network: { range: { within: … } }`");
-  if (const auto area = section.area; area && (std::min(area->x, area->y) < 0 || area->x + area->y < kMagnitudeMin))
-    return reject("area", "the area is empty", "expected a width and a height, such as `[1000, 500]`"), places;
+  if (const auto area = section.area; area && (std::min(area->x, area->y) < 0 || area->x + area->y < kMagnitudeMin)) {
+    reject("area", "the area is empty", "expected a width and a height, such as `[1000, 500]`");
+    return places;
+  }
   for (const char* key : {"columns", "where", "time_unit"})
     if (written.find(key) && !section.file)
       reject(key, fmt::format("`{}` has no effect here", key), "it applies only to `file`");
@@ -94,7 +96,10 @@ Duration longest_propagation_in(const Geography& world) {
   for (const std::optional<GroupPlaces>& places : world.groups) {
     if (!places) continue;
     reach = std::max(reach, places->range * world.reach_factor());
-    if (places->area || places->speed > 0) cover({}), cover(places->area.value_or(Point2{kCoordinateMax, 0}));
+    if (places->area || places->speed > 0) {
+      cover({});
+      cover(places->area.value_or(Point2{kCoordinateMax, 0}));
+    }
     for (const AgentTrack& track : places->given)
       for (const Waypoint& point : track.points) cover(point.place);
   }

@@ -69,9 +69,12 @@ Value in_full(const Value& entry, const std::filesystem::path& folder, Diagnosti
     options.set("program", from_folder(Value::list({*program}, program->at), folder));
   if (program && !program->is_scalar()) {
     const bool good = program->is_list() && !program->items.empty() && program->items.front().is_scalar();
-    good ? options.set("program", from_folder(*program, folder))
-         : diagnostics.error(program->at, fmt::format("`program` is {}", program->describe()), kExample);
-    if (!good) options.set("program", Value::list({Value::scalar("none")}, program->at));
+    if (good) {
+      options.set("program", from_folder(*program, folder));
+    } else {
+      diagnostics.error(program->at, fmt::format("`program` is {}", program->describe()), kExample);
+      options.set("program", Value::list({Value::scalar("none")}, program->at));
+    }
   }
 
   if (const Value* environment = entry.find("environment")) options.set("environment", *environment);

@@ -213,7 +213,10 @@ class StakeSelector {
   void note_named(const Value& side) {
     for (const Value& term : side.items) note_named(term);
     if (!side.is_scalar() || is_rest_term(side) || side.text.starts_with("host:")) return;
-    if (is_leader_term(side)) return void(leader_ = side.text);
+    if (is_leader_term(side)) {
+      leader_ = side.text;
+      return;
+    }
 
     Diagnostics reported_later;
     const std::vector<AgentRange> ranges = select_agents(side, draft_.scenario.roster, reported_later);
@@ -246,8 +249,12 @@ class StakeSelector {
     if (names.empty()) {
       std::string text = fmt::format("`{}` selects no member, and a fault without agents is left out", term.text);
       const NamedValues values{{"selection", term.text}};
-      return asks_for_nobody_ ? draft_.diagnostics.note("empty_selection", std::move(text), values)
-                              : draft_.diagnostics.warn("empty_selection", std::move(text), values);
+      if (asks_for_nobody_) {
+        draft_.diagnostics.note("empty_selection", std::move(text), values);
+      } else {
+        draft_.diagnostics.warn("empty_selection", std::move(text), values);
+      }
+      return;
     }
     if (beside_leaders_) return;
 

@@ -87,7 +87,8 @@ std::vector<std::string> written_group_names(const Value& document) {
   for (const Value& group : groups->items) {
     const ComponentInfo* protocol = written_protocol(group);
     const bool is_client = group.find("workload") || (protocol && protocol->traits.client);
-    if (const Value* name = group.find("group")) (is_client ? clients : names).push_back(name->text);
+    std::vector<std::string>& list = is_client ? clients : names;
+    if (const Value* name = group.find("group")) list.push_back(name->text);
   }
   names.insert(names.end(), clients.begin(), clients.end());
   return names;
@@ -274,7 +275,8 @@ class KeyCorrector {
 /// The entry with `word` replaced by a name.
 Value entry_with_name(const Value::Entry& entry, const Value& word, std::string_view name) {
   Value value = entry.value;
-  (value.is_list() ? value.items[static_cast<std::size_t>(&word - entry.value.items.data())] : value).text = name;
+  Value& named = value.is_list() ? value.items[static_cast<std::size_t>(&word - entry.value.items.data())] : value;
+  named.text = name;
   return map_with_entry(entry.key, value);
 }
 

@@ -77,7 +77,10 @@ bool lists_error(const std::vector<Diagnostic>& errors, const Diagnostic& error)
 void relocate_value(Value& value, Location at) {
   value.at = at;
   for (Value& item : value.items) relocate_value(item, at);
-  for (Value::Entry& entry : value.entries) entry.at = at, relocate_value(entry.value, at);
+  for (Value::Entry& entry : value.entries) {
+    entry.at = at;
+    relocate_value(entry.value, at);
+  }
 }
 
 /// Finds the entry that an error is about, and tries corrections of it.

@@ -60,7 +60,11 @@ std::vector<ReplayedRequest> first_requests(const ReplaySection& replay, Duratio
     std::uint64_t low = 0, high = std::min(count_of(row), most);
     while (low < high) {
       const std::uint64_t middle = std::midpoint(low, high);
-      time_of(row, middle) < end ? low = middle + 1 : high = middle;
+      if (time_of(row, middle) < end) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
     }
     if (low > 0 && total < most) latest = std::max(latest, time_of(row, low - 1));
     total += wanted.emplace_back(low);
