@@ -24,10 +24,10 @@ void shift_lines(Value& value, std::uint32_t by) {
   }
 }
 
-Value laid_over(const Value& base, const Value& own);
+Value merged_values(const Value& base, const Value& own);
 
 /// Merges the groups that have the same name, and appends the new ones.
-Value groups_laid_over(const Value& base, const Value& own) {
+Value merged_groups(const Value& base, const Value& own) {
   const auto name = [](const Value& group) {
     const Value* written = group.is_map() ? group.find("group") : nullptr;
     return written ? written->text : std::string();
@@ -43,13 +43,13 @@ Value groups_laid_over(const Value& base, const Value& own) {
     } else {
       if (known->find("stack") && group.find("stack"))
         remove_replaced_options(*known, Value(*known->find("stack")), *group.find("stack"));
-      *known = laid_over(*known, group);
+      *known = merged_values(*known, group);
     }
   }
   return all;
 }
 
-Value laid_over(const Value& base, const Value& own) {
+Value merged_values(const Value& base, const Value& own) {
   if (!base.is_map() || !own.is_map()) return own;
 
   Value all = base;
@@ -59,8 +59,8 @@ Value laid_over(const Value& base, const Value& own) {
                                 !entry.value.entries.empty() && !known->find(entry.value.entries.front().key);
     Value merged = !known || other_platform ? entry.value
                    : entry.key == "agents" && known->is_list() && entry.value.is_list()
-                       ? groups_laid_over(*known, entry.value)
-                       : laid_over(*known, entry.value);
+                       ? merged_groups(*known, entry.value)
+                       : merged_values(*known, entry.value);
     all.set(entry.key, std::move(merged));
   }
   all.at = own.at;
@@ -80,14 +80,14 @@ class Includer {
     Value all = Value::map(document.at);
     for (const Value& name : written->is_list() ? written->items : std::vector<Value>{*written}) {
       if (name.is_scalar()) {
-        all = laid_over(all, included(name));
+        all = merged_values(all, included(name));
       } else {
         diagnostics_.error(name.at, fmt::format("found {}", name.describe()),
                            "expected a scenario's file, or a list of files");
       }
     }
 
-    return laid_over(all, own);
+    return merged_values(all, own);
   }
 
  private:

@@ -23,17 +23,17 @@ constexpr std::uint64_t kViewsSampled = 16;
 
 /// A term such as `replica[leader]`, which means the leader of a message's view or of a later one. Elected leaders are
 /// recognised by their proposals.
-struct Part {
+struct LeaderTerm {
   std::string_view group;
   std::uint64_t views_later = 0;
 };
 
-std::optional<Part> part_in(std::string_view text) {
-  constexpr std::pair<std::string_view, std::uint64_t> kParts[] = {
+std::optional<LeaderTerm> leader_term_in(std::string_view text) {
+  constexpr std::pair<std::string_view, std::uint64_t> kTerms[] = {
       {"[leader]", 0}, {"[proposer]", 0}, {"[next_leader]", 1}};
-  for (const auto& [name, later] : kParts)
+  for (const auto& [name, later] : kTerms)
     if (text.size() > name.size() && text.ends_with(name))
-      return Part{text.substr(0, text.size() - name.size()), later};
+      return LeaderTerm{text.substr(0, text.size() - name.size()), later};
   return std::nullopt;
 }
 
@@ -58,18 +58,18 @@ std::optional<Numbers> enumerated(const NumberRanges& numbers) {
 }
 
 /// The agents that each leader term stands for, in the order in which the entry names the terms.
-using Cast = std::vector<std::vector<AgentId>>;
+using TermAgents = std::vector<std::vector<AgentId>>;
 
-class Spreading {
+class LeaderExpansion {
  public:
-  Spreading(const Value& entry, Draft& draft) : entry_(entry), draft_(draft) {}
+  LeaderExpansion(const Value& entry, Draft& draft) : entry_(entry), draft_(draft) {}
 
   std::vector<Value> entries(std::size_t position) {
     bool any = false, known = true;
     each_scalar(entry_, [&](const Value& scalar) {
-      const std::optional<Part> part = part_in(scalar.text);
-      any = any || part;
-      known = known && (!part || note_order(*part, scalar));
+      const std::optional<LeaderTerm> term = leader_term_in(scalar.text);
+      any = any || term;
+      known = known && (!term || note_order(*term, scalar));
     });
 
     if (!any) return {entry_};
@@ -85,14 +85,14 @@ class Spreading {
       return {};
     }
 
-    std::vector<std::pair<Cast, std::uint64_t>> order;  // the keys of `led`, in the order of their appearance
-    std::map<std::pair<Cast, std::uint64_t>, NumberRanges> led;
+    std::vector<std::pair<TermAgents, std::uint64_t>> order;  // the keys of `led`, in the order of their appearance
+    std::map<std::pair<TermAgents, std::uint64_t>, NumberRanges> led;
     for (const std::uint64_t slot : *slots)
       for (const std::uint64_t view : *views)
-        for (Cast& agents : casts_of(view, slot)) {
-          std::pair cast(std::move(agents), slot);
-          NumberRanges& ranges = led[cast];
-          if (ranges.ranges.empty()) order.push_back(cast);
+        for (TermAgents& agents : leaders_of(view, slot)) {
+          std::pair chosen(std::move(agents), slot);
+          NumberRanges& ranges = led[chosen];
+          if (ranges.ranges.empty()) order.push_back(chosen);
           if (!ranges.ranges.empty() && ranges.ranges.back().last + 1 == view) {
             ranges.ranges.back().last = view;
           } else {
@@ -102,8 +102,8 @@ class Spreading {
 
     std::vector<Value> all;
     all.reserve(order.size());
-    for (const auto& cast : order)
-      all.push_back(with(cast.first, led.at(cast), by_slot ? std::optional(cast.second) : std::nullopt));
+    for (const auto& chosen : order)
+      all.push_back(entry_for(chosen.first, led.at(chosen), by_slot ? std::optional(chosen.second) : std::nullopt));
     if (all.size() > 1 && !entry_.find(kPartOfKey))
       for (Value& each : all)
         each.set(std::string(kPartOfKey), Value::scalar(name_of_whole(position), true, entry_.at));
@@ -112,18 +112,18 @@ class Spreading {
 
  private:
   /// Remembers in which order the group's agents lead. Returns false after reporting that there is no usable order.
-  bool note_order(const Part& part, const Value& scalar) {
-    if (orders_.contains(part.group)) return true;
+  bool note_order(const LeaderTerm& term, const Value& scalar) {
+    if (orders_.contains(term.group)) return true;
 
     const auto& groups = draft_.scenario.groups;
     const auto group =
-        std::find_if(groups.begin(), groups.end(), [&](const GroupSection& each) { return each.name == part.group; });
-    const Group* agents = draft_.scenario.roster.find(part.group);
+        std::find_if(groups.begin(), groups.end(), [&](const GroupSection& each) { return each.name == term.group; });
+    const Group* agents = draft_.scenario.roster.find(term.group);
     if (group == groups.end() || !agents) {
       std::vector<std::string> names;
       names.reserve(groups.size());
       for (const GroupSection& each : groups) names.push_back(each.name);
-      draft_.diagnostics.error(scalar.at, fmt::format("unknown group `{}`", part.group), suggestion(part.group, names));
+      draft_.diagnostics.error(scalar.at, fmt::format("unknown group `{}`", term.group), suggestion(term.group, names));
       return false;
     }
     if (agents->agents.count == 0) return false;  // the empty group has been reported
@@ -131,11 +131,11 @@ class Spreading {
     auto order = leader_order(group->protocol.name, group->protocol.options, *agents);
     if (order && agents->plan) {
       draft_.diagnostics.error(
-          scalar.at, fmt::format("the leader is not known before the run: `{}` has `members` or `changes`", part.group),
+          scalar.at, fmt::format("the leader is not known before the run: `{}` has `members` or `changes`", term.group),
           "name a replica, or give a behaviour of `[leader]` a time instead of `when`, such as `at: 2s`");
       return false;
     }
-    if (!order && part.views_later == 0 && says_it_itself()) {
+    if (!order && term.views_later == 0 && selects_messages_of_leader()) {
       elected_ = true;
       return true;
     }
@@ -146,20 +146,20 @@ class Spreading {
       return false;
     }
 
-    orders_.emplace(part.group, std::move(order));
+    orders_.emplace(term.group, std::move(order));
     return true;
   }
 
   /// True if the entry selects the messages that the leader sends.
-  bool says_it_itself() const {
-    const auto has_part = [this](std::string_view key) {
+  bool selects_messages_of_leader() const {
+    const auto has_term = [this](std::string_view key) {
       bool found = false;
       if (const Value* side = entry_.find(key))
-        each_scalar(*side, [&](const Value& scalar) { found = found || part_in(scalar.text); });
+        each_scalar(*side, [&](const Value& scalar) { found = found || leader_term_in(scalar.text); });
       return found;
     };
-    return entry_.find("behaviour") ? has_part("agents")
-                                    : has_part("senders") && !has_part("receivers") && !has_part("between");
+    return entry_.find("behaviour") ? has_term("agents")
+                                    : has_term("senders") && !has_term("receivers") && !has_term("between");
   }
 
   /// Returns the entry for leaders that are elected during the run. It selects whoever makes proposals in these views.
@@ -167,7 +167,7 @@ class Spreading {
     if (!named("view")) return {};
     Value plain = entry_;
     each_scalar(plain, [](Value& scalar) {
-      if (const std::optional<Part> part = part_in(scalar.text)) scalar.text = std::string(part->group);
+      if (const std::optional<LeaderTerm> term = leader_term_in(scalar.text)) scalar.text = std::string(term->group);
       if (scalar.text.ends_with("[rest]")) scalar.text.resize(scalar.text.rfind('['));  // any member can be one of them
     });
 
@@ -203,29 +203,29 @@ class Spreading {
   std::string name_of_whole(std::size_t position) const {
     std::string selection;
     each_scalar(entry_, [&](const Value& scalar) {
-      if (selection.empty() && part_in(scalar.text)) selection = scalar.text;
+      if (selection.empty() && leader_term_in(scalar.text)) selection = scalar.text;
     });
     return fmt::format("{} in faults[{}]", selection, position);
   }
 
   /// A behaviour gets one entry for each leader of the view, so that an agent needs one layer for all its views.
-  std::vector<Cast> casts_of(std::uint64_t view, std::uint64_t slot) const {
-    Cast cast;
+  std::vector<TermAgents> leaders_of(std::uint64_t view, std::uint64_t slot) const {
+    TermAgents chosen;
     each_scalar(entry_, [&](const Value& scalar) {
-      if (const std::optional<Part> part = part_in(scalar.text))
-        cast.push_back(orders_.at(part->group)->leaders(view + part->views_later, slot));
+      if (const std::optional<LeaderTerm> term = leader_term_in(scalar.text))
+        chosen.push_back(orders_.at(term->group)->leaders(view + term->views_later, slot));
     });
 
     const Value* agents = entry_.find("behaviour") ? entry_.find("agents") : nullptr;
-    if (cast.size() > 1 || !agents || !part_in(agents->text)) return {cast};
-    std::vector<Cast> single;
-    for (const AgentId id : cast.front()) single.emplace_back(1, std::vector{id});
+    if (chosen.size() > 1 || !agents || !leader_term_in(agents->text)) return {chosen};
+    std::vector<TermAgents> single;
+    for (const AgentId id : chosen.front()) single.emplace_back(1, std::vector{id});
     return single;
   }
 
   /// Replaces the leader terms by their agents. Several agents join the enclosing list, unless that lists `sides`.
-  void name_agents(Value& value, bool sides, Cast::const_iterator& next) const {
-    if (value.is_scalar() && part_in(value.text)) {
+  void name_agents(Value& value, bool sides, TermAgents::const_iterator& next) const {
+    if (value.is_scalar() && leader_term_in(value.text)) {
       std::vector<Value> names;
       for (const AgentId id : *next++)
         names.push_back(Value::scalar(draft_.scenario.roster.name(id), value.quoted, value.at));
@@ -244,9 +244,9 @@ class Spreading {
     for (Value::Entry& entry : value.entries) name_agents(entry.value, entry.key == "between", next);
   }
 
-  Value with(const Cast& cast, const NumberRanges& views, std::optional<std::uint64_t> slot) const {
+  Value entry_for(const TermAgents& chosen, const NumberRanges& views, std::optional<std::uint64_t> slot) const {
     Value plain = entry_;
-    auto next = cast.begin();
+    auto next = chosen.begin();
     name_agents(plain, false, next);
 
     Value& when = *plain.find("when");
@@ -288,16 +288,16 @@ void note_further_leaders(const std::string& name, Draft& draft) {
 }  // namespace
 
 bool is_leader_term(const Value& term) {
-  return part_in(term.text).has_value();
+  return leader_term_in(term.text).has_value();
 }
 
 std::optional<Value> group_of_timed_leader(const Value& entry) {
   if (!entry.is_map() || !entry.find("behaviour") || entry.find("when")) return std::nullopt;
   const Value* agents = entry.find("agents");
   if (!agents || !agents->is_scalar() || (!entry.find("at") && !entry.find("from"))) return std::nullopt;
-  const std::optional<Part> part = part_in(agents->text);
-  if (!part || part->views_later > 0 || part->group.find('[') != std::string_view::npos) return std::nullopt;
-  return Value::scalar(std::string(part->group), false, agents->at);
+  const std::optional<LeaderTerm> term = leader_term_in(agents->text);
+  if (!term || term->views_later > 0 || term->group.find('[') != std::string_view::npos) return std::nullopt;
+  return Value::scalar(std::string(term->group), false, agents->at);
 }
 
 std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position, Draft& draft) {
@@ -305,7 +305,7 @@ std::vector<Value> spread_over_leaders(const Value& entry, std::size_t position,
   if (!entry.is_map() || (!entry.find("behaviour") && !entry.find("link"))) return {entry};
   const std::optional<Value> timed = group_of_timed_leader(entry);
 
-  if (!timed) return Spreading(entry, draft).entries(position);
+  if (!timed) return LeaderExpansion(entry, draft).entries(position);
   note_further_leaders(timed->text, draft);
   return {entry};
 }

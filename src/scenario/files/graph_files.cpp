@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/groups/group_stack.hpp"
 #include "core/text/natural_order.hpp"
 #include "scenario/draft.hpp"
 #include "scenario/files/named_file.hpp"

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <set>
 
+#include "core/groups/group_stack.hpp"
 #include "core/text/join_text.hpp"
 #include "core/text/utf8.hpp"
 #include "core/work/offered_jobs.hpp"

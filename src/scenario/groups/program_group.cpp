@@ -19,7 +19,7 @@ bool is_short(std::string_view key) {
 }
 
 /// Returns the names of the protocols that run an external program.
-std::vector<std::string> spoken() {
+std::vector<std::string> protocols_of_programs() {
   std::vector<std::string> names;
   for (const ComponentInfo& component : all_components()) {
     const std::vector<std::string> options = component.params->names();
@@ -50,7 +50,7 @@ Value in_full(const Value& entry, const std::filesystem::path& folder, Diagnosti
   for (const Value::Entry& key : entry.entries)
     if (!is_short(key.key)) full.entries.push_back(key);
 
-  const std::vector<std::string> protocols = spoken();
+  const std::vector<std::string> protocols = protocols_of_programs();
   std::string protocol = speaks ? speaks->text : "maelstrom";
   if (std::find(protocols.begin(), protocols.end(), protocol) == protocols.end()) {
     diagnostics.error(speaks->at, fmt::format("no program can speak {}", speaks->describe()),
