@@ -1,7 +1,7 @@
 // Finds the instances of a family: the sets of groups that work together, such as a shard with its clients.
 //
 // Checkers and outcomes are made for each instance, and get only the events of its agents. Keys by group in every
-// checker were easy to forget, and renumbering the agents of an instance would need a translation of every event. The
+// checker are easy to forget, and renumbering the agents of an instance would need a translation of every event. The
 // instances come from the scenario and not from the traffic, because a checker must see the first event. The totals
 // come from a further outcome that sees the whole run, because percentiles cannot be added up, so outcomes then process
 // each event twice. `belief`, `durability` and `certificates` still tell groups apart themselves, because one instance
@@ -14,7 +14,7 @@
 //   - A built-in component, such as a delivery layer, carries whatever its group sends. Its group is joined with every
 //     group that an option of its stack names, and with those of its overlay.
 //   - A user's component can send to anybody, so its family has one instance.
-// - The same holds for a component whose options are not known, as in a driver without a scenario.
+//   - The same holds for a component whose options are not known, as in a driver without a scenario.
 #pragma once
 
 #include <cstddef>
