@@ -33,7 +33,7 @@ struct ObservedPosition {
   bool operator==(const ObservedPosition& other) const { return at == other.at; }
 };
 
-/// Lines and columns of ascending offsets.
+/// Converts ascending offsets to lines and columns.
 class TextCursor {
  public:
   explicit TextCursor(std::string_view text) : text_(text) {}
@@ -93,7 +93,8 @@ class JsonRecordParser {
   }
 
   bool parse_error(std::size_t /*position*/, const std::string& /*token*/, const Json::exception& error) {
-    // "[json.exception.parse_error.101] parse error at line 1, column 2: syntax error while parsing value - ..."
+    // The library's message has the form "[json.exception.parse_error.101] parse error at line 1, column 2: syntax
+    // error while parsing value - ...".
     std::string_view what = error.what();
     const std::size_t dash = what.find(" - ");
     what.remove_prefix(dash == what.npos ? what.find("] ") + 2 : dash + 3);
@@ -110,7 +111,7 @@ class JsonRecordParser {
 
   std::size_t offset() const { return static_cast<std::size_t>(reached_ - text_.data()); }
 
-  /// Of the token that was just read.
+  /// Returns the place of the token that was just read.
   Location token_place() {
     const std::size_t begin = text_.find_first_not_of(" \t\n\r,:", token_end_);
     token_end_ = offset();
@@ -142,6 +143,7 @@ class JsonRecordParser {
     token_end_ = offset();
     OpenValue closed = std::move(open_.back());
     open_.pop_back();
+
     if (open_.empty() && closed.value.is_list()) return values_ = 0, true;  // its elements have been taken
     return attach(std::move(closed.value), closed.values_before);
   }
@@ -152,8 +154,10 @@ class JsonRecordParser {
       values_ = values_before;
       return true;
     }
+
     Value& parent = open_.back().value;
     if (parent.is_map()) return parent.entries.back().value = std::move(value), true;
+
     const Value& owner = open_[open_.size() - 2].value;
     if (value.is_map() && owner.is_map() && receiver_.take_element(owner.entries.back().key, value))
       values_ = values_before;

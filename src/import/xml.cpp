@@ -28,6 +28,7 @@ std::size_t behind_declaration(std::string_view text, std::size_t at) {
   const std::string_view start = text.substr(at, 10);
   if (start.size() < 10 || !start.starts_with("<!DOCTYPE") || std::string_view(" \t\r\n").find(start[9]) == start.npos)
     return behind(text, ">", at);
+
   for (std::size_t depth = 0; at < text.size() && (depth > 0 || text[at] != '>'); at++) {
     if (text[at] == '[') depth++;
     if (text[at] == ']' && depth > 0) depth--;

@@ -12,10 +12,11 @@ namespace conclave {
 
 namespace {
 
-/// The time, the status and the size of the response.
+/// Returns the time, the status and the size of the response, or nothing for a line of another form.
 std::optional<std::vector<std::string>> access_log_cells(std::string_view line) {
   const std::size_t open = line.find(" ["), close = line.find("] \"", open);
   if (open == line.npos || close == line.npos) return std::nullopt;
+
   // Old servers do not escape the quotes in a request, so its end is the first quote before a status.
   for (std::size_t end = line.find("\" ", close + 3); end != line.npos; end = line.find("\" ", end + 1)) {
     const std::string_view rest = line.substr(end + 2), status = rest.substr(0, 3);
@@ -49,6 +50,7 @@ Sheet read_access_log(std::string_view text) {
     if (!cells)
       throw TableError(fmt::format(
           "line {}: expected a line of an access log like the first, with `[TIME] \"REQUEST\" STATUS SIZE`", number));
+
     sheet.rows.push_back({number, *std::move(cells)});
     if (sheet.rows.size() * sheet.rows[0].cells.size() > kSheetCellsMax)
       throw TableError(fmt::format("the table has more than {} cells", kSheetCellsMax));

@@ -8,7 +8,7 @@
 
 namespace conclave {
 
-/// Judges by the first line. Takes decoded text.
+/// Recognises such a log by its first line that is no comment. Takes decoded text.
 bool is_access_log(std::string_view text);
 
 /// A sheet with the titles `time`, `http_code` and `response_bytes`. Throws TableError for a line of another form.

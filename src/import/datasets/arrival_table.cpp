@@ -15,7 +15,7 @@ namespace conclave {
 
 namespace {
 
-/// From the earliest to the latest.
+/// Returns the time from the earliest instant to the latest.
 WideCount extent_of(const Table::Instants& instants) {
   std::optional<WideCount> first, last;
   for (const std::optional<WideCount>& time : instants.times) {
@@ -40,9 +40,11 @@ bool may_hold_cores(const TableRows::Other& column, const TableRows& rows) {
                                "memory", "ram",  "bytes", "kb",   "mb",    "gb",      "gpu",   "gpus"}) &&
       !title_has(column.title, {"cores", "cpus", "processors", "width"}))
     return false;
+
   const std::string key = title_key(column.title);
   for (const char* hint : {"core", "cpu", "proc", "node", "slot", "thread", "width"})
     if (key.find(hint) != std::string::npos) return is_whole_number(column.first_cell);
+
   const std::vector<std::string>& titles = rows.header.cells;
   const auto position = static_cast<std::size_t>(std::ranges::find(titles, column.title) - titles.begin());
   std::size_t powers = 0;
@@ -55,6 +57,7 @@ bool may_hold_cores(const TableRows::Other& column, const TableRows& rows) {
     powers++;
     largest = std::max(largest, number);
   }
+
   constexpr std::uint32_t kWideJobCores = 8;  // smaller numbers are often codes
   return largest >= kWideJobCores && 3 * powers >= 2 * rows.rows.size();
 }
@@ -81,7 +84,7 @@ class ArrivalReader {
         file_(text, request_, report),
         table_(file_.table()) {}
 
-  /// Of all rows, in ascending order.
+  /// Returns the times of all rows, in ascending order.
   std::vector<WideCount> sorted_times() {
     if (times_.times.empty()) read_times();
     std::vector<WideCount> all;
@@ -96,15 +99,18 @@ class ArrivalReader {
     read_times();
     const bool sized = has_sizes(), counted = has_counts();
     select_rows();
+
     for (const Arrival& arrival : arrivals_)
       if (!times_.times[arrival.row]) throw CellError(table_.cell(arrival.row, time_).at, "the time is missing");
     for (Arrival& arrival : arrivals_) arrival.bytes = sized ? read_size(arrival.row) : 0;
+
     std::ranges::stable_sort(arrivals_, {}, [&](const Arrival& arrival) { return time_of(arrival); });
     const WideCount origin = !times_.absolute     ? 0
                              : unfiltered.empty() ? time_of(arrivals_.front())
                                                   : std::min(unfiltered.front(), time_of(arrivals_.front()));
     if (counted) out_.gap = smallest_gap(unfiltered.empty() ? sorted_times() : unfiltered);
     check_extent(origin);
+
     for (const Arrival& arrival : arrivals_) {
       out_.times.emplace_back(static_cast<std::int64_t>(time_of(arrival) - origin));
       if (sized) out_.sizes.push_back(arrival.bytes);
@@ -112,6 +118,7 @@ class ArrivalReader {
       if (counted) out_.counts.push_back(read_count(arrival.row));
       if (!tokens_.empty()) out_.tokens.push_back(tokens_[arrival.call]);
     }
+
     const auto gives_cores = [&](const Column& column) { return column.name == "cores" && file_.rows().has(column); };
     const bool coreless =
         request_.jobs && !request_.jobs->cores && std::ranges::none_of(job_columns(*request_.jobs, {}), gives_cores);
@@ -154,16 +161,18 @@ class ArrivalReader {
   bool numbers_contradict_dates() {
     constexpr WideCount kSecondNs = 1'000'000'000;
     if (!table_.find(CallField::date)) return false;
+
     const Table::Cell date = table_.cell(0, CallField::date), time = table_.cell(0, CallField::start);
     const bool stamped = date.text && date.text->find(':') != std::string::npos && scan_timestamp(*date.text);
     const WideCount dated = stamped && time.text && !scan_timestamp(*time.text) ? extent_or_zero(CallField::date) : 0;
     table_.forget(CallField::date);
+
     if (dated == 0) return false;
     const WideCount counted = extent_or_zero(CallField::start);
     return std::max(counted - dated, dated - counted) > kSecondNs + dated / 2 || counted == 0;
   }
 
-  /// The errors of the column that is chosen come when it is read again.
+  /// Ignores errors, which are reported when the chosen column is read again.
   WideCount extent_or_zero(std::size_t column) {
     try {
       return extent_of(table_.instants(column));
@@ -180,6 +189,7 @@ class ArrivalReader {
     }
     if (!table_.find(CallField::size)) return false;
     if (file_.rows().is_sheet()) return true;
+
     const Table::Cell first = table_.cell(0, CallField::size);
     const std::optional<WrittenNumber> number = first.text ? scan_number(*first.text) : std::nullopt;
     table_.forget(CallField::size);
@@ -190,6 +200,7 @@ class ArrivalReader {
   bool has_counts() {
     if (table_.column(CallField::requests).chosen) return table_.require(CallField::requests), true;
     if (!table_.find(CallField::requests)) return false;
+
     for (std::size_t row = 0; row < table_.size(); row++)
       if (const Table::Cell cell = table_.cell(row, CallField::requests); cell.text && is_number(*cell.text))
         return true;
@@ -215,12 +226,13 @@ class ArrivalReader {
     return static_cast<std::uint32_t>(bytes);
   }
 
-  /// With token counts, the rows are model calls.
+  /// Selects the rows that become arrivals. If the table has token counts, its rows are model calls.
   void select_rows() {
     const auto is_wanted = [&](std::size_t field) { return table_.find(field) || table_.column(field).chosen; };
     if (is_wanted(CallField::input_tokens) || is_wanted(CallField::output_tokens) ||
         table_.column(CallField::cached_tokens).chosen)
       return select_calls();
+
     if (wanted_.model && request_.tokens) table_.require(CallField::input_tokens);
     if (request_.jobs) jobs_ = read_jobs(table_, CallField::count, request_.jobs->core_speed, report_);
     for (std::uint32_t row = 0; row < table_.size(); row++)
@@ -230,11 +242,13 @@ class ArrivalReader {
   void select_calls() {
     CallSelection selection(table_, request_, report_);
     if (wanted_.model) selection.keep_model(wanted_.model);
+
     const auto has_failed = [](const MeasuredCall& call) { return call.status == RecordedCall::Status::failed; };
     if (std::ranges::all_of(selection.calls(), has_failed) && !is_number(selection.file().first_failure))
       selection.count_all_as_answered();
     selection.keep_answered("");
     selection.keep_counted();
+
     const auto models = std::make_shared<const std::vector<std::string>>(selection.file().models);
     out_.model_names = models;
     out_.models = selection.model_names();
@@ -248,11 +262,13 @@ class ArrivalReader {
   void check_extent(WideCount origin) {
     const auto is_late = [&](const Arrival& arrival) { return time_of(arrival) - origin > kLongestDuration.count(); };
     if (!is_late(arrivals_.back())) return;
+
     if (beginning_ && !is_late(arrivals_.front())) {
       const std::size_t late = std::erase_if(arrivals_, is_late);
       report_.notes.push_back(fmt::format("rows after the first {} are skipped: {}", text(kLongestDuration), late));
       return report_.drop(late, "after the longest run");
     }
+
     const Table::Cell first = table_.cell(arrivals_.front().row, time_),
                       last = table_.cell(arrivals_.back().row, time_);
     throw CellError(last.at,
@@ -270,8 +286,8 @@ class ArrivalReader {
   std::size_t time_ = CallField::start;
   Table::Instants times_;
   std::vector<Arrival> arrivals_;
-  std::vector<RecordedTokens> tokens_;            ///< by call
-  std::vector<std::optional<RecordedJob>> jobs_;  ///< by row
+  std::vector<RecordedTokens> tokens_;            ///< the tokens of each call
+  std::vector<std::optional<RecordedJob>> jobs_;  ///< the job of each row
   ArrivalTable out_;
 };
 

@@ -27,17 +27,17 @@ struct ArrivalColumns {
   std::optional<std::string> payload;
   std::optional<ByteCount> payload_unit;
   std::optional<std::string> input_tokens, cached_tokens, output_tokens;
-  std::optional<std::string> model;  ///< only its calls are read
+  std::optional<std::string> model;  ///< only the calls of this model are read
   std::optional<std::string> count;
   RowFilter where;
 };
 
 struct ArrivalTable {
-  /// In ascending order. Dates, times of day and Unix times count from the file's earliest row.
+  /// The times in ascending order. Dates, times of day and Unix times count from the file's earliest row.
   std::vector<Duration> times;
-  Duration gap{};                      ///< the smallest between two different times of the file, if it has counts
-  std::vector<std::uint32_t> sizes;    ///< in bytes; empty if the table has none
-  std::vector<std::uint32_t> counts;   ///< of the requests in each row; empty if a row is one
+  Duration gap{};                      ///< the smallest gap between two different times of the file, if it has counts
+  std::vector<std::uint32_t> sizes;    ///< the sizes in bytes; empty if the table has none
+  std::vector<std::uint32_t> counts;   ///< the number of requests in each row; empty if each row is one request
   std::vector<RecordedJob> jobs;       ///< empty unless they are wanted
   std::vector<RecordedTokens> tokens;  ///< empty if the table has none
   std::vector<std::string> models;     ///< the distinct names in `tokens`

@@ -19,11 +19,13 @@ namespace {
 void regroup_or_library(Sheet& sheet) {
   const std::vector<SheetRow>& lines = sheet.rows;
   if (sheet.separator != ' ' || lines.size() < 2 || lines[0].cells.size() != 1) return;
+
   std::size_t cells = 0;
   for (std::size_t i = 1; i < lines.size(); i++) cells += lines[i].cells.size();
   const auto size = static_cast<std::size_t>(std::lround(std::sqrt(static_cast<double>(cells))));
   const bool single_column = cells == lines.size() - 1;
   if (single_column || size * size != cells || lines[0].cells[0] != std::to_string(size)) return;
+
   std::vector<SheetRow> rows;
   for (std::size_t i = 1; i < lines.size(); i++) {
     for (const std::string& cell : lines[i].cells) {
@@ -52,9 +54,11 @@ class CostRows {
     for (const SheetRow& row : matrix_.rows)
       for (const std::size_t column : columns_of(row)) numbers_.learn(row.cells[column], row.line);
     numbers_.check_totals(matrix_.rows, matrix_.columns, messages_.report.notes);
+
     Value list = Value::list();
     if (matrix_.has_header()) list.items.push_back(read_titles());
     for (const SheetRow& row : matrix_.rows) list.items.push_back(read_row(row));
+
     const auto title = [&](std::size_t column) { return matrix_.header.title(column); };
     if (matrix_.label_column) messages_.report.columns.push_back({title(*matrix_.label_column), "row label", ""});
     const std::string first = title(matrix_.columns.front()), last = title(matrix_.columns.back());
@@ -78,6 +82,7 @@ class CostRows {
     const bool has_unit = is_cost_unit(unit) && std::all_of(columns.begin(), columns.end(), [&](std::size_t column) {
                             return split_title(header.cells[column]).unit == unit;
                           });
+
     Value names = Value::list({}, messages_.place(header, 0));
     for (const std::size_t column : columns) {
       const std::string& title = header.cells[column];
@@ -91,6 +96,7 @@ class CostRows {
     std::string text;
     const std::span<const std::size_t> columns = columns_of(row);
     for (const std::size_t column : columns) text += (text.empty() ? "" : " ") + read_cost(row, column);
+
     const Location at = messages_.place(row, columns.empty() ? 0 : columns[0]);
     const std::size_t expected = columns_of(matrix_.has_header() ? matrix_.header : matrix_.rows[0]).size();
     if (columns.size() != expected)
@@ -106,6 +112,7 @@ class CostRows {
   std::string read_cost(const SheetRow& row, std::size_t column) {
     const std::string& cell = row.cells[column];
     if (is_missing(cell) || is_infinite(cell)) return "-";
+
     std::string problem;
     try {
       std::string text = numbers_.quantity(cell, row.line, QuantityKind::number, "");
@@ -116,6 +123,7 @@ class CostRows {
     } catch (const TableError& error) {
       problem = error.what();
     }
+
     messages_.diagnostics.error(messages_.place(row, column), problem,
                                 fmt::format("expected {}, or `-` for a task that the agent cannot do",
                                             option_ == "costs" ? "a cost such as `2.5`" : "a number such as `0.5`"));
@@ -134,11 +142,13 @@ Value read_cost_table(std::string_view text, std::size_t rows, const TableMessag
                       RowLabels* labels) {
   if (holds_json(decoded_text(text)))
     throw TableError("the file is in the format JSON; expected a table with a row for each agent");
+
   Sheet sheet = read_sheet(text);
   regroup_or_library(sheet);
   const char separator = sheet.separator;
   const SheetMatrix matrix = read_matrix(std::move(sheet), {.rows = rows}, messages.report);
   Value list = CostRows(matrix, separator, messages, option).read();
+
   if (labels) labels->set_first_column(matrix.header, matrix.rows);
   for (std::size_t column = 0; labels && column < std::max(matrix.header.width(), matrix.rows[0].width()); column++)
     if (!std::ranges::binary_search(matrix.columns, column)) labels->add_column(matrix.header, matrix.rows, column);

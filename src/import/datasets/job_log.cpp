@@ -47,7 +47,7 @@ bool is_recorded(const Table::Cell& cell) {
   return !value.starts_with('-') && value != "unlimited" && value != "invalid" && !value.starts_with("partition");
 }
 
-/// Also reads Slurm's `1-02:00:00`, and its raw fields.
+/// Returns a cell's time in seconds. It also reads Slurm's `1-02:00:00`, and its raw fields.
 double recorded_seconds(Table& table, const Table::Cell& cell) {
   std::string clock = *cell.text;
   if (const std::size_t dash = clock.find('-'); dash != clock.npos) clock.replace(dash, 1, " days ");
@@ -55,8 +55,10 @@ double recorded_seconds(Table& table, const Table::Cell& cell) {
   if (const std::size_t colon = clock.find(':'); colon < clock.rfind(':') && is_whole_number(clock.substr(0, colon)) &&
                                                  std::from_chars(&clock[0], &clock[colon], hours).ec == std::errc())
     clock.replace(0, colon, "00");
+
   if (const std::string key = title_key(cell.source->title); cell.source->match.unit.empty())
     cell.source->match.unit = key == "elapsedraw" ? "s" : key == "timelimitraw" ? "min" : "";
+
   const std::optional<WrittenTimestamp> stamp = scan_timestamp(clock);
   const bool plain = !stamp || stamp->date || stamp->zone;
   return static_cast<double>(plain ? table.scaled(cell) : stamp->time.count() + WideCount{hours} * 3'600'000'000'000) /
@@ -68,6 +70,7 @@ std::uint32_t recorded_count(Table& table, std::size_t row, std::size_t column) 
   constexpr std::uint32_t kCountMax = 100'000'000;
   Table::Cell cell = table.cell(row, column);
   if (!is_recorded(cell)) return cell.text ? 0 : 1;
+
   const std::size_t at = ("," + *cell.text).find(",cpu=");
   const std::string digits =
       at == std::string::npos ? *cell.text : cell.text->substr(at + 4, cell.text->find(',', at) - at - 4);
@@ -75,7 +78,8 @@ std::uint32_t recorded_count(Table& table, std::size_t row, std::size_t column) 
   return table.count(cell, table.column(column).name, kCountMax);
 }
 
-/// By row, and 0 if it is unknown. A log without run times can have the start and the end of each job.
+/// Returns the run time of each row, or 0 if it is unknown. A log without run times can have the start and the end of
+/// each job.
 std::vector<double> recorded_run_times(Table& table, std::size_t first) {
   std::vector<double> times(table.size());
   if (!table.find(first + kJobRunTime) && table.find(first + kJobStart) && table.find(first + kJobEnd)) {
@@ -85,6 +89,7 @@ std::vector<double> recorded_run_times(Table& table, std::size_t first) {
         times[row] = static_cast<double>(*end - *start) / 1e9;
     return times;
   }
+
   table.require(first + kJobRunTime);
   for (std::size_t row = 0; row < times.size(); row++)
     if (const Table::Cell cell = table.cell(row, first + kJobRunTime); is_recorded(cell))
@@ -112,6 +117,7 @@ void join_swf_parts(std::vector<SheetRow>& rows, FileReport& report) {
   std::set<std::string> whole;
   for (const SheetRow& row : rows)
     if (!is_part(row)) whole.insert(row.cell(0));
+
   for (std::size_t i = 0; i < rows.size(); i++) {
     if (!is_part(rows[i])) continue;
     if (!whole.contains(rows[i].cells[0])) {
@@ -123,6 +129,7 @@ void join_swf_parts(std::vector<SheetRow>& rows, FileReport& report) {
     }
     rows[i].cells.clear();
   }
+
   report.skip(std::erase_if(rows, [](const SheetRow& row) { return row.cells.empty(); }), "part of another row");
   if (!joined.empty())
     report.notes.push_back(fmt::format("the run times of the parts are added up for {} without a summary line",
@@ -139,10 +146,12 @@ void join_barred_field(SheetRow& row, const SheetRow& header) {
   const auto surplus = static_cast<std::ptrdiff_t>(row.cells.size() - header.cells.size());
   for (const char* field : {"Constraints", "SubmitLine", "Comment", "JobName", "WorkDir"}) {
     if (position_of_title(header, field) == header.cells.size()) continue;
+
     std::vector<std::string> cells = row.cells;
     const auto first = cells.begin() + static_cast<std::ptrdiff_t>(position_of_title(header, field));
     *first = join_text(std::vector(first, first + surplus + 1), "|");
     cells.erase(first + 1, first + surplus + 1);
+
     const auto fits = [&](std::string_view title) {
       const std::size_t at = position_of_title(header, title);
       return at == cells.size() || (title == "State" ? cells[at] != folded(cells[at]) && !is_datum(cells[at])
@@ -153,6 +162,7 @@ void join_barred_field(SheetRow& row, const SheetRow& header) {
     row.cells = std::move(cells);
     return;
   }
+
   throw CellError(cell_place(row, header.cells.size()), "the row has more fields than the header",
                   "if a field contains `|`, write the log with `sacct --delimiter=';'`");
 }
@@ -182,6 +192,7 @@ std::vector<Column> job_columns(const JobColumns& chosen, std::optional<Duration
     if (unit) made.option_unit = static_cast<std::uint64_t>(unit->count());
     return made;
   };
+
   constexpr QuantityKind kTime = QuantityKind::duration, kCount = QuantityKind::integer;
   return {
       column(kTime, chosen.run_time,
@@ -203,6 +214,7 @@ void drop_job_steps(TableRows& rows, std::span<const Column> columns, FileReport
   FileReport reported_later;
   Table ids(rows, columns.last(1), reported_later);
   if (columns.back().chosen) ids.require(0);
+
   const bool slurm = rows.is_sheet() && std::ranges::count(rows.header.cells, "Submit") > 0;
   std::vector<std::size_t> marks;
   for (const char* title : {"Timelimit", "TimelimitRaw", "Partition", "User"}) {
@@ -210,6 +222,7 @@ void drop_job_steps(TableRows& rows, std::span<const Column> columns, FileReport
     const auto is_filled = [&](const SheetRow& row) { return !row.cell(at).empty(); };
     if (slurm && at < rows.header.cells.size() && std::ranges::any_of(rows.rows, is_filled)) marks.push_back(at);
   }
+
   std::set<std::string_view> known;
   for (std::size_t row = 0; row < ids.size(); row++)
     if (const std::string* id = ids.cell(row, 0).text) known.insert(*id);
@@ -223,8 +236,10 @@ void drop_job_steps(TableRows& rows, std::span<const Column> columns, FileReport
                                           : marked || known.contains(id->substr(0, dot)) ||
                                                 is_one_of(id->substr(dot + 1), {"batch", "extern", "interactive"});
   }
+
   const auto count = static_cast<std::size_t>(std::ranges::count(steps, true));
   if (count == steps.size()) throw CellError(ids.place(0), "all rows are steps of jobs", "`sacct -X` lists the jobs");
+
   if (ids.find(0)) report.columns.push_back({ids.find(0)->title, "job", ""});
   if (!ids.find(0) && count > 0)
     report.notes.push_back(fmt::format("rows without `{}` are skipped as steps, which `sacct -X` omits: {} of {}",
@@ -238,6 +253,7 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
                                                   FileReport& report) {
   for (std::size_t column = first; column <= first + kJobEnd; column++)
     if (table.column(column).chosen) table.require(column);
+
   const std::vector<double> times = recorded_run_times(table, first);
   const auto speed = static_cast<double>(core_speed.flops);
   std::vector<std::optional<RecordedJob>> jobs(table.size());
@@ -248,6 +264,7 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
                     .flops = times[row] * speed,
                     .line = table.place(row).line};
     const Table::Cell estimate = table.cell(row, first + kJobEstimate);
+
     if (job.flops <= 0 || job.tasks == 0 || job.cores == 0) continue;
     if (job.flops > kRecordedFlopsMax)
       throw CellError(
@@ -260,6 +277,7 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
     jobs[row] = job;
     ran++;
   }
+
   if (ran == 0) throw CellError(table.place(0), "no job has a run time, cores and tasks");
   report.drop(jobs.size() - ran, "no run time, cores or tasks");
   if (ran < jobs.size())
@@ -268,6 +286,7 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
   if (estimated < ran && table.find(first + kJobEstimate))
     report.notes.push_back(
         fmt::format("the run time is also the estimate of {} without one", counted(ran - estimated, "job")));
+
   std::vector<std::string> assumed;
   for (std::size_t column = 0; column <= first + kJobEnd; column++)
     if (const Table::Source* source = table.find(column); source && source->unit_assumed && source->unit_used == "s")
@@ -294,6 +313,7 @@ Sheet read_swf(std::string_view text, FileReport& report) {
     if (row.cells.empty()) continue;
     if (line > kSheetLinesMax || sheet.rows.size() * kSwfTitles.size() > kSheetCellsMax)
       throw TableError(fmt::format("the table has more than {} cells or lines", kSheetCellsMax));
+
     if (!extended) extended = row.cells.size() > kSwfTitles.size();
     if (*extended && row.cells.size() > kSwfTitles.size()) row.cells.pop_back();
     if (row.cells.size() != kSwfTitles.size() && !row.is_comment())
@@ -301,8 +321,10 @@ Sheet read_swf(std::string_view text, FileReport& report) {
                       "the line does not have the 18 fields of the Standard Workload Format",
                       "write -1 for an unknown value");
     if (row.cell(kSwfProcessors).starts_with('-')) row.cells[kSwfProcessors] = row.cell(kSwfRequestedProcessors);
+
     sheet.rows.push_back(std::move(row));
   }
+
   if (extended == true) report.unused.emplace_back("19 and later");
   join_swf_parts(sheet.rows, report);
   return sheet;
@@ -316,6 +338,7 @@ std::optional<Sheet> read_sacct(std::string_view text, FileReport& report) {
   const auto framed = [&](std::string_view part) { return fmt::format("{0}{1}{0}", ruled ? ' ' : '|', part); };
   const auto has = [&](std::string_view title) { return framed(titles).find(framed(title)) != std::string::npos; };
   if (titles.find_first_of(" |") == titles.npos || (!has("Submit") && !has("JobID"))) return std::nullopt;
+
   std::string barred;
   for (rest = text; ruled && !rest.empty(); barred += '\n') {
     const std::string_view line = take_line(rest);
@@ -324,6 +347,7 @@ std::optional<Sheet> read_sacct(std::string_view text, FileReport& report) {
       barred += fmt::format("{}|", line.substr(at, end - at));
     }
   }
+
   Sheet sheet = read_sheet(ruled ? barred : text, {}, '|');
   const auto header = std::ranges::find_if_not(sheet.rows, &SheetRow::is_comment);
   std::size_t joined = 0;

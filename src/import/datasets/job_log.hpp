@@ -18,18 +18,18 @@ struct JobColumns {
   ComputeSpeed core_speed{1'000'000'000};
 };
 
-/// `unit` is that of plain numbers under a title without one.
+/// Declares the columns of a job. `unit` is that of plain numbers under a title without one.
 std::vector<Column> job_columns(const JobColumns& chosen, std::optional<Duration> unit);
 
 /// Removes the rows that are steps of a job. The `columns` must end with the job_columns(). Throws TableError.
 void drop_job_steps(TableRows& rows, std::span<const Column> columns, FileReport& report);
 
-/// By row: its job, or nothing if it never ran. The job_columns() begin at the table's column `first`. Throws
-/// TableError.
+/// Returns for each row its job, or nothing if it never ran. The job_columns() begin at the table's column `first`.
+/// Throws TableError.
 std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t first, ComputeSpeed core_speed,
                                                   FileReport& report);
 
-// These take decoded text, and the readers throw TableError.
+// The following functions take decoded text, and the readers throw TableError.
 
 /// Whether the first line that is no `;` comment has the 18 fields of the format, or more.
 bool is_swf(std::string_view text);

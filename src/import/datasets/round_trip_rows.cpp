@@ -23,6 +23,7 @@ std::vector<Column> round_trip_columns(const EdgeTable& table, const GraphColumn
   Column& times = columns.back();
   times.name = "round-trip time";
   if (times.chosen) return columns;
+
   std::vector<std::size_t> others;
   for (std::size_t index = 0; index < table.header.cells.size(); index++) {
     if (index == table.ends[0] || index == table.ends[1] || table.header.cells[index].empty()) continue;
@@ -37,6 +38,7 @@ std::vector<Column> round_trip_columns(const EdgeTable& table, const GraphColumn
                     others.empty() ? "there is no column of times"
                                    : fmt::format("both `{}` and `{}` may hold the times", table.header.cells[others[0]],
                                                  table.header.cells[others[1]])));
+
   report.notes.push_back(fmt::format("no column has a title such as `rtt_ms`, so the times are read from `{}`",
                                      table.header.cells[others[0]]));
   times.chosen = std::to_string(others.front() + 1);
@@ -49,6 +51,7 @@ MeasuredRoundTrips mean_round_trips(const GraphFile& graph, const GraphColumns& 
   const std::size_t regions = graph.nodes.size();
   std::vector<Wide> sums(regions * regions);
   std::vector<std::uint32_t> counts(regions * regions);
+
   for (std::size_t i = 0; i < graph.edges.size(); i++) {
     const Table::Cell cell = values.table().cell(i, EdgeField::latency);
     const std::optional<Duration> time = !cell.text || is_infinite(*cell.text) ? std::nullopt : values.time(i);
@@ -59,17 +62,20 @@ MeasuredRoundTrips mean_round_trips(const GraphFile& graph, const GraphColumns& 
     counts[pair]++;
   }
   values.table().report_columns();
+
   MeasuredRoundTrips means(regions, std::vector<std::optional<Duration>>(regions));
   for (std::size_t pair = 0; pair < sums.size(); pair++)
     if (counts[pair] > 0)
       means[pair / regions][pair % regions] = Duration(static_cast<std::int64_t>(sums[pair] / counts[pair]));
+
   const Table::Source& source = *values.table().find(EdgeField::latency);
   if (source.unit_assumed) report.notes.push_back(fmt::format("the column `{}` is read in milliseconds", source.title));
   convert_to_round_trips(means, source.title, graph.table.captions, report);
   return means;
 }
 
-/// The Floyd-Warshall algorithm, by [from * regions + to]. Above kLongestDuration there is no path.
+/// Runs the Floyd-Warshall algorithm. The result is indexed by from * regions + to, and a value above kLongestDuration
+/// means that there is no path.
 std::vector<Duration> shortest_round_trips(const MeasuredRoundTrips& times) {
   const std::size_t regions = times.size();
   std::vector<Duration> shortest(regions * regions, kLongestDuration + Duration(1));
@@ -80,6 +86,7 @@ std::vector<Duration> shortest_round_trips(const MeasuredRoundTrips& times) {
         shortest[a * regions + b] = there && back ? (*there + *back) / 2 : there.value_or(back.value_or(Duration()));
     }
   }
+
   for (std::size_t via = 0; via < regions; via++)
     for (std::size_t a = 0; a < regions; a++)
       for (std::size_t b = 0; b < regions; b++)
@@ -95,12 +102,14 @@ void fill_gaps(MeasuredRoundTrips& times, RoundTripTable& table) {
     for (std::size_t b = a + 1; b < regions; b++)
       if (!times[a][b] && !times[b][a]) gaps.emplace_back(a, b);
   if (gaps.empty()) return;
+
   const std::string problem =
       fmt::format("there is no round-trip time for {} of {} pairs, such as `{}` and `{}`", gaps.size(),
                   regions * (regions - 1) / 2, table.names[gaps[0].first], table.names[gaps[0].second]);
   if (regions > kRegionsWithGapsMax)
     throw TableError(fmt::format("{}; above {} regions, use `platform: {{ graph: {{ file: FILE }} }}`", problem,
                                  kRegionsWithGapsMax));
+
   const std::vector<Duration> shortest = shortest_round_trips(times);
   for (const auto& [a, b] : gaps)
     if (shortest[a * regions + b] <= kLongestDuration) times[a][b] = shortest[a * regions + b];
@@ -114,6 +123,7 @@ RoundTripTable read_round_trip_rows(Sheet sheet, const RoundTripChoice& choice) 
   if (graph.nodes.size() > kPairedRegionsMax)
     throw TableError(fmt::format("the table has {} regions; above {}, use `platform: {{ graph: {{ file: FILE }} }}`",
                                  graph.nodes.size(), kPairedRegionsMax));
+
   RoundTripTable table{.report = graph.table.report};
   for (const GraphNode& node : graph.nodes) table.names.push_back(node.label);
   MeasuredRoundTrips times = mean_round_trips(graph, choice.columns, table.report);

@@ -38,14 +38,17 @@ class RoundTripReader {
   RoundTripTable read(const std::vector<std::string>& selected) {
     if (matrix_.rows.empty() || matrix_.columns.empty())
       throw TableError("there is no row of round-trip times, such as `Tokyo, 1.2, 230.5`");
+
     choose_columns();
     for (const SheetRow& row : matrix_.rows)
       for (std::size_t to = 0; to < regions_in(row); to++) numbers_.learn(row.cells[columns_[to]], row.line);
     numbers_.check_totals(matrix_.rows, columns_, out_.report.notes);
+
     read_names();
     for (std::size_t i = 0; i < labels_.size() && !by_position_; i++) add_region_of_row(i, !selected.empty());
     times_.resize(out_.names.size());
     for (std::size_t i = 0; i < matrix_.rows.size(); i++) read_row(matrix_.rows[i], region_of_row(i));
+
     report_columns();
     convert_to_round_trips(times_, corner(), captions(), out_.report);
     select_regions(selected, times_, out_);
@@ -63,6 +66,7 @@ class RoundTripReader {
           ? out_.report.unused.push_back(matrix_.header.title(column))
           : columns_.push_back(column);
     if (columns_.empty()) throw TableError(fmt::format("line {}: the header names no region", matrix_.header.line));
+
     const std::size_t titles = matrix_.header.cells.size();
     for (const SheetRow& row : matrix_.rows) {
       if (matrix_.has_header() && scan_number(row.cell(titles))) throw surplus_cells(row, titles, "header");
@@ -91,7 +95,7 @@ class RoundTripReader {
     return verdict.unit.empty() ? "ms" : verdict.unit;
   }
 
-  /// One entry for each run of columns with the same unit.
+  /// Reports one entry for each run of columns with the same unit.
   void report_columns() {
     for (std::size_t first = 0, last = 0; first < units_.size(); first = ++last) {
       while (last + 1 < units_.size() && units_[last + 1] == units_[first]) last++;
@@ -105,11 +109,13 @@ class RoundTripReader {
       if (matrix_.label_column) labels_.push_back(row.cell(*matrix_.label_column));
     units_.assign(columns_.size(), table_unit());
     if (matrix_.has_header()) read_titles();
+
     const bool named_by_titles = matrix_.has_header() && !counts_up(out_.names);
     const auto has_column = [&](const std::string& label) { return regions_.contains(label); };
     by_position_ = !matrix_.has_header() || labels_.empty() ||
                    (std::none_of(labels_.begin(), labels_.end(), has_column) && counts_up(labels_) == named_by_titles);
     if (!by_position_) return;
+
     if (matrix_.rows.size() != columns_.size())
       throw TableError(
           fmt::format("line {}: the table has {} rows of times and {} columns; without the same names on rows "
@@ -138,6 +144,7 @@ class RoundTripReader {
         units_[i] = std::move(unit);
         name = split_title(name).name;
       }
+
       const auto label = by_lower_case.find(folded(name));
       if (label != by_lower_case.end() && !exact.contains(name) && !titles.contains(label->second))
         name = label->second;
@@ -166,6 +173,7 @@ class RoundTripReader {
   void add_region_of_row(std::size_t index, bool selected) {
     const std::string& label = labels_[index];
     if (regions_.contains(label)) return;
+
     const std::string problem = fmt::format("line {}: no column is called `{}`", matrix_.rows[index].line, label);
     const std::string near = nearest(label, out_.names);
     if (!selected && !near.empty() && std::ranges::count(labels_, near) == 0)
@@ -180,6 +188,7 @@ class RoundTripReader {
     if (!times.empty())
       warn_once("repeated",
                 fmt::format("line {}: a second row `{}` replaces the times of the first", row.line, out_.names[from]));
+
     times.resize(std::max(times.size(), regions_in(row)));
     for (std::size_t to = 0; to < regions_in(row); to++) {
       const std::string& cell = row.cells[columns_[to]];
@@ -210,12 +219,12 @@ class RoundTripReader {
   RoundTripTable out_;
   SheetNumbers numbers_;
   const SheetMatrix matrix_;
-  std::vector<std::size_t> columns_;  ///< by region
-  std::vector<std::string> units_;    ///< by region: the unit of its column
-  std::vector<std::string> labels_;   ///< by row; empty if the table has none
+  std::vector<std::size_t> columns_;  ///< the column of each region
+  std::vector<std::string> units_;    ///< the unit of each region's column
+  std::vector<std::string> labels_;   ///< the label of each row; empty if the table has none
   std::map<std::string, std::size_t> regions_;
   bool by_position_ = false;              ///< row i is region i, whatever its label
-  std::vector<std::vector<Time>> times_;  ///< [from][to], only as long as the rows of the table
+  std::vector<std::vector<Time>> times_;  ///< the times as [from][to], only as long as the rows of the table
   std::set<std::string_view> warned_;
 };
 
@@ -232,6 +241,7 @@ void convert_to_round_trips(MeasuredRoundTrips& times, const std::string& title,
         "the times are read as round trips; write `RTT` or `one-way` in their title, which for a matrix is its first "
         "cell");
   if (span != TimeSpan::one_way) return;
+
   if (time_span_of(title) != span)
     report.notes.emplace_back(
         "the times are read as one-way latencies, as a caption says; a title with `RTT` overrides that");
@@ -250,6 +260,7 @@ void select_regions(const std::vector<std::string>& names, MeasuredRoundTrips& t
     if (kept.back() == table.names.size())
       throw TableError(fmt::format("the table has no region `{}`; {}", name, suggestion(name, table.names)));
   }
+
   MeasuredRoundTrips selected(kept.size());
   for (std::size_t i = 0; i < kept.size(); i++)
     for (const std::size_t to : kept)
@@ -264,6 +275,7 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
   const auto given = [&](std::size_t from, std::size_t to) {
     return to < measured[from].size() ? measured[from][to] : std::nullopt;
   };
+
   bool warned = false;
   for (std::size_t from = 0; from < names.size(); from++) {
     std::vector<Duration>& times = table.round_trips.emplace_back(names.size());
@@ -279,6 +291,7 @@ void complete_round_trips(const MeasuredRoundTrips& measured, RoundTripTable& ta
             fmt::format("the round-trip time between `{}` and `{}` is 0", names[from], names[to]));
       nearest = std::min(nearest, times[to]);
     }
+
     const Duration within = given(from, from).value_or(Duration());
     times[from] = within > Duration() ? within : nearest;
   }
@@ -288,6 +301,7 @@ RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& ch
   if (holds_json(decoded_text(text)))
     throw TableError(
         "the file is in the format JSON; expected a table with a row of round-trip times for each region or each pair");
+
   Sheet sheet = read_edge_sheet(text, choice.columns);
   if (has_edge_titles(sheet) || choice.columns.from || choice.columns.to)
     return read_round_trip_rows(std::move(sheet), choice);

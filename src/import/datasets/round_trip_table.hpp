@@ -14,12 +14,12 @@ namespace conclave {
 
 struct RoundTripTable {
   std::vector<std::string> names;
-  std::vector<std::vector<Duration>> round_trips;  ///< [from][to], symmetric
+  std::vector<std::vector<Duration>> round_trips;  ///< the symmetric times, indexed as [from][to]
   FileReport report;
 };
 
 struct RoundTripChoice {
-  GraphColumns columns{};  ///< like `where`, only for a row for each pair
+  GraphColumns columns{};  ///< like `where`, they apply only to the layout with a row for each pair
   RowFilter where{};
   std::vector<std::string> names{};  ///< the regions to keep, in their new order; empty for all
 };
@@ -31,11 +31,11 @@ inline constexpr Duration kRoundTripWithin = std::chrono::milliseconds(1);
 /// averaged. Throws TableError.
 RoundTripTable read_round_trips(std::string_view text, const RoundTripChoice& choice = {});
 
-/// The layout with columns for source, destination and time. Several rows of one direction are averaged, and a pair
-/// without a row takes the shortest path through other regions. Throws TableError.
+/// Reads the layout with columns for source, destination and time. Several rows of one direction are averaged, and a
+/// pair without a row takes the shortest path through other regions. Throws TableError.
 RoundTripTable read_round_trip_rows(Sheet sheet, const RoundTripChoice& choice);
 
-/// [from][to]; a row may be short.
+/// The times as they were measured, indexed as [from][to]. A row may be short.
 using MeasuredRoundTrips = std::vector<std::vector<std::optional<Duration>>>;
 /// Doubles the times if their title or a caption calls them one-way. Requires that the report has their columns.
 void convert_to_round_trips(MeasuredRoundTrips& times, const std::string& title, std::span<const SheetRow> captions,

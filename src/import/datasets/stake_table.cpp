@@ -14,7 +14,7 @@ namespace conclave {
 
 namespace {
 
-constexpr long kWeightDigitsMax = 16;  // of kWrittenStakeMax
+constexpr long kWeightDigitsMax = 16;  // the number of digits of kWrittenStakeMax
 
 /// Converts cells to amounts. All must have the same unit, or none.
 class AmountReader {
@@ -26,6 +26,7 @@ class AmountReader {
     if (!number || number->suffix.find_first_of("0123456789") != std::string::npos)
       throw TableError(fmt::format("`{}` is not an amount of stake; expected a plain number", cell));
     if (text.starts_with('-')) throw TableError(fmt::format("the amount of stake `{}` is negative", cell));
+
     const std::string plain = text.substr(0, text.size() - number->suffix.size());
     if (plain != "0") require_same_unit(cell, number->suffix);
     const std::size_t point = std::min(plain.find('.'), plain.size());
@@ -50,7 +51,8 @@ bool is_amount(const std::string& cell) {
   return (number && number->suffix.find_first_of("0123456789") == std::string::npos) || is_currency_amount(cell);
 }
 
-/// For a table without a usual title: its only column of amounts, unless that is something else.
+/// Returns the only column of amounts in a table without a usual title. Throws TableError if there are none or several,
+/// or if it holds something else.
 std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
   const SheetRow &header = rows.header, &first = rows.rows.front();
   std::vector<long> votes(std::max(header.cells.size(), first.cells.size()));
@@ -60,11 +62,13 @@ std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
     for (std::size_t i = 0; i < std::min(votes.size(), row.cells.size()); i++)
       if (!is_missing(row.cells[i])) votes[i] += is_amount(row.cells[i]) ? 1 : -1;
   }
+
   std::vector<std::size_t> found;
   for (std::size_t i = 0; i < votes.size(); i++)
     if (votes[i] > 0 || is_number(first.cell(i))) found.push_back(i), titles.push_back(header.title(i));
   if (found.empty() || is_amount(header.cell(found[0])))
     throw TableError("there is no row with a number below a title such as `stake`");
+
   const auto plain = static_cast<std::size_t>(std::ranges::find_if(first.cells, is_number) - first.cells.begin());
   const bool titled = std::ranges::count_if(first.cells, is_number) == 1 &&
                       title_has(header.cell(plain), {"stake", "staked", "amount", "balance", "bonded", "delegated"});
@@ -72,6 +76,7 @@ std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
     throw TableError("several columns hold numbers, so set `column` to a title or a number: " +
                      listed_names(titles, 40));
   const std::size_t column = titled ? plain : found[0];
+
   if (title_has(header.cell(column),
                 {"rank", "index", "id", "no", "nr", "position", "commission", "fee", "apr", "apy", "uptime"}) ||
       (!titled && column == 0 && first.width() > 1 &&
@@ -80,6 +85,7 @@ std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
         fmt::format("no column has a title such as `stake`, and `{}` is a rank, an index or a rate; set `column` to a "
                     "title or a number",
                     header.title(column)));
+
   if (first.width() > 1 || header.filled() > 0)
     report.notes.push_back(
         fmt::format("no column is called `stake`, so `{}` is read; set `column` to confirm it", header.title(column)));
@@ -114,11 +120,13 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
     columns.push_back({.name = "host", .chosen = place_column, .option = choice_option("host"), .nested = true});
   const Column status{.titles = {"status", "state", "jailed", "active", "is_active", "delinquent", "slashed"},
                       .nested = true};
+
   const std::string plain = decoded_text(text);
   std::vector<Column> kept = columns;
   if (holds_json(plain)) kept.push_back(status);
   const TableRows rows = read_rows(plain, kept, messages.report, where);
   if (rows.rows.empty()) throw TableError("there is no row with a number");
+
   if (!chosen && rows.is_sheet() && !rows.has(columns[0]))
     columns[0].chosen = std::to_string(only_column_of_amounts(rows, messages.report) + 1);
   Table table(rows, columns, messages.report);
@@ -130,6 +138,7 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
                       "expected a column with the name of a host or region for each member");
   }
   for (std::size_t column = 0; column < columns.size(); column++) table.require(column);
+
   AmountReader reader;
   std::vector<StakeRow> members;
   for (std::size_t row = 0; row < table.size(); row++) {
@@ -145,6 +154,7 @@ std::vector<StakeRow> read_stake_rows(std::string_view text, const std::optional
       messages.error({cell.at, error.what()});
     }
   }
+
   table.report_columns();
   note_mixed_status(rows, status, messages.report);
   return members;
@@ -203,6 +213,7 @@ ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {
   const long magnitude = !largest.whole.empty()     ? static_cast<long>(largest.whole.size())
                          : largest.fraction.empty() ? 0
                                                     : -static_cast<long>(largest.fraction.find_first_not_of('0'));
+
   ScaledStake scaled{.weights = {}, .exponent = std::min(decimals, kWeightDigitsMax - magnitude)};
   for (;; scaled.exponent--) {
     scaled.weights.clear();
@@ -211,6 +222,7 @@ ScaledStake scaled_stake(const std::vector<StakeAmount>& amounts) {
       total += scaled.weights.emplace_back(amount_times(amounts[i], scaled.exponent));
     if (total <= kWrittenStakeMax) break;
   }
+
   for (std::size_t i = 0; i < amounts.size(); i++) {
     const std::size_t last = (amounts[i].whole + amounts[i].fraction).find_last_not_of('0');
     if (last == std::string::npos) continue;
@@ -226,12 +238,14 @@ std::uint64_t read_weight(const Value& written, long exponent, Diagnostics& diag
   const StakeAmount& amount = amounts.front();
   const std::size_t zeros = (amount.whole + amount.fraction).find_first_not_of('0');
   if (zeros == std::string::npos) return 0;
+
   const long digits = static_cast<long>(amount.whole.size()) - static_cast<long>(zeros) + exponent;
   if (digits > kWeightDigitsMax) {
     diagnostics.error(written.at, fmt::format("the amount {} is too large for the group's `stake`", written.text),
                       fmt::format("expected less than 1e{}", kWeightDigitsMax - exponent));
     return 0;
   }
+
   constexpr long kRoundedDigitsMin = 10;  // rounding then changes a weight by less than a billionth
   const auto last = static_cast<long>((amount.whole + amount.fraction).find_last_not_of('0'));
   if (last >= static_cast<long>(amount.whole.size()) + exponent && digits < kRoundedDigitsMin)

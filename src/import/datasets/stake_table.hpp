@@ -29,7 +29,7 @@ std::vector<StakeAmount> read_stake_list(const Value& list, Diagnostics& diagnos
 struct StakeRow {
   StakeAmount amount;
   std::string place;  ///< a host or a region; empty without `place_column`
-  Location place_at;  ///< in the file
+  Location place_at;  ///< the location of that cell in the file
 };
 
 /// A column is a title or a number from 1. Without `column`, the table must have one column with a title such as
@@ -41,8 +41,8 @@ std::vector<StakeRow> read_stake_table(std::string_view text, const std::optiona
 struct ScaledStake {
   std::vector<std::uint64_t> weights;
   long exponent = 0;         ///< a weight is its amount times ten to this power
-  bool rounded = false;      ///< to the nearest integer, half up
-  std::size_t vanished = 0;  ///< amounts above 0 whose weight is 0
+  bool rounded = false;      ///< some weight was rounded to the nearest integer, half up
+  std::size_t vanished = 0;  ///< the number of amounts above 0 whose weight is 0
 };
 
 /// Uses the smallest power of ten that makes all amounts integers. If their total then exceeds kWrittenStakeMax, uses

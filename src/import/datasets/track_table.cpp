@@ -38,6 +38,7 @@ std::vector<Column> track_columns(const TrackChoice& choice, bool tracks) {
        .instants = true}};
   if (choice.time_unit) all[kTrackTime].option_unit = static_cast<std::uint64_t>(choice.time_unit->count());
   if (!tracks) all[kTrackAgent].fallbacks.resize(2), all[kTrackTime].fallbacks.clear();
+
   for (const std::string axis : {"x", "y"}) {
     Column& column = all.emplace_back(Column{.name = axis,
                                              .kind = QuantityKind::amount,
@@ -49,6 +50,7 @@ std::vector<Column> track_columns(const TrackChoice& choice, bool tracks) {
     for (const char* word : {"pos", "position", "location", "coord", "coordinate", "center", "vehicle", "person"})
       column.fallbacks.insert(column.fallbacks.end(), {word + axis, axis + word});
   }
+
   for (Column& column : all) column.option = choice_option(column.name);
   for (const TrackColumn optional : {kTrackAgent, kTrackTime})
     if (all[optional].chosen == kNoColumn) all[optional] = {.name = all[optional].name, .option = all[optional].option};
@@ -93,6 +95,7 @@ void check_track_columns(const Table& table, const Group& group, FileReport& rep
   if (table.column(kTrackTime).chosen || tracks) needed.push_back(kTrackTime);
   for (const std::size_t column : needed)  // surplus rows without times can also be a wrong `count`
     if (column >= kTrackX || table.column(column).chosen || table.find(kTrackTime)) table.require(column, needed);
+
   const Table::Source &x = *table.find(kTrackX), &y = *table.find(kTrackY);
   if (x.match.unit != y.match.unit)
     throw CellError(y.at, fmt::format("`{}` and `{}` have different units", x.title, y.title),
@@ -103,21 +106,24 @@ void check_track_columns(const Table& table, const Group& group, FileReport& rep
 
 using PlacesByLabel = std::map<std::string, std::map<Time, Point2>>;
 
-/// Recordings have gaps, and clocks that are coarser than their samples.
+/// Reads the places of each label. It allows for gaps, and for clocks that are coarser than the samples.
 PlacesByLabel read_track_rows(Table& table, std::optional<WideCount> origin, FileReport& report) {
   const bool timed = table.find(kTrackTime) != nullptr, labelled = table.find(kTrackAgent) != nullptr;
   const Table::Instants times = table.instants(kTrackTime);
   if (!origin) origin = track_origin(times);
+
   PlacesByLabel places;
   std::size_t gaps = 0, repeated = 0;
   for (std::size_t row = 0; row < table.size(); row++) {
     const bool gap = timed && !table.cell(row, kTrackX).has_value() && !table.cell(row, kTrackY).has_value();
     gaps += gap;
     if (gap) continue;
+
     const std::string label = labelled ? *track_cell(table, row, kTrackAgent).text : std::to_string(timed ? 0 : row);
     const Point2 place{track_coordinate(table, row, kTrackX), track_coordinate(table, row, kTrackY)};
     const Time time = timed ? track_time(table, row, times, *origin) : kStartOfRun;
     if (places[label].try_emplace(time, place).first->second == place) continue;
+
     const std::string problem = fmt::format("the agent `{}` is in two places at once", label);
     if (!timed || !labelled)
       throw CellError(table.place(row), problem,
@@ -127,6 +133,7 @@ PlacesByLabel read_track_rows(Table& table, std::optional<WideCount> origin, Fil
       report.warnings.push_back(fmt::format("line {}: {}; of rows with one agent and time, the first counts",
                                             table.place(row).line, problem));
   }
+
   report.drop(gaps, "no position");
   report.drop(repeated, "a second place at one time");
   if (gaps > 0)
@@ -148,9 +155,11 @@ std::vector<AgentTrack> read_track_table(std::string_view text, const Group& gro
   const std::string plain = decoded_text(text);
   const TableRows rows = read_rows(plain, track_columns(choice, true), report, choice.where);
   if (rows.rows.empty()) throw TableError("there are no rows below the header");
+
   const std::vector<Column> columns = track_columns(choice, rows.rows.size() > group.agents.count);
   Table table(rows, columns, report);
   check_track_columns(table, group, report);
+
   std::optional<WideCount> origin;
   if (FileReport ignored; !choice.where.empty())
     origin = track_origin(Table(read_rows(plain, columns, ignored), columns, ignored).instants(kTrackTime));
@@ -160,6 +169,7 @@ std::vector<AgentTrack> read_track_table(std::string_view text, const Group& gro
         fmt::format("the table has {}, but `{}` has `count: {}`; set `count`, select rows with `where`, or name "
                     "columns, as in `columns: {{ agent: TITLE, time: TITLE }}`; {}",
                     counted(places.size(), "agent"), group.name, group.agents.count, table.other_titles()));
+
   std::vector<std::string> labels;
   for (const auto& [label, waypoints] : places) labels.push_back(label);
   std::ranges::stable_sort(labels, natural_before);
@@ -171,10 +181,12 @@ std::vector<AgentTrack> read_track_table(std::string_view text, const Group& gro
     points.push_back({kStartOfRun, places[label].begin()->second});
     for (const auto& [time, place] : places[label])
       if (time > kStartOfRun) points.push_back({time, place});
+
     if (points.back().time <= kStartOfRun + kLongestDuration) continue;
     tracks.back().stop(kStartOfRun + kLongestDuration);
     cut = true;
   }
+
   if (cut) report.notes.emplace_back("the tracks are cut off after 115 days, which no run exceeds");
   if (renamed)
     report.notes.push_back(

@@ -23,7 +23,7 @@ struct TrackChoice {
   std::optional<Duration> time_unit{};
 };
 
-/// Nothing unless the text is a number of at most kCoordinateMax in size.
+/// Returns the text as a number, or nothing unless it is one of at most kCoordinateMax in size.
 std::optional<double> parse_coordinate(std::string_view text);
 
 /// Returns a track for each agent. Labels become agents in natural order. Throws TableError.

@@ -18,7 +18,7 @@ struct EdgeField {
 
 std::vector<Column> edge_columns(const EdgeTable& table, const GraphColumns& chosen);
 
-/// The functions return nothing for a missing value, and throw TableError.
+/// Reads the values of edges. Its functions return nothing for a missing value, and throw TableError.
 class EdgeValues {
  public:
   /// Borrows `edges`, which must have a row, and `report`.
@@ -27,7 +27,7 @@ class EdgeValues {
   Table& table() { return table_; }
   /// Whether the title of the times has a word such as `rtt`.
   bool has_round_trips() const;
-  /// As the file gives it.
+  /// Returns the time as the file gives it, which may be that of a round trip.
   std::optional<Duration> time(std::size_t row);
   std::optional<Bandwidth> bandwidth(std::size_t row);
   std::optional<Probability> loss(std::size_t row);

@@ -15,7 +15,7 @@ namespace conclave {
 
 namespace {
 
-/// 2^32 - 1 if it is larger.
+/// Parses a number, and returns 2^32 - 1 if it is larger.
 std::uint32_t saturated_number(std::string_view digits) {
   std::uint32_t number = ~std::uint32_t{0};
   std::from_chars(digits.data(), digits.data() + digits.size(), number);
@@ -36,6 +36,7 @@ class EdgeListBuilder {
     out_.report = graph_.table.report;
     out_.report.columns.push_back({graph_.table.header.title(graph_.table.ends[0]), "from", ""});
     out_.report.columns.push_back({graph_.table.header.title(graph_.table.ends[1]), "to", ""});
+
     choose_ranks();
     for (std::size_t i = 0; i < graph_.edges.size(); i++) add_edge(graph_.edges[i], graph_.table.rows[i]);
     out_.report.drop(graph_.edges.size() - out_.edges.size(), "from a node to itself");
@@ -58,6 +59,7 @@ class EdgeListBuilder {
         unknown = &node;
     }
     if (!unknown) return;
+
     if (names_agents(graph_))
       throw TableError(
           fmt::format("line {}, column {}: {}", unknown->line, unknown->column, problem_with(unknown->label)));
@@ -78,6 +80,7 @@ class EdgeListBuilder {
       out_.report.warnings.push_back(fmt::format("line {}: {} is connected to itself; such rows are ignored", row.line,
                                                  roster_.name(members_.member(edge.from))));
     }
+
     const auto [from, to] = graph_.table.ends;
     // A number beside two names is no node.
     const bool wider = row.width() > to + 1 && !row.cell(to + 1).starts_with('{') &&
@@ -95,6 +98,7 @@ class EdgeListBuilder {
                          members_.size() - 1);
     if (!is_agent_name(label))
       return fmt::format("found `{}`, expected an agent's name or a whole number, as in the other rows", label);
+
     const std::string name = label.substr(0, label.find('['));
     const Group* group = roster_.find(name);
     if (group && members_.contains(group->agents.first))

@@ -14,7 +14,7 @@ namespace conclave {
 struct EdgeList {
   std::vector<OverlayEdge> edges;  ///< in the order of the file, without loops; an edge may occur several times
   FileReport report;
-  std::vector<std::uint32_t> ranks;  ///< of the members, by node
+  std::vector<std::uint32_t> ranks;  ///< for each node, the rank of its member
   bool renumbered = false;           ///< the labels are not the members' names or ranks
 };
 

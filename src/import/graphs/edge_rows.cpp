@@ -68,6 +68,7 @@ std::optional<EdgeEnds> paired_ends(const SheetRow& header) {
     if (titles.size() == kEdgeTitlesMax) break;
     titles.push_back(scan_number(cell) || is_agent_name(cell) ? "" : edge_title_key(cell));
   }
+
   for (const auto& [source, target] : kEdgeTitlePairs) {
     for (std::size_t column = 0; column < titles.size(); column++) {
       std::string title = titles[column];
@@ -90,6 +91,7 @@ std::optional<EdgeEnds> named_ends(const SheetRow& row) {
 std::optional<std::size_t> header_in_comment(const Sheet& sheet) {
   const auto first = std::ranges::find_if_not(sheet.rows, &SheetRow::is_comment);
   if (first == sheet.rows.begin() || first == sheet.rows.end() || !holds_data(*first)) return std::nullopt;
+
   const SheetRow titles = uncommented(first[-1], sheet.separator);
   const std::optional<EdgeEnds> ends = named_ends(titles);
   if (!ends || (*ends)[1] != (*ends)[0] + 1 || titles.width() != first->width()) return std::nullopt;
@@ -111,6 +113,7 @@ std::vector<std::string> spaced_cells(const SheetRow& row) {
   const std::size_t attributes = first.find('{');
   if (first.find_first_of(" \t") == std::string::npos || (row.filled() > 1 && attributes == std::string::npos))
     return {};
+
   const std::string_view text = std::string_view(first).substr(0, attributes);
   std::vector<std::string> cells;
   for (std::size_t at = 0; (at = text.find_first_not_of(" \t", at)) != std::string_view::npos;
@@ -132,6 +135,7 @@ void split_edges_at_spaces(std::vector<SheetRow>& rows) {
       of_words++;
     }
   }
+
   const auto numbered = [](const SheetRow& row) {
     return looks_like_agent(row.cell(0)) && looks_like_agent(row.cell(1));
   };
@@ -148,6 +152,7 @@ class EdgeRowsReader {
       sheet.rows[*header] = uncommented(sheet.rows[*header], sheet.separator);
     rows_ = std::move(sheet.rows);
     out_.separator = sheet.separator;
+
     // KONECT files have `%` comments.
     const auto is_comment = [](const SheetRow& row) { return row.is_comment() || row.cell(0).starts_with('%'); };
     std::ranges::copy_if(rows_, std::back_inserter(out_.captions), is_comment);
@@ -162,10 +167,12 @@ class EdgeRowsReader {
     std::size_t first = below_titles ? *below_titles : numbered ? find_numbered_rows() : find_named_rows();
     if (!below_titles) out_.ends = {chosen_end(chosen_.from, "from", 0), chosen_end(chosen_.to, "to", 1)};
     if (below_titles && first < rows_.size() && take_units(rows_[first])) first++;
+
     std::size_t end = rows_.size();
     while (end > first && rows_[end - 1].filled() == 1 && agent_cells(rows_[end - 1]) == 0) end--;
     if (end > first && end < rows_.size())
       out_.report.warnings.push_back(fmt::format("line {}: the text below the edges is ignored", rows_[end].line));
+
     for (std::size_t i = 0; i < rows_.size(); i++)
       if ((i < first && rows_[i].line < out_.header.line) || i >= end) out_.captions.push_back(rows_[i]);
     for (std::size_t i = first; i < end; i++)
@@ -205,6 +212,7 @@ class EdgeRowsReader {
       ends = paired_ends(row);
       if (ends && (rows_.size() == 1 || reappears(row, *ends))) ends.reset();
     }
+
     std::array<std::optional<std::size_t>, 2> found;
     bool by_title = ends.has_value();
     for (const std::size_t i : {0u, 1u}) {
@@ -244,6 +252,7 @@ class EdgeRowsReader {
     std::size_t first = 0;
     while (first < rows_.size() && agent_cells(rows_[first]) < 2) first++;
     if (first == rows_.size()) return 0;
+
     const SheetRow* header = nullptr;
     if (is_pandas_header(first)) {
       header = &rows_[first++];
@@ -251,6 +260,7 @@ class EdgeRowsReader {
       header = &rows_[first - 1];
     }
     out_.ends = first_filled(header ? *header : rows_[first]);
+
     while (!header && first > 0 && agent_cells(rows_[first - 1]) > 0) first--;  // edges with a mistake
     for (const SheetRow& row : std::span(rows_).first(first))
       if (&row != header && agent_cells(row) > 0)
@@ -266,6 +276,7 @@ class EdgeRowsReader {
     while (rows_[first].filled() < 2) first++;
     out_.ends = first_filled(rows_[first]);
     if (is_pandas_header(first)) return out_.header = rows_[first], first + 1;
+
     for (std::size_t i = first; i < std::min(rows_.size(), first + kEdgeHeaderRowsMax); i++) {
       if (rows_[i].filled() < 2 || !reappears(rows_[i], first_filled(rows_[i]))) continue;
       if (i == first) break;
@@ -324,6 +335,7 @@ std::optional<std::string> node_number(const std::string& cell) {
     digits = number->mantissa;
     const std::size_t mark = std::min(digits.find_first_of(".,"), digits.size());
     digits.erase(mark, 1);
+
     constexpr int kExponentMax = 18;
     if (number->exponent < 0 || number->exponent > kExponentMax) return std::nullopt;
     const std::size_t whole = mark + static_cast<std::size_t>(number->exponent);

@@ -23,13 +23,13 @@ struct GraphColumns {
 
 struct EdgeTable : TableRows {
   std::array<std::size_t, 2> ends{0, 1};  ///< the columns of an edge's nodes
-  bool ends_guessed = false;              ///< neither titles nor the format tell them
-  std::vector<std::string> nodes;         ///< those that the file declares, with or without edges
-  TableRows node_attributes;              ///< a row for each of those, which begins with its label; or none
+  bool ends_guessed = false;              ///< neither the titles nor the format say which columns those are
+  std::vector<std::string> nodes;         ///< the nodes that the file declares, with or without edges
+  TableRows node_attributes;  ///< a row for each declared node, which begins with its label; it may be empty
   FileReport report;
 };
 
-/// All throw TableError. Those that take a text require the result of decoded_text().
+/// These readers throw TableError. Those that take a text require the result of decoded_text().
 Sheet read_edge_sheet(std::string_view text, const GraphColumns& chosen);
 EdgeTable read_edge_rows(Sheet sheet, const GraphColumns& chosen);
 EdgeTable read_matrix_market(std::string_view text);

@@ -34,6 +34,7 @@ class GmlLexer {
   GmlToken next() {
     skip_space();
     if (text_.empty()) return {GmlToken::Kind::end, {}, line_};
+
     const char first = text_[0];
     if (first == '[' || first == ']') return take(first == '[' ? GmlToken::Kind::open : GmlToken::Kind::close, 0, 1, 1);
     const std::size_t end =
@@ -62,7 +63,7 @@ class GmlLexer {
   std::size_t line_ = 1;
 };
 
-/// Empty for a number that is no printable character.
+/// Encodes a character, or returns an empty text for a number that is no printable character.
 std::string utf8_of(std::uint32_t code) {
   if (code < 0x20 || code > 0x10ffff) return {};
   const std::size_t trailing = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
@@ -99,9 +100,11 @@ class GmlReader {
       if (std::exchange(found, true)) fail(key, "there is a second graph; expected one");
       read_pairs(1, [&](const GmlToken& part, const GmlToken& content) { read_part(part, content); });
     });
+
     for (const auto& [id, line] : mentioned_)
       if (!ids_.contains(id))
         fail({.line = line}, fmt::format("the edge names `{}`, which is the `id` of no node", id));
+
     std::set<std::string_view> distinct;
     for (const auto& [id, label] : labels_) distinct.insert(label);
     const bool labelled = distinct.size() == ids_.size();
@@ -116,7 +119,7 @@ class GmlReader {
     throw TableError(fmt::format("line {}: {}", at.line, message));
   }
 
-  /// Up to the bracket that closes a list, or to the end at depth 0.
+  /// Reads pairs up to the bracket that closes a list, or up to the end at depth 0.
   void read_pairs(std::size_t depth, const std::function<void(const GmlToken&, const GmlToken&)>& visit) {
     using Kind = GmlToken::Kind;
     for (GmlToken key = lexer_.next(); key.kind != (depth == 0 ? Kind::end : Kind::close); key = lexer_.next()) {
@@ -124,6 +127,7 @@ class GmlReader {
       if (key.kind == Kind::end) fail(key, "the file ends within a list or a text; it may be cut off");
       if (key.kind != Kind::word || is_digit(key.text[0]))
         fail(key, fmt::format("found `{}`, expected a key of GML such as `node` or `id`", cut_off(key.text, 60)));
+
       const GmlToken value = lexer_.next();
       if (value.kind == Kind::end || value.kind == Kind::close)
         fail(key, fmt::format("the key `{}` has no value", cut_off(key.text, 60)));
@@ -150,17 +154,20 @@ class GmlReader {
 
   void read_part(const GmlToken& part, const GmlToken& content) {
     if (content.kind != GmlToken::Kind::open || (part.text != "node" && part.text != "edge")) return skip(content, 2);
+
     GraphAttributes::Values values;
     read_pairs(2, [&](const GmlToken& key, const GmlToken& value) {
       if (value.kind == GmlToken::Kind::open) return skip(value, 3);
       values.emplace_back(key.text, trimmed(without_entities(value.text)));
     });
+
     if (part.text == "edge") {
       std::string source = take_attribute(values, part, "source"), target = take_attribute(values, part, "target");
       mentioned_.try_emplace(source, part.line);
       mentioned_.try_emplace(target, part.line);
       return graph_.add_edge(part.line, std::move(source), std::move(target), values);
     }
+
     std::string id = take_attribute(values, part, "id"), label = take_attribute(values, part, "label");
     if (!ids_.insert(id).second) fail(part, fmt::format("there are two nodes with the `id` `{}`", id));
     if (!label.empty() && label.find_first_of("\n*") == label.npos) labels_.emplace(id, std::move(label));
@@ -170,7 +177,7 @@ class GmlReader {
   GmlLexer lexer_;
   GraphAttributes graph_;
   std::set<std::string> ids_;
-  std::map<std::string, std::string> labels_;     ///< by id
+  std::map<std::string, std::string> labels_;     ///< the label of each id
   std::map<std::string, std::size_t> mentioned_;  ///< the first line of an edge with each id
 };
 

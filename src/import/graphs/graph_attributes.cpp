@@ -24,6 +24,7 @@ SheetRow& GraphAttributes::Elements::add(std::size_t line, const Values& values)
   for (const auto& [name, value] : values) column(name);
   if ((table.rows.size() + 1) * defaults.size() > kSheetCellsMax)
     throw TableError(fmt::format("line {}: the graph has more than {} attributes in all", line, kSheetCellsMax));
+
   if (table.rows.empty()) table.header.line = line;
   SheetRow& row = table.rows.emplace_back(SheetRow{line, defaults});
   for (const auto& [name, value] : values) row.cells[column(name)] = value;

@@ -18,7 +18,7 @@ class GraphAttributes {
 
   GraphAttributes();
 
-  /// The value of all later edges or nodes that lack the attribute. An empty one only creates the column.
+  /// Sets the value of all later edges or nodes that lack the attribute. An empty value only creates the column.
   void set_edge_default(const std::string& name, const std::string& value) { edges_.set_default(name, value); }
   void set_node_default(const std::string& name, const std::string& value);
   void add_edge(std::size_t line, std::string source, std::string target, const Values& values);
@@ -32,7 +32,7 @@ class GraphAttributes {
  private:
   struct Elements {
     TableRows table{.separator = ' '};
-    std::vector<std::string> defaults;  ///< by column
+    std::vector<std::string> defaults;  ///< the default of each column
     std::map<std::string, std::size_t> columns;
 
     std::size_t column(const std::string& name);

@@ -27,6 +27,7 @@ std::string_view unsupported_graph_format(std::string_view start) {
 EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
   const std::string text = decoded_text(bytes);
   const std::string_view start = std::string_view(text).substr(std::min(text.find_first_not_of(" \t\n"), text.size()));
+
   const std::string first_word = folded(start.substr(0, 14));
   const bool xml = start.starts_with("<?") || start.starts_with("<!") || start.starts_with("<graphml");
   const bool gml = is_gml(text);
@@ -36,13 +37,14 @@ EdgeTable read_edge_table(std::string_view bytes, const GraphColumns& columns) {
           "`columns.from` and `columns.to` apply to edge lists; this format defines the ends of its edges");
     return xml ? read_graphml(text) : gml ? read_gml(text) : read_matrix_market(text);
   }
+
   if (const std::string_view format = unsupported_graph_format(start); !format.empty())
     throw TableError(
         fmt::format("the file is in the format {}; expected an edge list, Matrix Market, GraphML or GML", format));
   return read_edge_rows(read_edge_sheet(text, columns), columns);
 }
 
-/// Without letter case and a final period, and with full-width letters as ordinary ones.
+/// Returns the label without letter case and a final period, and with full-width letters as ordinary ones.
 std::string label_as_spoken(std::string_view label) {
   std::string plain;
   for (std::size_t i = 0; i < label.size(); i++) {
@@ -62,10 +64,12 @@ class GraphBuilder {
     const EdgeTable& table = out_.table;
     if (table.rows.empty())
       throw TableError("there is no edge; expected rows such as `0,1`, `peer[0],peer[1]` or `Oslo,Riga`");
+
     out_.table.report.count_rows(table.rows, table.captions, table.separator);
     keep_matching(out_.table, where, out_.table.report);
     for (const SheetRow& row : table.rows) out_.edges.push_back({add(row, table.ends[0]), add(row, table.ends[1])});
     for (const std::string& label : table.nodes) add({label});
+
     if (table.nodes.empty()) {
       reject_stray_labels();
       warn_of_similar_labels();
@@ -110,25 +114,29 @@ class GraphBuilder {
       if (first != &node)
         return out_.table.report.warnings.push_back(
             fmt::format("line {}: `{}` and `{}` are read as two nodes", node.line, first->label, node.label));
+
       // The first bytes of most combining accents, and of the accented letters of Latin-1.
       if (node.label.find('\xcc') != std::string::npos) combining = &node;
       if (node.label.find('\xc3') != std::string::npos) composed = &node;
     }
+
     if (combining && composed && combining != composed)
       out_.table.report.warnings.push_back(
           fmt::format("line {}: `{}` and `{}` encode accents in two ways, so labels that look equal may be two nodes",
                       combining->line, combining->label, composed->label));
   }
 
-  /// `3` and `3.0` become one node.
+  /// Sorts the nodes by their labels. `3` and `3.0` become one node.
   void sort_nodes() {
     if (std::all_of(written_.begin(), written_.end(), is_numbered))
       for (GraphNode& node : written_) node.label = node_number(node.label).value_or(node.label);
+
     std::vector<std::uint32_t> order(written_.size()), position(written_.size());
     std::iota(order.begin(), order.end(), 0);
     std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) {
       return natural_before(written_[a].label, written_[b].label);
     });
+
     for (const std::uint32_t next : order) {
       if (out_.nodes.empty() || out_.nodes.back().label != written_[next].label)
         out_.nodes.push_back(std::move(written_[next]));

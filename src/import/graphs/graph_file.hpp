@@ -14,17 +14,17 @@ namespace conclave {
 
 struct GraphNode {
   std::string label;       ///< a number is in plain digits
-  std::size_t line = 0;    ///< of its first edge; 0 if it has none
-  std::size_t column = 0;  ///< from 1
+  std::size_t line = 0;    ///< the line of its first edge; 0 if it has none
+  std::size_t column = 0;  ///< the column of that mention, from 1
 };
 
 struct GraphFile {
   std::vector<GraphNode> nodes;    ///< in the natural order of their labels
-  std::vector<OverlayEdge> edges;  ///< between positions in `nodes`, one for each of `table.rows`; loops included
+  std::vector<OverlayEdge> edges;  ///< one edge for each of `table.rows`, including loops, between positions in `nodes`
   EdgeTable table;
 };
 
-/// There is at least one edge. Throws TableError.
+/// Returns a graph with at least one edge. Throws TableError.
 GraphFile read_graph(std::string_view text, const GraphColumns& columns = {}, const RowFilter& where = {});
 
 /// The graph of a table that has been read. Throws TableError.

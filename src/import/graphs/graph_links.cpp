@@ -36,14 +36,17 @@ class GraphLinksBuilder {
           "its title or number, or give all edges one `latency`{}; {}",
           has_positions ? "; or take latencies from the nodes' coordinates, with `latency_per_km: 5us` for fibre" : "",
           values_.table().other_titles()));
+
     if (defaults_.latency_per_km) positions_ = read_positions(graph_.table.node_attributes, nodes_);
     for (std::size_t i = 0; i < graph_.edges.size(); i++)
       graph_.edges[i].from != graph_.edges[i].to ? add(graph_.edges[i], i)
                                                  : out_.report.drop(1, "from a node to itself");
+
     for (const auto& [nodes, given] : directions_) {
       const GraphLink::Direction either = given[0].value_or(given[1].value_or(GraphLink::Direction{}));
       out_.links.push_back({nodes, {given[0].value_or(either), given[1].value_or(either)}});
     }
+
     report();
     return std::move(out_);
   }
@@ -52,6 +55,7 @@ class GraphLinksBuilder {
   void report() {
     values_.table().report_columns();
     nodes_.report_columns();
+
     std::vector<std::string>& notes = out_.report.notes;
     const Table::Source* times = values_.table().find(EdgeField::latency);
     if (highest_loss_ > 0)
@@ -64,8 +68,10 @@ class GraphLinksBuilder {
       notes.push_back(fmt::format("the column `{}` is read as {}{}", times->title,
                                   round_trips_ ? "round-trip times" : "one-way latencies",
                                   times->unit_assumed ? " in milliseconds" : ""));
+
     for (FileReport::Column& column : out_.report.columns)
       if (round_trips_ && column.read_as == "latency") column.read_as = "round-trip time";
+
     if (defaults_.latency_per_km && by_distance_ == 0)
       notes.emplace_back("`latency_per_km` has no effect: each edge has a latency, or a node without coordinates");
     if (by_default_ > 0 && (times || defaults_.latency_per_km))
@@ -94,12 +100,14 @@ class GraphLinksBuilder {
     if (!latency)
       throw TableError(fmt::format("line {}: the edge has no latency{}; give the platform a `latency` for such edges",
                                    row.line, defaults_.latency_per_km ? ", and a node without coordinates" : ""));
+
     const std::optional<Bandwidth> given = values_.bandwidth(index);
     without_bandwidth_ += !given;
     const Bandwidth bandwidth = given.value_or(defaults_.bandwidth);
     if (bandwidth.bits_per_second < 8)
       throw TableError(
           fmt::format("line {}: the edge has a bandwidth of {}; expected at least 8bps", row.line, text(bandwidth)));
+
     const Probability loss = values_.loss(index).value_or(Probability());
     highest_loss_ = std::max(highest_loss_, loss.value());
     return {*latency, bandwidth, loss};
@@ -111,6 +119,7 @@ class GraphLinksBuilder {
     auto& known = directions_[{std::min(edge.from, edge.to), std::max(edge.from, edge.to)}].at(edge.from > edge.to);
     if (directions_.size() > kGraphLinksMax)
       throw TableError(fmt::format("the graph has more than {} edges, the limit for a platform", kGraphLinksMax));
+
     if (known) out_.report.drop(1, "parallel edge");
     if (known && *known != direction && !std::exchange(noted_parallel_, true))
       out_.report.notes.push_back(
@@ -128,7 +137,7 @@ class GraphLinksBuilder {
   Table nodes_;
   const bool round_trips_;
   std::map<std::string, NodePosition> positions_;
-  std::size_t by_distance_ = 0, by_default_ = 0;  ///< edges whose latency comes from there
+  std::size_t by_distance_ = 0, by_default_ = 0;  ///< the numbers of edges whose latency comes from these two sources
   std::map<std::array<std::uint32_t, 2>, std::array<std::optional<GraphLink::Direction>, 2>> directions_;
   std::size_t without_bandwidth_ = 0;
   double highest_loss_ = 0;

@@ -13,18 +13,18 @@
 
 namespace conclave {
 
-/// Links of a graph platform at most. Each takes about 2 KiB in SimGrid.
+/// The most links of a graph platform. Each takes about 2 KiB in SimGrid.
 inline constexpr std::size_t kGraphLinksMax = 500'000;
 
 struct GraphLink {
   struct Direction {
-    Duration latency{};  ///< one way
+    Duration latency{};  ///< the latency of one way
     Bandwidth bandwidth;
     Probability loss{};
     bool operator==(const Direction&) const = default;
   };
   std::array<std::uint32_t, 2> nodes{};   ///< ascending positions in GraphFile::nodes
-  std::array<Direction, 2> directions{};  ///< by the node that they leave
+  std::array<Direction, 2> directions{};  ///< for each of those nodes, the direction that leaves it
 };
 
 struct GraphLinks {

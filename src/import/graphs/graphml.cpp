@@ -21,6 +21,7 @@ class GraphmlReader {
   EdgeTable read() {
     const XmlNode& root = parse();
     for (const XmlNode* key = root.first_node("key"); key; key = key->next_sibling("key")) read_key(*key);
+
     const XmlNode* graph = root.first_node("graph");
     if (!graph) fail(root, "there is no element `graph`");
     if (const XmlNode* second = graph->next_sibling("graph")) fail(*second, "there is a second graph; expected one");
@@ -32,18 +33,20 @@ class GraphmlReader {
   const XmlNode& parse() {
     if (const std::optional<std::size_t> at = find_deep_nesting(text_))
       throw TableError(fmt::format("line {}: elements are nested more than {} deep", line_at(*at), kXmlDepthMax));
+
     try {
       document_.parse<rapidxml::parse_normalize_whitespace | rapidxml::parse_trim_whitespace>(buffer_.data());
     } catch (const rapidxml::parse_error& error) {
       throw TableError(fmt::format("line {}: invalid XML: {}", line_of(error.where<char>()), error.what()));
     }
+
     if (const XmlNode* root = document_.first_node("graphml")) return *root;
     const XmlNode* other = document_.first_node();
     throw TableError(fmt::format("the root element is `{}`, expected the `graphml` of a GraphML file",
                                  other ? name_of(*other) : ""));
   }
 
-  /// Takes linear time in all if the offsets ascend.
+  /// Returns the line of an offset. All calls together take linear time if the offsets ascend.
   std::size_t line_at(std::size_t offset) {
     offset = std::min(offset, text_.size());
     if (offset < counted_) counted_ = 0, line_ = 1;
@@ -74,6 +77,7 @@ class GraphmlReader {
     const std::string scope = attribute_of(key, "for"), written = checked(key, attribute_of(key, "attr.name"));
     const bool all = scope.empty() || scope == "all";
     if (!all && scope != "edge" && (scope != "node" || attribute_of(key, "id").empty())) return;
+
     const std::string id = required(key, "id"), name = written.empty() ? id : written;
     const XmlNode* value = key.first_node("default");
     const std::string preset = value ? checked(key, {value->value(), value->value_size()}) : std::string();
@@ -95,7 +99,7 @@ class GraphmlReader {
       if (name == "hyperedge") fail(*element, "hyperedges are not supported");
       if (name == "edge") read_edge(*element);
       if (name != "node") continue;
-      const XmlNode* nested = element->first_node("graph");  // yEd's groups
+      const XmlNode* nested = element->first_node("graph");  // yEd's groups are nodes that contain a graph
       nested ? read_graph(*nested) : read_node(*element);
     }
   }
