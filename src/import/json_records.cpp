@@ -29,7 +29,10 @@ struct ObservedPosition {
   const char** reached = nullptr;
 
   reference operator*() const { return *at; }
-  ObservedPosition& operator++() { return *reached = ++at, *this; }
+  ObservedPosition& operator++() {
+    *reached = ++at;
+    return *this;
+  }
   bool operator==(const ObservedPosition& other) const { return at == other.at; }
 };
 
@@ -144,7 +147,10 @@ class JsonRecordParser {
     OpenValue closed = std::move(open_.back());
     open_.pop_back();
 
-    if (open_.empty() && closed.value.is_list()) return values_ = 0, true;  // its elements have been taken
+    if (open_.empty() && closed.value.is_list()) {
+      values_ = 0;  // its elements have been taken
+      return true;
+    }
     return attach(std::move(closed.value), closed.values_before);
   }
 
@@ -156,7 +162,10 @@ class JsonRecordParser {
     }
 
     Value& parent = open_.back().value;
-    if (parent.is_map()) return parent.entries.back().value = std::move(value), true;
+    if (parent.is_map()) {
+      parent.entries.back().value = std::move(value);
+      return true;
+    }
 
     const Value& owner = open_[open_.size() - 2].value;
     if (value.is_map() && owner.is_map() && receiver_.take_element(owner.entries.back().key, value))

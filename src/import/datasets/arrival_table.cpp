@@ -198,7 +198,10 @@ class ArrivalReader {
   }
 
   bool has_counts() {
-    if (table_.column(CallField::requests).chosen) return table_.require(CallField::requests), true;
+    if (table_.column(CallField::requests).chosen) {
+      table_.require(CallField::requests);
+      return true;
+    }
     if (!table_.find(CallField::requests)) return false;
 
     for (std::size_t row = 0; row < table_.size(); row++)

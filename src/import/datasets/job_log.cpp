@@ -174,8 +174,9 @@ void report_possible_steps(const TableRows& rows, FileReport& report) {
   for (std::size_t i = 1; i < rows.rows.size() && time < rows.header.cells.size(); i++)
     repeated += rows.rows[i].cell(submit) == rows.rows[i - 1].cell(submit) &&
                 rows.rows[i].cell(time) == rows.rows[i - 1].cell(time);
-  (4 * repeated > rows.rows.size() ? report.warnings : report.notes)
-      .emplace_back("without `JobID`, steps cannot be told from jobs; write the log with `sacct -X` and that field");
+
+  std::vector<std::string>& texts = 4 * repeated > rows.rows.size() ? report.warnings : report.notes;
+  texts.emplace_back("without `JobID`, steps cannot be told from jobs; write the log with `sacct -X` and that field");
 }
 
 }  // namespace
@@ -272,8 +273,10 @@ std::vector<std::optional<RecordedJob>> read_jobs(Table& table, std::size_t firs
           fmt::format("the job has {:.3g} operations on each core, and the limit is {:.0e}", job.flops,
                       kRecordedFlopsMax),
           "check the unit of its run time, or divide `jobs.core_speed` and the hosts' `speed` by one factor");
-    if (const double time = is_recorded(estimate) ? recorded_seconds(table, estimate) : 0; time > 0)
-      job.estimated_flops = time * speed, estimated++;
+    if (const double time = is_recorded(estimate) ? recorded_seconds(table, estimate) : 0; time > 0) {
+      job.estimated_flops = time * speed;
+      estimated++;
+    }
     jobs[row] = job;
     ran++;
   }
@@ -351,9 +354,12 @@ std::optional<Sheet> read_sacct(std::string_view text, FileReport& report) {
   Sheet sheet = read_sheet(ruled ? barred : text, {}, '|');
   const auto header = std::ranges::find_if_not(sheet.rows, &SheetRow::is_comment);
   std::size_t joined = 0;
-  for (auto row = header; row != sheet.rows.end(); ++row)
-    if (row->cells.size() > header->cells.size() && row->width() > header->width() && !row->is_comment())
-      join_barred_field(*row, *header), joined++;
+  for (auto row = header; row != sheet.rows.end(); ++row) {
+    if (row->cells.size() > header->cells.size() && row->width() > header->width() && !row->is_comment()) {
+      join_barred_field(*row, *header);
+      joined++;
+    }
+  }
   if (joined > 0) report.notes.push_back(fmt::format("a `|` is read as text of a field in {}", counted(joined, "row")));
   return sheet;
 }

@@ -61,10 +61,13 @@ class RoundTripReader {
 
   /// Columns without a title are ignored, but a number beyond the header shows that its row is shifted.
   void choose_columns() {
-    for (const std::size_t column : matrix_.columns)
-      matrix_.has_header() && matrix_.header.cell(column).empty()
-          ? out_.report.unused.push_back(matrix_.header.title(column))
-          : columns_.push_back(column);
+    for (const std::size_t column : matrix_.columns) {
+      if (matrix_.has_header() && matrix_.header.cell(column).empty()) {
+        out_.report.unused.push_back(matrix_.header.title(column));
+      } else {
+        columns_.push_back(column);
+      }
+    }
     if (columns_.empty()) throw TableError(fmt::format("line {}: the header names no region", matrix_.header.line));
 
     const std::size_t titles = matrix_.header.cells.size();

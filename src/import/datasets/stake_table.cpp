@@ -37,7 +37,10 @@ class AmountReader {
 
  private:
   void require_same_unit(const std::string& cell, const std::string& unit) {
-    if (first_cell_.empty()) first_cell_ = cell, unit_ = unit;
+    if (first_cell_.empty()) {
+      first_cell_ = cell;
+      unit_ = unit;
+    }
     if (unit != unit_)
       throw TableError(fmt::format("`{}` and `{}` have different units; write plain numbers", first_cell_, cell));
   }
@@ -64,8 +67,12 @@ std::size_t only_column_of_amounts(const TableRows& rows, FileReport& report) {
   }
 
   std::vector<std::size_t> found;
-  for (std::size_t i = 0; i < votes.size(); i++)
-    if (votes[i] > 0 || is_number(first.cell(i))) found.push_back(i), titles.push_back(header.title(i));
+  for (std::size_t i = 0; i < votes.size(); i++) {
+    if (votes[i] > 0 || is_number(first.cell(i))) {
+      found.push_back(i);
+      titles.push_back(header.title(i));
+    }
+  }
   if (found.empty() || is_amount(header.cell(found[0])))
     throw TableError("there is no row with a number below a title such as `stake`");
 

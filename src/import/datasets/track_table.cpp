@@ -37,7 +37,10 @@ std::vector<Column> track_columns(const TrackChoice& choice, bool tracks) {
        .default_unit = "s",
        .instants = true}};
   if (choice.time_unit) all[kTrackTime].option_unit = static_cast<std::uint64_t>(choice.time_unit->count());
-  if (!tracks) all[kTrackAgent].fallbacks.resize(2), all[kTrackTime].fallbacks.clear();
+  if (!tracks) {
+    all[kTrackAgent].fallbacks.resize(2);
+    all[kTrackTime].fallbacks.clear();
+  }
 
   for (const std::string axis : {"x", "y"}) {
     Column& column = all.emplace_back(Column{.name = axis,

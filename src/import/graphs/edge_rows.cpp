@@ -275,7 +275,10 @@ class EdgeRowsReader {
     std::size_t first = 0;
     while (rows_[first].filled() < 2) first++;
     out_.ends = first_filled(rows_[first]);
-    if (is_pandas_header(first)) return out_.header = rows_[first], first + 1;
+    if (is_pandas_header(first)) {
+      out_.header = rows_[first];
+      return first + 1;
+    }
 
     for (std::size_t i = first; i < std::min(rows_.size(), first + kEdgeHeaderRowsMax); i++) {
       if (rows_[i].filled() < 2 || !reappears(rows_[i], first_filled(rows_[i]))) continue;

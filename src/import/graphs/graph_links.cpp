@@ -38,9 +38,13 @@ class GraphLinksBuilder {
           values_.table().other_titles()));
 
     if (defaults_.latency_per_km) positions_ = read_positions(graph_.table.node_attributes, nodes_);
-    for (std::size_t i = 0; i < graph_.edges.size(); i++)
-      graph_.edges[i].from != graph_.edges[i].to ? add(graph_.edges[i], i)
-                                                 : out_.report.drop(1, "from a node to itself");
+    for (std::size_t i = 0; i < graph_.edges.size(); i++) {
+      if (graph_.edges[i].from != graph_.edges[i].to) {
+        add(graph_.edges[i], i);
+      } else {
+        out_.report.drop(1, "from a node to itself");
+      }
+    }
 
     for (const auto& [nodes, given] : directions_) {
       const GraphLink::Direction either = given[0].value_or(given[1].value_or(GraphLink::Direction{}));

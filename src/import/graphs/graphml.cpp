@@ -49,7 +49,10 @@ class GraphmlReader {
   /// Returns the line of an offset. All calls together take linear time if the offsets ascend.
   std::size_t line_at(std::size_t offset) {
     offset = std::min(offset, text_.size());
-    if (offset < counted_) counted_ = 0, line_ = 1;
+    if (offset < counted_) {
+      counted_ = 0;
+      line_ = 1;
+    }
     line_ += static_cast<std::size_t>(std::ranges::count(text_.substr(counted_, offset - counted_), '\n'));
     counted_ = offset;
     return line_;
@@ -81,8 +84,14 @@ class GraphmlReader {
     const std::string id = required(key, "id"), name = written.empty() ? id : written;
     const XmlNode* value = key.first_node("default");
     const std::string preset = value ? checked(key, {value->value(), value->value_size()}) : std::string();
-    if (scope != "node") edge_keys_.emplace(id, name), graph_.set_edge_default(name, preset);
-    if (scope != "edge") node_keys_.emplace(id, name), graph_.set_node_default(name, preset);
+    if (scope != "node") {
+      edge_keys_.emplace(id, name);
+      graph_.set_edge_default(name, preset);
+    }
+    if (scope != "edge") {
+      node_keys_.emplace(id, name);
+      graph_.set_node_default(name, preset);
+    }
   }
 
   GraphAttributes::Values values_of(const XmlNode& element, const std::map<std::string, std::string>& keys) {
@@ -100,7 +109,11 @@ class GraphmlReader {
       if (name == "edge") read_edge(*element);
       if (name != "node") continue;
       const XmlNode* nested = element->first_node("graph");  // yEd's groups are nodes that contain a graph
-      nested ? read_graph(*nested) : read_node(*element);
+      if (nested) {
+        read_graph(*nested);
+      } else {
+        read_node(*element);
+      }
     }
   }
 
