@@ -44,12 +44,14 @@ EdgeTable read_matrix_market(std::string_view text) {
   const std::string banner = folded(text.substr(0, text.find('\n', text.find('%'))));
   if (banner.find("coordinate") == std::string::npos)
     throw TableError("line 1: a Matrix Market file of a graph must have the format `coordinate`");
+
   EdgeTable table;
   table.separator = ' ';
   table.rows = matrix_market_rows(text);
   if (table.rows.empty()) throw TableError("the line with the size of the matrix is missing, such as `4 4 6`");
   const SheetRow size = std::move(table.rows.front());
   table.rows.erase(table.rows.begin());
+
   const std::uint64_t nodes = matrix_market_number(size, 0, 1, kAgentsMax, "the number of rows");
   if (matrix_market_number(size, 1, 1, kAgentsMax, "the number of columns") != nodes)
     throw TableError(fmt::format("line {}: the matrix has {} rows and {} columns, but that of a graph is square",
@@ -57,6 +59,7 @@ EdgeTable read_matrix_market(std::string_view text) {
   if (matrix_market_number(size, 2, 0, kSheetLinesMax, "the number of entries") != table.rows.size())
     throw TableError(fmt::format("line {}: {} entries are announced, but the file has {}", size.line, size.cell(2),
                                  table.rows.size()));
+
   for (const SheetRow& row : table.rows)
     for (const std::size_t end : table.ends) matrix_market_number(row, end, 1, nodes, "a node's number");
   for (std::uint64_t node = 1; node <= nodes; node++) table.nodes.push_back(std::to_string(node));

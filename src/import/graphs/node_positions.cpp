@@ -14,7 +14,7 @@ namespace {
 constexpr double kEarthRadiusKm = 6371.0;
 constexpr double kRadiansPerDegree = std::numbers::pi / 180;
 
-/// The Taylor series, for an angle of at most 2 pi.
+/// Computes the sine by its Taylor series, for an angle of at most 2 pi.
 double portable_sine(double angle) {
   constexpr int kLastPower = 45;
   double term = angle, sum = angle;
@@ -25,7 +25,7 @@ double portable_sine(double angle) {
   return sum;
 }
 
-/// By bisection, for a value from 0 to 1.
+/// Computes the arcsine by bisection, for a value from 0 to 1.
 double portable_arcsine(double value) {
   constexpr int kSteps = 45;
   double low = 0, high = std::numbers::pi / 2;
@@ -63,13 +63,14 @@ std::map<std::string, NodePosition> read_positions(const TableRows& nodes, Table
   return positions;
 }
 
-/// The haversine formula.
+/// Uses the haversine formula.
 double distance_km(NodePosition from, NodePosition to) {
   const auto haversine = [](double degrees) {
     const double sine = portable_sine(degrees * kRadiansPerDegree / 2);
     return sine * sine;
   };
   const auto cosine = [](double degrees) { return portable_sine((90 - degrees) * kRadiansPerDegree); };
+
   const double half_chord_squared =
       haversine(to.latitude - from.latitude) +
       cosine(from.latitude) * cosine(to.latitude) * haversine(to.longitude - from.longitude);

@@ -9,19 +9,20 @@
 
 namespace conclave {
 
-/// In degrees.
+/// A place on the Earth, in degrees.
 struct NodePosition {
   double latitude = 0, longitude = 0;
 };
 
-/// The latitude and the longitude.
+/// Declares the columns of the latitude and the longitude.
 std::span<const Column> position_columns();
 
-/// By the first cell of each row that has both coordinates. `table` has the rows `nodes` and position_columns(). Throws
-/// CellError.
+/// Returns the position of each row that has both coordinates, by the row's first cell. `table` has the rows `nodes`
+/// and position_columns(). Throws CellError.
 std::map<std::string, NodePosition> read_positions(const TableRows& nodes, Table& table);
 
-/// Along a great circle of the mean radius. It uses only basic arithmetic, so it is the same on every platform.
+/// Returns the distance along a great circle of the mean radius. It uses only basic arithmetic, so it is the same on
+/// every platform.
 double distance_km(NodePosition from, NodePosition to);
 
 }  // namespace conclave

@@ -21,13 +21,16 @@ void declare_times(std::vector<Column>& all, const CallRequest& request, bool sh
   const auto instant = [](const char* name, std::vector<std::string> titles) {
     return Column{.name = name, .kind = QuantityKind::duration, .titles = std::move(titles), .instants = true};
   };
+
   Column& start = all[CallField::start];
   start = instant(request.arrivals ? "time" : "start",
                   {"time", "timestamp", "arrival", "arrival_time", "arrived_at", "start", "start_time"});
   (request.arrivals && sheet ? start.fallbacks : start.titles).emplace_back("started_at");
+
   // Records have many members, so the rarer names must not compete with the usual ones.
   for (const char* title : {"at", "t", "ts", "datetime", "epoch", "unix_time", "submit_time", "created_at"})
     if (request.arrivals) (sheet ? start.titles : start.fallbacks).emplace_back(title);
+
   if (request.jobs) {  // a job's start is not its arrival
     start.titles = {"submit_time",  "submit", "submission_time", "submitted", "arrival",
                     "arrival_time", "time",   "timestamp"};
@@ -35,6 +38,7 @@ void declare_times(std::vector<Column>& all, const CallRequest& request, bool sh
     start.default_unit = "s";
     start.ordered = true;
   }
+
   all[CallField::date] = instant("time", {"date"});
   all[CallField::end] = instant("end", {"end", "end_time", "ended_at", "finished_at"});
   all[CallField::first_token_at] = instant("first_token_at", {"completion_start_time"});
@@ -57,6 +61,7 @@ void declare_tokens(std::vector<Column>& all) {
     column.nested = column.count = true;
     return column;
   };
+
   all[CallField::input_tokens] =
       tokens({"input_tokens", "prompt_tokens", "context_tokens", "request_tokens", "number_input_tokens",
               "input_length", "tokens_in", "num_input_tokens", "num_prefill_tokens"},
@@ -109,6 +114,7 @@ void apply_options(std::vector<Column>& all, const CallRequest& request, bool sp
     column.chosen = title;
     if (!request.arrivals || column.kind != QuantityKind::text) column.option = choice_option(column.name);
   };
+
   const RecordingColumns& titles = request.titles;
   if (request.arrivals && !spans) choose(CallField::start, request.time);
   choose(CallField::size, request.payload);
@@ -122,6 +128,7 @@ void apply_options(std::vector<Column>& all, const CallRequest& request, bool sp
   choose(CallField::error, titles.error);
   choose(CallField::key, titles.key);
   choose(CallField::text, titles.text);
+
   if (titles.error && !spans) all[CallField::status].titles.clear();
   for (Column& column : all) {
     if (column.kind != QuantityKind::duration) continue;
@@ -140,6 +147,7 @@ void reject_other_log(const TableRows& rows) {
     std::ranges::replace_if(cell, is_digit, '0');
     return cell.find("00:00:00") != cell.npos;
   };
+
   for (std::size_t i = 0; i <= std::min(rows.rows.size(), kSearchedRows); i++) {
     const SheetRow& row = i == 0 ? rows.header : rows.rows[i - 1];
     if (std::ranges::any_of(row.cells, is_log_text) &&
@@ -168,6 +176,7 @@ std::vector<Column> call_columns(const CallRequest& request, TableRows::Format f
       .titles = {"requests", "request_count", "num_requests", "number_of_requests", "http_requests"},
       .count = true};
   all[CallField::start].identifies_header = request.arrivals;
+
   const bool spans = format == TableRows::Format::spans;
   for (std::size_t field = 0; spans && field < all.size(); field++) {
     all[field].titles = span_titles(field);
@@ -175,9 +184,11 @@ std::vector<Column> call_columns(const CallRequest& request, TableRows::Format f
     all[field].ordered = true;
     all[field].nested = false;
   }
+
   apply_options(all, request, spans);
   for (std::size_t field = 0; field < all.size(); field++)
     if (!is_field_read(request, field)) all[field] = {.name = all[field].name};
+
   if (!request.jobs) return all;
   for (Column& column : job_columns(*request.jobs, request.time_unit)) {
     // A log without submissions can arrive at its starts, which still give the run times.
@@ -200,15 +211,18 @@ TableRows CallTable::read(std::string_view bytes, const CallRequest& request, Fi
   const bool json = holds_json(text);
   const Format format = holds_spans(text, json) ? Format::spans : json ? Format::records : Format::sheet;
   columns_ = call_columns(request, format);
+
   if (format == Format::spans && !request.where.empty())
     throw TableError("`where` does not apply to spans; `model` selects among them");
   if (format == Format::spans) return read_span_rows(text, columns_, report);
   if (json) reject_other_exports(text);
+
   TableRows rows = read_rows(text, columns_, report, request.where, request.jobs ? drop_job_steps : nullptr);
   const auto is_titled = [&](const Column& column) { return rows.has(column); };
   if (!json && !rows.log && !chosen_position(request.time.value_or("")) && std::ranges::none_of(columns_, is_titled))
     reject_other_log(rows);
   if (rows.rows.empty()) throw CellError(cell_place(rows.header, 0), "there are no rows below the header");
+
   if (request.arrivals && !rows.has(columns_[CallField::start]) && !rows.has(columns_[CallField::date]))
     columns_[CallField::start].titles.emplace_back("submit");
   const bool plain_list = rows.is_sheet() && rows.header.cells.empty() && rows.rows.front().width() == 1;
@@ -224,6 +238,7 @@ RecordedCall::Status status_of_cell(std::size_t field, const std::string& cell) 
     if (code == "429") return Status::refused;
     return code == "0" || (code.size() == 3 && code[0] == '2') ? Status::answered : Status::failed;
   }
+
   const std::string word = title_key(cell);
   if (is_one_of(word, {"null", "none", "ok", "unset", "statuscodeok", "statuscodeunset", "success", "successful",
                        "succeeded", "completed", "complete", "finished", "answered"}) ||

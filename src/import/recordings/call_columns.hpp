@@ -43,15 +43,15 @@ struct CallRequest {
   RowFilter where{};
   std::optional<Duration> time_unit{};
   std::optional<ByteCount> payload_unit{};
-  bool arrivals = false;  ///< for a workload
+  bool arrivals = false;  ///< the rows are the requests of a workload
   bool sizes = false;
-  bool tokens = true;  ///< with models and errors
+  bool tokens = true;  ///< the token counts are read, and with them the models and errors
   bool durations = false;
   bool replies = false;
   const JobColumns* jobs = nullptr;  ///< their columns follow those of CallField
 };
 
-/// A column for each field. Those that are not read have no titles.
+/// Declares a column for each field. Those that are not read have no titles.
 std::vector<Column> call_columns(const CallRequest& request, TableRows::Format format);
 
 /// The rows of a file of any format, and their table.

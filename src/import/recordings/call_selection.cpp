@@ -40,6 +40,7 @@ void CallSelection::keep_model(const std::optional<std::string>& name) {
     throw TableError(
         fmt::format("the file has calls of {} models; choose one with `model`: {}", names.size(), listed_names(names)));
   if (!name) return;
+
   if (names.empty()) throw TableError("the file names no model; remove `model` from the recording's options");
   if (std::ranges::find(names, *name) == names.end()) {
     const std::string near = names.size() > kSuggestedAmongMax ? "" : nearest(*name, names);
@@ -47,6 +48,7 @@ void CallSelection::keep_model(const std::optional<std::string>& name) {
         fmt::format("the file has no call of the model `{}`; {}", *name,
                     near.empty() ? "it has " + listed_names(names) : fmt::format("did you mean `{}`?", near)));
   }
+
   const std::size_t all = file_.calls.size();
   if (std::erase_if(file_.calls, [&](const MeasuredCall& call) { return file_.models[call.model] != *name; }) > 0)
     report_.notes.push_back(fmt::format("calls of `{}`: {} of {}", *name, file_.calls.size(), all));
@@ -61,6 +63,7 @@ void CallSelection::keep_answered(std::string_view advice) {
     throw CellError(table_.place(file_.calls.front().row),
                     fmt::format("all {} calls were refused or have failed, one with `{}`", all, file_.first_failure),
                     "expected calls without an error, or with the status `ok` or 200");
+
   const std::size_t others = std::erase_if(file_.calls, [](const MeasuredCall& call) { return !is_answered(call); });
   report_.drop(others, "refused or failed");
   if (others > 0)
@@ -75,6 +78,7 @@ void CallSelection::keep_counted() {
   if (table_.format() != TableRows::Format::spans || std::ranges::none_of(file_.calls, has_token_counts)) return;
   const auto first = std::ranges::find_if(file_.calls, lacks_token_counts);
   if (first == file_.calls.end()) return;
+
   const Location at = table_.place(first->row);
   const std::size_t all = file_.calls.size(), uncounted = std::erase_if(file_.calls, lacks_token_counts);
   report_.drop(uncounted, "no token counts");
@@ -103,6 +107,7 @@ CellError CallSelection::missing(const MeasuredCall& call, std::size_t field) co
 RecordedTokens CallSelection::tokens(const MeasuredCall& call) const {
   if (!call.input) throw missing(call, CallField::input_tokens);
   if (!call.output) throw missing(call, CallField::output_tokens);
+
   const RecordedTokens counts{*call.input, call.cached.value_or(0), *call.output};
   if (counts.cached <= counts.input) return counts;
   throw CellError(place(call, CallField::cached_tokens),

@@ -9,11 +9,11 @@
 
 namespace conclave {
 
-/// Both are false for a call that was not answered.
+/// Both functions return false for a call that was not answered.
 bool has_token_counts(const MeasuredCall& call);
 bool lacks_token_counts(const MeasuredCall& call);
 
-/// Its functions throw TableError.
+/// The calls that are still selected. Its functions throw TableError.
 class CallSelection {
  public:
   /// Reads the calls. Borrows `table` and `report`.
@@ -25,20 +25,20 @@ class CallSelection {
   /// The names that the selected calls have, in the order of the file.
   std::vector<std::string> model_names() const;
 
-  /// Without a name, the file must have one model.
+  /// Keeps the calls of this model. Without a name, the file must have only one model.
   void keep_model(const std::optional<std::string>& name);
-  /// `advice` ends the note about the others.
+  /// Keeps the answered calls. `advice` ends the note about the others.
   void keep_answered(std::string_view advice);
-  /// For a column `status` that means something else.
+  /// Ignores the errors and statuses, for a file whose column `status` means something else.
   void count_all_as_answered();
-  /// Spans of streamed calls often lack their usage. In other formats that is an error.
+  /// Leaves out the spans without token counts, which streamed calls often lack. In other formats that is an error.
   void keep_counted();
 
   /// The error for a call that lacks the field.
   CellError missing(const MeasuredCall& call, std::size_t field) const;
-  /// Of the call's field, or else of the call.
+  /// Returns the place of the call's field, or else that of the call.
   Location place(const MeasuredCall& call, std::size_t field) const;
-  /// Requires both counts.
+  /// Returns the call's token counts, and throws CellError if it lacks the input or the output.
   RecordedTokens tokens(const MeasuredCall& call) const;
 
  private:

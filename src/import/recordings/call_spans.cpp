@@ -66,6 +66,7 @@ class SpanAttributes {
     constexpr std::string_view kPrefix = "attributes.";
     for (const Value::Entry& entry : span.entries)
       if (entry.key.starts_with(kPrefix)) add(entry.key.substr(kPrefix.size()), entry.at, entry.value);
+
     const Value* written = span_member(&span, {"attributes", "tags"});
     if (!written) return;
     for (const Value::Entry& entry : written->entries) add(entry.key, entry.at, entry.value);
@@ -129,6 +130,7 @@ class ObservationUsage {
       const std::string key = folded(entry.key);
       const auto has = [&](std::string_view part) { return key.find(part) != key.npos; };
       if (has("cost") || key == "unit") continue;
+
       const std::uint64_t count = whole_number(entry.value);
       if (key == "total") total_ = count;
       if (key == "input" || key == "output") (key == "input" ? input_ : output_) = count;
@@ -136,6 +138,7 @@ class ObservationUsage {
         (has("input") ? other_input_ : other_output_) += count;
       if (has("cache")) (has("creation") || has("write") ? writes_ : reads_) += count;
     }
+
     if (total_ == input_.value_or(0) + output_.value_or(0)) other_input_ = other_output_ = 0;
   }
 
@@ -160,11 +163,13 @@ class SpanReceiver final : public JsonRecordReceiver {
 
   TableRows read(std::string_view text, FileReport& report) {
     read_json_records(text, *this);
+
     std::vector<bool> wraps;
     wraps.reserve(ids_.size());
     for (const std::string& id : ids_) wraps.push_back(parents_.contains(id));
     rows_.remove_rows(wraps);
     const std::size_t wrappers = ids_.size() - rows_.size();
+
     std::vector<std::string> operations;
     for (const auto& [name, count] : skipped_operations_) operations.push_back(fmt::format("{} `{}`", count, name));
     const std::string among = operations.empty() ? "" : fmt::format(" (among them {})", join_text(operations, ", "));
@@ -176,6 +181,7 @@ class SpanReceiver final : public JsonRecordReceiver {
                       "`text_completion` or `generate_content`, `openinference.span.kind` with `LLM`, the `type` "
                       "`GENERATION`, or `gen_ai.request.model` without an operation",
                       skipped_ + wrappers, among));
+
     report.taken = rows_.size();
     const auto note = [&](std::size_t count, std::string_view what, std::string_view more) {
       report.skip(count, std::string(what));
@@ -234,6 +240,7 @@ class SpanReceiver final : public JsonRecordReceiver {
     if (attributes.find({"gen_ai.request.model", "gen_ai.response.model", "gen_ai.usage.input_tokens",
                          "gen_ai.usage.prompt_tokens"}))
       return std::nullopt;
+
     const Value* kind = attributes.find({"openinference.span.kind"});
     if (!kind) kind = span_member(&span, {"span_kind"});
     if (kind) return folded(kind->text) == "llm" ? std::nullopt : std::optional(kind->text);
@@ -260,6 +267,7 @@ class SpanReceiver final : public JsonRecordReceiver {
         throw CellError(span.at, "the span lacks its times", "expected `startTime` and `duration`");
       return;
     }
+
     const std::string_view unit = span.find("span_kind") ? "" : "ns";  // pandas writes milliseconds
     const bool starts = add_member(span, {"startTimeUnixNano", "start_time_unix_nano", "start_time"}, unit);
     if (!starts || !add_member(span, {"endTimeUnixNano", "end_time_unix_nano", "end_time"}, unit))
@@ -272,6 +280,7 @@ class SpanReceiver final : public JsonRecordReceiver {
     const Value* http = attributes.find({"http.response.status_code", "http.status_code"});
     if (http && status_of_cell(CallField::status, http->text) != RecordedCall::Status::answered)
       return rows_.add_text("span.status", http->text, http->at);
+
     const bool tagged = span.find("spanID") != nullptr;
     const Value* status = span.find("status_code") ? &span : span_member(&span, {"status"});
     const Value* code =
@@ -285,6 +294,7 @@ class SpanReceiver final : public JsonRecordReceiver {
   void add_span(const Value& span) {
     const SpanAttributes attributes(span);
     if (const std::optional<std::string> operation = other_operation(span, attributes)) return skip(*operation);
+
     rows_.begin_row(span.at);
     add_times(span);
     add_status(span, attributes);
@@ -294,6 +304,7 @@ class SpanReceiver final : public JsonRecordReceiver {
       else
         rows_.add(attribute.name, *attribute.value, attribute.at);
     }
+
     const Value* context = span.find("context") ? span.find("context") : &span;
     link(span_text(context, {"traceId", "trace_id", "traceID", "context.trace_id"}),
          span_text(context, {"spanId", "span_id", "spanID", "context.span_id"}), parent_of_span(span));
@@ -309,6 +320,7 @@ class SpanReceiver final : public JsonRecordReceiver {
       unfinished_++;
       return;
     }
+
     rows_.begin_row(span.at);
     add_member(span, {"startTime", "start_time"}, "");
     add_member(span, {"endTime", "end_time"}, "");
@@ -317,12 +329,14 @@ class SpanReceiver final : public JsonRecordReceiver {
       rows_.add("span.model", *model, model->at);
     if (const Value* level = span_member(&span, {"level"}); level && level->text == "ERROR")
       rows_.add_text("span.status", failure_text(span_member(&span, {"statusMessage", "status_message"})), level->at);
+
     const Value* usage = span_member(&span, {"usageDetails", "usage_details"});
     if (!usage || usage->entries.empty()) usage = span_member(&span, {"usage"});
     if (usage) ObservationUsage(*usage).add_to(rows_, usage->at);
     for (const Column& column : columns_)
       if (const Value* chosen = column.chosen ? span.find(*column.chosen) : nullptr)
         rows_.add(*column.chosen, *chosen, chosen->at);
+
     link(trace, id, parent_of_span(span));
   }
 
@@ -333,7 +347,7 @@ class SpanReceiver final : public JsonRecordReceiver {
 
   std::span<const Column> columns_;
   RecordRows rows_;
-  std::vector<std::string> ids_;  ///< of each row
+  std::vector<std::string> ids_;  ///< the trace and span of each row
   std::set<std::string> parents_, observed_;
   std::size_t skipped_ = 0, unfinished_ = 0, other_lines_ = 0;
   std::map<std::string, std::size_t> skipped_operations_;
@@ -342,7 +356,7 @@ class SpanReceiver final : public JsonRecordReceiver {
 
 }  // namespace
 
-/// `span.` is before the members of a span itself, and `usage.` before the sums of an observation's usage.
+/// The prefix `span.` marks the members of a span itself, and `usage.` the sums of an observation's usage.
 std::vector<std::string> span_titles(std::size_t field) {
   switch (field) {
     case CallField::start: return {"span.startTimeUnixNano", "span.start_time"};
@@ -387,6 +401,7 @@ std::vector<std::string> span_titles(std::size_t field) {
 bool holds_spans(std::string_view text, bool json) {
   const auto has = [text](std::string_view name) { return text.find(name) != text.npos; };
   if (!json && !has("\n{\n    \"name\": ") && !has("\n{\"resourceSpans\"")) return false;
+
   const bool observations = has(R"("GENERATION")") && (has(R"("traceId")") || has(R"("trace_id")")) &&
                             (has(R"("usageDetails")") || has(R"("usage_details")") || has(R"("observations")") ||
                              has(R"("parentObservationId")"));

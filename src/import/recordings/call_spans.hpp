@@ -15,13 +15,15 @@ namespace conclave {
 /// The attributes that give a CallField, in the order of precedence.
 std::vector<std::string> span_titles(std::size_t field);
 
-/// `json` says whether the text begins with JSON. A console can have other output before the first span.
+/// True if the text has spans. `json` says whether it begins with JSON, because a console can have other output before
+/// the first span.
 bool holds_spans(std::string_view text, bool json);
 
 /// Throws TableError for JSON that is easily mistaken for a recording.
 void reject_other_exports(std::string_view text);
 
-/// A row for each call that wraps no other. Notes all that is skipped. Throws TableError, also if there is no call.
+/// Returns a row for each call that wraps no other, and notes all that is skipped. Throws TableError, also if there is
+/// no call.
 TableRows read_span_rows(std::string_view text, std::span<const Column> columns, FileReport& report);
 
 }  // namespace conclave

@@ -18,7 +18,7 @@ std::string quoted_cell(const Table::Cell& cell) {
   return cut_off(*cell.text, kQuotedCellMax);
 }
 
-/// The key of the last part of a path.
+/// True if the last part of the path in the cell's title has this key.
 bool is_titled(const Table::Cell& cell, std::string_view key) {
   const std::string& title = cell.source->title;
   return title_key(std::string_view(title).substr(title.rfind('.') + 1)) == key;
@@ -33,11 +33,13 @@ class CallReader {
     const bool has_kinds = table_.find(CallField::kind) && any_row([&](std::size_t row) { return is_call_kind(row); });
     if (!has_kinds) table_.forget(CallField::kind);
     if (request_.durations) read_instants();
+
     for (std::size_t row = 0; row < table_.size(); row++)
       if (!has_kinds || is_call_kind(row)) add(row);
     if (const std::size_t others = table_.size() - out_.calls.size(); others > 0)
       report_.notes.push_back(fmt::format("rows that are not model calls are skipped: {}", others));
     report_.drop(table_.size() - out_.calls.size(), "no model call");
+
     include_cache();
     return std::move(out_);
   }
@@ -68,6 +70,7 @@ class CallReader {
                        any_row([&](std::size_t row) { return !table_.cell(row, CallField::duration).text; });
     const bool first_tokens = table_.find(CallField::first_token_at) && !table_.find(CallField::first_token);
     if (!table_.find(CallField::start) || (!spans && !first_tokens)) return;
+
     starts_ = table_.instants(CallField::start).times;
     if (spans) ends_ = table_.instants(CallField::end).times;
     if (first_tokens) first_tokens_ = table_.instants(CallField::first_token_at).times;
@@ -80,6 +83,7 @@ class CallReader {
     if (!start || !end) return std::nullopt;
     if (*end >= *start && *end - *start <= kLongestDuration.count())
       return Duration(static_cast<std::int64_t>(*end - *start));
+
     const Table::Cell cell = table_.cell(row, field);
     throw CellError(
         cell.at,
@@ -91,14 +95,17 @@ class CallReader {
   std::optional<Duration> read_duration(const Table::Cell& cell) {
     if (!cell.has_value()) return std::nullopt;
     const std::string& written = *cell.text;
+
     // `0:00:01.5` as Python prints a timedelta, or `0 days 00:00:01.5`. `1:30` could be hours or minutes.
     const auto clock = std::ranges::count(written, ':') == 2 ? scan_timestamp(written) : std::nullopt;
     if (clock && !clock->date && !clock->zone) return clock->time;
+
     const std::optional<WrittenNumber> number = scan_number(written);
     if (!is_spreadsheet_error(written) &&
         (!number || (!number->suffix.empty() && !standard_unit(QuantityKind::duration, number->suffix))))
       throw CellError(cell.at, fmt::format("found `{}`, expected a duration", quoted_cell(cell)),
                       "write a number, with or without a unit such as `s` or `ms`");
+
     const WideCount time = table_.scaled(cell);
     if (time > kLongestDuration.count())
       throw CellError(cell.at, fmt::format("`{}` is too long for a call", quoted_cell(cell)),
@@ -132,6 +139,7 @@ class CallReader {
     call.input = read_tokens(input);
     call.cached = read_tokens(reads);
     call.output = read_tokens(table_.cell(call.row, CallField::output_tokens));
+
     CacheUse& use = cache_.emplace_back(CacheUse{read_tokens(writes).value_or(0)});
     if (use.writes > 0) writes_title_ = writes.source->title;
     if (!call.input || call.cached.value_or(0) + use.writes == 0) return;
@@ -146,6 +154,7 @@ class CallReader {
     if (out_.calls.size() == kRecordedCallsMax && !(request_.arrivals && table_.format() == TableRows::Format::sheet))
       throw CellError(table_.place(row), fmt::format("the file has more than {} calls", kRecordedCallsMax),
                       "use a part of it");
+
     MeasuredCall call{.row = static_cast<std::uint32_t>(row)};
     if (request_.durations) {
       const Table::Cell duration = table_.cell(row, CallField::duration);
@@ -155,6 +164,7 @@ class CallReader {
     }
     read_status(call);
     read_counts(call);
+
     const Table::Cell model = table_.cell(row, CallField::model);
     const auto [entry, added] =
         models_.try_emplace(model.text ? *model.text : "", static_cast<std::uint32_t>(out_.models.size()));
@@ -177,6 +187,7 @@ class CallReader {
                         table_.place(call.row).line, cache_of(i)));
       apart.insert(call.model);
     }
+
     std::uint64_t writes = 0;
     for (std::size_t i = 0; i < cache_.size(); i++) {
       MeasuredCall& call = out_.calls[i];
@@ -187,6 +198,7 @@ class CallReader {
         throw CellError(table_.place(call.row),
                         fmt::format("the call has more than {} input tokens", kRecordedTokensMax));
     }
+
     if (writes > 0)
       report_.notes.push_back(fmt::format("{} tokens of `{}` count as plain input tokens", writes, writes_title_));
   }
@@ -195,8 +207,9 @@ class CallReader {
   const CallRequest& request_;
   FileReport& report_;
   MeasuredCalls out_;
-  std::vector<std::optional<WideCount>> starts_, ends_, first_tokens_;  ///< by row; empty if they are not needed
-  std::vector<CacheUse> cache_;                                         ///< by call
+  /// the times of each row; empty if they are not needed
+  std::vector<std::optional<WideCount>> starts_, ends_, first_tokens_;
+  std::vector<CacheUse> cache_;  ///< the use of the cache by each call
   std::string writes_title_;
   std::map<std::string, std::uint32_t> models_;
 };

@@ -18,7 +18,7 @@ struct MeasuredCall {
 };
 
 struct MeasuredCalls {
-  std::vector<MeasuredCall> calls;  ///< not empty
+  std::vector<MeasuredCall> calls;  ///< there is at least one call
   std::vector<std::string> models;  ///< the empty name stands for calls without one
   std::string first_failure;        ///< the error of the first call that has one
 };

@@ -29,6 +29,7 @@ void fit_durations(const std::vector<MeasuredCall>& calls, RecordedCalls& rows) 
   rows.has_first_tokens = std::ranges::all_of(calls, [](const MeasuredCall& call) {
     return call.status != RecordedCall::Status::answered || call.first_token;
   });
+
   std::vector<DurationFit::Point> points;
   for (const RecordedCall& row : rows.calls)
     if (row.tokens.output > 0)
@@ -46,6 +47,7 @@ void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecord
     without_output += call.output.value_or(0) == 0;
     without_first_token += !call.first_token;
   }
+
   if (option.first_token && without_first_token == 0)
     notes.emplace_back("`first_token` has no effect, because all calls have their own");
   if (!option.scale) return;
@@ -67,11 +69,13 @@ void note_lacking_times(const std::vector<MeasuredCall>& calls, const CallRecord
 
 RecordedCalls timings_of(CallSelection& selection, const CallRecording& option, std::vector<std::string>& notes) {
   if (option.failures == CallRecording::Failures::skip) selection.keep_answered("; `failures: replay` keeps them");
+
   // Durations that scale need the counts of all calls or of none.
   const bool some_counted = std::ranges::any_of(selection.calls(), has_token_counts);
   if (some_counted && option.scale) selection.keep_counted();
   const bool all_counted = std::ranges::none_of(selection.calls(), lacks_token_counts);
   RecordedCalls rows{.has_durations = true, .has_tokens = all_counted || (some_counted && option.scale)};
+
   for (const MeasuredCall& call : selection.calls()) {
     if (call.status != RecordedCall::Status::answered) {
       rows.calls.push_back({.duration = call.duration.value_or(Duration{}), .status = call.status});
@@ -80,6 +84,7 @@ RecordedCalls timings_of(CallSelection& selection, const CallRecording& option, 
     RecordedCall& row = rows.calls.emplace_back(timed_call(selection, call, option.first_token.value_or(Duration{})));
     row.tokens = rows.has_tokens ? selection.tokens(call) : RecordedTokens{.output = call.output.value_or(0)};
   }
+
   if (option.scale) fit_durations(selection.calls(), rows);
   note_lacking_times(selection.calls(), option, rows.fit.get(), notes);
   return rows;
@@ -98,6 +103,7 @@ RecordedCalls replies_of(CallSelection& selection, Table& table) {
   table.require(CallField::key);
   table.require(CallField::text);
   selection.keep_answered("");
+
   const std::vector<MeasuredCall>& calls = selection.calls();
   RecordedCalls rows{
       .has_durations = std::ranges::any_of(calls, [](const MeasuredCall& call) { return call.duration.has_value(); }),
@@ -111,6 +117,7 @@ RecordedCalls replies_of(CallSelection& selection, Table& table) {
                       fmt::format("the key `{}` is also that of the reply in line {}", cut_off(*key.text, 60),
                                   table.place(calls[earlier->second].row).line),
                       "expected one reply for each key");
+
     if (rows.has_durations && !call.duration)
       throw CellError(selection.place(call, CallField::duration), "the reply has no `duration`, but others have",
                       "give a duration for all replies or for none");
@@ -135,11 +142,13 @@ RecordedCalls read_recorded_calls(std::string_view text, const CallRecording& op
     Table& table = file.table();
     if (use == RecordingUse::timing && !(table.find(CallField::start) && table.find(CallField::end)))
       table.require(CallField::duration);
+
     CallSelection selection(table, request, messages.report);
     selection.keep_model(option.model);
     RecordedCalls rows = use == RecordingUse::timing   ? timings_of(selection, option, messages.report.notes)
                          : use == RecordingUse::tokens ? token_counts_of(selection)
                                                        : replies_of(selection, table);
+
     table.report_columns();
     return rows;
   });

@@ -83,6 +83,7 @@ std::optional<int> rank_of_choice(const Column& column, const std::string& chose
   if (title == chosen && !(number && position)) return kChosenVerbatimRank;
   if (number) return number == position ? std::optional<int>(kChosenNumberRank) : std::nullopt;
   if (title_key(title) == title_key(chosen)) return kChosenKeyRank;
+
   const std::string name = split_title(chosen).name;
   if (title_key(split_title(title).name) == title_key(name)) return kChosenNameRank + 1;
   const SplitTitle wanted = split_unit(name, column.kind), found = split_unit(title, column.kind);
@@ -101,6 +102,7 @@ std::optional<int> rank_of_statistic(const Column& column, const std::string& ti
     named = named || std::ranges::count(column.words, word) > 0 ||
             (has_unit && std::ranges::count(column.words_with_unit, word) > 0);
   }
+
   if (position_among(column.titles, parts.key)) return central ? kCentralExactRank : kExactRank;
   if (!named) return std::nullopt;
   const bool weak =
@@ -111,13 +113,16 @@ std::optional<int> rank_of_statistic(const Column& column, const std::string& ti
 std::optional<int> rank_of_title(const Column& column, const std::string& title) {
   if (const std::optional<int> rank = column.words.empty() ? std::nullopt : rank_of_statistic(column, title))
     return rank;
+
   const SplitTitle parts = split_unit(title, column.kind);
   const std::string unit = folded(parts.unit);
   if (column.count && !unit.empty() && unit != "tokens" && unit != "count") return std::nullopt;
+
   const auto ranked = [&](int rank, int position) { return column.ordered ? rank - position : rank; };
   if (const std::optional<int> position =
           column.words.empty() ? position_among(column.titles, parts.key) : std::nullopt)
     return ranked(unit.empty() || standard_unit(column.kind, parts.unit) ? kExactRank : kBracketedRank, *position);
+
   const std::size_t dot = column.nested ? title.rfind('.') : std::string::npos;
   const std::string last = dot == std::string::npos ? parts.key : split_unit(title.substr(dot + 1), column.kind).key;
   if (const std::optional<int> position = dot == std::string::npos ? std::nullopt : position_among(column.titles, last))
@@ -142,6 +147,7 @@ SplitTitle split_unit(std::string_view title, QuantityKind kind) {
     parts = split_title(parts.name);
     if (standard_unit(kind, later)) parts.unit = later;
   }
+
   std::string& name = parts.name;
   for (std::size_t at = 1; parts.unit.empty() && at < name.size(); at++) {
     const bool separated = std::string_view(" _-./").find(name[at - 1]) != std::string_view::npos;
@@ -151,6 +157,7 @@ SplitTitle split_unit(std::string_view title, QuantityKind kind) {
     const std::vector<std::string> words = title_words(name);
     if (words.size() > 1 && folded(words.back()) == "in") name.resize(name.rfind(words.back()));
   }
+
   if (kind == QuantityKind::size && parts.unit.empty() && folded(name) == "bytes") parts.unit = "B";
   return {title_key(name), parts.unit};
 }
@@ -178,6 +185,7 @@ std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std:
     const std::string unit = title == *chosen ? "" : split_title(*chosen).unit;
     matches.push_back({i, *rank, unit.empty() ? unit_in_title(columns[i], title) : unit});
   }
+
   const std::size_t choices = matches.size();
   for (std::size_t i = 0; i < columns.size() && !title.empty(); i++) {
     const auto claims = [&](const ColumnMatch& choice) {
@@ -207,6 +215,7 @@ TimeSpan time_span_of(std::string_view title) {
 std::string near_title(const Column& column, const std::string& title) {
   constexpr std::size_t kLengthMin = 4, kLengthMax = 100;  // a shorter title is near to any short one
   if (split_title(title).name.size() < kLengthMin || title.size() > kLengthMax) return {};
+
   const std::vector<std::string> titles = column.chosen ? std::vector{*column.chosen} : column.titles;
   std::vector<std::string> keys;
   keys.reserve(titles.size());

@@ -25,7 +25,7 @@ struct Column {
   std::string name{};
   QuantityKind kind = QuantityKind::text;
   std::vector<std::string> titles{};
-  /// A column with words holds a measurement of which a table may have several statistics, so `min` is no unit.
+  /// Words that mark a measurement. A table may have several statistics of it, so `min` is no unit in such a column.
   std::vector<std::string> words{};
   /// Like `words`, but only beside a unit of the column's kind: `capacity_mbps`.
   std::vector<std::string> words_with_unit{};
@@ -37,12 +37,12 @@ struct Column {
   /// The name of the option that gives a unit, and its value: the nanoseconds or bytes of the number 1.
   std::string unit_option{};
   std::optional<std::uint64_t> option_unit{};
-  /// Of plain numbers, if neither the table nor an option gives one.
+  /// The unit of plain numbers, if neither the table nor an option gives one.
   std::string default_unit{};
   bool option_unit_first = false;  ///< `option_unit` replaces the unit of a title
   bool identifies_header = false;  ///< a row with its title is the header, rather than one with several others
   bool ordered = false;            ///< an earlier one of `titles` or `fallbacks` ranks above a later one
-  bool nested = false;             ///< `usage.prompt_tokens`
+  bool nested = false;             ///< the title can end a path, as in `usage.prompt_tokens`
   bool instants = false;           ///< its durations are points in time
   bool count = false;              ///< a title with a unit, such as `tokens (k)`, is something else
 };
@@ -66,7 +66,7 @@ std::vector<ColumnMatch> match_title(std::span<const Column> columns, const std:
 /// The position from 0 that a choice such as `3` or `3 (ms)` names.
 std::optional<std::size_t> chosen_position(const std::string& chosen);
 
-/// In lower case, and without spaces, `_`, `-`, `.`, `:` and `@`.
+/// Returns the title in lower case, and without spaces, `_`, `-`, `.`, `:` and `@`.
 std::string title_key(std::string_view title);
 
 struct SplitTitle {
@@ -74,7 +74,8 @@ struct SplitTitle {
   std::string unit;  ///< empty if there is none; any text in brackets counts
 };
 
-/// `Arrival time (ms)`, `arrival_time_ms`, `arrivalTimeMs`, `arrival time/ms` and `Arrival time in ms` give the same.
+/// Splits a title into its key and its unit. `Arrival time (ms)`, `arrival_time_ms`, `arrivalTimeMs`, `arrival time/ms`
+/// and `Arrival time in ms` give the same result.
 SplitTitle split_unit(std::string_view title, QuantityKind kind);
 
 /// Whether one of the title's words, which `_`, spaces or capitals separate, is among these words in lower case.

@@ -21,6 +21,7 @@ void ListOverlap::add_members(const Identity& parent, const Value& object) {
     const std::string title = parent.title + entry.key;
     if (title.size() > kTitleLengthMax) continue;
     add_members({.title = title + ".", .list = parent.list, .record = parent.record}, entry.value);
+
     // Separate lists often count their records from the same number.
     if (!entry.value.is_scalar() || is_missing(entry.value.text) || is_number(entry.value.text)) continue;
     if (title_has(entry.key, {"id", "name", "account", "address", "key", "pubkey", "moniker", "identity", "validator",
@@ -44,6 +45,7 @@ std::optional<ListOverlap::Repetition> ListOverlap::find(std::span<const Locatio
     const Repetition repetition{each.title, each.text, first->second->list, each.list};
     by_title.try_emplace(each.title, repetition).first->second.records++;
   }
+
   for (const auto& [title, repetition] : by_title)
     if (!ambiguous_titles.contains(title)) return repetition;
   return std::nullopt;

@@ -25,8 +25,8 @@ class ListOverlap {
 
   /// Remembers the record's texts whose titles suggest an identity, such as `account_id`.
   void add(const std::string& list, const Value& record);
-  /// Considers only the records that begin at one of these places. A title with the same text in two records of one
-  /// list identifies nothing.
+  /// Finds a repetition among the records that begin at one of these places. A title with the same text in two records
+  /// of one list identifies nothing.
   std::optional<Repetition> find(std::span<const Location> kept) const;
 
  private:

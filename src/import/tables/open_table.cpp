@@ -58,6 +58,7 @@ std::optional<OpenAmount> open_amount(const std::string& written) {
   if (digit == cell.npos || scan_timestamp(cell)) return std::nullopt;
   if (digit > sign && is_currency_amount(cell.substr(sign)))
     return OpenAmount{cell.substr(0, sign) + cell.substr(digit), "", trimmed(cell.substr(sign, digit - sign))};
+
   const std::optional<WrittenNumber> scanned = scan_number(cell);
   if (!scanned) return std::nullopt;
   const std::string& suffix = scanned->suffix;
@@ -96,9 +97,11 @@ std::vector<Column> columns_that_find_header(std::string_view text, std::vector<
   constexpr std::size_t kAddedTitlesMax = 16;  // A few titles identify the row, and each is compared with every cell.
   const std::size_t columns_max = columns.size() + kAddedTitlesMax;
   if (holds_json(text)) return columns;
+
   FileReport reported_later;
   const TableRows rows = read_rows(text, columns, reported_later);
   const auto is_title = [&](const std::string& cell) { return !match_title({columns.data(), 1}, cell).empty(); };
+
   for (const SheetRow& above : rows.captions) {
     const auto at = static_cast<std::size_t>(std::ranges::find_if(above.cells, is_title) - above.cells.begin());
     if (above.is_comment() || above.filled() < rows.header.filled() || at == above.cells.size()) continue;
@@ -147,6 +150,7 @@ class OpenCells {
     if (!cell.text || cell.text->empty() || (columns_[column].has_numbers && !cell.has_value())) return std::nullopt;
     const std::optional<OpenAmount> amount = open_amount(*cell.text);
     if (!amount) return Value::scalar(*cell.text, true, at);
+
     Table::Source& source = *cell.source;
     if (amount->unit.empty())
       source.unit_used =
@@ -171,6 +175,7 @@ class OpenCells {
     if (!cell.text) return;
     if (is_spreadsheet_error(*cell.text))
       throw CellError(cell.at, fmt::format("`{}` is the error of a spreadsheet formula", *cell.text));
+
     const std::optional<OpenAmount> amount = open_amount(*cell.text);
     if (!amount) return;
     column.has_numbers = true;
@@ -189,18 +194,22 @@ Value read_open_records(std::string_view text, const ParamTable& keys, const Tab
                         const RecordChoice& choice) {
   const std::string &key = key_for_other_columns(keys)->name, decoded = decoded_text(text);
   std::vector<Column> columns = declared_open_columns(keys.params().front().name, choice);
+
   FileReport reported_again;
   TableRows rows = read_rows(decoded, columns_that_find_header(decoded, columns),
                              holds_json(decoded) ? reported_again : messages.report, choice.where);
   if (rows.rows.empty()) throw TableError("there are no rows below the header");
   check_open_table_size(rows);
+
   add_open_columns(columns, rows, key);
   // Records keep only the members that are declared.
   if (!rows.is_sheet()) rows = read_rows(decoded, columns, messages.report, choice.where);
+
   // Only OpenCells knows which cells are numbers, so the table must not infer the decimal mark from a date.
   for (Column& column : columns) column.instants = true;
   Table table(rows, columns, messages.report, {.surplus = TableRules::SurplusText::warn});
   OpenCells cells(table, columns.size(), rows, messages.report);
+
   Value list = Value::list();
   for (std::size_t row = 0; row < table.size(); row++) {
     const Table::Cell first = table.cell(row, 0);
@@ -211,6 +220,7 @@ Value read_open_records(std::string_view text, const ParamTable& keys, const Tab
       if (std::optional<Value> value = cells.value(cell, column, messages.place(cell.at)))
         others.entries.push_back({columns[column].name, messages.place(cell.at), std::move(*value)});
     }
+
     if (first.text && !first.text->empty()) {
       Value& record = list.items.emplace_back(Value::map(at));
       record.entries = {{columns.front().name, at, Value::scalar(*first.text, true, at)}, {key, at, std::move(others)}};
@@ -220,6 +230,7 @@ Value read_open_records(std::string_view text, const ParamTable& keys, const Tab
       messages.error(table.missing(row, 0, "the row"));
     }
   }
+
   table.report_columns();
   return list;
 }

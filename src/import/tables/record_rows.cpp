@@ -15,13 +15,13 @@ namespace conclave {
 
 namespace {
 
-/// Distinct names that are remembered, that are listed as unread, and that can stand for columns.
+/// The most distinct names that are remembered, that are listed as unread, and that can stand for columns.
 constexpr std::size_t kMemberNamesMax = 20'000, kOtherMembersMax = 2000, kMemberColumnsMax = 100;
-/// Cells of all rows, including those of absent members. A file of the largest size has fewer members.
+/// The most cells of all rows, including those of absent members. A file of the largest size has fewer members.
 constexpr std::size_t kRecordCellsMax = 4 * kSheetCellsMax;
 constexpr std::size_t kMemberPathMax = 200;
 
-/// An error can be an object, as services send it.
+/// Returns the text of an error that is an object, as services send it, or null for any other object.
 const Value* text_of_object(const std::string& title, const Value& object) {
   static const Value kUnnamed = Value::scalar("error");
   if (!title_has(title, {"error"})) return nullptr;
@@ -37,6 +37,7 @@ class RecordReceiver final : public JsonRecordReceiver {
   TableRows read(std::string_view text, FileReport& report, const std::function<void(TableRows&)>& select) {
     read_json_records(text, *this);
     if (rows_.size() == 0) throw TableError("the file has no records");
+
     const std::string choice = lists_.size() > 1 ? rows_.list_choice(*lists_.begin()) : "";
     TableRows rows = rows_.take();
     select(rows);
@@ -47,15 +48,18 @@ class RecordReceiver final : public JsonRecordReceiver {
   void take_record(const Value& record) override {
     if (!record.is_map()) throw CellError(record.at, fmt::format("found {}, expected an object", record.describe()));
     if (rows_.has_quantity(record)) return add_row(record);
+
     std::vector<RecordList> lists;
     collect_lists(record, "", lists);
     for (RecordList& list : lists) list.chosen_name = chosen_name_of(list);
     has_chosen_list_ =
         add_lists(lists, [](const RecordList& list) { return !list.chosen_name.empty(); }) || has_chosen_list_;
+
     const auto has_quantity = [&](const RecordList& list) {
       return std::ranges::any_of(list.records, [&](const Value& item) { return rows_.has_quantity(item); });
     };
     if (has_chosen_list_ || add_lists(lists, has_quantity)) return;
+
     // If nothing is wanted, the error should name the members of the records, and not those of their wrapper.
     const auto is_wanted = [&](const Value::Entry& entry) { return rows_.is_wanted(entry.key); };
     if (rows_.size() > 0 || std::ranges::any_of(record.entries, is_wanted) ||
@@ -122,6 +126,7 @@ class RecordReceiver final : public JsonRecordReceiver {
     const std::optional<ListOverlap::Repetition> repeated = overlap_.find(rows.row_places);
     if (!repeated)
       return report.notes.push_back(fmt::format("the records of several lists are read: {}{}", names, advice));
+
     report.warnings.push_back(fmt::format(
         "the lists {} are joined, although they share members, so {} of the {} records {} an earlier one: `{}` "
         "is the `{}` in both `{}` and `{}`{}",
@@ -157,6 +162,7 @@ void RecordRows::begin_row(Location at) {
 void RecordRows::add(const std::string& title, const Value& value, Location at) {
   if (value.kind == Value::Kind::null) return;
   if (value.is_scalar()) return put(title, value.text, at, value.at, {});
+
   const Column* column = member_called(title).column;
   if (const Value* part = column && value.is_map() ? text_of_object(title, value) : nullptr)
     return put(title, part->text, at, value.at, {});
@@ -164,6 +170,7 @@ void RecordRows::add(const std::string& title, const Value& value, Location at) 
     throw CellError(value.at,
                     fmt::format("found {}, expected a number or a text as `{}`", value.describe(), column->name));
   if (!column && value.is_list()) put(title, "", at, value.at, {});
+
   if (title.size() >= kMemberPathMax) return;
   for (const Value::Entry& entry : value.entries) add(title + "." + entry.key, entry.value, entry.at);
 }
@@ -180,6 +187,7 @@ void RecordRows::put(const std::string& title, const std::string& text, Location
     if (!member.column && out_.others.size() == kOtherMembersMax) return;
     if (member.column && titles.size() == kMemberColumnsMax)
       throw CellError(title_at, fmt::format("more than {} names can stand for a column", kMemberColumnsMax));
+
     member.cell = member.column ? titles.size() : out_.others.size();
     members_[title] = member;
     if (!member.column) return out_.others.push_back({title, cut_off(text, kMemberPathMax), title_at});
@@ -188,6 +196,7 @@ void RecordRows::put(const std::string& title, const std::string& text, Location
     out_.title_places.push_back(title_at);
   }
   if (!member.column) return;
+
   const std::size_t cell = *member.cell;
   std::vector<std::string>& cells = out_.rows.back().cells;
   if (cells.size() <= cell) {
@@ -222,6 +231,7 @@ std::string RecordRows::list_choice(const std::string& list) {
     const Column* column = member_called(title).column;
     if (column == nullptr || column->kind == QuantityKind::text) continue;
     std::string option = column->option.empty() ? choice_option(column->name) : column->option;
+
     // A chosen title may already begin with the end of the list's path.
     const std::string path = "." + list + ".";
     std::size_t shared = column->chosen ? path.size() : 1;

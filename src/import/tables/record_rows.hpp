@@ -38,7 +38,7 @@ class RecordRows {
 
  private:
   struct Member {
-    const Column* column = nullptr;  ///< the first for which it can stand
+    const Column* column = nullptr;  ///< the first column for which the member can stand
     std::optional<std::size_t> cell{};
   };
 

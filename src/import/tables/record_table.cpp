@@ -44,6 +44,7 @@ std::optional<Value> read_record(Table& table, std::size_t row, std::size_t keys
       return map;
     }
   }
+
   if (map.entries.empty()) return std::nullopt;
   std::ranges::stable_sort(map.entries, {}, &Value::Entry::at);
   if (columns > 1 && map.entries.size() == 1 && texts == 1 && table.format() == TableRows::Format::sheet)
@@ -60,9 +61,11 @@ void check_other_titles(const Table& table, std::span<const Column> columns, con
   std::vector<std::string> names;
   names.reserve(columns.size());
   for (const Column& column : columns) names.push_back(column.chosen ? "" : column.name);
+
   for (const TableRows::Other& other : table.unread()) {
     if (!match_title(columns, other.title).empty()) continue;
     if (std::ranges::count(messages.report.columns, other.title, &FileReport::Column::title) > 0) continue;
+
     std::string title = folded(split_title(other.title).name);
     std::ranges::replace_if(
         title, [](char c) { return c == ' ' || c == '-'; }, '_');
@@ -70,6 +73,7 @@ void check_other_titles(const Table& table, std::span<const Column> columns, con
     if (!near.empty())
       messages.error(
           {other.at, fmt::format("unknown column `{}`", other.title), fmt::format("did you mean `{}`?", near)});
+
     for (std::size_t key = 0; key < columns.size(); key++) {
       const std::string& name = names[key];
       if (!table.find(key) && title.size() > name.size() && title.starts_with(name) && !is_letter(title[name.size()]))
@@ -90,6 +94,7 @@ void note_defaulted_cells(const Table& table, const ParamTable& keys, const Valu
     std::vector<std::uint32_t> missing;
     for (std::size_t i = 0; i < records.items.size(); i++)
       if (records.items[i].find(option.name) == nullptr) missing.push_back(lines[i]);
+
     if (missing.empty()) continue;
     report.notes.push_back(
         fmt::format("line {}: the column `{}` has no value in {} of {}, where `{}` keeps its default{}",
@@ -137,6 +142,7 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   const std::vector<Column> columns = columns_of_keys(keys, choice);
   const std::string decoded = decoded_text(text);
   const TableRows rows = read_rows(decoded, columns, messages.report, choice.where);
+
   if (choice.titles.empty() && std::ranges::none_of(columns, [&](const Column& column) { return rows.has(column); }))
     throw TableError(
         fmt::format("the table has no header: expected a row with some of the titles {}; name the columns{}{}, as in "
@@ -144,9 +150,11 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
                     join_text(keys.names(), ", "), rows.header.cells.empty() ? "" : " among ",
                     listed_names(rows.header.cells, 60), columns.front().name));
   if (rows.rows.empty()) throw TableError("there are no rows below the header");
+
   Table table(rows, columns, messages.report, {.surplus = TableRules::SurplusText::warn});
   for (std::size_t key = 0; key < columns.size(); key++)
     if (columns[key].chosen) table.require(key);
+
   Value list = Value::list();
   std::vector<std::uint32_t> lines, empty_lines = lines_of_empty_rows(decoded, rows);
   std::vector<std::size_t> taken;
@@ -159,12 +167,14 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
     taken.push_back(row);
   }
   if (list.items.empty()) throw TableError("there are no rows below the header");
+
   note_defaulted_cells(table, keys, list, lines, messages.report);
   if (!empty_lines.empty()) {
     messages.report.drop(empty_lines.size(), "no value");
     messages.report.notes.push_back(fmt::format("line {}: the table leaves out {} without the value of any option",
                                                 std::ranges::min(empty_lines), counted(empty_lines.size(), "row")));
   }
+
   check_other_titles(table, columns, messages);
   table.report_columns();
   if (labels)

@@ -27,6 +27,7 @@ RowMatch match_label_cells(const std::vector<std::string>& own, const std::vecto
   CONCLAVE_ASSERT(own.size() == reference.size());
   std::map<std::string, std::size_t> positions;
   for (std::size_t row = 0; row < reference.size(); row++) positions.try_emplace(label_key(reference[row]), row);
+
   const std::size_t none = own.size();
   std::vector<std::size_t> order(own.size(), none);
   std::optional<std::size_t> unmatched;
@@ -42,8 +43,10 @@ RowMatch match_label_cells(const std::vector<std::string>& own, const std::vecto
     else if (!unmatched)
       unmatched = row;
   }
+
   if (!unmatched) return {.kind = RowMatch::Kind::matched, .order = std::move(order)};
   if (is_equal) return {};  // Repeated labels, such as a category, do not identify rows.
+
   RowMatch match{.kind = is_moved ? RowMatch::Kind::conflict : RowMatch::Kind::unrelated,
                  .row = *unmatched,
                  .label = own[*unmatched]};
@@ -60,6 +63,7 @@ void RowLabels::add_column(const std::string& title, std::vector<std::string> ce
   const bool is_text = 2 * static_cast<std::size_t>(std::ranges::count_if(cells, is_name)) > cells.size();
   const bool is_identifier = is_label_title(title) && std::ranges::all_of(cells, is_whole_number);
   if ((!is_text && !is_identifier) || columns_.size() == kLabelColumnsMax) return;
+
   const auto place = is_text ? std::ranges::find(columns_, false, &LabelColumn::is_text) : columns_.end();
   columns_.insert(place, {std::move(cells), is_text, !title.empty()});
 }

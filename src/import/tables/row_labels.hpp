@@ -32,7 +32,7 @@ class RowLabels {
   /// Offers a column that holds no values. It is kept if it has texts, or numbers under a title such as `id`. Requires
   /// the same number of cells in each call.
   void add_column(const std::string& title, std::vector<std::string> cells);
-  /// The same for a column of a sheet.
+  /// Offers a column of a sheet in the same way.
   void add_column(const SheetRow& header, std::span<const SheetRow> rows, std::size_t column);
 
   /// Notes the first column, whose integers can be labels or values.
@@ -41,7 +41,8 @@ class RowLabels {
   /// order, and otherwise an empty text.
   std::string permuted_first_column(const RowLabels& reference) const;
 
-  /// Letter case is ignored, and texts take precedence over numbers. Requires equally many rows.
+  /// Matches the rows with those of the reference, which must be equally many. Letter case is ignored, and texts take
+  /// precedence over numbers.
   RowMatch match(const RowLabels& reference) const;
   /// Applies RowMatch::order.
   void reorder(std::span<const std::size_t> order);

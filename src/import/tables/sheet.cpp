@@ -53,6 +53,7 @@ class SeparatorCounts {
     lines_++;
     if (commas_ == 0) add_fields(line);
     if (spaced_labels_) add_labels(line);
+
     if (!has_outside_quotes(line, '|')) return;
     bars_++;
     if (line.find(',') != line.npos && count_data(line, '|') > 2 && count_data(line, ',') == 0) barred_lists_++;
@@ -69,6 +70,7 @@ class SeparatorCounts {
     if (2 * tabs_ > lines_) return '\t';
     if (semicolons_ > std::max<std::size_t>(commas_, 1)) return ';';  // below several title lines
     if (tabs_ > std::max<std::size_t>(commas_, 1)) return '\t';
+
     const bool spaces = commas_ == 0 && (only_values_ || (aligned_ && lines_ > 1));
     const bool bars = bars_ == lines_ || (2 * bars_ >= lines_ && bars_ > 1 && barred_numbers_);
     if (bars && (commas_ < bars_ || 2 * barred_lists_ > lines_) && (!spaces || spaced_bars_)) return '|';
@@ -84,6 +86,7 @@ class SeparatorCounts {
       ends_with_value = is_number(field) || is_missing(field) || is_infinite(field);
       only_values_ = only_values_ && ends_with_value;
     });
+
     // `Reserve (EUR)` is the title of a single column.
     const bool fits = lines_ == 1 ? line.find_first_of("([") == line.npos : ends_with_value;
     aligned_ = aligned_ && fields > 1 && fits;
@@ -143,9 +146,11 @@ class RowSplitter {
   bool read_fields() {
     const std::string keyword = folded(text_.substr(at_, 8));
     if (keyword != "#fields:" && keyword != "#fields\t") return false;
+
     const std::string_view line = text_.substr(at_ + 8, text_.find('\n', at_) - at_ - 8);
     at_ += keyword.size() + line.size() + 1;
     if (fields_.empty()) header_ = rows_.size(), rows_.push_back({line_, {}});
+
     order_.clear();
     const std::size_t mark = line.find_first_of("\t,");
     each_filled_part(line, mark == line.npos ? ' ' : line[mark], [&](std::string_view title) {
@@ -180,6 +185,7 @@ class RowSplitter {
     // A stray quote in a comment must not swallow the following lines.
     const bool comment = text_.substr(at_).starts_with('#');
     const std::size_t end = comment ? std::min(text_.find('\n', at_), text_.size()) : text_.size();
+
     do {
       std::string cell = read_cell(end, comment);
       if (separator_ != ' ' || !cell.empty() || (at_ > 0 && text_[at_ - 1] == '"'))
@@ -220,7 +226,7 @@ class RowSplitter {
   std::size_t at_ = 0, line_ = 1, cells_ = 0, header_ = 0;
   std::vector<SheetRow> rows_;
   std::map<std::string, std::size_t> fields_;  ///< the columns of a log, by title
-  std::vector<std::size_t> order_;             ///< those that its latest header names
+  std::vector<std::size_t> order_;             ///< the columns that the log's latest header names
 };
 
 /// The score of the best header whose width at least half of the rows below it have. Any text splits into one cell,
@@ -236,6 +242,7 @@ std::size_t header_fit(const Sheet& sample, const HeaderScore& score, bool frequ
     if (words && (std::ranges::any_of(header.cells, is_joined) || is_joined(next.cell(0)) ||
                   is_datum(join_text(next.cells, " "))))
       continue;
+
     std::size_t rows = 0, fitting = 0;
     for (const SheetRow& row : std::span(sample.rows).subspan(i + 1)) {
       const bool wide = row.cells.size() >= header.width() && row.width() <= header.cells.size();
@@ -244,6 +251,7 @@ std::size_t header_fit(const Sheet& sample, const HeaderScore& score, bool frequ
       fitting += wide;
       if (sample.log) fitting += std::min(row.cells.size(), header.cells.size()) + holds_data(row);
     }
+
     if (sample.log) return fitting;  // its header is known, and its rows can differ in width
     if (fitting > 0 && 2 * fitting >= rows) best = std::max(best, score(header));
     if (best > 0 && !sample.rows[i].is_comment() && holds_data(next)) break;
@@ -258,6 +266,7 @@ char find_separator(std::string_view text, const HeaderScore& score) {
   const auto fit_of = [&](char each) {
     return header_fit(RowSplitter(sample, each, true).split(), score, each == frequent);
   };
+
   std::pair<std::size_t, char> best{0, frequent};
   for (const char each : std::string_view(";\t,| ")) {
     const std::size_t fit = score && each != frequent && sample.find(each) != sample.npos ? fit_of(each) : 0;
@@ -276,7 +285,7 @@ std::string with_plain_comments(std::string text) {
   return text;
 }
 
-/// Markdown has a bar at both ends of each row.
+/// Removes the empty cells that Markdown's bars at both ends of each row have made.
 void remove_frame(std::vector<SheetRow>& rows) {
   const auto is_framed = [](const SheetRow& row) {
     return row.cells.size() > 2 && row.cells.front().empty() && row.cells.back().empty();
@@ -286,7 +295,7 @@ void remove_frame(std::vector<SheetRow>& rows) {
     if (is_framed(row)) row.cells = {row.cells.begin() + 1, row.cells.end() - 1};
 }
 
-/// Markdown's `**Dallas**` and `**RTT** (ms)`.
+/// Removes Markdown's marks from cells such as `**Dallas**` and `**RTT** (ms)`.
 void remove_bold(std::vector<SheetRow>& rows) {
   for (SheetRow& row : rows) {
     for (std::string& cell : row.cells) {
@@ -302,6 +311,7 @@ void remove_bold(std::vector<SheetRow>& rows) {
 std::string decoded_text(std::string_view text) {
   const std::string inflated = is_gzip(text) ? gunzip(text) : std::string();
   if (is_gzip(text)) text = inflated;
+
   if (text.starts_with("BZh91AY") || text.starts_with("\xfd\x37zXZ") || text.starts_with("\x28\xb5\x2f\xfd") ||
       (text.size() > 262 && text.substr(256, 6) == std::string_view("\0ustar", 6)))
     throw TableError("the file is an archive, or compressed with another method than gzip; unpack it");
@@ -309,6 +319,7 @@ std::string decoded_text(std::string_view text) {
     throw TableError("the file is encoded in UTF-16; save it as CSV in UTF-8");
   if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf\x11\xe0"))
     throw TableError("the file is a spreadsheet workbook; save it as CSV in UTF-8");
+
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
   std::string plain;
   for (std::size_t i = 0; i < text.size(); i++) {
@@ -317,6 +328,7 @@ std::string decoded_text(std::string_view text) {
     else if (i + 1 == text.size() || text[i + 1] != '\n')
       plain += '\n';
   }
+
   const std::size_t bad = find_bad_byte(plain);
   if (bad == std::string::npos) return plain;
   const auto line = std::count(plain.begin(), plain.begin() + static_cast<std::ptrdiff_t>(bad), '\n') + 1;
@@ -366,6 +378,7 @@ Sheet read_sheet(std::string_view text, const HeaderScore& score, char separator
   if (static_cast<std::size_t>(std::count(plain.begin(), plain.end(), '\n')) > kSheetLinesMax)
     throw TableError(fmt::format("the table has more than {} lines", kSheetLinesMax));
   if (is_access_log(plain)) return read_access_log(plain);
+
   std::string_view rest = plain;
   if (rest.starts_with("sep=") && rest.size() > 4 && rest[4] != '\n') {  // Excel's declaration of the separator
     separator = rest[4];
@@ -373,6 +386,7 @@ Sheet read_sheet(std::string_view text, const HeaderScore& score, char separator
   } else if (separator == 0) {
     separator = find_separator(rest, score);
   }
+
   Sheet sheet = RowSplitter(rest, separator).split();
   if (separator == '|') {
     remove_frame(sheet.rows);

@@ -17,12 +17,12 @@ inline constexpr std::size_t kSheetCellsMax = 16'000'000;
 inline constexpr std::size_t kSheetLinesMax = 16'000'000;
 
 struct SheetRow {
-  std::size_t line = 0;  ///< in the file, from 1
+  std::size_t line = 0;  ///< the line in the file, from 1
   std::vector<std::string> cells;
 
-  /// The empty string if the row is shorter.
+  /// Returns a cell, or the empty string if the row is shorter.
   const std::string& cell(std::size_t column) const;
-  /// Of a header: the cell, or its number from 1 if it is empty.
+  /// Returns a header's cell, or its number from 1 if it is empty.
   std::string title(std::size_t column) const {
     return cell(column).empty() ? std::to_string(column + 1) : cell(column);
   }
@@ -59,9 +59,9 @@ std::string decoded_text(std::string_view text);
 /// How well a row names the columns that a reader wants; 0 if it names none.
 using HeaderScore = std::function<std::size_t(const SheetRow&)>;
 
-/// Unless the `separator` is given, it is the one under which a header names the wanted columns and the rows have its
-/// width, or else the one that most lines have. Trims each cell. Throws TableError for invalid UTF-8, an unclosed quote
-/// or an exceeded limit.
+/// Splits a text into trimmed cells. Unless the `separator` is given, it is the one under which a header names the
+/// wanted columns and the rows have its width, or else the one that most lines have. Throws TableError for invalid
+/// UTF-8, an unclosed quote or an exceeded limit.
 Sheet read_sheet(std::string_view text, const HeaderScore& score = {}, char separator = 0);
 
 /// Removes the first line from the text, and returns it without its end.

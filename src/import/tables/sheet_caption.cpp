@@ -27,6 +27,7 @@ std::optional<CaptionUnit> caption_unit(const std::string& previous, std::string
   if (!unit || (!previous.empty() && is_digit(previous[0]))) return std::nullopt;
   const std::string lower = folded(word);
   if (lower == "min" || lower == "h" || (lower == "us" && !about_values)) return std::nullopt;
+
   const std::size_t next = rest.find_first_not_of(' ');
   const bool ends_clause = next == rest.npos || kCaptionBreaks.find(rest[next]) != rest.npos;
   const bool only_a_unit = lower.ends_with("seconds") || lower == "ms" || (*unit == "us" && lower != "us");
@@ -65,6 +66,7 @@ std::vector<CaptionUnit> caption_units(std::string_view text) {
   const std::string lower = folded(text);
   const bool about_values = is_about_time(text) || lower.find("unit") != lower.npos ||
                             lower.find("value") != lower.npos || lower.ends_with("# in us");
+
   std::vector<CaptionUnit> units;
   std::string previous;
   for (std::size_t at = text.find_first_not_of(kCaptionBreaks); at != text.npos;) {
@@ -94,10 +96,12 @@ TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions
 
 CaptionVerdict unit_of_captions(std::span<const SheetRow> captions, std::size_t first_data_line, QuantityKind kind) {
   if (kind != QuantityKind::duration) return {unit_at_end_of_captions(captions, kind), {}};
+
   for (auto row = captions.rbegin(); row != captions.rend(); ++row) {
     std::string unit = row->line < first_data_line ? bracketed_time_unit(caption_text(*row)) : "";
     if (!unit.empty() && unit != "min" && unit != "h") return {std::move(unit), {}};
   }
+
   std::set<std::string> stated;
   std::string doubt;
   for (const SheetRow& row : captions) {

@@ -24,13 +24,14 @@ bool is_about_time(std::string_view text);
 /// The cells of a row as one text.
 std::string caption_text(const SheetRow& row);
 
-/// Omits the units of quantities (`every 10 s`), and `us` and `min` where they are probably not units.
+/// Returns the units of time in a text. It omits those of quantities (`every 10 s`), and `us` and `min` where they are
+/// probably not units.
 std::vector<CaptionUnit> caption_units(std::string_view text);
 
 /// The unit of time in brackets in a title, or the empty string. `US` is the country unless the title mentions a time.
 std::string bracketed_time_unit(const std::string& title);
 
-/// That of the title, or else of the first caption that states one.
+/// Returns the time span that the title states, or else the first caption that states one.
 TimeSpan time_span_of(std::string_view title, std::span<const SheetRow> captions);
 
 struct CaptionVerdict {

@@ -37,6 +37,7 @@ std::optional<WrittenNumber::Mark> mark_of(std::string_view mantissa, bool may_b
   using Mark = WrittenNumber::Mark;
   const std::size_t last = mantissa.find_last_of(".,");
   if (last == mantissa.npos) return Mark::none;
+
   const bool point = mantissa[last] == '.';
   const Mark same = point ? Mark::point : Mark::comma, other = point ? Mark::comma : Mark::point;
   if (mantissa.find(mantissa[last]) != last)
@@ -53,6 +54,7 @@ std::optional<int> take_exponent(std::string_view& text) {
   if (!take_prefix(rest, "e") && !take_prefix(rest, "E")) return std::nullopt;
   const bool negative = take_prefix(rest, "-");
   if (!negative) take_prefix(rest, "+");
+
   const std::size_t digits = leading_digits(rest);
   if (digits == 0 || digits > kDigitsMax) return std::nullopt;
   text = rest.substr(digits);
@@ -66,6 +68,7 @@ std::optional<WrittenNumber> scan_number(std::string_view cell) {
   WrittenNumber number;
   number.negative = take_prefix(cell, "-") || take_prefix(cell, "\u2212");
   if (!number.negative) take_prefix(cell, "+");
+
   while (!cell.empty()) {
     if (is_digit(cell[0]) || cell[0] == '.' || cell[0] == ',') {
       number.mantissa += cell[0];
@@ -78,6 +81,7 @@ std::optional<WrittenNumber> scan_number(std::string_view cell) {
     cell = rest;
   }
   if (number.mantissa.find_first_not_of(".,") == std::string::npos) return std::nullopt;
+
   const std::optional<int> exponent = take_exponent(cell);
   const std::optional<WrittenNumber::Mark> mark = mark_of(number.mantissa, !exponent);
   if (!mark) return std::nullopt;
@@ -140,6 +144,7 @@ ColumnTitle split_title(std::string_view title) {
     text += bracket != 0 ? bracket : title[0];
     if (bracket == 0) title.remove_prefix(1);
   }
+
   const std::size_t bracket = text.find_last_of("([");
   if (bracket == std::string::npos) return {trimmed(text), ""};
   const std::string rest = text.substr(bracket + 1);

@@ -52,7 +52,7 @@ struct ColumnTitle {
 /// Splits `Within (min)` or `Within [min]` at its last opening bracket.
 ColumnTitle split_title(std::string_view title);
 
-/// For a row of units below the header: the unit in one of its cells, without brackets; empty if there is none.
+/// Returns the unit in a cell of a row of units below the header, without brackets. It is empty if there is none.
 std::string unit_in_cell(const std::string& cell);
 /// Whether the cell can be the label of such a row.
 bool is_units_label(std::string_view cell);

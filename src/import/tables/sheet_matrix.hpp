@@ -19,7 +19,7 @@ struct MatrixShape {
 
 struct SheetMatrix {
   std::vector<SheetRow> preamble;  ///< titles and comments above the table
-  std::vector<SheetRow> notes;     ///< those within and below it
+  std::vector<SheetRow> notes;     ///< titles and comments within and below the table
   SheetRow header;                 ///< aligned with the rows; has no cells if the table has no header
   std::vector<SheetRow> rows;
   std::optional<std::size_t> label_column;
