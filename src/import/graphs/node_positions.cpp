@@ -31,7 +31,11 @@ double portable_arcsine(double value) {
   double low = 0, high = std::numbers::pi / 2;
   for (int step = 0; step < kSteps; step++) {
     const double middle = (low + high) / 2;
-    (portable_sine(middle) <= value ? low : high) = middle;
+    if (portable_sine(middle) <= value) {
+      low = middle;
+    } else {
+      high = middle;
+    }
   }
   return low;
 }

@@ -25,11 +25,13 @@ void declare_times(std::vector<Column>& all, const CallRequest& request, bool sh
   Column& start = all[CallField::start];
   start = instant(request.arrivals ? "time" : "start",
                   {"time", "timestamp", "arrival", "arrival_time", "arrived_at", "start", "start_time"});
-  (request.arrivals && sheet ? start.fallbacks : start.titles).emplace_back("started_at");
+  std::vector<std::string>& started_at_list = request.arrivals && sheet ? start.fallbacks : start.titles;
+  started_at_list.emplace_back("started_at");
 
   // Records have many members, so the rarer names must not compete with the usual ones.
+  std::vector<std::string>& rarer_list = sheet ? start.titles : start.fallbacks;
   for (const char* title : {"at", "t", "ts", "datetime", "epoch", "unix_time", "submit_time", "created_at"})
-    if (request.arrivals) (sheet ? start.titles : start.fallbacks).emplace_back(title);
+    if (request.arrivals) rarer_list.emplace_back(title);
 
   if (request.jobs) {  // a job's start is not its arrival
     start.titles = {"submit_time",  "submit", "submission_time", "submitted", "arrival",

@@ -133,10 +133,18 @@ class ObservationUsage {
 
       const std::uint64_t count = whole_number(entry.value);
       if (key == "total") total_ = count;
-      if (key == "input" || key == "output") (key == "input" ? input_ : output_) = count;
-      if (key != "input" && key != "output" && (has("input") || has("output")))
-        (has("input") ? other_input_ : other_output_) += count;
-      if (has("cache")) (has("creation") || has("write") ? writes_ : reads_) += count;
+      if (key == "input") {
+        input_ = count;
+      } else if (key == "output") {
+        output_ = count;
+      } else if (has("input")) {
+        other_input_ += count;
+      } else if (has("output")) {
+        other_output_ += count;
+      }
+
+      std::uint64_t& cache_tokens = has("creation") || has("write") ? writes_ : reads_;
+      if (has("cache")) cache_tokens += count;
     }
 
     if (total_ == input_.value_or(0) + output_.value_or(0)) other_input_ = other_output_ = 0;

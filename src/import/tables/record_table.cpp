@@ -161,8 +161,11 @@ Value read_records(std::string_view text, const ParamTable& keys, const TableMes
   messages.report.taken += empty_lines.size();
   for (std::size_t row = 0; row < table.size(); row++) {
     std::optional<Value> map = read_record(table, row, columns.size(), messages);
-    (map ? lines : empty_lines).push_back(table.place(row).line);
-    if (!map) continue;
+    if (!map) {
+      empty_lines.push_back(table.place(row).line);
+      continue;
+    }
+    lines.push_back(table.place(row).line);
     list.items.push_back(std::move(*map));
     taken.push_back(row);
   }

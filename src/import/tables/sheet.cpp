@@ -149,7 +149,10 @@ class RowSplitter {
 
     const std::string_view line = text_.substr(at_ + 8, text_.find('\n', at_) - at_ - 8);
     at_ += keyword.size() + line.size() + 1;
-    if (fields_.empty()) header_ = rows_.size(), rows_.push_back({line_, {}});
+    if (fields_.empty()) {
+      header_ = rows_.size();
+      rows_.push_back({line_, {}});
+    }
 
     order_.clear();
     const std::size_t mark = line.find_first_of("\t,");
