@@ -40,6 +40,7 @@ bool is_caption_with_unit(const SheetRow& comment, const SheetRow& first_row) {
   if (std::count(cells.begin(), cells.end(), first_row.cell(0)) > 0 ||
       std::all_of(cells.begin(), cells.end(), has_unit))
     return false;
+
   const std::string text = caption_text(comment);
   const std::vector<CaptionUnit> units = caption_units(text);
   // Two letters may well be the code of a region.
@@ -56,12 +57,14 @@ class MatrixLayout {
   SheetMatrix find() {
     separate_remarks();
     if (out_.rows.empty()) return std::move(out_);
+
     std::optional<std::size_t> header = shape_.square ? header_naming_a_row() : std::nullopt;
     labels_first_ = header.has_value();
     if (!header) header = find_header();
     if (!header) header = header_in_comment();
     if (header) take_header(*header);
     if (out_.rows.empty()) return std::move(out_);
+
     if (shape_.square)
       for (const SheetRow& row : out_.rows) first_cells_.insert(folded(row.cell(0)));
     align_header();
@@ -119,6 +122,7 @@ class MatrixLayout {
       widest = std::max(widest, row.filled());
       numbers = numbers || has_number(row, 0);
     }
+
     for (SheetRow& row : sheet_.rows) {
       // If no other row has a number, `#1` and `#2` are labels.
       const bool label = !numbers && row.cells[0].size() > 1 && row.cells[0][1] != ' ' && has_number(row, 1);
@@ -174,6 +178,7 @@ class MatrixLayout {
         std::any_of(row.cells.begin(), row.cells.end(), is_unit))
       return std::nullopt;
     if (shape_.square && is_caption_with_unit(row, out_.rows[0])) return std::nullopt;
+
     out_.rows.insert(out_.rows.begin(), std::move(row));
     if (is_header(0)) {
       out_.preamble.pop_back();
@@ -201,6 +206,7 @@ class MatrixLayout {
   bool is_numeric_header(const SheetRow& row, std::size_t below) {
     const std::string& corner = row.cells[0];
     const std::vector<std::string> titles = cells_of(row, 1);
+
     if (is_numeric(corner)) return below == shape_.rows && corner == "0" && counts_up(cells_of(row, 0));
     if (is_label_title(corner)) return counts_up(titles) || (below == shape_.rows && are_distinct_integers(titles));
     if (!is_text(corner) || !counts_up(titles)) return false;
@@ -220,6 +226,7 @@ class MatrixLayout {
     if (below + 1 == row.width() && !is_numeric(row.cells[0]) && counts_up(cells_of(row, 1))) return true;
     // A symmetric matrix without any names also has the same numbers in its first row and its first column.
     if (is_numeric(row.cells[0]) && out_.rows[index + 1].width() != row.width() + 1) return false;
+
     const std::set<std::string_view> titles(row.cells.begin(), row.cells.end());
     for (std::size_t i = index + 1; i < out_.rows.size(); i++)
       if (out_.rows[i].cells[0].empty() || !titles.contains(out_.rows[i].cells[0])) return false;
@@ -246,6 +253,7 @@ class MatrixLayout {
     if (!out_.has_header() || out_.rows.size() < 2 || out_.rows.size() == shape_.rows) return;
     const SheetRow& row = out_.rows[0];
     if (!is_units_label(row.cells[0]) || has_number(row, 0) || !is_text(out_.rows[1].cells[0])) return;
+
     std::vector<std::string> titles = out_.header.cells;
     if (shape_.square && !row.cells[0].empty() && std::count(titles.begin(), titles.end(), row.cells[0]) > 0) return;
     for (std::size_t i = 1; shape_.square && i < titles.size(); i++) {
@@ -254,6 +262,7 @@ class MatrixLayout {
       if (!standard_unit(QuantityKind::duration, unit)) return;
       titles[i] += fmt::format(" ({})", unit);
     }
+
     out_.header.cells = std::move(titles);
     out_.rows.erase(out_.rows.begin());
   }
@@ -263,6 +272,7 @@ class MatrixLayout {
   /// R, and pandas with `index_label=False`, omit the cell above the row labels.
   void align_header() {
     if (!out_.has_header() || out_.header.cells[0].empty()) return;
+
     const std::vector<std::string>& titles = out_.header.cells;
     const auto longer = [&](const SheetRow& row) { return row.cells.size() == titles.size() + 1; };
     const auto wider = [&](const SheetRow& row) { return row.width() == titles.size() + 1; };
@@ -273,6 +283,7 @@ class MatrixLayout {
                            std::any_of(out_.rows.begin(), out_.rows.end(), wider);
     const bool has_labels = labels_first_ || std::any_of(out_.rows.begin(), out_.rows.end(), labelled) ||
                             are_distinct_integers(column_of(0));
+
     if (names_a_row || (one_short && has_labels)) out_.header.cells.insert(out_.header.cells.begin(), "");
   }
 
@@ -300,6 +311,7 @@ class MatrixLayout {
     for (std::size_t i = 0; i < counts.size(); i++) {
       const bool untitled = out_.has_header() ? out_.header.cell(i).empty() : i + 1 == counts.size();
       if (untitled && counts[i].filled == 0) continue;  // made by a separator at the end of each line
+
       const bool is_first = std::exchange(first, false);
       if (is_first && counts[i].filled == 0 && out_.has_header() && is_label_title(out_.header.cell(i))) continue;
       if (is_first && (labels_first_ || holds_labels(i, counts[i]))) {
@@ -317,6 +329,7 @@ class MatrixLayout {
     const std::string& title = out_.header.cell(column);
     const bool announced = out_.has_header() && is_label_title(title);
     const std::size_t line = out_.rows[0].line;
+
     if (2 * counts.texts > out_.rows.size()) {
       if (!announced && counts.numbers + counts.misspelt > 0)
         warnings_.push_back(
@@ -325,12 +338,14 @@ class MatrixLayout {
                         line));
       return true;
     }
+
     if (out_.has_header() && title.empty()) return true;
     if (shape_.square && out_.rows.size() == out_.rows.back().width()) return false;
     const std::vector<std::string> cells = column_of(column);
     if (announced) return are_distinct_integers(cells) || counts.texts > 0;
     if (cells.size() < kCountedRowsMin || !counts_up(cells)) return false;
     if (shape_.square) return true;
+
     warnings_.push_back(
         out_.has_header()
             ? fmt::format(
@@ -358,19 +373,21 @@ class MatrixLayout {
   std::vector<std::string>& warnings_;
   SheetMatrix out_;
   bool labels_first_ = false;          ///< the header repeats the first column
-  std::set<std::string> first_cells_;  ///< of the data rows of a square table, in lower case
+  std::set<std::string> first_cells_;  ///< the first cells of the data rows of a square table, in lower case
 };
 
 /// A row such as `truck 3,,` looks like a caption. It is a row without values if the table needs it to have `expected`
 /// rows. Rows within the table are taken first, and then the lines directly below and above it.
 void restore_empty_rows(SheetMatrix& matrix, std::size_t expected, FileReport& report) {
   if (matrix.rows.empty() || matrix.rows.size() >= expected || matrix.label_column != 0u) return;
+
   const auto is_candidate = [&](const SheetRow& row) {
     return !row.is_comment() && row.cells.size() > 1 && row.line > matrix.header.line;
   };
   const auto is_missing_rows = [&](const std::set<std::size_t>& lines) {
     return matrix.rows.size() + lines.size() < expected;
   };
+
   std::set<std::size_t> lines;
   std::size_t first = matrix.rows.front().line, last = matrix.rows.back().line;
   for (const SheetRow& row : matrix.notes) {
@@ -381,11 +398,13 @@ void restore_empty_rows(SheetMatrix& matrix, std::size_t expected, FileReport& r
   for (auto row = matrix.preamble.rbegin(); row != matrix.preamble.rend() && is_missing_rows(lines); ++row)
     if (is_candidate(*row) && row->line + 1 == first) lines.insert(--first);
   if (lines.empty()) return;
+
   if (matrix.rows.size() + lines.size() != expected)
     throw TableError(fmt::format(
         "line {}: the row has a label but no values; the table has {} rows with values and {} without, but {} are "
         "expected; write `-` for a missing value, and begin a comment with `#`",
         *lines.begin(), matrix.rows.size(), lines.size(), expected));
+
   const auto is_restored = [&](const SheetRow& row) { return lines.contains(row.line); };
   for (std::vector<SheetRow>* remarks : {&matrix.preamble, &matrix.notes}) {
     for (const SheetRow& row : *remarks) {
@@ -405,6 +424,7 @@ SheetMatrix read_matrix(Sheet sheet, const MatrixShape& shape, FileReport& repor
   const char separator = sheet.separator;
   SheetMatrix matrix = MatrixLayout(std::move(sheet), shape, report.warnings).find();
   if (!shape.square) restore_empty_rows(matrix, shape.rows, report);
+
   report.count_rows(matrix.rows, matrix.preamble, separator);
   report.count_rows(matrix.rows, matrix.notes, separator);
   for (std::size_t i = 0; !matrix.rows.empty() && i < std::max(matrix.header.width(), matrix.rows[0].width()); i++)

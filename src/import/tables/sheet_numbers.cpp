@@ -36,6 +36,7 @@ bool is_totals_label(const std::string& cell) {
 void SheetNumbers::learn(const std::string& cell, std::size_t line) {
   const std::optional<WrittenNumber> number = scan_number(cell);
   if (!number || (number->mark != WrittenNumber::Mark::point && number->mark != WrittenNumber::Mark::comma)) return;
+
   std::string& example = number->mark == WrittenNumber::Mark::point ? with_point_ : with_comma_;
   if (!example.empty()) return;
   example = cell;
@@ -57,6 +58,7 @@ char SheetNumbers::assumed_mark(const WrittenNumber& number, const std::string& 
   const std::string whole = magnitude_of(number, '\0').text(), fraction = magnitude_of(number, written).text();
   const std::string problem = fmt::format("`{}` is ambiguous: it can mean {} or {}", cell, whole, fraction);
   const std::string advice = fmt::format("write `{}` or `{}0`", whole, number.mantissa);
+
   const bool thousands = separator_ == ',' && with_comma_.empty();
   if (!thousands && policy_ == IfAmbiguous::reject) throw TableError(fmt::format("{}; {}", problem, advice));
   warn("ambiguous", line, fmt::format("{}, and is read as {}; {}", problem, thousands ? whole : fraction, advice));
@@ -76,6 +78,7 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   if (strict && is_infinite(cell))
     throw TableError(
         fmt::format("`{}` is infinite; write a finite value, or leave the cell empty for the default", cell));
+
   std::optional<WrittenNumber> number = scan_number(cell);
   // A spreadsheet saves the number 0.9 as `90%` if its cell has that format.
   if (number && kind == QuantityKind::number && number->suffix == "%") {
@@ -84,12 +87,14 @@ std::string SheetNumbers::quantity(const std::string& cell, std::size_t line, Qu
   }
   const bool plain = kind == QuantityKind::number || kind == QuantityKind::integer;
   if (!number || (plain && !number->suffix.empty())) return cell;
+
   const char mark = decimal_mark(*number);
   const DecimalNumber value = magnitude_of(*number, mark != 0 ? mark : assumed_mark(*number, cell, line));
   const std::string sign = number->negative && !value.is_zero() ? "-" : "";
   const std::string& written_unit = number->suffix.empty() ? title_unit : number->suffix;
   const std::optional<std::string> unit = plain ? std::string() : standard_unit(kind, written_unit);
   if (!unit) return sign + value.text() + written_unit;
+
   const std::optional<std::string> text = value.rounded_text(kind, *unit);
   if (!text) throw TableError(fmt::format("`{}` is too large", cell));
   if (value.is_zero() || text->find_first_of("123456789") != std::string::npos) return sign + *text;
@@ -111,6 +116,7 @@ void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const 
   constexpr std::size_t kRowsMin = 3;
   constexpr double kTolerance = 1e-3;  // spreadsheets save the rounded values that they display
   if (rows.size() < kRowsMin) return;
+
   for (const bool last : {true, false}) {
     const SheetRow& total = last ? rows.back() : rows.front();
     const std::span<const SheetRow> others = rows.subspan(last ? 0 : 1, rows.size() - 1);
@@ -121,6 +127,7 @@ void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const 
         sum += approximate(others[i].cell(column));
       return std::abs(stated - sum) < kTolerance * std::abs(sum);
     };
+
     const auto label = std::ranges::find_if(total.cells, is_totals_label);
     const bool labelled = label != total.cells.end();
     bool sums = !columns.empty() && (labelled || rows.size() > kRowsMin) && std::ranges::all_of(columns, is_sum);
@@ -131,6 +138,7 @@ void SheetNumbers::check_totals(std::span<const SheetRow> rows, std::span<const 
           "line {}: the row `{}` is read as data, because it is not the sum of the others; delete it if it is a total",
           total.line, *label));
     if (!sums) continue;
+
     const auto is_named = [](const SheetRow& row) {  // pandas calls its margins `All`
       return std::ranges::any_of(
           row.cells, [](const std::string& cell) { return !cell.empty() && cell != "All" && !scan_number(cell); });

@@ -22,7 +22,7 @@ class SheetNumbers {
   SheetNumbers(char separator, IfAmbiguous policy, std::vector<std::string>& warnings)
       : separator_(separator), policy_(policy), warnings_(warnings) {}
 
-  /// Must be called for all numeric cells before the first call of quantity().
+  /// Learns the decimal mark from a cell. Call it for all numeric cells before the first call of quantity().
   void learn(const std::string& cell, std::size_t line);
 
   /// The cell in the notation of core/units.hpp, rounded if necessary. `title_unit` applies if the cell has no unit.
@@ -36,7 +36,7 @@ class SheetNumbers {
                     std::vector<std::string>& notes) const;
 
  private:
-  /// `.` or `,`; 0 if the table does not show it.
+  /// Returns `.` or `,`, or 0 if the table does not show the decimal mark.
   char decimal_mark(const WrittenNumber& number) const;
   char assumed_mark(const WrittenNumber& number, const std::string& cell, std::size_t line);
   double approximate(const std::string& cell) const;

@@ -53,9 +53,11 @@ std::optional<std::uint64_t> scaled_decimal(std::string_view digits, long expone
     exponent += static_cast<long>(digits.size() - kDigitsMax);
     digits = digits.substr(0, kDigitsMax);
   }
+
   Wide value = 0;
   for (const char digit : digits) value = value * 10 + static_cast<unsigned>(digit - '0');
   value *= factor;
+
   for (; exponent > 0 && value <= kResultMax; exponent--) value *= 10;
   for (; exponent < 0 && value > 0; exponent++) value = (value + (exponent == -1 ? 5 : 0)) / 10;
   if (value > kResultMax) return std::nullopt;
@@ -102,6 +104,7 @@ std::optional<std::string> standard_unit(QuantityKind kind, std::string_view wri
   if (kind == QuantityKind::size && written.ends_with('b') && written != lower) return std::nullopt;
   if (kind == QuantityKind::bandwidth && written.ends_with("Bps")) return std::nullopt;
   if (lower.empty() || lower.find(' ') != lower.npos) return std::nullopt;
+
   for (const UnitSpellings& known : kUnitSpellings) {
     if (known.kind == kind && (lower == folded(known.unit) || known.others.find(" " + lower + " ") != lower.npos))
       return std::string(known.unit);
@@ -136,6 +139,7 @@ std::optional<std::string> DecimalNumber::rounded_text(QuantityKind kind, const 
   const bool is_short = plain.size() - (exponent_ < 0 ? 1 : 0) <= kKeptDigitsMax;
   std::string_view rest = plain;
   const Decimal number = Decimal::take(rest).value_or(Decimal{});
+
   // `factor` converts to the smallest unit, and `shift` is the power of ten between that unit and `result_unit`.
   const auto round = [&](bool parses, std::uint64_t factor, long shift,
                          const char* result_unit) -> std::optional<std::string> {
@@ -146,6 +150,7 @@ std::optional<std::string> DecimalNumber::rounded_text(QuantityKind kind, const 
     if (!count) return std::nullopt;
     return DecimalNumber(std::to_string(*count), shift).text() + result_unit;
   };
+
   switch (kind) {
     case QuantityKind::number: return round(parses_as<Factor>(exact), Factor::kOne, -6, "");
     case QuantityKind::probability: return round(parses_as<Probability>(exact), Factor::kOne * Factor::kOne, -12, "%");

@@ -31,7 +31,7 @@ class DecimalNumber {
   std::optional<std::string> rounded_text(QuantityKind kind, const std::string& unit) const;
 
  private:
-  std::string digits_;  ///< no leading or trailing zeros
+  std::string digits_;  ///< the digits, without leading or trailing zeros
   long exponent_;
 };
 

@@ -29,7 +29,7 @@ auto at_cell(const Table::Cell& cell, const Read& read) {
   }
 }
 
-/// Empty for a kind that needs no unit.
+/// Returns a unit to show in a hint, or an empty text for a kind that needs none.
 std::string_view example_unit(QuantityKind kind) {
   switch (kind) {
     case QuantityKind::duration: return "s";
@@ -44,7 +44,7 @@ std::string with_title(std::string option, std::string_view title) {
   return option.replace(option.find("{}"), 2, title);
 }
 
-/// `ms` for one millisecond, and `100ms` for a hundred.
+/// Returns the name of a unit: `ms` for one millisecond, and `100ms` for a hundred.
 std::string unit_text(QuantityKind kind, std::uint64_t unit) {
   const std::string written =
       kind == QuantityKind::duration ? text(Duration(static_cast<std::int64_t>(unit))) : text(ByteCount{unit});
@@ -59,6 +59,7 @@ bool is_about_other_column(const SheetRow& caption, const SheetRow& header, std:
     const std::string key = split_unit(header.cell(i), QuantityKind::duration).key;
     return title_has(text, {key});
   };
+
   if (caption_units(text).empty() || is_named(own)) return false;
   for (std::size_t i = 0; i < std::min(header.cells.size(), kComparedMax); i++)
     if ((is_about_time(header.cells[i]) || title_has(header.cells[i], {"duration", "elapsed", "jitter", "ttft"})) &&
@@ -172,6 +173,7 @@ void Table::bind_titles() {
           {i, std::move(match), header.title(i), rows_.is_sheet() ? cell_place(first, i) : rows_.title_places[i]});
     }
   }
+
   for (std::vector<Source>& sources : sources_)
     std::ranges::stable_sort(sources, std::greater(), [](const Source& source) { return source.match.rank; });
 }
@@ -181,12 +183,14 @@ void Table::check_numbers() {
   std::vector<std::size_t> numeric;
   for (std::size_t i = 0; i < columns_.size(); i++)
     if (find(i) && columns_[i].kind != QuantityKind::text && !columns_[i].instants) numeric.push_back(find(i)->index);
+
   for (const SheetRow& row : rows_.rows) {
     for (const std::size_t index : numeric) numbers_.learn(row.cell(index), row.line);
     if (numeric.empty() || rules_.ambiguous == SheetNumbers::IfAmbiguous::reject) continue;
     for (const std::string& cell : row.cells)
       if (cell.find(',') != std::string::npos) numbers_.learn(cell, row.line);
   }
+
   numbers_.check_totals(rows_.rows, numeric, report_.notes);
 }
 
@@ -196,6 +200,7 @@ void Table::check_widths() {
   using SurplusText = TableRules::SurplusText;
   const std::vector<SheetRow>& rows = rows_.rows;
   if (rows.empty()) return;
+
   const bool titled = !rows_.header.cells.empty();
   const std::size_t width = (titled ? rows_.header : rows.front()).cells.size();
   bool has_quantities = false;
@@ -203,11 +208,13 @@ void Table::check_widths() {
     if (find(i) && find(i)->index >= width) return;
     has_quantities = has_quantities || (find(i) && columns_[i].kind != QuantityKind::text);
   }
+
   // Without titles, spaces separate rows of any length.
   if ((!has_quantities && rules_.surplus == SurplusText::note) || (!titled && rows_.separator == ' ' && width > 2))
     return;
   const bool counts_empty = rules_.surplus == SurplusText::warn &&
                             std::ranges::any_of(rows, [&](const SheetRow& row) { return row.cells.size() == width; });
+
   bool reported = false;
   for (const SheetRow& row : rows) {
     if ((counts_empty ? row.cells.size() : row.width()) <= width) continue;
@@ -274,6 +281,7 @@ std::vector<TableRows::Other> Table::unread() const {
   for (const std::vector<Source>& sources : sources_)
     for (const Source& source : sources)
       if (source.read) read.insert(source.index);
+
   std::vector<TableRows::Other> titles = rows_.others;
   for (std::size_t i = 0; i < rows_.header.cells.size(); i++)
     if (!read.contains(i) && !rows_.header.cells[i].empty())
@@ -303,6 +311,7 @@ std::string Table::other_titles() const {
 
 void Table::require(std::size_t column, std::span<const std::size_t> also) const {
   if (find(column)) return;
+
   const Column& declared = columns_[column];
   const bool numbered = rows_.is_sheet() && rows_.header.cells.empty();
   const std::string blank = numbered ? "NUMBER" : "TITLE";
@@ -310,12 +319,14 @@ void Table::require(std::size_t column, std::span<const std::size_t> also) const
   for (const std::size_t other : also)
     if (other != column && !find(other))
       option.insert(option.size() - 2, fmt::format(", {}: {}", columns_[other].name, blank));
+
   const std::optional<NearTitle> close = near(column);
   std::vector<std::string> hints;
   if (close) hints.push_back(declared.chosen ? fmt::format("did you mean `{}`?", close->found) : "correct the title");
   if (!option.empty() && !declared.chosen)
     hints.push_back(fmt::format("{}name it, as in `{}`", close ? "or " : "", option));
   hints.push_back(other_titles());
+
   throw CellError(close                           ? close->at
                   : rows_.is_sheet() && !numbered ? cell_place(rows_.header, 0)
                                                   : place(0),
@@ -341,6 +352,7 @@ std::optional<std::uint64_t> Table::stated_unit(Source& source, const std::strin
       !split_title(*column.chosen).unit.empty() && !column.default_unit.empty())
     throw CellError(source.at, fmt::format("`{}` has an unknown unit", *column.chosen),
                     "expected one such as `(ms)`, `(40ms)` or `(25 fps)`");
+
   if (column.option_unit && (column.option_unit_first || !unit)) unit = column.option_unit;
   if (unit && source.unit_used.empty() && is_number(cell)) source.unit_used = unit_text(column.kind, *unit);
   return unit;
@@ -350,6 +362,7 @@ std::string Table::fallback_unit(Source& source) {
   const Column& column = columns_[source.match.column];
   std::optional<std::string>& unit = fallback_units_[source.match.column];
   if (unit) return *unit;
+
   std::vector<SheetRow> captions;
   for (const SheetRow& caption : rows_.captions)
     if (!is_about_other_column(caption, rows_.header, source.index)) captions.push_back(caption);
@@ -374,6 +387,7 @@ std::string Table::quantity(const Cell& cell) {
   const bool plain = is_number(*cell.text), needs_unit = !example_unit(kind).empty();
   const std::string unit = plain && needs_unit && source.match.unit.empty() ? fallback_unit(source) : source.match.unit;
   if (plain && source.unit_used.empty()) source.unit_used = standard_unit(kind, unit).value_or(unit);
+
   // An amount of any other kind keeps only the unit in its cell.
   std::string written = at_cell(cell, [&] {
     return numbers_.quantity(*cell.text, cell.at.line, kind, kind == QuantityKind::amount ? "" : unit);
@@ -386,6 +400,7 @@ std::uint32_t Table::count(const Cell& cell, std::string_view things, std::uint3
   const std::string digits = is_whole_number(*cell.text) ? *cell.text : quantity(cell), shown = cut_off(*cell.text, 60);
   if (!is_whole_number(digits))
     throw CellError(cell.at, fmt::format("found `{}`, expected a whole number of {}, 0 or more", shown, things));
+
   std::uint32_t value = 0;
   if (std::from_chars(digits.data(), digits.data() + digits.size(), value).ec != std::errc() || value > most)
     throw CellError(cell.at, fmt::format("`{}` is too large; expected at most {} {}", shown, most, things));
@@ -400,6 +415,7 @@ WideCount Table::scaled(const Cell& cell) {
     source.unit_used = fallback_unit(source);
     unit = unit_value(kind, source.unit_used);
   }
+
   const auto value = at_cell(cell, [&] { return scaled_cell(*cell.text, cell.at.line, kind, unit, numbers_); });
   if (!value) throw lacks_unit(cell);
   return *value;
@@ -412,6 +428,7 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
     return date.text ? *date.text + " " + *own.text : *own.text;
   };
   const auto is_known = [](const Cell& own) { return own.has_value() && *own.text != "Unknown"; };  // Slurm's word
+
   std::map<std::size_t, TimeColumn> readers;  // by the index of a source
   for (std::size_t row = 0; row < size(); row++) {
     const Cell own = cell(row, column);
@@ -425,15 +442,18 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
     }
     reader->second.learn(text_of(own, row), own.at.line);
   }
+
   Instants found{.times = std::vector<std::optional<WideCount>>(size())};
   std::optional<WideCount> earliest;
   for (std::size_t row = 0; row < size(); row++) {
     const Cell own = cell(row, column);
     if (!is_known(own)) continue;
+
     TimeColumn& reader = readers.at(own.source->index);
     const std::optional<WideCount> time = at_cell(own, [&] { return reader.read(text_of(own, row), own.at.line); });
     if (!time) throw lacks_unit(own);
     found.times[row] = time;
+
     if (own.source->unit_used.empty() && reader.inferred_unit())
       own.source->unit_used = unit_text(QuantityKind::duration, reader.inferred_unit().value_or(1));
     if (!earliest || *time < *earliest) earliest = time, found.absolute = reader.absolute(*time);
@@ -458,6 +478,7 @@ void Table::report_columns(std::string_view advice) {
   for (std::size_t i = 0; size() > 0 && i < rows_.rows[0].width(); i++)
     if (rows_.header.cell(i).empty() && !read_titles.contains(rows_.header.title(i)))
       report_.unused.push_back(rows_.header.title(i));
+
   std::vector<std::string> noted;
   for (const TableRows::Other& other : unread()) {
     if (read_titles.contains(other.title)) continue;
@@ -469,6 +490,7 @@ void Table::report_columns(std::string_view advice) {
       continue;
     if (is_datum(other.first_cell) || value == "true" || value == "false") noted.push_back(other.title);
   }
+
   if (!noted.empty() && !rows_.log)
     report_.notes.push_back(fmt::format("{}s with values are not read: {}{}", noun(), listed_names(noted), advice));
 }

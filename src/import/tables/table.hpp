@@ -4,7 +4,7 @@
 //   const TableRows rows = read_rows(text, columns, report);
 //   Table table(rows, columns, report);
 //   for (std::size_t row = 0; row < table.size(); row++) use(table.quantity(table.cell(row, kLatency)));
-//   table.report_columns();
+// table.report_columns();
 #pragma once
 
 #include <optional>
@@ -32,27 +32,27 @@ class Table {
  public:
   /// A title that stands for a declared column.
   struct Source {
-    std::size_t index = 0;  ///< of its cells in the rows
-    ColumnMatch match;      ///< with the unit of the title or of the row of units
-    std::string title;      ///< or its number
+    std::size_t index = 0;  ///< the position of its cells in the rows
+    ColumnMatch match;      ///< the match, with the unit of the title or of the row of units
+    std::string title;      ///< the title, or the column's number if it has none
     Location at;
     bool read = false;
     bool unit_assumed = false;  ///< a number has taken the column's default unit
-    std::string unit_used{};    ///< for a plain number
+    std::string unit_used{};    ///< the unit in which plain numbers were read
   };
   struct Cell {
     const std::string* text = nullptr;  ///< null if the table lacks the column, or the record the member
     Location at{};
     Source* source = nullptr;
-    /// False for a missing value too.
+    /// True if the cell exists and does not mark a missing value.
     bool has_value() const;
   };
   struct Instants {
-    std::vector<std::optional<WideCount>> times;  ///< nanoseconds, by row
+    std::vector<std::optional<WideCount>> times;  ///< the time of each row in nanoseconds
     bool absolute = false;                        ///< they count from an origin outside the table, such as 1970
   };
 
-  /// Borrows all three. Also throws TableError for a row of totals.
+  /// Borrows the rows, the columns and the report. It also throws TableError for a row of totals.
   Table(const TableRows& rows, std::span<const Column> columns, FileReport& report, TableRules rules = {});
 
   std::size_t size() const { return rows_.rows.size(); }
@@ -60,24 +60,26 @@ class Table {
   const Column& column(std::size_t column) const { return columns_[column]; }
   /// The best title for the column; null if there is none.
   const Source* find(std::size_t column) const;
-  /// Throws if there is none, with the file's titles and the option to write. That names the missing ones of `also`
-  /// too.
+  /// Throws if the column has no title. The error gives the file's titles and the option to write, which also names the
+  /// missing columns of `also`.
   void require(std::size_t column, std::span<const std::size_t> also = {}) const;
   /// Where the row begins.
   Location place(std::size_t row) const;
   /// The error for a row without a value in the column. `subject` is what a row stands for: "the call".
   CellError missing(std::size_t row, std::size_t column, std::string_view subject);
 
-  /// Throws if two titles of equal rank can be meant. The column then counts as read, until forget().
+  /// Returns a cell, and throws if two titles of equal rank can be meant. The column then counts as read, until
+  /// forget().
   Cell cell(std::size_t row, std::size_t column);
   void forget(std::size_t column);
 
-  // These require a cell with a text.
-  /// In the notation of core/units.hpp. A text that is no such quantity is returned for its parser to report.
+  // The first three of these functions require a cell with a text.
+  /// Returns the cell in the notation of core/units.hpp. A text that is no such quantity is returned for its parser to
+  /// report.
   std::string quantity(const Cell& cell);
   /// A whole number of these `things`, up to `most`.
   std::uint32_t count(const Cell& cell, std::string_view things, std::uint32_t most);
-  /// Nanoseconds or bytes.
+  /// Returns the cell in nanoseconds or bytes.
   WideCount scaled(const Cell& cell);
   /// A whole column of points in time. Times of day are joined with the dates in the column `dates`.
   Instants instants(std::size_t column, std::optional<std::size_t> dates = std::nullopt);
@@ -104,9 +106,9 @@ class Table {
   std::optional<NearTitle> near(std::size_t column) const;
   CellError two_titles(const Source& first, const Source& second, Location at) const;
   CellError lacks_unit(const Cell& cell) const;
-  /// From the title, the row of units or an option.
+  /// Returns the unit that the title, the row of units or an option states.
   std::optional<std::uint64_t> stated_unit(Source& source, const std::string& cell) const;
-  /// From the captions, or else the column's default; may be empty.
+  /// Returns the unit of the captions, or else the column's default. It may be empty.
   std::string fallback_unit(Source& source);
 
   const TableRows& rows_;
@@ -114,8 +116,8 @@ class Table {
   FileReport& report_;
   const TableRules rules_;
   SheetNumbers numbers_;
-  std::vector<std::vector<Source>> sources_;                ///< by column, in descending order of rank
-  std::vector<std::optional<std::string>> fallback_units_;  ///< by column
+  std::vector<std::vector<Source>> sources_;                ///< the titles of each column, in descending order of rank
+  std::vector<std::optional<std::string>> fallback_units_;  ///< the result of fallback_unit() for each column
 };
 
 }  // namespace conclave

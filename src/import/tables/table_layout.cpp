@@ -29,7 +29,7 @@ struct HeaderCandidate {
   std::size_t score = 0;
 };
 
-/// `Date,2024-03-04` above the header is a caption, and names nothing.
+/// Scores a row as the header. `Date,2024-03-04` above the header is a caption, and names nothing.
 HeaderCandidate header_candidate(const SheetRow& row, std::span<const Column> columns) {
   constexpr std::size_t kIdentifyingScore = 100;
   HeaderCandidate candidate;
@@ -49,6 +49,7 @@ void uncomment_header(Sheet& sheet, std::span<const Column> columns) {
   const auto first = std::ranges::find_if_not(rows, &SheetRow::is_comment);
   const std::size_t score = first == rows.end() ? 0 : header_candidate(*first, columns).score;
   if (score > 0 && !holds_data(*first)) return;
+
   const auto above = static_cast<std::size_t>(first - rows.begin());
   for (std::size_t i = above; i > 0 && above - i < kRowsAboveHeaderMax; i--) {
     SheetRow row = uncommented(rows[i - 1], sheet.separator);
@@ -60,7 +61,8 @@ void uncomment_header(Sheet& sheet, std::span<const Column> columns) {
   }
 }
 
-/// Of equal rows the first wins, unless it is a caption that merely has a title's word.
+/// Returns the row that names most columns. Among equal rows the first wins, unless it is a caption that merely has a
+/// title's word.
 std::optional<std::size_t> find_titled_row(std::span<const SheetRow> rows, std::span<const Column> columns) {
   std::optional<std::size_t> best;
   HeaderCandidate most;
@@ -128,6 +130,7 @@ TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& 
   std::ranges::copy_if(rows, std::back_inserter(table.captions), &SheetRow::is_comment);
   std::erase_if(rows, [](const SheetRow& row) { return row.is_comment(); });
   if (rows.empty()) throw TableError("the file is empty");
+
   const auto top = std::span(rows).first(std::min(rows.size(), kRowsAboveHeaderMax));
   std::optional<std::size_t> header = find_titled_row(top, columns);
   if (!header) header = find_untitled_header(top);
@@ -135,12 +138,14 @@ TableRows find_layout(Sheet sheet, std::span<const Column> columns, FileReport& 
     note_numbered_titles(rows.front(), report);
     return table;
   }
+
   auto below = rows.begin() + static_cast<std::ptrdiff_t>(*header);
   std::move(rows.begin(), below, std::back_inserter(table.captions));
   std::ranges::stable_sort(table.captions, {}, &SheetRow::line);
   table.header = std::move(*below++);
   if (below != rows.end() && is_units_row(*below, table.header, columns)) table.units = std::move(*below++);
   rows.erase(rows.begin(), below);
+
   // Files that were joined repeat their header. A single title could also be a name.
   if (table.header.filled() > 1)
     report.skip(
@@ -160,6 +165,7 @@ void keep_matching(TableRows& rows, const RowFilter& where, FileReport& report) 
   std::vector<Column> columns;
   add_filter_columns(columns, where);
   Table table(rows, columns, report);
+
   std::vector<bool> removed(table.size());
   for (std::size_t i = 0; i < where.size(); i++) {
     table.require(i);
@@ -175,6 +181,7 @@ void keep_matching(TableRows& rows, const RowFilter& where, FileReport& report) 
       others.insert(cell ? *cell : "");
       report.drop(1, "excluded by `where`");
     }
+
     if (report.taken == 0)
       throw CellError(
           table.find(i)->at,
@@ -184,6 +191,7 @@ void keep_matching(TableRows& rows, const RowFilter& where, FileReport& report) 
       report.notes.push_back(fmt::format("`where`: no row has `{}` as `{}`", value, where[i].title));
     report.columns.push_back({table.find(i)->title, "filter", ""});
   }
+
   rows.remove(removed);
 }
 
@@ -212,6 +220,7 @@ bool holds_json(std::string_view text) {
 TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where,
                     RowGrouping group) {
   add_filter_columns(columns, where);
+
   const auto sheet = [&] {
     const bool arrivals = columns.front().identifies_header;
     if (arrivals && !chosen_position(columns.front().chosen.value_or("")) && is_swf(text))
@@ -219,6 +228,7 @@ TableRows read_rows(std::string_view text, std::vector<Column> columns, FileRepo
     if (std::optional<Sheet> slurm = arrivals ? read_sacct(text, report) : std::nullopt) return *std::move(slurm);
     return read_sheet(text, [&](const SheetRow& row) { return header_candidate(row, columns).score; });
   };
+
   const auto select = [&](TableRows& rows) {
     report.count_rows(rows.rows, rows.captions, rows.separator);
     if (rows.rows.empty() && !rows.captions.empty() && rows.captions.back().line > rows.header.line && !rows.log)
@@ -227,6 +237,7 @@ TableRows read_rows(std::string_view text, std::vector<Column> columns, FileRepo
     if (group && !rows.rows.empty()) group(rows, std::span(columns).first(columns.size() - where.size()), report);
     keep_matching(rows, where, report);
   };
+
   if (holds_json(text)) return read_record_rows(text, columns, report, select);
   TableRows rows = find_layout(sheet(), columns, report);
   select(rows);

@@ -13,7 +13,7 @@
 namespace conclave {
 
 struct RecordChoice {
-  std::map<std::string, std::string> titles{};  ///< by key
+  std::map<std::string, std::string> titles{};  ///< the title that the user has chosen for each key
   RowFilter where{};
 };
 

@@ -26,13 +26,13 @@ struct TableRows {
 
   Format format = Format::sheet;
   char separator = ',';
-  bool log = false;                  ///< see Sheet
+  bool log = false;                  ///< the same as Sheet::log
   std::vector<SheetRow> captions{};  ///< comments, and the rows above the header
   SheetRow header{};                 ///< has no cells if the columns have no titles
   SheetRow units{};                  ///< has no cells if there is no row of units
   std::vector<SheetRow> rows{};
 
-  // Only of records and spans.
+  // Only records and spans have the following members.
   std::vector<Location> title_places{};         ///< where each title first occurs
   std::vector<Location> row_places{};           ///< where each row begins
   std::vector<std::vector<Location>> places{};  ///< [row][cell]; the line is 0 if the record lacks the member
@@ -47,7 +47,7 @@ struct TableRows {
 /// Leaves one row for each thing that a file describes in several.
 using RowGrouping = void (*)(TableRows& rows, std::span<const Column> columns, FileReport& report);
 
-/// Both take decoded text. The second groups the rows before it applies `where`, and throws TableError.
+/// Both functions take decoded text. read_rows() groups the rows before it applies `where`, and throws TableError.
 bool holds_json(std::string_view text);
 TableRows read_rows(std::string_view text, std::vector<Column> columns, FileReport& report, const RowFilter& where = {},
                     RowGrouping group = nullptr);

@@ -25,6 +25,7 @@ std::optional<std::uint64_t> unix_time_unit(WideCount number) {
 std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view written) {
   const std::optional<std::string> unit = standard_unit(kind, written);
   if (!unit) return std::nullopt;
+
   Duration time{};
   ByteCount size;
   kind == QuantityKind::duration ? parse("1" + *unit, time) : parse("1" + *unit, size);
@@ -36,11 +37,13 @@ std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, 
   constexpr std::size_t kWholeDigitsMax = 20, kDecimalsMax = 18;  // with any unit, both parts fit 128 bits
   const char* what = kind == QuantityKind::duration ? "time" : "size";
   if (is_missing(cell)) throw TableError(fmt::format("the {} is missing", what));
+
   const std::optional<WrittenNumber> number = scan_number(cell);
   const std::size_t suffix = number ? number->suffix.size() : 0;
   if (suffix > 0) unit = unit_value(kind, number->suffix);
   const std::string text =
       numbers.quantity(trimmed(cell.substr(0, cell.size() - suffix)), line, QuantityKind::integer, {});
+
   if (kind == QuantityKind::duration && suffix == 3 && number && number->suffix[0] == ':')
     throw TableError(fmt::format("`{0}` can begin with hours or with minutes; write `{0}:00` or `00:{0}`", cell));
   if (!number || (suffix > 0 && !unit))
@@ -51,6 +54,7 @@ std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, 
   const std::size_t point = std::min(text.find('.'), text.size());
   if (point > kWholeDigitsMax) throw TableError(fmt::format("`{}` is too large", cell));
   if (!unit) return std::nullopt;
+
   WideCount whole = 0, decimals = 0, divisor = 1;
   for (std::size_t i = 0; i < point; i++) whole = whole * 10 + (text[i] - '0');
   for (std::size_t i = point + 1; i < std::min(text.size(), point + 1 + kDecimalsMax); i++, divisor *= 10)
@@ -62,6 +66,7 @@ void TimeColumn::learn(const std::string& cell, std::size_t line) {
   const std::optional<WrittenTimestamp> stamp = scan_timestamp(cell);
   if (!stamp) return numbers_.learn(cell, line);
   if (!stamp->date || !stamp->date->order_unknown) return;
+
   several_dates_ = several_dates_ || (unordered_date_ && unordered_date_ != stamp->date);
   unordered_date_ = stamp->date;
   day_first_ = day_first_ || stamp->date->month > 12;
@@ -72,12 +77,14 @@ std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t l
   const std::optional<WrittenTimestamp> stamp = scan_timestamp(cell);
   const std::optional<WideCount> number = stamp ? std::nullopt : read_number(cell, line);
   if (!stamp && !number) return std::nullopt;
+
   WideCount time = stamp ? (stamp->time - stamp->zone.value_or(Duration{})).count() : number.value_or(0);
   if (stamp && stamp->date) {
     const std::int64_t day = days_of(*stamp->date, cell);
     if (stamp->date->year == 0) check_without_year(day, cell);
     time += day * kDayNs;
   }
+
   const Form form = !stamp           ? Form::number
                     : stamp->elapsed ? Form::elapsed
                     : !stamp->date   ? Form::time_of_day
@@ -89,6 +96,7 @@ std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t l
         fmt::format("`{}` cannot be compared with `{}` above; write all times in one form, and all or "
                     "none with a time zone",
                     cell, first_cell_));
+
   if (form == Form::time_of_day && previous_ && std::max(*previous_ - time, time - *previous_) > kDayNs / 2)
     throw TableError(fmt::format("`{}` may be on another day than the row above; add the date to each time", cell));
   previous_ = time;
@@ -97,6 +105,7 @@ std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t l
 
 std::optional<WideCount> TimeColumn::read_number(const std::string& cell, std::size_t line) {
   if (const auto time = scaled_cell(cell, line, QuantityKind::duration, unit_, numbers_)) return *time;
+
   const WideCount plain = *scaled_cell(cell, line, QuantityKind::duration, 1, numbers_);
   if (!form_) unix_unit_ = unix_time_unit(plain);
   if (!unix_unit_) return scaled_cell(cell, line, QuantityKind::duration, fallback_, numbers_);

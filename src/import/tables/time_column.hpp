@@ -29,12 +29,12 @@ class TimeColumn {
   TimeColumn(std::optional<std::uint64_t> unit, std::optional<std::uint64_t> fallback, SheetNumbers& numbers)
       : unit_(unit), fallback_(fallback), numbers_(numbers) {}
 
-  /// Must be called for all cells before the first call of read().
+  /// Learns the form of the column from a cell. Call it for all cells before the first call of read().
   void learn(const std::string& cell, std::size_t line);
-  /// Must be called in the order of the rows. Returns nothing for a number without a unit. Throws TableError, without a
-  /// position.
+  /// Returns a cell's time, or nothing for a number without a unit. Call it in the order of the rows. Throws
+  /// TableError, without a position.
   std::optional<WideCount> read(const std::string& cell, std::size_t line);
-  /// That of Unix times, or the fallback, if a number has needed it.
+  /// Returns the unit of Unix times, or the fallback, if a number has needed it.
   std::optional<std::uint64_t> inferred_unit() const {
     return unix_unit_ ? unix_unit_ : form_ ? fallback_ : std::nullopt;
   }
@@ -56,7 +56,7 @@ class TimeColumn {
   std::optional<WideCount> previous_;
   std::optional<std::uint64_t> unix_unit_;
   std::optional<WrittenDate> unordered_date_;
-  std::optional<bool> after_february_;  ///< of the dates without a year
+  std::optional<bool> after_february_;  ///< whether the dates without a year are after February
   bool several_dates_ = false, day_first_ = false, month_first_ = false;
 };
 

@@ -19,7 +19,8 @@ constexpr std::array<std::string_view, 12> kMonthNames{"january",   "february", 
 constexpr std::array<std::string_view, 7> kWeekdayNames{"monday", "tuesday",  "wednesday", "thursday",
                                                         "friday", "saturday", "sunday"};
 
-/// Minutes ahead of UTC. Where an abbreviation has several meanings, only a change of zone within a file depends on it.
+/// The minutes by which each zone is ahead of UTC. Where an abbreviation has several meanings, only a change of zone
+/// within a file depends on it.
 constexpr std::pair<std::string_view, int> kZoneNames[] = {
     {"utc", 0},    {"gmt", 0},    {"wet", 0},    {"west", 60},  {"bst", 60},   {"cet", 60},   {"cest", 120},
     {"eet", 120},  {"eest", 180}, {"ist", 330},  {"jst", 540},  {"kst", 540},  {"est", -300}, {"edt", -240},
@@ -44,6 +45,7 @@ class TimestampScanner {
       if (rest_.empty()) return stamp;
       skip("t:, _");
     }
+
     const std::optional<Duration> time = time_of_day(stamp.date.has_value());
     if (!time || !zone(stamp.zone)) return std::nullopt;
     if (stamp.date && stamp.date->year == 0) {  // ctime puts the year last
@@ -51,6 +53,7 @@ class TimestampScanner {
       stamp.date->year = static_cast<int>(number(4, 4).value_or(0));
       if (!stamp.zone && !zone(stamp.zone)) return std::nullopt;
     }
+
     if ((bracket && !take("]")) || !rest_.empty()) return std::nullopt;
     stamp.time += *time;
     return stamp;
@@ -122,6 +125,7 @@ class TimestampScanner {
     std::optional<int> written_year;
     if (digits() == 4) written_year = year();
     skip(kSeparators);
+
     const std::optional<unsigned> first_name = name(kMonthNames), first = first_name ? first_name : day_or_month();
     const bool dotted = rest_.starts_with('.');
     skip(kSeparators);
@@ -129,6 +133,7 @@ class TimestampScanner {
     const std::optional<unsigned> second = second_name ? second_name : day_or_month();
     if (!first || !second) return std::nullopt;
     if (written_year) return second_name ? std::nullopt : std::optional(WrittenDate{*written_year, *first, *second});
+
     skip(kSeparators);
     written_year = only_time_follows() ? 0 : year();
     if (!written_year) return std::nullopt;
@@ -143,6 +148,7 @@ class TimestampScanner {
     WrittenTimestamp stamp;
     stamp.date = {static_cast<int>(number(4, 4).value_or(0)), number(2, 2).value_or(0), number(2, 2).value_or(0)};
     if (!take("t") || digits() != 6) return std::nullopt;
+
     const unsigned hour = number(2, 2).value_or(0), minute = number(2, 2).value_or(0),
                    second = number(2, 2).value_or(0);
     stamp.time = std::chrono::hours(hour) + std::chrono::minutes(minute) + std::chrono::seconds(second) + fraction();
@@ -175,12 +181,14 @@ class TimestampScanner {
     const std::optional<unsigned> second = has_seconds ? number(2, 2) : 0U;
     if (!hour || !minute || !second || (!dated && !has_seconds)) return std::nullopt;
     const Duration part = has_seconds ? fraction() : Duration::zero();
+
     skip(" ");
     const bool afternoon = take("pm") || take("p.m.");
     if (afternoon || take("am") || take("a.m.")) {
       if (*hour == 0 || *hour > 12) return std::nullopt;
       hour = *hour % 12 + (afternoon ? 12 : 0);
     }
+
     if ((dated && *hour > 23) || *minute > 59 || *second > 60) return std::nullopt;
     return std::chrono::hours(*hour) + std::chrono::minutes(*minute) + std::chrono::seconds(*second) + part;
   }
@@ -191,10 +199,12 @@ class TimestampScanner {
     offset = zone_name();
     const bool behind = take("-");
     if (!behind && !take("+")) return true;
+
     const std::optional<unsigned> hours = number(1, 2);
     const std::optional<unsigned> minutes = take(":") || digits() > 0 ? number(2, 2) : 0U;
     if (!hours || !minutes || *hours > 14 || *minutes > 59) return false;
     offset = (std::chrono::hours(*hours) + std::chrono::minutes(*minutes)) * (behind ? -1 : 1);
+
     skip(" ");
     zone_name();  // Go repeats the zone by name
     return true;

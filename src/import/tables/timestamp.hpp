@@ -12,7 +12,7 @@ namespace conclave {
 struct WrittenDate {
   int year = 0;  ///< 0 if it is not written, as in syslog
   unsigned month = 0, day = 0;
-  /// As in `03/04/2024`, where only other dates can show the order. `month` is then the first number.
+  /// True for a date such as `03/04/2024`, where only other dates can show the order. `month` is then the first number.
   bool order_unknown = false;
 
   WrittenDate swapped() const { return {year, day, month, order_unknown}; }
@@ -23,8 +23,8 @@ struct WrittenDate {
 
 struct WrittenTimestamp {
   std::optional<WrittenDate> date;
-  Duration time{};               ///< since midnight
-  std::optional<Duration> zone;  ///< ahead of UTC
+  Duration time{};               ///< the time since midnight
+  std::optional<Duration> zone;  ///< the zone's offset ahead of UTC
   bool elapsed = false;          ///< a duration as pandas writes it: `0 days 00:00:01.5`
 };
 

@@ -32,6 +32,7 @@ class DotParser {
       fail(fmt::format("unknown workflow format: found `{}`, expected WfCommons (JSON), DAX (XML) or a `digraph` (DOT)",
                        token_.text));
     if (token_.is_name()) take();
+
     subgraphs_.emplace_back();
     read_body({});
     if (!lexer_.at_end())
@@ -87,7 +88,7 @@ class DotParser {
 
   // Statements.
 
-  /// Stops at the closing brace.
+  /// Reads statements up to the closing brace, which it leaves to the caller.
   void read_body(Scope scope) {
     if (!accept("{")) unexpected("`{`");
     while (!token_.is("}"))
@@ -96,6 +97,7 @@ class DotParser {
 
   void read_statement(Scope& scope) {
     if (token_.is("node") || token_.is("edge") || token_.is("graph")) return read_defaults(scope);
+
     std::vector<Endpoint> chain;
     if (token_.is_name()) {
       const DotToken name = take();
@@ -104,6 +106,7 @@ class DotParser {
     } else {
       chain.push_back(read_endpoint(scope));
     }
+
     while (token_.is("->")) {
       if (chain.size() > 1 && chain.back().nodes.size() > 1 && !std::exchange(warned_of_comma_, true))
         graph_.warnings.push_back(source_.line(token_.at) +
@@ -112,11 +115,13 @@ class DotParser {
       chain.push_back(read_endpoint(scope));
     }
     if (token_.is("--")) fail("`--` has no direction, expected `->`");
+
     const AttributeList list = read_attributes();
     if (chain.size() == 1) {
       for (const std::uint32_t node : chain[0].nodes) overlay(graph_.nodes[node].attributes, list.attributes);
       return;
     }
+
     for (Endpoint& endpoint : chain)
       if (endpoint.subgraph) endpoint.nodes = members_of(*endpoint.subgraph);
     for (std::size_t i = 1; i < chain.size(); i++) {
@@ -171,6 +176,7 @@ class DotParser {
   Endpoint read_subgraph(const Scope& outer) {
     constexpr int kDepthMax = 100;  // the parser is recursive
     if (outer.depth == kDepthMax) fail(fmt::format("subgraphs are nested more than {} deep", kDepthMax));
+
     Scope scope = outer;
     scope.depth++;
     scope.subgraph = static_cast<std::uint32_t>(subgraphs_.size());
@@ -181,6 +187,7 @@ class DotParser {
       subgraphs_.emplace_back();
       subgraphs_[outer.subgraph].children.push_back(scope.subgraph);
     }
+
     overlay(scope.node_defaults, subgraphs_[scope.subgraph].node_defaults);
     overlay(scope.edge_defaults, subgraphs_[scope.subgraph].edge_defaults);
     read_body(scope);
@@ -207,6 +214,7 @@ class DotParser {
       members.insert(members.end(), subgraph.nodes.begin(), subgraph.nodes.end());
       pending.insert(pending.end(), subgraph.children.begin(), subgraph.children.end());
     }
+
     std::sort(members.begin(), members.end());
     members.erase(std::unique(members.begin(), members.end()), members.end());
     return members;

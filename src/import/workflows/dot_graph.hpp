@@ -35,7 +35,7 @@ struct DotGraph {
   std::vector<DotNode> nodes;  ///< in the order of their first mention
   std::vector<DotEdge> edges;
   std::vector<std::string> warnings;
-  std::set<std::string> other_attributes;  ///< the names of those that are not kept, up to 1,000
+  std::set<std::string> other_attributes;  ///< the names of the attributes that are not kept, up to 1,000
 };
 
 /// Reads the first graph of the file. Throws WorkflowError.

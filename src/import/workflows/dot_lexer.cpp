@@ -24,6 +24,7 @@ bool DotLexer::at_end() {
 DotToken DotLexer::next() {
   using Kind = DotToken::Kind;
   if (at_end()) return {Kind::end, "", at_};
+
   const std::size_t begin = at_;
   if (follows("<")) return {Kind::html, read_html(), begin};
   if (follows("\"")) {
@@ -35,10 +36,12 @@ DotToken DotLexer::next() {
     }
     return {Kind::name, std::move(text), begin};
   }
+
   const std::size_t length = name_length();
   at_ += length > 0 ? length : follows("->") || follows("--") ? 2 : 1;
   std::string text(text_.substr(begin, at_ - begin));
   if (length == 0) return {Kind::symbol, std::move(text), begin};
+
   const std::string lower = folded(text);
   for (const char* keyword : {"strict", "graph", "digraph", "subgraph", "node", "edge"})
     if (lower == keyword) return {Kind::keyword, keyword, begin};
@@ -51,10 +54,12 @@ std::size_t DotLexer::name_length() const {
     return i < rest.size() && (is_letter(rest[i]) || is_digit(rest[i]) || rest[i] == '_' || rest[i] == '.' ||
                                static_cast<unsigned char>(rest[i]) >= 0x80);
   };
+
   const std::size_t sign = rest.starts_with('-') ? 1 : 0;
   std::size_t length = sign;
   while (is_name_byte(length)) length++;
   if (length == sign) return 0;
+
   const std::size_t mantissa = rest.find_first_not_of("0123456789.", sign);
   const bool signed_exponent = mantissa > sign && mantissa == length - 1 &&
                                (rest[mantissa] == 'e' || rest[mantissa] == 'E') && length + 1 < rest.size() &&

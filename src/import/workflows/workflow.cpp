@@ -10,6 +10,7 @@ Workflow read_workflow(std::string_view text, std::optional<ComputeSpeed> speed)
   if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);  // byte-order mark
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   if (first == text.npos) throw WorkflowError("the file is empty");
+
   WorkflowGraph graph(text);
   if (text[first] == '{') {
     read_wfcommons(graph, speed);

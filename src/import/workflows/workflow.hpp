@@ -21,21 +21,21 @@ inline constexpr std::size_t kWorkflowDependenciesMax = 4'000'000;
 
 struct WorkflowDependency {
   std::uint32_t task = 0;   ///< index of an earlier task
-  std::uint64_t bytes = 0;  ///< read from that task's output
+  std::uint64_t bytes = 0;  ///< the bytes that are read from that task's output
   bool operator==(const WorkflowDependency&) const = default;
 };
 
 struct WorkflowTask {
   std::string id;
-  std::string name;                        ///< for traces and outcomes
+  std::string name;                        ///< the name for traces and outcomes
   std::string skill;                       ///< the program or process that it runs; may be empty
   std::vector<std::string> skill_aliases;  ///< other names by which a role may refer to the skill
-  std::optional<double> flops;             ///< of each of its cores; absent if the file gives no run time
+  std::optional<double> flops;  ///< the operations of each of its cores; absent if the file gives no run time
   std::uint32_t cores = 1;
   std::uint64_t memory_bytes = 0;
   double priority = 0;  ///< higher ones go first
   std::uint64_t output_bytes = 0;
-  std::vector<WorkflowDependency> after;  ///< at most one for each task
+  std::vector<WorkflowDependency> after;  ///< at most one dependency on each task
 };
 
 struct Workflow {

@@ -1,4 +1,4 @@
-// Pegasus DAX.
+// Reads workflows in Pegasus's format DAX.
 
 #include <fmt/format.h>
 
@@ -30,6 +30,7 @@ class DaxReader {
     for (const XmlNode* node = root.first_node(); node; node = node->next_sibling())
       if (const std::string_view name = name_of(*node); name == "job" || name == "dag" || name == "dax")
         jobs.push_back(node);
+
     for (const XmlNode* file = root.first_node("file"); file; file = file->next_sibling("file")) learn_size(*file);
     for (const XmlNode* job : jobs)
       for (const XmlNode* uses = job->first_node("uses"); uses; uses = uses->next_sibling("uses")) learn_size(*uses);
@@ -38,6 +39,7 @@ class DaxReader {
       const DaxProperties properties = properties_of(*program);
       for (const std::string& key : program_keys(*program)) programs_.try_emplace(key, properties);
     }
+
     for (const XmlNode* job : jobs) graph_.add_node(read_job(*job));
     for (const XmlNode* child = root.first_node("child"); child; child = child->next_sibling("child"))
       read_parents(*child);
@@ -52,6 +54,7 @@ class DaxReader {
     } catch (const rapidxml::parse_error& error) {
       graph_.source().fail(offset_of(error.where<char>()), {}, fmt::format("invalid XML: {}", error.what()));
     }
+
     if (const XmlNode* root = document_.first_node("adag")) return *root;
     const XmlNode* other = document_.first_node();
     throw WorkflowError(
@@ -108,7 +111,8 @@ class DaxReader {
       sizes_.try_emplace(file_of(element), size->second);
   }
 
-  /// The job's own value, or else that of its executable. HTCondor's can be expressions, which are not read.
+  /// Returns the job's own value, or else that of its executable. HTCondor's values can be expressions, which are not
+  /// read.
   const DaxProperty* find_need(std::span<const DaxProperties* const> owners, std::initializer_list<const char*> keys,
                                const char* read_as, std::string_view unit = {}) {
     for (const DaxProperties* properties : owners) {
@@ -130,6 +134,7 @@ class DaxReader {
     for (const std::string& key : program_keys(job))
       if (const auto program = programs_.find(key); program != programs_.end() && owners.size() == 1)
         owners.push_back(&program->second);
+
     const WorkflowSource& source = graph_.source();
     if (const DaxProperty* seconds = find_need(owners, {"runtime", "job.runtime"}, "run time", "s"))
       task.flops = source.number(seconds->text, seconds->at, "run time", task.id) * static_cast<double>(speed_.flops);
@@ -140,6 +145,7 @@ class DaxReader {
           std::min(source.number(memory->text, memory->at, "memory", task.id) * kMebibyte, kBytesMax));
     if (const DaxProperty* priority = find_need(owners, {"priority", "PRIORITY"}, "priority"))
       task.priority = source.priority(priority->text, priority->at, task.id);
+
     for (const DaxProperties* properties : owners)
       if (properties == &own ||
           (!properties->empty() && listed_programs_.insert(properties->begin()->second.at).second))
@@ -166,6 +172,7 @@ class DaxReader {
     if (!reads && !writes && link != "none")
       fail(uses, fmt::format("the `link` of `{}` is `{}`, expected one of: input, output, inout, checkpoint, none",
                              file, link));
+
     if (reads) node.inputs.insert(file);
     if (!writes) return;
     // Without a size of its own, the file has the one that the catalog or another job gives it.
@@ -193,9 +200,10 @@ class DaxReader {
   const ComputeSpeed speed_;
   std::string buffer_;  ///< the parser overwrites it, and its nodes point into it
   rapidxml::xml_document<char> document_;
-  DaxProperties sizes_;                            ///< for each file, the first that is given
-  std::map<std::string, DaxProperties> programs_;  ///< by each of program_keys()
-  std::set<std::size_t> listed_programs_;          ///< offsets of the executables whose properties were reported
+  DaxProperties sizes_;  ///< the first size that is given for each file
+  /// the properties of each executable, under each of its program_keys()
+  std::map<std::string, DaxProperties> programs_;
+  std::set<std::size_t> listed_programs_;  ///< offsets of the executables whose properties were reported
 };
 
 }  // namespace

@@ -42,6 +42,7 @@ std::string first_label_line(const DotNode& node) {
   if (!node.attributes.label || node.attributes.label->text == "\\N") return {};
   const std::string label = cut_off(node.attributes.label->text, kLabelBytesMax);
   if (node.attributes.label->kind == DotToken::Kind::html) return first_html_text(label);
+
   std::string line;
   for (std::size_t i = 0; i < label.size() && label[i] != '\n' && label[i] != '\r' && line.size() < kLabelBytesMax;
        i++) {
@@ -81,6 +82,7 @@ bool is_connector(const DotNode& node, bool dask) {
 WorkflowNode workflow_node(const DotNode& drawn, bool connector, const WorkflowSource& source) {
   WorkflowNode node{.task = {.id = drawn.id}, .connector = connector, .at = drawn.at};
   if (connector) return node;
+
   WorkflowTask& task = node.task;
   task.skill = first_label_line(drawn);
   task.name = task.skill.empty() ? task.id : task.skill;
@@ -98,6 +100,7 @@ WorkflowNode workflow_node(const DotNode& drawn, bool connector, const WorkflowS
 void read_dot(WorkflowGraph& graph) {
   const WorkflowSource& source = graph.source();
   DotGraph dot = parse_dot(source);
+
   for (std::string& warning : dot.warnings) graph.warn(std::move(warning));
   for (const std::string& name : dot.other_attributes)
     graph.ignores(name, is_about_time(name));  // most numbers are for drawing
@@ -105,10 +108,12 @@ void read_dot(WorkflowGraph& graph) {
     graph.reads("node.size", "work", "f");
   if (std::ranges::any_of(dot.edges, [](const DotEdge& edge) { return is_set(edge.size); }))
     graph.reads("edge.size", "data", "B");
+
   const bool dask = is_dask_export(dot);
   const auto connects = [&](const DotNode& node) { return is_connector(node, dask); };
   const bool only_a_style = std::all_of(dot.nodes.begin(), dot.nodes.end(), connects);
   for (const DotNode& node : dot.nodes) graph.add_node(workflow_node(node, !only_a_style && connects(node), source));
+
   const auto name = [&](std::uint32_t node) { return cut_off(dot.nodes[node].id, kLabelBytesMax); };
   for (const DotEdge& edge : dot.edges) {
     std::uint64_t bytes = 0;

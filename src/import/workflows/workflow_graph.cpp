@@ -34,6 +34,7 @@ std::uint32_t WorkflowGraph::add_node(WorkflowNode node) {
     source_.fail(node.at, node.task.id, fmt::format("there are two tasks `{}`", node.task.id));
   if (!node.connector && ++tasks_ > kWorkflowTasksMax)
     throw WorkflowError(fmt::format("the workflow has more than {} tasks", kWorkflowTasksMax));
+
   for (const auto& [file, bytes] : node.outputs) add_saturating(node.task.output_bytes, bytes);
   nodes_.push_back(std::move(node));
   incoming_.emplace_back();
@@ -78,6 +79,7 @@ void WorkflowGraph::add_file_sizes(std::uint32_t node, const FileWriters& writer
   std::vector<WorkflowDependency>& edges = incoming_[node];
   const auto by_task = [](const WorkflowDependency& a, const WorkflowDependency& b) { return a.task < b.task; };
   std::stable_sort(edges.begin(), edges.end(), by_task);
+
   for (const std::string& file : nodes_[node].inputs) {
     const auto found = writers.find(file);
     if (found == writers.end()) continue;
@@ -102,6 +104,7 @@ void WorkflowGraph::add_file_sizes(std::uint32_t node, const FileWriters& writer
 void WorkflowGraph::add_distant_writers(const std::vector<std::uint32_t>& order, const FileWriters& writers) {
   std::vector<std::size_t> positions(nodes_.size());
   for (std::size_t i = 0; i < order.size(); i++) positions[order[i]] = i;
+
   std::size_t lost = 0;
   std::string example;
   for (const std::uint32_t node : order) {
@@ -111,12 +114,14 @@ void WorkflowGraph::add_distant_writers(const std::vector<std::uint32_t>& order,
       const auto found = writers.find(file);
       if (found == writers.end()) continue;
       const std::vector<std::uint32_t>& all = found->second;
+
       const auto is_parent = [&](std::uint32_t writer) {
         return std::ranges::binary_search(edges, writer, {}, &WorkflowDependency::task);
       };
       const auto writes = [&](const WorkflowDependency& edge) { return nodes_[edge.task].outputs.contains(file); };
       if (all.size() <= edges.size() ? std::ranges::any_of(all, is_parent) : std::ranges::any_of(edges, writes))
         continue;
+
       const std::uint32_t writer = all.front();
       const std::uint64_t bytes = nodes_[writer].outputs.at(file);
       const bool updates = nodes_[node].outputs.contains(file);
@@ -126,9 +131,11 @@ void WorkflowGraph::add_distant_writers(const std::vector<std::uint32_t>& order,
       else if (lost++ == 0)
         example = fmt::format("`{}` of `{}`", cut_off(file, 100), cut_off(nodes_[node].task.id, 100));
     }
+
     count_dependencies(added.size());
     for (const auto& [writer, bytes] : added) edges.push_back({writer, bytes});
   }
+
   if (lost > 0)
     warn(
         fmt::format("{} input files, such as {}, are not transferred: they have several writers or a later one, and "
@@ -166,6 +173,7 @@ std::vector<std::uint32_t> WorkflowGraph::topological_order() const {
     waiting[node] = incoming_[node].size();
     if (waiting[node] == 0) ready.emplace(!nodes_[node].connector, node);
   }
+
   std::vector<std::uint32_t> order;
   while (!ready.empty()) {
     order.push_back(ready.top().second);
@@ -173,6 +181,7 @@ std::vector<std::uint32_t> WorkflowGraph::topological_order() const {
     for (const std::uint32_t node : outgoing[order.back()])
       if (--waiting[node] == 0) ready.emplace(!nodes_[node].connector, node);
   }
+
   if (order.size() < nodes_.size()) report_cycle(waiting);
   return order;
 }
@@ -191,13 +200,14 @@ void WorkflowGraph::report_cycle(const std::vector<std::size_t>& waiting) const 
              return waiting[edge.task] > 0;
            })->task;
   }
+
   std::string names = fmt::format("`{}`", nodes_[node].task.id);
   for (auto next = path.rbegin(); next == path.rbegin() || next[-1] != node; ++next)
     names += fmt::format(" -> `{}`", nodes_[*next].task.id);
   source_.fail(nodes_[node].at, nodes_[node].task.id, "the tasks form a cycle: " + names);
 }
 
-/// Sorted by task. Data that reaches the node by several paths counts once.
+/// Returns the data that reaches the node, sorted by task. Data that arrives by several paths counts once.
 std::vector<WorkflowGraph::Flow> WorkflowGraph::flows_into(std::uint32_t node,
                                                            const std::vector<std::uint32_t>& positions,
                                                            const std::vector<std::vector<Flow>>& flows) {
@@ -214,6 +224,7 @@ std::vector<WorkflowGraph::Flow> WorkflowGraph::flows_into(std::uint32_t node,
     for (const Flow& flow : passed)
       found.push_back({flow.task, flow.edge, sized ? flow.bytes : edge.bytes / passed.size()});
   }
+
   std::sort(found.begin(), found.end(), [](const Flow& a, const Flow& b) {
     return std::tie(a.task, a.edge, b.bytes) < std::tie(b.task, b.edge, a.bytes);  // the largest size first
   });
@@ -224,11 +235,13 @@ std::vector<WorkflowGraph::Flow> WorkflowGraph::flows_into(std::uint32_t node,
 
 Workflow WorkflowGraph::finish() {
   if (tasks_ == 0) throw WorkflowError("the workflow has no tasks");
+
   FileWriters writers;  // for each file, first the nodes that only write it, then those that also read it
   for (const bool updates : {false, true})
     for (std::uint32_t node = 0; node < nodes_.size(); node++)
       for (const auto& [file, bytes] : nodes_[node].outputs)
         if (nodes_[node].inputs.contains(file) == updates) writers[file].push_back(node);
+
   if (dependencies_ == 0) infer_dependencies(writers);
   for (std::uint32_t node = 0; node < nodes_.size(); node++) add_file_sizes(node, writers);
   const std::vector<std::uint32_t> order = topological_order();
@@ -236,8 +249,8 @@ Workflow WorkflowGraph::finish() {
   note_ignored_attributes();
 
   Workflow workflow{{}, std::move(report_)};
-  std::vector<std::uint32_t> positions(nodes_.size());  // of each node among the tasks
-  std::vector<std::uint32_t> file_order;                // the inverse
+  std::vector<std::uint32_t> positions(nodes_.size());  // the position of each node among the tasks
+  std::vector<std::uint32_t> file_order;                // the node of each task
   std::vector<std::vector<Flow>> flows(nodes_.size());
   for (const std::uint32_t node : order) {
     std::vector<Flow> incoming = flows_into(node, positions, flows);
@@ -245,6 +258,7 @@ Workflow WorkflowGraph::finish() {
       flows[node] = std::move(incoming);
       continue;
     }
+
     WorkflowTask& task = nodes_[node].task;
     for (const Flow& flow : incoming) {
       if (task.after.empty() || task.after.back().task != flow.task) task.after.push_back({flow.task});
@@ -252,6 +266,7 @@ Workflow WorkflowGraph::finish() {
       std::uint64_t& produced = workflow.tasks[flow.task].output_bytes;
       produced = std::max(produced, task.after.back().bytes);
     }
+
     // Dependencies are listed in the order of the file. Fingerprints depend on it.
     std::sort(task.after.begin(), task.after.end(), [&](const WorkflowDependency& a, const WorkflowDependency& b) {
       return file_order[a.task] < file_order[b.task];
@@ -260,6 +275,7 @@ Workflow WorkflowGraph::finish() {
     file_order.push_back(node);
     workflow.tasks.push_back(std::move(task));
   }
+
   make_names_unique(workflow.tasks);
   return workflow;
 }

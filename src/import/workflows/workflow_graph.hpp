@@ -17,8 +17,8 @@ struct WorkflowNode {
   WorkflowTask task;       ///< `after` and `output_bytes` are filled in by the graph
   bool connector = false;  ///< a channel, an operator or a piece of data: it passes dependencies on and does no work
   SourceOffset at;
-  std::set<std::string> inputs;                  ///< files
-  std::map<std::string, std::uint64_t> outputs;  ///< bytes by file
+  std::set<std::string> inputs;                  ///< the files that it reads
+  std::map<std::string, std::uint64_t> outputs;  ///< the size in bytes of each file that it writes
 };
 
 class WorkflowGraph {
@@ -62,11 +62,12 @@ class WorkflowGraph {
 
   WorkflowSource source_;
   std::vector<WorkflowNode> nodes_;
-  std::vector<std::vector<WorkflowDependency>> incoming_;  ///< by node; `task` is the index of a node
+  /// the dependencies of each node; `task` is the index of a node
+  std::vector<std::vector<WorkflowDependency>> incoming_;
   std::map<std::string, std::uint32_t, std::less<>> ids_;
   FileReport report_;
-  std::set<std::string> read_;           ///< attributes
-  std::map<std::string, bool> ignored_;  ///< true for those with a quantity
+  std::set<std::string> read_;           ///< the attributes that are read
+  std::map<std::string, bool> ignored_;  ///< the other attributes, with true for those that hold a quantity
   std::size_t tasks_ = 0, dependencies_ = 0;
   std::uint32_t edges_numbered_ = 0;
 };

@@ -36,7 +36,7 @@ SortedJson parse_workflow_json(const WorkflowSource& source) {
   try {
     return parse_json<SortedJson>(source.text());
   } catch (const SortedJson::exception& error) {
-    // "[json.exception.parse_error.101] parse error at line 1, column 2: ..."
+    // The library's message has the form "[json.exception.parse_error.101] parse error at line 1, column 2: ...".
     std::string_view what = error.what();
     what.remove_prefix(what.find("] ") + 2);
     if (constexpr std::string_view kPrefix = "parse error at "; what.starts_with(kPrefix))
@@ -57,6 +57,7 @@ class WfCommonsReader {
     if (!tasks.is_array())
       throw WorkflowError(
           "there is no list `workflow.specification.tasks` or `workflow.tasks`; expected a WfCommons file");
+
     nextflow_ = folded(text_of(member(document_, "runtimeSystem", "wms"), "name")) == "nextflow";
     for (const SortedJson& file : member(specification, "files")) {
       const std::string id = text_of(file, "id");
@@ -67,6 +68,7 @@ class WfCommonsReader {
     for (const SortedJson& machine :
          member(workflow.contains("execution") ? workflow["execution"] : workflow, "machines"))
       machines_[text_of(machine, "nodeName")] = &machine;
+
     for (std::uint32_t i = 0; i < tasks.size(); i++) read_task(tasks[i], i);
     for (std::uint32_t i = 0; i < tasks.size(); i++) read_dependencies(tasks[i], i);
   }
@@ -77,7 +79,7 @@ class WfCommonsReader {
     static const SortedJson kNull;
     return object.is_object() && object.contains(key) ? object[key] : kNull;
   }
-  /// For keys that differ between versions of the schema.
+  /// Tries two keys, for those that differ between versions of the schema.
   static const SortedJson& member(const SortedJson& object, const char* key, const char* other_key) {
     const SortedJson& found = member(object, key);
     return found.is_null() ? member(object, other_key) : found;
@@ -110,14 +112,16 @@ class WfCommonsReader {
     return size ? source_.bytes(*size, std::nullopt, name) : 0;
   }
 
-  /// Of the first machine that has run the task, or of the only one in the file. In operations per second.
+  /// Returns the operations per second of the first machine that has run the task, or of the only one in the file.
   double speed_of(const SortedJson& run) {
     if (speed_) return static_cast<double>(speed_->flops);
+
     const SortedJson& named = member(run, "machines", "machine");
     const SortedJson& first = named.is_array() && !named.empty() ? named.front() : named;
     const auto machine = first.is_string()       ? machines_.find(first.get<std::string>())
                          : machines_.size() == 1 ? machines_.begin()
                                                  : machines_.end();
+
     const std::optional<std::string> clock =
         machine == machines_.end()
             ? std::nullopt
@@ -138,6 +142,7 @@ class WfCommonsReader {
       task.memory_bytes = 1000 * std::min(source_.bytes(*kilobytes, std::nullopt, task.id), kKilobytesMax);
     if (const auto priority = read_value(run, {"priority"}, "priority"))
       task.priority = source_.priority(*priority, std::nullopt, task.id);
+
     for (auto entry = run.begin(); run.is_object() && entry != run.end(); ++entry)
       if (entry->is_number()) graph_.ignores(entry.key(), true);
   }
@@ -148,11 +153,13 @@ class WfCommonsReader {
     task.id = id_of(written);
     task.name = text_of(written, "name").empty() ? task.id : text_of(written, "name");
     if (task.id.empty()) throw WorkflowError(fmt::format("task {} has neither `id` nor `name`", index + 1));
+
     const auto executed = executed_.find(task.id);
     const SortedJson& run = executed == executed_.end() ? written : *executed->second;
     choose_skill(task, text_of(written, "category"), text_of(member(run, "command"), "program"));
     read_needs(run, task);
     read_files(written, node);
+
     if (task.name != task.id) by_name_.emplace(task.name, index);
     graph_.add_node(std::move(node));
   }

@@ -27,11 +27,11 @@ class WorkflowSource {
 
   /// A finite number that is not negative. `property` and `owner` describe it in the message. Throws WorkflowError.
   double number(std::string_view written, SourceOffset at, std::string_view property, std::string_view owner) const;
-  /// The same for a size in bytes; fractions are dropped.
+  /// Reads a size in bytes in the same way, and drops fractions.
   std::uint64_t bytes(std::string_view written, SourceOffset at, std::string_view owner) const;
-  /// The same for a number of cores, which is at least 1; fractions are rounded up.
+  /// Reads a number of cores in the same way. It is at least 1, and fractions are rounded up.
   std::uint32_t cores(std::string_view written, SourceOffset at, std::string_view owner) const;
-  /// The same for a priority, which may be negative.
+  /// Reads a priority in the same way, but it may be negative.
   double priority(std::string_view written, SourceOffset at, std::string_view owner) const;
 
  private:
