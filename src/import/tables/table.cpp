@@ -220,9 +220,9 @@ void Table::check_widths() {
     if ((counts_empty ? row.cells.size() : row.width()) <= width) continue;
     const CellError error = surplus_cells(row, width, titled ? "header" : "first row");
     if (scan_number(row.cell(width)) || rules_.surplus == SurplusText::reject) throw CellError(error);
+    std::vector<std::string>& texts = rules_.surplus == SurplusText::warn ? report_.warnings : report_.notes;
     if (!std::exchange(reported, true))
-      (rules_.surplus == SurplusText::warn ? report_.warnings : report_.notes)
-          .push_back(fmt::format("line {}: {}; {}", row.line, error.problem, error.hint));
+      texts.push_back(fmt::format("line {}: {}; {}", row.line, error.problem, error.hint));
   }
 }
 
@@ -456,7 +456,10 @@ Table::Instants Table::instants(std::size_t column, std::optional<std::size_t> d
 
     if (own.source->unit_used.empty() && reader.inferred_unit())
       own.source->unit_used = unit_text(QuantityKind::duration, reader.inferred_unit().value_or(1));
-    if (!earliest || *time < *earliest) earliest = time, found.absolute = reader.absolute(*time);
+    if (!earliest || *time < *earliest) {
+      earliest = time;
+      found.absolute = reader.absolute(*time);
+    }
   }
   return found;
 }

@@ -28,8 +28,12 @@ std::optional<std::uint64_t> unit_value(QuantityKind kind, std::string_view writ
 
   Duration time{};
   ByteCount size;
-  kind == QuantityKind::duration ? parse("1" + *unit, time) : parse("1" + *unit, size);
-  return kind == QuantityKind::duration ? static_cast<std::uint64_t>(time.count()) : size.bytes;
+  if (kind == QuantityKind::duration) {
+    parse("1" + *unit, time);
+    return static_cast<std::uint64_t>(time.count());
+  }
+  parse("1" + *unit, size);
+  return size.bytes;
 }
 
 std::optional<WideCount> scaled_cell(const std::string& cell, std::size_t line, QuantityKind kind,
@@ -90,7 +94,10 @@ std::optional<WideCount> TimeColumn::read(const std::string& cell, std::size_t l
                     : !stamp->date   ? Form::time_of_day
                     : stamp->zone    ? Form::zoned_date
                                      : Form::local_date;
-  if (!form_) form_ = form, first_cell_ = cell;
+  if (!form_) {
+    form_ = form;
+    first_cell_ = cell;
+  }
   if (form != form_)
     throw TableError(
         fmt::format("`{}` cannot be compared with `{}` above; write all times in one form, and all or "

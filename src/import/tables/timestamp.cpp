@@ -106,7 +106,7 @@ class TimestampScanner {
   std::optional<unsigned> elapsed_days() {
     if (digits() == 0 || !rest_.substr(digits()).starts_with(" day")) return std::nullopt;
     const std::optional<unsigned> days = number(1, 4);
-    take(" days") || take(" day");
+    if (!take(" days")) take(" day");
     skip(", ");
     return days;
   }

@@ -101,7 +101,10 @@ class DotParser {
     std::vector<Endpoint> chain;
     if (token_.is_name()) {
       const DotToken name = take();
-      if (accept("=")) return void(take_name());  // an attribute of the graph
+      if (accept("=")) {  // an attribute of the graph
+        take_name();
+        return;
+      }
       chain.push_back(read_nodes(name, scope));
     } else {
       chain.push_back(read_endpoint(scope));
