@@ -4,7 +4,17 @@
 //   const TableRows rows = read_rows(text, columns, report);
 //   Table table(rows, columns, report);
 //   for (std::size_t row = 0; row < table.size(); row++) use(table.quantity(table.cell(row, kLatency)));
-// table.report_columns();
+//   table.report_columns();
+//
+// All formats become TableRows, because a rule that only some readers know gives a wrong result in the others. A column
+// counts as read when a reader takes a cell from it, so the report cannot differ from what happened. An unread column
+// gets a note for the kind of its values, because no list of titles knows what matters to a study. Requiring an option
+// for every column would be exact, but few files would load as they are. A library for data frames would not know
+// units, captions or the positions of errors.
+//
+// Matrices and edge lists may have no titles, so they find their header by their shape (sheet_matrix.hpp and
+// graphs/edge_rows.cpp). The shared search would take the first row of `a,b` / `b,c` for a header, and miss the header
+// `,0,1,2`.
 #pragma once
 
 #include <optional>
