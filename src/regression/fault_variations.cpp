@@ -18,11 +18,11 @@ namespace {
 
 /// What happens to one fault. Factors are in percent.
 struct FaultChange {
-  std::int64_t time = 100;    ///< of its beginning
-  std::int64_t length = 100;  ///< of its period and its delays
-  std::int64_t shift = 0;     ///< of its beginning, as a share of its period
-  std::int64_t step = 0;      ///< added to the ordinals of its messages
-  std::int64_t further = 0;   ///< messages that it affects after those
+  std::int64_t time = 100;    ///< the factor for its beginning
+  std::int64_t length = 100;  ///< the factor for its period and its delays
+  std::int64_t shift = 0;     ///< the shift of its beginning, as a share of its period
+  std::int64_t step = 0;      ///< the number that is added to the ordinals of its messages
+  std::int64_t further = 0;   ///< the number of further messages that it affects after those
   bool drops_fields = false;  ///< it selects by the ordinal alone, because an edit can change what a message says
 };
 
@@ -74,6 +74,7 @@ bool move_ordinals(Value& when, const FaultChange& change) {
     Value* written = when.find(key);
     std::optional<NumberRanges> numbers = written ? ParamType<NumberRanges>::read(*written, none) : std::nullopt;
     if (!numbers) continue;
+
     const auto moved = [](std::uint64_t number, std::int64_t by) {
       const auto known = static_cast<std::int64_t>(number);  // negative for an open end
       return known < 0 ? number : static_cast<std::uint64_t>(std::max<std::int64_t>(known + by, 1));
@@ -83,6 +84,7 @@ bool move_ordinals(Value& when, const FaultChange& change) {
     *written = ParamType<NumberRanges>::write(*numbers);
     found = true;
   }
+
   // Without an ordinal, the fault would then affect all messages of its kind.
   if (found && change.drops_fields)
     std::erase_if(when.entries, [](const Value::Entry& entry) { return entry.key == "fields"; });
@@ -108,9 +110,11 @@ void change_fault(Value& fault, const FaultChange& change) {
   const Duration moved =
       begin ? std::max(times_percent(*begin, change.time) + times_percent(period, change.shift), Duration{})
             : Duration{};
+
   if (begin) fault.set(begin_key, Value::scalar(text(moved)));
   if (end) fault.set("until", Value::scalar(text(moved + std::max(times_percent(period, change.length), Duration(1)))));
   scale_duration(fault, "lasts", change.length);
+
   const bool has_ordinal = move_messages(fault, change);
   // A delay that never ends describes the network, and a protocol need not work on a slower one.
   if (!fault.find("link") || (!has_ordinal && period == Duration{})) return;
@@ -134,6 +138,7 @@ std::vector<std::string> fault_variation(const Value& document, std::uint32_t nu
   const Value* written = document.find("faults");
   Value faults = written && written->is_list() ? *written : Value::list();
   const FaultChange common = number < kCommonChanges.size() ? kCommonChanges.at(number) : draw_change(random);
+
   std::int64_t stretch = 100;
   for (Value& fault : faults.items) {
     FaultChange change = number < kCommonChanges.size() || random.below(2) == 0 ? common : draw_change(random);
@@ -141,6 +146,7 @@ std::vector<std::string> fault_variation(const Value& document, std::uint32_t nu
     change_fault(fault, change);
     stretch = std::max({stretch, change.time, change.length + std::max<std::int64_t>(change.shift, 0)});
   }
+
   std::vector<std::string> set{"faults=" + flow_text(faults)};
   for (const auto& [key, percent] : {std::pair("heal_at", stretch), std::pair("stop_at", stretch * options.extension)})
     if (const auto time = written_duration(document, key); time && percent != 100)

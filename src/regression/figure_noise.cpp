@@ -58,6 +58,7 @@ void FigureNoise::count_outliers(std::span<const double> worsenings) {
 void FigureNoise::compare_pairs(std::span<const double> before, std::span<const double> after,
                                 bool is_mostly_unaffected) {
   CONCLAVE_ASSERT(before.size() == after.size() && before.size() >= 2);
+
   std::vector<double> differences;
   std::vector<double> shares;  // each difference as a share of its pair, so that one extreme run hides no other
   for (std::size_t i = 0; i < before.size(); i++) {
@@ -67,6 +68,7 @@ void FigureNoise::compare_pairs(std::span<const double> before, std::span<const 
     else if (!is_mostly_unaffected)
       shares.push_back(0);
   }
+
   differences_ = spread_of_values(differences);
   const double change = mean_of_values(differences);
   if (is_mostly_unaffected) {
@@ -74,6 +76,7 @@ void FigureNoise::compare_pairs(std::span<const double> before, std::span<const 
     const auto follows_mean = [&](double share) { return share * change > 0; };
     rests_on_few_pairs_ = std::ranges::count_if(shares, follows_mean) < kOutliersLeast;
   }
+
   if (shares.size() < 2) return;
   const double mean = mean_of_values(shares);
   double share_bound = paired_bound(spread_of_values(shares));
@@ -109,6 +112,7 @@ double FigureNoise::welch_bound() const {
   // With std::hypot, the wheel would need glibc 2.35.
   const double error = std::sqrt(error_before * error_before + error_after * error_after);
   if (before_.runs < 2 || error == 0) return 0;
+
   const double share = (error_before / error) * (error_before / error);
   const double freedom = 1 / (share * share / (runs_before - 1) + (1 - share) * (1 - share) / (runs_after - 1));
   return widening(std::min(runs_before, runs_after)) * error * critical_value(freedom);

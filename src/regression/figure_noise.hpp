@@ -29,7 +29,7 @@ class FigureNoise {
     std::uint64_t runs = 1;  ///< With one run, the spread of the other set stands in for this one.
   };
 
-  /// No noise, as with a single seed.
+  /// The default has no noise, as with a single seed.
   FigureNoise() = default;
   /// `figures` is the number of figures that vary. Requires at least 1.
   FigureNoise(Spread before, Spread after, std::size_t figures, bool is_extreme);
@@ -44,8 +44,8 @@ class FigureNoise {
   double bound() const;
   /// Whether so few pairs differ that the edit may only have moved a rare event to other seeds.
   bool rests_on_few_pairs() const { return rests_on_few_pairs_; }
-  /// The seeds in each set that lower the bound to `wanted`, rounded up to two digits. Nothing if kSeedsMax are too
-  /// few.
+  /// Returns the number of seeds in each set that lowers the bound to `wanted`, rounded up to two digits, or nothing if
+  /// kSeedsMax are too few.
   std::optional<std::uint64_t> seeds_for(double wanted) const;
 
  private:

@@ -12,8 +12,8 @@ namespace conclave {
 
 namespace {
 
-/// Other tools use anchors, tags, templates and several documents, which the parser rejects. For those, and for a list,
-/// each line without indentation gives its first word.
+/// Returns the keys of the top-level map. Other tools use tags, templates and several documents, which the parser
+/// rejects. For those, and for a list, each line without indentation gives its first word.
 std::vector<std::string> top_level_keys(const std::string& text) {
   std::vector<std::string> keys;
   Diagnostics ignored;
@@ -21,6 +21,7 @@ std::vector<std::string> top_level_keys(const std::string& text) {
     for (const Value::Entry& entry : document->entries) keys.push_back(entry.key);
     return keys;
   }
+
   bool has_colon = false;
   std::istringstream lines(text.substr(text.starts_with("\xef\xbb\xbf") ? 3 : 0));
   for (std::string line; std::getline(lines, line);) {
@@ -37,11 +38,13 @@ std::vector<std::string> top_level_keys(const std::string& text) {
 
 bool is_foreign_yaml(const std::string& text) {
   if (text.find("stop_at") != std::string::npos) return false;  // at any depth, because the indentation can be wrong
+
   std::vector<std::string> scenario_keys, keys = top_level_keys(text);
   for (const ParamTable::Param& param : ScenarioSection::params().params()) scenario_keys.emplace_back(param.name);
   // Docker Compose, GitLab CI and Dart's analyser have an `include` too.
   for (const char* mark : {"services", "stages", "linter", "analyzer"})
     if (std::ranges::count(keys, std::string(mark)) > 0) std::erase(keys, "include");
+
   std::size_t familiar = 0;
   for (std::string& key : keys) {
     for (char& letter : key) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));

@@ -49,6 +49,7 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
         "\nthe first event that differs: {} test --against PROGRAM {}, where PROGRAM is the build that "
         "recorded expected.txt",
         program_name(), shell_word(scenario.native()));
+
   const Scratch scratch;
   const fs::path now = scratch.path() / "now";
   const bool run_other = then.empty();
@@ -62,12 +63,14 @@ std::string first_difference(const fs::path& scenario, const std::string& expect
     if (!verdict.has_result()) throw std::runtime_error(verdict.reason);
     return std::string();
   };
+
   std::string problem;
   const bool complete = run_jobs(run_other ? 2 : 1, {2, limit}, job, [&](JobResult&& run) {
     if (!is_run_folder(run.tag == 0 ? now : then)) problem = run.timed_out ? "it takes too long" : run.crash;
   });
   if (!complete) problem = "interrupted";
   if (!problem.empty()) return fmt::format("\nthe runs cannot be compared: {}", problem);
+
   try {
     const std::optional<Parting> parting = compare_runs(then, now).parting;
     if (!parting) return fmt::format("\n{} gives the same events", program.empty() ? then.string() : program);

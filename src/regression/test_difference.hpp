@@ -1,5 +1,5 @@
-// The first event in which a run is not the one that a test expects. Fingerprints do not hold events, so the run of
-// then is looked for among results, or made anew by the program of then.
+// Finds the first event in which a run differs from the one that a test expects. Fingerprints hold no events, so the
+// earlier run is looked for among the results, or repeated with the earlier build.
 #pragma once
 
 #include <filesystem>

@@ -52,24 +52,26 @@ void summarise_figure(const std::vector<double>& values, FigureSample& sample) {
   for (const double value : values) sum += value;
   const double mean = sum / runs;
   for (const double value : values) squares += (value - mean) * (value - mean);
+
   const bool is_time = unit_of_path(sample.figure.path) == "ns";
   const auto shortened = [&](double value) {
     return is_time ? std::round(value) : sample.figure.count ? value : with_significant_digits(value, 9);
   };
   sample.mean = shortened(mean);
   sample.runs = values.size();
+
   if (std::ranges::min(values) == std::ranges::max(values)) return;
   for (const double value : values) sample.values.push_back(shortened(value));
   sample.deviation = with_significant_digits(std::sqrt(squares / (runs - 1)), 4);
 }
 
-/// Nothing if the set lacks a figure that is no count.
+/// Returns a figure's sample. If the set lacks it, a count is 0, and any other figure has none.
 std::optional<FigureSample> sample_in(const TestFigures& figures, const std::string& name, const MainFigure& figure) {
   if (const auto found = figures.samples.find(name); found != figures.samples.end()) return found->second;
   return figure.count ? std::optional(FigureSample{figure}) : std::nullopt;
 }
 
-/// Empty unless the value of each of these seeds is known.
+/// Returns the value of each of these seeds, or an empty list unless all are known.
 std::vector<double> values_by_seed(const FigureSample& sample, std::uint64_t seeds) {
   if (sample.figure.count && sample.mean == 0) return std::vector(seeds, 0.0);  // also if the set lacks it
   if (sample.runs != seeds) return {};
@@ -82,6 +84,7 @@ bool is_mostly_unaffected(const std::string& name, const TestFigures& before, co
   const std::vector<double> old = values_by_seed(before.samples.at(name), after.seeds);
   const std::vector<double> now = values_by_seed(after.samples.at(name), after.seeds);
   if (old.empty() || now.empty()) return false;
+
   std::size_t equal = 0;
   for (std::size_t i = 0; i < old.size(); i++) equal += old[i] == now[i] ? 1 : 0;
   return 2 * equal >= old.size();
@@ -100,6 +103,7 @@ FigureNoise noise_between(const FigureSample& old, const FigureSample& now, std:
   FigureNoise noise({old.deviation, old.runs}, {now.deviation, now.runs}, figures, is_extreme_figure(now.figure));
   std::vector<double> worsenings = now.values;
   for (double& each : worsenings) each = now.figure.worsening(old.mean, each);
+
   // A slight shift of all runs says nothing about a rare event that has moved the mean much further.
   constexpr double kSlightShare = 0.1;
   const double slight = std::min(kSlightShare * std::abs(old.mean), now.figure.worsening(old.mean, now.mean) / 2);
@@ -120,6 +124,7 @@ TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& 
       if (each.count) values[name].resize(run);
       values[name].push_back(each.value);
     }
+
   for (auto& [name, sample] : figures.samples) {
     if (sample.figure.count) values[name].resize(runs.size());
     summarise_figure(values[name], sample);
@@ -140,6 +145,7 @@ std::string stored_test_figures(const TestFigures& figures) {
 std::optional<TestFigures> parse_test_figures(std::string_view text, bool partial) {
   const auto object = parse_json<nlohmann::json>(text, BadJson::discarded);
   if (!object.is_object() || !object.contains("messages_sent")) return std::nullopt;
+
   TestFigures figures{.partial = partial};
   for (const auto& [name, value] : object.items()) {
     const std::optional<MainFigure> figure = recorded_figure_named(name);
@@ -164,6 +170,7 @@ std::string stored_seed_values(const TestFigures& figures) {
 bool parse_seed_values(std::string_view text, std::uint64_t seeds, TestFigures& figures) {
   auto object = parse_json<nlohmann::json>(text, BadJson::discarded);
   if (figures.seeds > 0 || !object.is_object() || !object["first_seed"].is_number_unsigned()) return false;
+
   TestFigures read = figures;
   read.seeds = seeds;
   read.first_seed = object["first_seed"];
@@ -176,6 +183,7 @@ bool parse_seed_values(std::string_view text, std::uint64_t seeds, TestFigures& 
       sample->second.values.push_back(value.get<double>());
     }
   }
+
   figures = std::move(read);
   return true;
 }
@@ -232,6 +240,7 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
       compared.try_emplace(name, sample.figure);
       if (sample.deviation > 0) varying.insert(name);
     }
+
   const bool has_same_seeds = before.seeds > 1 && before.seeds == after.seeds && before.first_seed == after.first_seed;
   const bool has_same_draws = has_same_seeds && has_kept_draws(before, after);
   std::vector<FigureChange> changes;
@@ -248,6 +257,7 @@ std::vector<FigureChange> changed_figures(const TestFigures& before, const TestF
     }
     if (change.before != change.after) changes.push_back(std::move(change));
   }
+
   std::ranges::stable_sort(changes, {}, [](const FigureChange& each) { return -std::abs(each.relative()); });
   return changes;
 }
@@ -272,6 +282,7 @@ std::vector<std::string> noise_warnings(const std::vector<FigureChange>& changes
       noisy.push_back(fmt::format("{} (even with {} seeds)", change.label(), FigureNoise::kSeedsMax));
     }
   }
+
   if (!noisy.empty())
     warnings.push_back(
         fmt::format("too noisy to judge at {:g}% with {} seeds: {}", 100 * tolerance, seeds, join_text(noisy, ", ")));

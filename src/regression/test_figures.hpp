@@ -21,12 +21,12 @@ struct FigureSample {
   double mean = 0;
   double deviation = 0;          ///< the standard deviation of the runs
   std::uint64_t runs = 1;        ///< It is 1 if the deviation is not known.
-  std::vector<double> values{};  ///< in the order of the seeds; empty if they are all equal, or not known
+  std::vector<double> values{};  ///< the value of each seed, in order; empty if they are all equal, or not known
   bool operator==(const FigureSample&) const = default;
 };
 
 struct TestFigures {
-  /// By the name of the figure, or by its path if it is an outcome's.
+  /// The key of a sample is the name of its figure, or its path if it is an outcome's.
   std::map<std::string, FigureSample> samples{};
   /// Release 0.7 recorded only the completed work, two latencies and the messages. Only those can be compared then.
   bool partial = false;
@@ -39,9 +39,10 @@ struct TestFigures {
 /// A count is 0 in a run that lacks it. Any other figure is summarised over the runs that have it.
 TestFigures summarise_test_figures(const std::vector<std::vector<FigureValue>>& runs, std::uint64_t first_seed = 0);
 
-/// A JSON object in one line. Each member is a number, or a list of the mean, the deviation and the number of runs.
+/// Returns a JSON object in one line. Each member is a number, or a list of the mean, the deviation and the number of
+/// runs.
 std::string stored_test_figures(const TestFigures& figures);
-/// Nothing unless the text is such an object. Only an outcome's figure can be negative.
+/// Parses such an object, and returns nothing for any other text. Only an outcome's figure can be negative.
 std::optional<TestFigures> parse_test_figures(std::string_view text, bool partial);
 /// A JSON object in one line, with `first_seed` and the list of values of each figure that varies.
 std::string stored_seed_values(const TestFigures& figures);
@@ -64,13 +65,13 @@ struct FigureChange {
   /// Whether the noise could hide a worsening beyond the tolerance.
   bool is_too_noisy(double tolerance) const;
 
-  /// Such as "median latency of requests".
+  /// Returns a text such as "median latency of requests".
   const std::string& label() const { return figure.label; }
   /// `before` and `after` with their unit.
   std::pair<std::string, std::string> shown_values() const;
-  /// Such as "+30%, worse".
+  /// Returns a text such as "+30%, worse".
   std::string shown_change() const;
-  /// All three in one line.
+  /// Returns the label, the values and the change in one line.
   std::string text() const;
 };
 

@@ -44,6 +44,7 @@ std::string violation_text(const ExplorationResult& result, const ExplorationOpt
                                                 counted(result.state.schedules, "schedule"))
                                   : fmt::format("the scenario violates `{}` before its search", found.check);
   text += "\n  " + indented(CheckVerdict{found.check, found.detail, found.reworded}.text(), 2);
+
   const std::vector<Value> faults = faults_in(found.document);
   for (std::size_t i = 0; i < std::min(faults.size(), kFaultsShownMost); i++) {
     text += "\n  " + flow_text(faults[i]);
@@ -68,6 +69,7 @@ TestSearch judge_search(const ExplorationResult& result, const ExplorationOption
     search.counterexample = request.out;
     return search;
   }
+
   search.not_tried = faults_not_tried(result.adversary, result.state);
   if (!has_tried_faults(result.state.tried)) {
     search.failure = "the search tried no fault; allow more `schedules`, or more kinds of faults";
@@ -83,10 +85,12 @@ TestSearch run_stated_search(const fs::path& scenario, const SuiteOptions& optio
   try {
     if (fs::exists(out) && !was_found_by_test(out))
       throw OutputError(out, "is no earlier counterexample and would be overwritten");
+
     ExplorationOptions request = stated_exploration(scenario, {}).value();
     request.jobs = options.jobs;
     request.out = out;
     request.regression = request.as_test = true;
+
     // `--strict` adds the checks of a strict search. It does not fail on the warnings about its depth, because a sound
     // protocol can have those, and `expect` cannot state them.
     ExplorationOptions checked = request;
@@ -115,11 +119,13 @@ TestSearch search_as_test(const fs::path& scenario, const SuiteOptions& options)
   const auto job = [&] { return to_transferred(run_stated_search(scenario, options)); };
   const std::optional<JobResult> ended = run_job(job, {.on_interrupt = OnInterrupt::forward});
   if (!ended) return {.failure = "the search was interrupted"};
+
   TestSearch search;
   if (!read_transferred(ended->output, search))
     search = {.failure = "the search gave no result: " + indented(missing_verdict(*ended).reason, 2)};
   search.wall_time_s = ended->wall_time_s;
   if (search.failure.empty()) return search;
+
   const std::string command = search.counterexample.empty() ? fmt::format("explore {}{}", shell_word(scenario.native()),
                                                                           options.strict ? " --strict" : "")
                                                             : "run " + shell_word(search.counterexample);

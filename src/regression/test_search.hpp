@@ -15,7 +15,7 @@ struct SuiteOptions;
 struct TestSearch {
   std::uint64_t schedules = 0;   ///< 0 if the search ended with a crash or an error
   std::string failure{};         ///< empty if it passed; the first line sums it up
-  std::string check{};           ///< that is violated, if any
+  std::string check{};           ///< the check that is violated, if any
   std::string counterexample{};  ///< the saved file, if any
   std::vector<std::string> warnings{};
   std::vector<std::pair<std::string, std::string>> not_tried{};  ///< see faults_not_tried(); empty after a finding

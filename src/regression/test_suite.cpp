@@ -41,7 +41,7 @@ std::vector<std::string> unstated_warnings(const fs::path& scenario, const Verdi
   return texts;
 }
 
-/// Only a test that has passed so far needs them.
+/// Runs the variations of the faults, which only a test that has passed so far needs.
 void add_variations(const fs::path& scenario, const SuiteOptions& options, SuiteCase& each) {
   if (!each.test.failure.empty() || !each.verdict) return;
   const VariationResult varied = search_variations(scenario, options);
@@ -57,12 +57,14 @@ void add_search(const fs::path& scenario, const SuiteOptions& options, SuiteCase
   TestCase& test = each.test;
   const TestSearch& search = each.search.emplace(search_as_test(scenario, options));
   test.wall_time_s += search.wall_time_s;
+
   for (const std::string& warning : search.warnings) {
     if (std::ranges::any_of(test.warnings, [&](const std::string& known) { return known.starts_with(warning); }))
       continue;
     test.warnings.push_back(warning);
     each.remarks.push_back(warning);
   }
+
   if (search.failure.empty()) return;
   const std::string earlier = test.failure.substr(0, test.failure.find('\n'));
   test.failure = search.failure + (earlier.empty() ? "" : "\nit also fails without the search: " + earlier);
@@ -114,6 +116,7 @@ std::optional<std::vector<fs::path>> write_folders(const std::map<fs::path, Fold
   for (const auto& [path, folder] : folders) {
     const FolderLock lock(path, &interrupt_asked);
     if (lock.was_interrupted()) return std::nullopt;
+
     std::vector<std::string> damaged;  // an update drops such lines
     Expectations expectations = read_expectations(path, damaged);
     for (const auto& [name, record] : folder.expected)
@@ -123,6 +126,7 @@ std::optional<std::vector<fs::path>> write_folders(const std::map<fs::path, Fold
       const Expectation other = std::exchange(record, found);
       if (other.fingerprint == found.fingerprint) record.figures.insert(other.figures.begin(), other.figures.end());
     }
+
     const bool needed = !expectations.empty() || fs::exists(path / kExpectedFile);
     if (needed && write_expectations(path, expectations)) written.push_back(path / kExpectedFile);
   }
@@ -147,23 +151,29 @@ std::optional<SuiteResult> run_suite(const ScenarioSelection& selection, const S
                    trial.failure.empty() ? std::optional(recorded_form(trial.verdict)) : std::nullopt,
                    judged.change,
                    trial.verdict};
+
     each.seeds.add(trial.verdict, {.seed = trial.verdict.seed});
     for (const RunVerdict& verdict : trial.further_seeds)
       each.seeds.add(verdict, {.seed = trial.verdict.seed + each.seeds.runs});
     add_variations(scenario, options, each);
+
     each.remarks = judged.warnings;
     each.test.warnings = unstated_warnings(scenario, each.seeds);
     each.test.warnings.insert(each.test.warnings.end(), judged.warnings.begin(), judged.warnings.end());
+
     const bool may_be_accepted =
         each.test.failure.empty() || judged.record || trial.verdict.status == RunStatus::passed;
     if (each.found && may_be_accepted && asks_for_search(scenario)) add_search(scenario, options, each);
     if (each.search && interrupt_asked) return;
+
     if (judged.record && (!each.search || each.search->failure.empty()))
       folder.found[scenario.filename()] = *judged.record;
     add(std::move(each));
   };
+
   for (const std::vector<fs::path>& batch : batches_of(selection.scenarios))
     if (!run_trials(batch, options, compare) || interrupt_asked) return std::nullopt;
+
   if (options.update) {
     std::optional<std::vector<fs::path>> written = write_folders(folders, selection);
     if (!written) return std::nullopt;

@@ -30,10 +30,10 @@ struct SuiteCase {
   TestCase test;
   std::optional<Expectation> found;     ///< nothing if the scenario gave no result
   std::string change{};                 ///< a difference from the record that was accepted, or recorded
-  std::optional<RunVerdict> verdict{};  ///< of its own seed; nothing if there is no such scenario
-  VerdictTally seeds{};                 ///< of all its seeds
-  std::vector<std::string> remarks{};   ///< those of the test's warnings that no run has given
-  std::optional<TestSearch> search{};   ///< if it was searched
+  std::optional<RunVerdict> verdict{};  ///< the verdict of its own seed; nothing if there is no such scenario
+  VerdictTally seeds{};                 ///< the verdicts of all its seeds
+  std::vector<std::string> remarks{};   ///< the test's warnings that no run has given
+  std::optional<TestSearch> search{};   ///< the result of its search, if it was searched
 };
 
 struct SuiteResult {

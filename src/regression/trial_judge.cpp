@@ -47,7 +47,7 @@ std::vector<std::string> warning_kinds_of(const RunVerdict& verdict) {
   return kinds;
 }
 
-/// Without `strict`, which `expect` cannot name.
+/// Returns the checks in this state, without `strict`, which `expect` cannot name.
 std::vector<std::string> checks_in_state(const RunVerdict& verdict, CheckState state) {
   std::vector<std::string> names;
   for (const CheckVerdict& check : verdict.checks)
@@ -63,6 +63,7 @@ bool has_wrong_warnings(const RunVerdict& verdict) {
 /// Earlier releases failed `strict` even on the warnings that `expect` states. Such a record now stands for a pass.
 std::optional<Expectation> record_for(const Expectations& recorded, const std::string& name, const RunVerdict& run) {
   if (!recorded.contains(name)) return std::nullopt;
+
   Expectation record = recorded.at(name);
   const bool only_strict = record.failed.size() == 1 && record.failed.begin()->first == kStrictCheck;
   if (only_strict && run.status == RunStatus::passed && !warning_kinds_of(run).empty()) {
@@ -113,6 +114,7 @@ class TrialJudge {
                                                                           : compared();
     if (const std::string further = further_seeds_failure(); !further.empty())
       judged.failure += (judged.failure.empty() ? "" : "\n") + further;
+
     judged.figures = figures_;
     if (judged.failure.empty()) judged.warnings = warnings();
     return judged;
@@ -124,6 +126,7 @@ class TrialJudge {
     if (expect_ && !expect_->because.empty()) lines += "\n  what it should show: " + expect_->because;
     TrialJudgement judged{"the scenario expects something else" + lines + finding_lines() +
                           warning_advice_line(trial_.verdict) + suite_line("reproduce", "test")};
+
     const bool same_verdicts = !wanted_ || (change_.text().empty() && !change_.is_unknown());
     if (same_verdicts && excess().empty()) judged.record = new_record();
     return judged;
@@ -132,6 +135,7 @@ class TrialJudge {
   TrialJudgement updated() const {
     if (wanted_ && change_.is_regression()) return refused("not recorded: " + change_.text());
     if (!excess().empty()) return {"not recorded: " + excess() + figure_lines() + update_line() + run_line()};
+
     std::string what = change_.text();
     if (!found_.failed.empty() && (!wanted_ || change_.is_unknown()))
       what = wanted_ ? "its failed checks are recorded for the first time" : "new, and recorded as failing";
@@ -139,7 +143,8 @@ class TrialJudge {
   }
 
   TrialJudgement compared() const {
-    if (is_new_folder_ && (expect_ || explore_in(document_))) {  // these are all that there is to meet
+    // the scenario then has no record to meet, only these sections
+    if (is_new_folder_ && (expect_ || explore_in(document_))) {
       if (change_.is_regression()) return refused("a check fails, and `expect` does not say so");
     } else if (!wanted_) {
       return {fmt::format("{} does not mention it{}{}{}", (scenario_.parent_path() / kExpectedFile).string(),
@@ -167,6 +172,7 @@ class TrialJudge {
     if (what.empty() && lacks_baseline()) what = "the fingerprint changed, and " + missing_baseline();
     if (what.empty() && !wanted.decisions.empty() && wanted.is_met_by(found_, true))
       what = "the fingerprint changed, but the decisions did not";
+
     const std::string difference =
         is_same_run() ? "" : first_difference(scenario_, wanted.fingerprint, options_.against, options_.time_limit);
     return fmt::format("the result is not the expected one{}\n  expected  {}\n  found     {}{}{}{}{}",
@@ -190,6 +196,7 @@ class TrialJudge {
         first = fmt::format("first with seed {}{}{}{}{} --seed {}", seed, problems, failed_check_lines(run),
                             warning_advice_line(run), run_line(), seed);
     }
+
     if (failed == 0) return {};
     return fmt::format("{} of {} further seeds fail, {}", failed, trial_.further_seeds.size(), first);
   }
@@ -202,6 +209,7 @@ class TrialJudge {
     if (options_.tolerance && !lacks_baseline())
       for (std::string& noisy : noise_warnings(figures_, *options_.tolerance, options_.seeds))
         all.push_back(std::move(noisy));
+
     if (options_.update) {
       if (!wanted_ || is_same_run()) return all;
       for (const auto& [seeds, figures] : wanted_->figures)
@@ -210,6 +218,7 @@ class TrialJudge {
               "the figures of {0} seeds were outdated and are removed; record them with --update --seeds {0}", seeds));
       return all;
     }
+
     if (lacks_baseline()) all.push_back(missing_baseline() + "; record them with --update" + seeds_option());
     if (options_.tolerance && has_partial_record() && !is_same_run())
       all.push_back("the record has only some of the main figures; add the others with --update" + seeds_option());
@@ -247,6 +256,7 @@ class TrialJudge {
       labels.push_back(figure.label());
       is_rare = is_rare && figure.noise.rests_on_few_pairs();
     }
+
     if (labels.empty()) return {};
     return fmt::format(
         "{} got more than {:g}% worse{}", join_text(labels, ", "), 100 * tolerance,
@@ -281,6 +291,7 @@ class TrialJudge {
     ExpectAdvice advice(document_);
     advice.set_checks(checks_in_state(trial_.verdict, CheckState::violated),
                       checks_in_state(trial_.verdict, CheckState::vacuous));
+
     std::vector<std::vector<std::string>> runs{warning_kinds_of(trial_.verdict)};
     for (const RunVerdict& run : trial_.further_seeds)
       if (run.has_result()) runs.push_back(warning_kinds_of(run));
@@ -289,7 +300,8 @@ class TrialJudge {
     return "\n" + advice.text();
   }
 
-  /// Empty unless the run's warnings are wrong, and all its failed checks are expected.
+  /// Returns the advice if the run's warnings are wrong and all its failed checks are expected, and otherwise an empty
+  /// text.
   std::string warning_advice_line(const RunVerdict& run) const {
     const auto is_expected = [&](const CheckVerdict& check) {
       return check.name == kStrictCheck || (expect_ && expect_->names_failure_of(check.name));
@@ -314,7 +326,8 @@ class TrialJudge {
   const Expectation* const wanted_;  ///< `record_`, or null
   const Expectation found_;
   const VerdictChange change_;
-  std::uint64_t compared_seeds_ = 0;  ///< the most of which both the record and the trial have figures
+  /// the largest number of seeds for which both the record and the trial have figures
+  std::uint64_t compared_seeds_ = 0;
   std::vector<FigureChange> figures_;
 };
 

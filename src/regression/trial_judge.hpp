@@ -13,9 +13,9 @@ namespace conclave {
 struct TrialJudgement {
   std::string failure{};                ///< empty if the test passes
   std::string change{};                 ///< how the run of a passing test differs from its record
-  std::optional<Expectation> record{};  ///< for `--update`; nothing if the old one must stay
+  std::optional<Expectation> record{};  ///< the record for `--update`; nothing if the old one must stay
   std::vector<FigureChange> figures{};
-  std::vector<std::string> warnings{};  ///< about the test, not about its runs
+  std::vector<std::string> warnings{};  ///< warnings about the test, not about its runs
 };
 
 /// `recorded` is the content of expected.txt in the scenario's folder.

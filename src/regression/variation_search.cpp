@@ -26,6 +26,7 @@ constexpr std::uint32_t kRunsPerJob = 2;
 bool tolerates_longer_faults(const std::filesystem::path& file) {
   const Loaded loaded = load_scenario(file);
   if (!loaded.scenario) return false;
+
   const auto is_timely = [](std::string_view kind, const auto& chosen) {
     const Traits& traits = traits_of(kind, chosen.name);
     return traits.links == LinkAssumption::timely || !traits.stack.suspects_after.empty();
@@ -37,7 +38,7 @@ bool tolerates_longer_faults(const std::filesystem::path& file) {
                               [&](const auto& check) { return is_timely(CheckerKind::kName, check); });
 }
 
-/// Empty unless the run has crashed or has violated a check.
+/// Describes the crash or the violated check of a run. It is empty if there is neither.
 std::string problem_of(const RunVerdict& verdict) {
   if (verdict.status == RunStatus::crashed) return "the run crashed: " + indented(verdict.reason, 2);
   for (const CheckVerdict& check : verdict.checks)
@@ -62,6 +63,7 @@ class VariationSearch {
       if (number == verdicts.size()) run_more(verdicts, std::min(count - number, kRunsPerJob * jobs_.parallel));
       result.tried++;
       result.without_result += verdicts[number].has_result() ? 0U : 1U;
+
       const std::string problem = problem_of(verdicts[number]);
       if (problem.empty() || passes_with_more_time(number)) continue;
       result.failure =
@@ -108,11 +110,13 @@ class VariationSearch {
 VariationResult search_variations(const std::filesystem::path& scenario, const TrialPlan& plan) {
   const std::optional<Expect> expect = load_expect(scenario);
   if (!expect || expect->variations == 0) return {};
+
   const auto search = [&] {
     hear_interrupts();
     return to_transferred(VariationSearch(scenario, plan).run(expect->variations));
   };
   const std::optional<JobResult> ended = run_job(search, {.on_interrupt = OnInterrupt::forward});
+
   VariationResult result;
   if (!ended || interrupt_asked) return {.failure = "the variations of its faults were interrupted"};
   if (read_transferred(ended->output, result)) return result;

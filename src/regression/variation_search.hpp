@@ -12,8 +12,8 @@ namespace conclave {
 
 struct VariationResult {
   std::uint32_t tried = 0;
-  std::uint32_t without_result = 0;  ///< of those, because they were invalid or reached a limit
-  std::string failure{};             ///< of the first that violates a check or crashes, with the command for it
+  std::uint32_t without_result = 0;  ///< the number of tried variations that were invalid or reached a limit
+  std::string failure{};  ///< the failure of the first that violates a check or crashes, with the command for it
   auto members() { return std::tie(tried, without_result, failure); }
 };
 

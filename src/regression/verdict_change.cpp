@@ -17,17 +17,20 @@ VerdictChange::VerdictChange(const Expectation* recorded, const Expectation& fou
     if (found.failed.empty()) changed_[{CheckState::holds, CheckState::violated}] = {"the verdict"};
     return;
   }
+
   std::map<std::string, std::pair<CheckState, CheckState>> states;
   for (const auto& [name, state] : found.failed) states[name].first = state;
   if (recorded)
     for (const auto& [name, state] : recorded->failed) states[name].second = state;
   // `--strict` adds this check, so a failing scenario has it in some runs only, and `expect` cannot name it.
   if (failed_before && !found.failed.empty()) states.erase(std::string(kStrictCheck));
+
   const Expect stated = expect.value_or(Expect());
   const bool names_failure = !std::ranges::all_of(stated.checks, &ExpectedCheck::holds);
   const bool expects_failure = stated.passes == false || names_failure;
   // Under `strict`, a `verdict: fail` that names no check may have been written for a warning.
   const bool allows_any = stated.passes == false && !failed_before && (names_failure || !strict);
+
   for (const auto& [name, change] : states) {
     const auto [now, before] = change;
     if (now != before) changed_[change].push_back(name);

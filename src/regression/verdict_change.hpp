@@ -19,16 +19,16 @@ class VerdictChange {
   VerdictChange(const Expectation* recorded, const Expectation& found, const std::optional<Expect>& expect,
                 bool strict);
 
-  /// A check has become worse, and `expect` does not say so.
+  /// True if a check has become worse, and `expect` does not say so.
   bool is_regression() const { return regression_; }
-  /// The record is a failure without the names of its checks.
+  /// True if the record is a failure without the names of its checks.
   bool is_unknown() const { return unknown_; }
-  /// Empty if nothing is known to have changed.
+  /// Describes the changes. It is empty if nothing is known to have changed.
   std::string text() const;
 
  private:
-  std::map<std::pair<CheckState, CheckState>, std::vector<std::string>, std::greater<>>
-      changed_;  ///< by new and old state
+  /// The names of the changed checks, by their new and old state.
+  std::map<std::pair<CheckState, CheckState>, std::vector<std::string>, std::greater<>> changed_;
   bool regression_ = false;
   bool unknown_ = false;
 };

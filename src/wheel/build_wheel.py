@@ -27,6 +27,7 @@ def unpack_python_package(scratch: pathlib.Path) -> pathlib.Path:
     (source / "analysis").mkdir()
     for name in ("pyproject.toml", "README.md", "LICENSE", "analysis/conclave_results.py"):
         shutil.copy(PROJECT / name, source / name)
+
     # CONCLAVE tells the backend that the binary comes from elsewhere.
     output_of("env", "CONCLAVE=conclave", sys.executable, "-m", "pip", "wheel", "--no-index", "--no-deps", "--no-build-isolation",
               "-w", scratch, source)
@@ -49,6 +50,7 @@ def bundle_libraries(program: pathlib.Path, simgrid: pathlib.Path | None, licenc
         for name in output_of("patchelf", "--print-needed", program).split():
             if name.startswith("libns3"):
                 output_of("patchelf", "--remove-needed", name, program)
+
     lines = ["Libraries in conclave/_prefix/lib: name, source package of the distribution, licence"]
     for name, path in sorted(libraries_to_bundle(program, simgrid and simgrid / "build/lib").items()):
         shutil.copyfile(path, folder / name)
@@ -60,6 +62,7 @@ def bundle_libraries(program: pathlib.Path, simgrid: pathlib.Path | None, licenc
         source = f"{source_of(package)} ({SIMGRID_CHANGES})" if is_rebuilt else source_of(package)
         lines.append(f"{name}, {source}, {copy_licence(package, licences)}")
     (licences / "libraries.txt").write_text("\n".join([*lines, ""]))
+
     # Unlike RUNPATH, RPATH also holds for the libraries' own dependencies, and comes before a cluster's LD_LIBRARY_PATH.
     output_of("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN/../lib", program)
     if outside := [name for name, path in libraries_to_bundle(program).items() if path.resolve().parent != folder]:
@@ -73,6 +76,7 @@ def pack_as_binary(root: pathlib.Path, tag: str) -> pathlib.Path:
     (metadata / "WHEEL").write_text(re.sub(r"(?m)^Tag: .*$", f"Tag: py3-none-{tag}", described))
     # Not in pyproject.toml: without the binary, this command would hide the one on the PATH.
     (metadata / "entry_points.txt").write_text("[console_scripts]\nconclave = conclave._program:main\n")
+
     output_of(sys.executable, "-m", "wheel", "pack", "-d", root.parent, root)
     return next(root.parent.glob("*.whl"))
 
@@ -82,6 +86,7 @@ def main() -> None:
     parser.add_argument("build", metavar="BUILD", type=pathlib.Path, help="a build folder with the target conclave_installable")
     parser.add_argument("--simgrid", type=pathlib.Path, help="the folder of simgrid.sh (default: use the system's SimGrid)")
     arguments = parser.parse_args()
+
     with tempfile.TemporaryDirectory(prefix="conclave-wheel-") as name:
         scratch = pathlib.Path(name).resolve()
         root = unpack_python_package(scratch)
@@ -90,12 +95,15 @@ def main() -> None:
         licences.mkdir(exist_ok=True)
         for notice in ("LICENSE", "THIRD_PARTY_NOTICES.md"):
             shutil.copy(PROJECT / notice, licences)
+
         program = install_program(arguments.build, scratch, root / PREFIX)
         libraries = bundle_libraries(program, arguments.simgrid and arguments.simgrid.resolve(), licences)
         packed = pack_as_binary(root, platform_tag([program, *libraries]))
+
         for earlier in arguments.build.glob("conclave-*.whl"):
             earlier.unlink()
         print(shutil.move(packed, arguments.build))
+
     if any(library.name.startswith("libns3") for library in libraries):
         print("note: this wheel contains ns-3, which is under the GPL; `make wheel` without SIMGRID=system leaves it out")
 

@@ -62,6 +62,7 @@ def build_wheel(wheel_directory: str, config_settings: Any = None, metadata_dire
         refuse_to_remove_program("no binary can be built here", "Install a wheel or the build tools (`make packages`)")
         print("conclave: the package gets no binary, because one is installed or none can be built here", file=sys.stderr)
         return package.name
+
     import build_wheel as steps  # a source distribution has neither this module nor the C++ source
 
     # Only Ninja limits the compilers by the free memory, so other generators build serially.

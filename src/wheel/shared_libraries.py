@@ -23,7 +23,7 @@ def output_of(*command: str | pathlib.Path, **environment: str) -> str:
 
 
 def libraries_to_bundle(program: pathlib.Path, first_folder: pathlib.Path | None = None) -> dict[str, pathlib.Path]:
-    """By the name under which they are loaded. Ends the process if a library or a symbol is missing."""
+    """Returns the libraries by the names under which they are loaded. Ends the process if a library or a symbol is missing."""
     listing = output_of("ldd", "-r", program, LD_LIBRARY_PATH=str(first_folder or ""))
     if "not found" in listing or "undefined symbol" in listing:
         raise SystemExit(f"{program} cannot be loaded:\n{listing}")

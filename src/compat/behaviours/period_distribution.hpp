@@ -1,4 +1,4 @@
-// Moved: core/options/random_duration.hpp. Kept for what was written against the released headers.
+// These types have moved to core/options/random_duration.hpp. This header serves code that uses the released names.
 #pragma once
 
 #include "core/options/random_duration.hpp"

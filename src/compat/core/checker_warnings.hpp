@@ -1,4 +1,5 @@
-// Kept for checkers written against earlier releases. Their warnings() also overrides that of Checker.
+// This interface serves checkers that were written against earlier releases. Their warnings() also overrides that of
+// Checker.
 #pragma once
 
 #include <string>
