@@ -95,7 +95,7 @@ struct PathEstimate {
   Duration all_to_all(MessageEstimate sent = {}) const;
   /// The time that TCP adds to a message if it loses one segment: a retransmission timeout. 0 without TCP.
   Duration repair() const;
-  /// The same path with senders and receivers exchanged.
+  /// Returns this path with senders and receivers exchanged.
   PathEstimate reversed() const;
 };
 
@@ -121,7 +121,7 @@ class NetworkEstimate {
   virtual OfferSchedule offers(AgentId id) const;
   virtual const OfferedLoad* load(AgentId id) const;
 
-  /// What the agent's group declares under `clock` (core/clock_tolerance.hpp).
+  /// Returns the bounds that the agent's group declares under `clock` (core/clock_tolerance.hpp).
   virtual ClockBounds clock_bounds(AgentId id) const;
   /// True if no group declares a `clock`. For observers, but not for agents, a clock fault makes it false too.
   virtual bool perfect_clocks() const { return true; }

@@ -26,6 +26,7 @@ struct FileReport {
   std::map<std::string, std::size_t> skipped{};  ///< the number of skipped rows for each reason
 
   /// Takes the rows and skips the remarks, which are comments and captions. Notes those that have the shape of a row.
+  /// They stay comments, because users disable rows in that way.
   void count_rows(std::span<const SheetRow> rows, std::span<const SheetRow> remarks, char separator);
   void skip(std::size_t rows, const std::string& reason) { skipped[reason] += rows; }
   /// Skips rows that have counted as taken.

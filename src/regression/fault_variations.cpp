@@ -16,7 +16,7 @@ namespace conclave {
 
 namespace {
 
-/// What happens to one fault. Factors are in percent.
+/// The change of one fault. Factors are in percent.
 struct FaultChange {
   std::int64_t time = 100;    ///< the factor for its beginning
   std::int64_t length = 100;  ///< the factor for its period and its delays

@@ -36,7 +36,7 @@ bool declare_layer_hold(std::string_view layer, HoldProfiler profiler);
 /// Adds the holds of the layers in the roster's stacks. Returns `unheld` itself if there are none. Borrows the roster.
 std::shared_ptr<const NetworkEstimate> with_holds(std::shared_ptr<const NetworkEstimate> unheld, const Roster& roster);
 
-/// The same deployment with an estimate that has no holds.
+/// Returns the deployment with an estimate that has no holds.
 Deployment without_holds(const Deployment& deployment);
 
 }  // namespace conclave

@@ -10,7 +10,7 @@
 
 namespace conclave {
 
-/// What a process has when it starts again.
+/// The state that a process has when it starts again.
 enum class RestartState : std::uint8_t { kept, lost, disk };
 
 template <>

@@ -48,7 +48,7 @@ struct CallRequest {
   bool tokens = true;  ///< the token counts are read, and with them the models and errors
   bool durations = false;
   bool replies = false;
-  const JobColumns* jobs = nullptr;  ///< their columns follow those of CallField
+  const JobColumns* jobs = nullptr;  ///< the columns of jobs, which follow those of CallField
 };
 
 /// Declares a column for each field. Those that are not read have no titles.

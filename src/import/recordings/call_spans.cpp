@@ -318,8 +318,8 @@ class SpanReceiver final : public JsonRecordReceiver {
          span_text(context, {"spanId", "span_id", "spanID", "context.span_id"}), parent_of_span(span));
   }
 
-  /// Its `latency` is seconds in some exports and milliseconds in others, so only its points in time are read. The
-  /// export of a trace can list an observation twice.
+  /// An observation's `latency` is seconds in some exports and milliseconds in others, so only its points in time are
+  /// read. The export of a trace can list an observation twice.
   void add_observation(const Value& span) {
     const std::string trace = span_text(&span, {"traceId", "trace_id"}), id = span_text(&span, {"id"});
     if (!id.empty() && !observed_.insert(trace + " " + id).second) return;

@@ -43,7 +43,7 @@ struct Column {
   bool identifies_header = false;  ///< a row with its title is the header, rather than one with several others
   bool ordered = false;            ///< an earlier one of `titles` or `fallbacks` ranks above a later one
   bool nested = false;             ///< the title can end a path, as in `usage.prompt_tokens`
-  bool instants = false;           ///< its durations are points in time
+  bool instants = false;           ///< the column's durations are points in time
   bool count = false;              ///< a title with a unit, such as `tokens (k)`, is something else
 };
 

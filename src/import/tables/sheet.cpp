@@ -262,6 +262,8 @@ std::size_t header_fit(const Sheet& sample, const HeaderScore& score, bool frequ
   return best;
 }
 
+/// The header decides the separator, because the text in cells can hold any character. Counting decides only between
+/// equal headers, or without one.
 char find_separator(std::string_view text, const HeaderScore& score) {
   constexpr std::size_t kSampleBytes = 1 << 18;
   const char frequent = most_frequent_separator(text);

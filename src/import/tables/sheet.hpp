@@ -37,7 +37,7 @@ struct SheetRow {
 struct Sheet {
   char separator = ',';        ///< a space stands for any run of spaces
   std::vector<SheetRow> rows;  ///< empty rows are omitted
-  bool log = false;            ///< its format defines the header, and a row is one request
+  bool log = false;            ///< the file's format defines the header, and a row is one request
 };
 
 /// A comment row without its `#`. `numpy.savetxt` writes its header as one.

@@ -26,7 +26,7 @@ struct TableRows {
 
   Format format = Format::sheet;
   char separator = ',';
-  bool log = false;                  ///< the same as Sheet::log
+  bool log = false;                  ///< the file's format defines the header, and a row is one request
   std::vector<SheetRow> captions{};  ///< comments, and the rows above the header
   SheetRow header{};                 ///< has no cells if the columns have no titles
   SheetRow units{};                  ///< has no cells if there is no row of units

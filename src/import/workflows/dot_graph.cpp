@@ -249,8 +249,9 @@ class DotParser {
   DotGraph graph_;
   bool strict_ = false, warned_of_comma_ = false;
   std::size_t edges_ = 0, members_visited_ = 0;
-  std::vector<Subgraph> subgraphs_;                                                 ///< the first is the graph itself
-  std::map<std::pair<std::uint32_t, std::string>, std::uint32_t> named_subgraphs_;  ///< by parent and name
+  std::vector<Subgraph> subgraphs_;  ///< the first is the graph itself
+  /// The index of each named subgraph, by its parent and its name.
+  std::map<std::pair<std::uint32_t, std::string>, std::uint32_t> named_subgraphs_;
   std::map<std::string, std::uint32_t> nodes_;
   std::map<std::string, std::size_t> keys_;
   /// The index and the key of an edge, by its ends and key.

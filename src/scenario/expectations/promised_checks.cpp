@@ -46,7 +46,7 @@ std::string_view name_of_promised_checker(const ComponentInfo& component, std::s
   return std::ranges::count(shipped, check, &PromisedCheck::name) > 0 ? built_in : check;
 }
 
-/// Which groups promise which checks.
+/// Records which groups promise which checks.
 class PromiseTable {
  public:
   explicit PromiseTable(Draft& draft) : draft_(draft) {

@@ -97,6 +97,7 @@ bool has_memory_limit(const Value* members) {
 }
 
 /// An option of the job replaces the file's values. Cores and memory count only if the members have them.
+/// Otherwise the tasks could never run, or their messages would change without an effect.
 UsedNeeds choose_needs(Workflow& workflow, const Value& job, const Value* members) {
   const std::vector<WorkflowTask>& tasks = workflow.tasks;
   const auto is_used = [&](const std::string& need, bool in_file, bool supported, std::string_view lack) {

@@ -11,7 +11,7 @@ std::filesystem::path shipped_path(const std::filesystem::path& name);
 /// `file` if it exists, or else the shipped file of that name: `scenarios/consensus/pbft_4.yaml`,
 /// `platforms/wan_5_regions.xml`. Gives `file` back if there is neither.
 std::filesystem::path or_shipped(const std::filesystem::path& file);
-/// The same lookup for a name that is written in a file of `folder`. It looks in that folder first.
+/// Looks up a name that is written in a file of `folder`: first in that folder, and then among the shipped files.
 std::filesystem::path or_shipped(const std::filesystem::path& folder, const std::filesystem::path& file);
 
 }  // namespace conclave
