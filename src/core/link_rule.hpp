@@ -64,7 +64,8 @@ class LinkRule {
   virtual bool loses() const { return false; }
   /// True if it can add copies.
   virtual bool doubles() const { return false; }
-  /// True if its decision depends on Envelope::leaves or Envelope::left.
+  /// True if its decision depends on Envelope::leaves or Envelope::left. Such a rule has triggered only once it has
+  /// changed the fate of a copy.
   virtual bool reads_time() const { return false; }
   /// A rule applies to copies that begin to leave between `from` and `until`. If this is true, it also applies to those
   /// that are still leaving at `from`.
@@ -74,6 +75,7 @@ class LinkRule {
 };
 
 /// Derive rules from EachCopy<Self>, with `void befall(const Envelope&, const Stream& draws, Fate&) const`.
+/// A rule that only drops copies or adds a uniform random delay should also describe itself (core/plain_rule.hpp).
 template <class Self>
 class EachCopy : public LinkRule {
  public:

@@ -80,6 +80,7 @@ struct SetTimer {
   TimerKey key;
   Duration after;
   /// If set, the timer also waits this long after the agent's link has sent the messages of this and earlier steps.
+  /// A layer that rebuilds a SetTimer from its key and duration loses this wait, so it must copy the whole effect.
   std::optional<Duration> after_sent{};
 };
 struct CancelTimer {

@@ -173,7 +173,8 @@ enum class JudgedPart : std::uint8_t {
 
 /// How the groups of a family form instances, which are judged apart (docs/reference/instances.md).
 struct InstanceTraits {
-  /// The option of a protocol or layer that names the other groups of its instance; or `nothing`.
+  /// The option of a protocol or layer that names the other groups of its instance; or `nothing`. By default, a client
+  /// joins the group in its option `replicas`, and a protocol with a quorum joins nothing.
   std::string_view joins{};
   bool leads = false;  ///< the instance has the name of this group, and not that of the group that it joins
   /// A protocol that is a client of any number of instances, and says which of them each of its events belongs to.
