@@ -3,6 +3,16 @@
 
 Seeds take the systems of capacity_systems.py in turn, and then a LAN or WAN with 1 or 1,000 clients. The exit code is 1 if a law
 is broken.
+
+A market has one auctioneer. Every run must pass and complete its work, and these laws apply:
+
+  carries     At 50%, the run is not saturated, and its median latency is at most 2 / (1 - load) times the unqueued one.
+  starts      At 75%, if messages cost processing time, that bound holds in the second half of a load that 30 clients offer from
+              time 0, before any election.
+  recovers    At 50%, that bound holds in the last quarter after a crash. A rotating leader or a sole receiver returns after 2 s,
+              and other servers stay down.
+  saturates   At 200%, the run is marked as saturated.
+  bottleneck  At 200%, the run names a resource that this load exceeds.
 """
 
 import pathlib

@@ -3,6 +3,13 @@
 
 The seeds take the six protocols in turn. A seed chooses a LAN or WAN, TCP or not, disks, stake, the layer `coded`, and Poisson
 arrivals at 30% to 75% of the capacity that the fault leaves. Each scenario runs without its fault first.
+
+The fault leaves the whole link unless leaders rotate and are not skipped. `done` and `stable` of sustained.py apply, and two more
+laws:
+
+  timers    No timer that expires exceeds its plain default by more than 4 times the fault-free latency.
+  degrades  The fault costs no more than its timeouts and their backlog, that backlog does not grow, and at most 1.5 times the
+            bytes are sent, or twice with twins.
 """
 
 import math

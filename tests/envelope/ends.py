@@ -2,7 +2,10 @@
 
     ends.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
-Consecutive seeds take the kinds of workload in turn. README.md states the law.
+Consecutive seeds take the kinds of workload in turn.
+
+Each seed also draws a system and a fault. A run with a derived end must have the same verdict and complete as much work as one
+with a `stop_at` that is 4 times as late, plus 5 minutes.
 """
 
 import argparse
@@ -120,7 +123,7 @@ def holds(program, root, seed):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=600)
     parser.add_argument("--jobs", type=int, default=1)

@@ -5,6 +5,26 @@ Every scenario is feasible by construction: faults stay within the protocol's fa
 and no link, processor or disk is more than 30% loaded, or 80% in the family `load`.
 Scenario FAMILY:SEED is the same on every machine.
 The exit code is 1 if a scenario fails.
+
+Every check must hold, and all work must complete with bounded latency and traffic. These cases have bounds of their own:
+
+  high load     The family `load` uses 50% or 80% of a link, a processor or a disk, with Poisson, bursty and on-off arrivals.
+                Queueing theory bounds its latency, also after a pause of the busiest agent.
+  real jobs     The family `jobs` gives hierarchies uneven hosts, heavy-tailed durations, wrong estimates, skills, deadlines,
+                streams with priorities, and tasks that create others. Each task must be done and paid once, also across a change
+                of root, and no member may be accused or left out. A job may take 3 times a lower bound that the generator
+                computes for the members that work, plus 40 network delays. If estimates are wrong, the critical path counts at
+                the slowest qualified host. Only speculation, deadlines with wrong estimates, and a crash below the root may
+                repeat a task, and jitter may repeat up to 3 moved tasks. A redesign may leave out the members whose skills the
+                remaining work does not need.
+  long tasks    Auctions, the pipeline and CBBA also get long and heavy-tailed tasks on uneven hosts. Each is done and paid once.
+                The pipeline may pay again only for a reported repeated execution, after a member was interrupted, or suspected on
+                a lossy network. Without faults, the makespan stays within Graham's bound for list scheduling plus the time for
+                bidding, and within twice that bound in the pipeline.
+  false deaths  A long partition or a forged death must cause some in SWIM, and each has a fixed allowance. The others have a
+                statistical bound, which a Poisson count at their assumed rate exceeds with a probability of at most 1e-6.
+  partitions    In gossip, `flood` must cover the origin's side. The other layers must reach 70% of it, less 3 receipts, and
+                `coverage` checks their messages from the end of the faults.
 """
 
 import argparse

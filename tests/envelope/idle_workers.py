@@ -10,6 +10,9 @@
           have joined or returned, the bound applies to the rest of the job.
 
 Exit code 1 if a law is broken.
+
+With `--members 1000`, the links are faster in proportion, because a task that waits for its data at a saturated link could not
+run on any worker.
 """
 
 import argparse

@@ -1,6 +1,10 @@
 """Generates small Python protocols that act after their offered work has ended, and compares their runs in both editions.
 
     late_protocols.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
+
+Five of six act after their work has ended: by timers, counted ticks, a chain of messages, long sleeps or a rare random event. The
+sixth only sends heartbeats, and declares `idle_when_silent`. Half of the runs have a fault. Both editions must give equal
+verdicts, warnings, work and latencies.
 """
 
 import argparse
@@ -193,7 +197,7 @@ def compare(program, root, seed):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=500)
     parser.add_argument("--jobs", type=int, default=1)

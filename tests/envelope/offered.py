@@ -3,6 +3,11 @@
 
 The seeds take the protocols in turn. Each draws a periodic `rate`, a share of lost messages, and a crash of one replica or a
 restart of all. The exit code is 1 if a law is broken.
+
+All requests must complete, and two more laws apply:
+
+  open    Each request is sent at the instant of its offer, so none waits for a session.
+  stream  1, 100 and 1,000 clients offer their requests at the same times.
 """
 
 import csv

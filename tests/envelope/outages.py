@@ -7,6 +7,13 @@
   flapping  one agent is cut off six times
   outage    an agent is out for 20 s; in consensus and gossip one crashes for good, and rotating leaders skip it
   upgrade   four members restart in turn, each for 5 s to 60 s; replicas may lose their state, and may have a large one
+
+Besides `done` of sustained.py, these laws apply:
+
+  survives  The worst latency is that of an ideal queue which stops during each fault, plus a few timeouts. At most 1.5 times the
+            bytes and 2 MB are sent.
+  failover  After a crash for good, completions are at most 3 plain timeouts and 3 of their longest fault-free gaps apart.
+  settles   Afterwards, the median latency is at most twice the fault-free one.
 """
 
 import math

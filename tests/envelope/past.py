@@ -2,7 +2,11 @@
 
     past.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
-README.md states the laws.
+The systems are of the four families, and some have permanently lossy or limited links. Each is repeated with a later `stop_at`
+and a fault that begins at 2 s: a limit, loss, a crash, a clock's drift or a partition.
+
+  past      Until the fault begins, both runs have the same messages and emitted records.
+  settings  Both runs record the same options for their agents.
 """
 
 import argparse
@@ -88,7 +92,7 @@ def holds(program: Program, root: pathlib.Path, seed: int) -> bool:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=450)
     parser.add_argument("--jobs", type=int, default=1)

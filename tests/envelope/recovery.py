@@ -3,6 +3,15 @@
 
 The seeds take the families and the disturbances in turn: a burst, churn, an outage and hung members. Each also chooses a size of up
 to `--largest`, a LAN or WAN, TCP, 1% loss, deadlines, and a load of 30% to 60%. The exit code is 1 if the law is broken.
+
+The time allowed after the disturbance is (backlog + repair) / (1 - load), plus one unqueued latency. The backlog is that of a
+fluid queue with the capacity that the disturbance leaves. The repair is one plain timeout, plus the fault's length if it may stop
+all service, because of backoff. A hung member's `probation` is added. The law `returns` requires that every check passes, and
+compares the work that is offered after that time with that of the undisturbed run:
+
+  completed share  It must be at least 90% in that run, and may be 2 percentage points less, or 10 points with loss.
+  median latency   It may be 1.25 times as long, plus one service time.
+  80th percentile  It has the same bound, and one timeout more with loss.
 """
 
 import dataclasses

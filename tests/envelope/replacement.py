@@ -3,6 +3,9 @@
 
 The seeds take Raft and Tendermint in turn. A seed chooses a LAN or WAN, disks, snapshots, stake, whether a replacement is one
 change or two, and a fault that begins near a change. The first members shut down before the workload ends.
+
+`done` of sustained.py applies, with eight safety checks and 20 s for each request and each change. Raft always gets snapshots if
+one connection cannot carry its log in that time.
 """
 
 import random

@@ -2,7 +2,12 @@
 
     stops.py PROGRAM [--against PROGRAM] [--law NAME] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
-README.md states the laws.
+The systems are servers in Python and four consensus protocols, with disks, shared cores and TCP.
+
+  order      Reversing two to four overlapping stops, sometimes beside an outage or a slow agent, keeps the fingerprint.
+  executors  Both executors give the same fingerprint for such stops.
+  outage     A restart that loses its queued messages completes the same work at the same times as an outage of the host. For
+             consensus over TCP the times may differ, because only the crashed host acknowledges segments.
 """
 
 import argparse
@@ -156,7 +161,7 @@ def holds(program, root, law, seed):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--law", choices=LAWS, action="append")
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=500)

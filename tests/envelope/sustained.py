@@ -1,9 +1,19 @@
 #!/usr/bin/env python3
-"""Run random systems under sustained load at default options, and check six laws of laws.py.
+"""Run random systems under sustained load at default options, and check the laws of laws.py.
 
 A seed chooses a system, a LAN or WAN, TCP or not, and Poisson arrivals at 30% to 75% of the bottleneck. It also chooses no fault,
 1% loss, or a restart, pause or partition of 1 s or 4 s. Each scenario runs without its fault first.
 The exit code is 1 if a law is broken.
+
+  done       Every check passes and all work completes. Only what a restarted owner has lost may fail, and it must not stay open.
+  stable     Without a fault the median latency does not grow, and is at most 3 times that of an ideal queue with the same
+             arrivals.
+  recovers   A fault costs no more than its length, its backlog and the plain default timeouts explain, and at most 1.5 times the
+             bytes.
+  rate       `completed_per_s` is the rate of completions over the declared duration, although `stop_at` is much later.
+  honest     The family's liveness checker fails if `within` is 90% of the worst latency.
+  inert      A loss or crash that begins 1 ns before `stop_at` changes no latency.
+  accounted  The busy time of a hierarchy's members equals the hosts' computing time, within 1 ms.
 """
 
 import argparse

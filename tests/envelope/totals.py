@@ -1,6 +1,9 @@
 """Each family's traffic and latency over a fixed set of scenarios, compared with recorded values.
 
 The limit of a single scenario has to allow for its worst faults, so it misses a growth of all scenarios. These totals do not.
+
+Each is compared as a sum and as a geometric mean. A factor of 1.25 in either direction fails, and `make golden` records an
+intended change.
 """
 
 import collections

@@ -2,7 +2,13 @@
 
     verdicts.py PROGRAM [--against PROGRAM] [--first SEED] [--count N] [--jobs N] [--keep FOLDER]
 
-README.md states the laws.
+An excuse that is too generous gives a pass, which no sound scenario can reveal. The seeds therefore take the liveness checks of
+the four families in turn, and generate a scenario that fails each.
+
+  earlier    With a brief fault of the victim long before the failure, the check still fails, and every warning stays.
+  later      With a fault of the victim after all deadlines, the check still fails. For `catch_up`, `tree` and `prediction` that
+             fault ends, because they judge the end of the run.
+  neighbour  With one more healthy agent that offers work, the run still fails under `strict`.
 """
 
 import argparse
@@ -207,7 +213,7 @@ def holds(program, folder, seed):
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=1)
     parser.add_argument("--count", type=int, default=330)
     parser.add_argument("--jobs", type=int, default=1)

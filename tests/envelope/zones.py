@@ -3,6 +3,11 @@
 
 A zone is just under a third of the group: its first or its last agents. It is cut off, paused or restarted. The seeds take the
 systems and these six faults in turn. Each runs with and without its fault, and again with twice the work.
+
+Besides `done` of sustained.py, these laws apply:
+
+  settles  Afterwards, the median latency is at most 1.5 times the fault-free one.
+  quiet    Further work costs at most 1.5 times its fault-free bytes, so recovery traffic must end.
 """
 
 import dataclasses
