@@ -5,6 +5,10 @@
 // n is the number of output tokens. The pivot says whether the noise belongs to each token (0), to the call (infinite),
 // or to both. z has no assumed distribution: it is the standardised residual of a recorded call, so the tail is the
 // recorded one.
+//
+// The intercept and the slope come from weighted least squares, with a slope of at least 0, and are extrapolated beyond
+// the longest reply. Without a fit and without a recorded time of the first token, that time is the option
+// `first_token`, at most the duration, or else 0.
 #pragma once
 
 #include <cstdint>

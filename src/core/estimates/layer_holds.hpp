@@ -5,6 +5,10 @@
 //
 // `Deployment::estimate` then includes the waits in every path to or from the layer's group, so all derived timers
 // allow for them. The layer itself, and those outside it, derive their timers from NetworkEstimate::unheld().
+//
+// A protocol inside a layer that holds messages sees them late, and would otherwise suspect live agents. Only the
+// timers that take silence for failure (Raft's `election_timeout`, a hierarchy's `timeout` and `lease`) also add the
+// stall. Adding it to every timer would lengthen each auction by seconds to save a few late bids.
 #pragma once
 
 #include <cstdint>
