@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "core/groups/group_stack.hpp"
 #include "scenario/scenario.hpp"
 
 namespace conclave {
@@ -18,11 +19,9 @@ struct Choices<PlacementOrder> {
                                                                            {PlacementOrder::spread, "spread"}};
 };
 
-/// Nothing if the scenario leaves it to the default.
+/// Returns the order that the resolved scenario states, or nothing if it leaves the order to the default.
 inline std::optional<PlacementOrder> stated_placement(const Scenario& scenario) {
-  const Value* stated = scenario.resolved.is_map() ? scenario.resolved.find("placement") : nullptr;
-  Diagnostics none;
-  return stated ? ParamType<PlacementOrder>::read(*stated, none) : std::nullopt;
+  return option_in<PlacementOrder>(&scenario.resolved, "placement");
 }
 
 }  // namespace conclave

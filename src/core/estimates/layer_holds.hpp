@@ -5,6 +5,10 @@
 //
 // `Deployment::estimate` then includes the waits in every path to or from the layer's group, so all derived timers
 // allow for them. The layer itself, and those outside it, derive their timers from NetworkEstimate::unheld().
+//
+// A protocol inside a layer that holds messages sees them late, and would otherwise suspect live agents. Only the
+// timers that take silence for failure (Raft's `election_timeout`, a hierarchy's `timeout` and `lease`) also add the
+// stall. Adding it to every timer would lengthen each auction by seconds to save a few late bids.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +30,8 @@ struct LayerHold {
   std::uint32_t stall_round_trips = 0;  ///< the stall lasts at least so many round trips of the message's own path
 };
 
-/// `deployment.estimate` has no holds. While options are being derived, it has those from before the derivation.
+/// Computes a layer's hold. `deployment.estimate` has no holds. While options are being derived, it has the options
+/// from before the derivation.
 using HoldProfiler = LayerHold (*)(const Deployment& deployment);
 
 /// `layer` must live as long as the process.
@@ -35,7 +40,7 @@ bool declare_layer_hold(std::string_view layer, HoldProfiler profiler);
 /// Adds the holds of the layers in the roster's stacks. Returns `unheld` itself if there are none. Borrows the roster.
 std::shared_ptr<const NetworkEstimate> with_holds(std::shared_ptr<const NetworkEstimate> unheld, const Roster& roster);
 
-/// The same deployment with an estimate that has no holds.
+/// Returns the deployment with an estimate that has no holds.
 Deployment without_holds(const Deployment& deployment);
 
 }  // namespace conclave

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/component.hpp"
+#include "import/file_report.hpp"
 #include "run/causes/run_causes.hpp"
 #include "run/judge/application_warnings.hpp"
 #include "run/judge/instance_service.hpp"
@@ -15,7 +16,6 @@
 #include "run/results/usage/measurement_period.hpp"
 #include "run/results/work/work_summary.hpp"
 #include "run/results/work/work_table.hpp"
-#include "scenario/import/file_report.hpp"
 
 namespace conclave {
 

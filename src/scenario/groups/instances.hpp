@@ -1,5 +1,12 @@
 // Finds the instances of a family: the sets of groups that work together, such as a shard with its clients.
 //
+// Checkers and outcomes are made for each instance, and get only the events of its agents. Keys by group in every
+// checker are easy to forget, and renumbering the agents of an instance would need a translation of every event. The
+// instances come from the scenario and not from the traffic, because a checker must see the first event. The totals
+// come from a further outcome that sees the whole run, because percentiles cannot be added up, so outcomes then process
+// each event twice. `belief`, `durability` and `certificates` still tell groups apart themselves, because one instance
+// has several groups if a user's protocol does not declare which groups it uses.
+//
 // A component names the other groups of its instance in the option that its trait `joins` declares, and groups that are
 // joined directly or through others form one instance. Where that trait is missing, the rules err towards one instance,
 // because a checker that sees only a part of an exchange would report a violation:
@@ -24,15 +31,15 @@ namespace conclave {
 struct Scenario;
 
 struct FamilyInstance {
-  std::string name;                 ///< of its leading group
-  std::vector<std::size_t> groups;  ///< positions in the roster, in ascending order
+  std::string name;                 ///< the name of its leading group
+  std::vector<std::size_t> groups;  ///< the positions of its groups in the roster, in ascending order
   /// The checks that its components list in the trait `own_checks`.
   std::set<std::string_view> own_checks{};
   bool only_own_checks = true;
 };
 
 struct FamilyInstances {
-  /// In the order of their first groups.
+  /// The instances in the order of their first groups.
   std::vector<FamilyInstance> all;
   /// A user's group that does not say which groups it uses, if several instances have become one for that reason.
   std::string joined_by{};
@@ -44,10 +51,10 @@ class InstanceFinder {
  public:
   /// Borrows the scenario.
   explicit InstanceFinder(const Scenario& scenario);
-  /// For a driver without a scenario. Borrows both arguments.
+  /// This constructor is for a driver without a scenario. It borrows both arguments.
   InstanceFinder(const Roster& roster, const NetworkEstimate& estimate);
 
-  /// The family `any` has no instances.
+  /// Returns the instances of a family. The family `any` has none.
   FamilyInstances of(std::string_view family) const;
 
  private:
@@ -58,11 +65,11 @@ class InstanceFinder {
   struct Member;
   class Links;
 
-  /// Also adds the protocols that the component embeds, such as the client of `committed`.
+  /// Adds a component to the last stack, with the protocols that it embeds, such as the client of `committed`.
   void add(const ComponentInfo* info, const Value* options);
-  /// The positions of the groups that a value names, at any depth.
+  /// Appends the positions of the groups that a value names, at any depth.
   void find_groups(const Value& value, std::vector<std::size_t>& found) const;
-  /// Also links the group with those that it joins.
+  /// Returns the group's part in the family, and links the group with those that it joins.
   Member member_of(std::size_t group, std::string_view family, Links& links) const;
   void link_named_groups(Links& links) const;
   /// The first group that may use any instance of the family; null if there is none.
@@ -72,7 +79,7 @@ class InstanceFinder {
   std::vector<FamilyInstance> collect(std::string_view family, const std::vector<Member>& members, Links& links) const;
 
   const Roster& roster_;
-  std::vector<std::vector<Stacked>> stacks_;  ///< by group
+  std::vector<std::vector<Stacked>> stacks_;  ///< the components of each group
   std::set<std::size_t> offering_;            ///< the groups that have a workload
 };
 
