@@ -63,7 +63,7 @@ def hierarchy(structure):
 def auction(**options):
     """The tasks keep 80% of the bidders busy, so each is needed."""
     agents = [group("node", 5, "bidder", bidder={"cost_least": 10, "cost_most": 10}),
-              group("auctioneer", 1, "auctioneer", auctioneer={"tasks": [{"name": "task", "operations": 500_000_000}], **options})]
+              group("auctioneer", 1, "auctioneer", auctioneer={"tasks": [{"name": "task", "operations": "500Mf"}], **options})]
     return System(agents, {"rate": "8/s"}, "auctioned_tasks", workers=range(5))
 
 
