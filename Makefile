@@ -267,6 +267,7 @@ envelope: build ## generated scenarios at default options (SCENARIOS=10000), law
 	@/usr/bin/python3 tests/envelope/stops.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/ends.py $(BUILD)/conclave --jobs $(JOBS)
 	@/usr/bin/python3 tests/envelope/verdicts.py $(BUILD)/conclave --jobs $(JOBS)
+	@/usr/bin/python3 tests/envelope/estimates.py $(BUILD)/conclave --jobs $(JOBS)
 
 MESSAGES ?= 1000000
 closed-forms: TARGET := --target conclave

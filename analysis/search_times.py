@@ -5,6 +5,27 @@
 Each part is printed as a table in Markdown, and `--write` also stores those for which the page has a place. Times are CPU times
 and include shrinking and the confirming run. The exit code is 1 if a repaired protocol raises an alarm, the unmutated
 program fails a mutant's counterexample, or a quorum contradicts the theory.
+
+Without arguments, the benchmark takes hours. It searches each bug with three seeds and gives the median, unless the first seed
+misses it. It also searches the planted bugs with timers that are 100 times as long, and gives the median number of seeds from one
+failure of `swarm` to the next. `swarm` draws the same kinds of faults, with times that suit the protocol, and its seeds that fail
+only as vacuous do not count. For shallow bugs it can need fewer runs, because the search begins with 24 single deviations and
+gives only part of its budget to random schedules.
+
+It prints four further tables, which the page does not keep. `--parts` selects them:
+
+- `mutants`: Each mutant of a consensus protocol that violates safety is searched in its own scenario, without the faults. The
+  unmutated program must pass the counterexample.
+- `robustness`: The counterexamples of the quick bugs are run again with another seed, with 1% more latency, and with an unrelated
+  message.
+- `finders`: Each of 23 bugs in C++, and each bug of the services, is searched again without the generator that found it, in about
+  3 CPU minutes.
+- `generators`: Each generator is left out in turn, on the quick C++ bugs that need one and on four mutants.
+
+A mutated protocol is compiled without optimisation, which about halves the schedules per second. One that skips a validation can
+crash on a forged message, which also counts as found. The planted Paxos and Raft draw random timeouts, so their counterexamples
+often need their seed. For a generator, the ratio is the schedules without it over those with it, where a miss counts as the limit.
+Chance alone moves the geometric mean of these ratios by about 20%.
 """
 
 import argparse

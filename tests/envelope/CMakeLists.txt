@@ -48,6 +48,7 @@ add_test(NAME "envelope: late protocols"
 conclave_generator_test("derived ends" ends.py FIRST 1 COUNT 15 FURTHER 45)
 conclave_generator_test("later faults" past.py FIRST 1 COUNT 15 FURTHER 75)
 conclave_generator_test("verdicts" verdicts.py FIRST 1 COUNT 11 FURTHER 44)
+conclave_generator_test("estimates" estimates.py FIRST 6 COUNT 7 FURTHER 39)
 conclave_generator_test("stops" stops.py FIRST 1 COUNT 6 FURTHER 12)
 conclave_generator_test("predictions" predictions.py FIRST 1 COUNT 12 FURTHER 288)
 conclave_generator_test("idle workers" idle_workers.py FIRST 1 COUNT 4 FURTHER 8 --members 30)

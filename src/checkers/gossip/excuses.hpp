@@ -3,6 +3,11 @@
 //   a crash or an outage of the receiver       always
 //   faults that separate it (separation.hpp)   if a copy from a faulty link or agent could have reached it in time
 //   pauses alone                               if it is no later than the pauses and their backlog explain
+//
+// A fault excuses a delay only if it applies while the message can still spread. Spreading ends one broadcast time
+// after the message was last sent, advertised, received or dropped. In a layer without timers, it ends when all copies
+// have arrived. A partition with `kinds`, `when` or `probability` cuts only the links on which it dropped a copy of
+// that message.
 #pragma once
 
 #include <vector>

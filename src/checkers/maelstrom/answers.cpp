@@ -59,7 +59,8 @@ const bool registered =
     CheckerCatalog::add<Echoes>({.name = "echoes",
                                  .family = "maelstrom",
                                  .summary = "every reply echoes its request",
-                                 .about = "A case is a request for an echo that was answered.",
+                                 .about = "A case is a request for an echo that was answered. It needs no reply if its "
+                                          "node or client was down or Byzantine.",
                                  .traits = {.applies_if = "maelstrom_client.workload is echo or python is given",
                                             .checker = {.property = PropertyKind::safety},
                                             .idle_when_silent = true}}) &&

@@ -93,7 +93,8 @@ const bool registered = CheckerCatalog::add<Operations>(
     {.name = "operations",
      .family = "maelstrom",
      .summary = "every kind of operation succeeds at least once; optionally checks availability",
-     .about = "A case is an operation that succeeded.",
+     .about = "A case is an operation that succeeded. An operation needs no reply if its node or client was down or "
+              "Byzantine.",
      .traits = {.checker = {.property = PropertyKind::liveness}, .idle_when_silent = true}});
 
 }  // namespace

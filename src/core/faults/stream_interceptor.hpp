@@ -4,6 +4,9 @@
 //
 // A layer that rewrote packets would need a second implementation of the stream, and the host of a killed process would
 // bypass it.
+//
+// A layer that rewrote packets instead would need a second implementation of the stream, and the host of a killed
+// process would bypass it.
 #pragma once
 
 #include "core/protocol.hpp"

@@ -1,4 +1,4 @@
-// Tests which faults a failure needs, by repeating the run without them. docs/reference/report-rules.md has the rules.
+// Tests which faults a failure needs, by repeating the run without them. docs/reports.md has the rules.
 //
 // The repetitions load the resolved scenario, so that derived timers stay as they were. The budget counts runs and
 // events, so equal runs store equal results; its wall time only guards against a repetition that does not end. The

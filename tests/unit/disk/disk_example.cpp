@@ -29,7 +29,11 @@ class TicketCounter final : public Protocol {
     if (!std::holds_alternative<Request>(input)) return;
 
     const RecordPtr ticket = share(Ticket{.number = ++last_});
-    disk.records() < 100 ? disk.write(ticket) : disk.compact({ticket});
+    if (disk.records() < 100) {
+      disk.write(ticket);
+    } else {
+      disk.compact({ticket});
+    }
     disk.barrier();  // without it, a power failure makes a number repeat
     out.broadcast(view.peers, ticket);
   }

@@ -17,7 +17,7 @@
 namespace conclave {
 namespace {
 
-/// A full matrix among this many agents has 20 kB.
+/// A full matrix among this many agents has 20 kB. A higher limit would only move the jump in latency.
 constexpr std::uint32_t kMatrixAgentsMax = 32;
 /// The default header of `hybrid` starts at the size of that matrix, and halves with every so many further agents. So
 /// messages begin to wait gradually, and no single agent more multiplies the latency.
@@ -35,6 +35,7 @@ std::uint64_t causal_agents(const Deployment& deployment) {
 }
 
 /// A message can depend on one between any two agents, so the round trip is the longest of the run. A permit takes one.
+/// The hold of `hybrid` is an estimate for random traffic, so heavier traffic can wait longer than the timers expect.
 LayerHold causal_hold(const CausalOptions& options, const Deployment& deployment) {
   const Duration round_trip = LayerEstimate(deployment).round_trip_behind(1);
   const Duration repairs = repeated(round_trip, kPatienceRoundTrips);

@@ -18,6 +18,12 @@
 //
 // With `algorithm: hybrid` a new unicast is overdue at once, as long as the header has room for it. It then needs no
 // permit, so no message waits for it. Only the unicasts that find the header full are treated as above.
+//
+// Large groups use acknowledgements, because smaller matrix headers do not scale to random unicasts. A differential
+// header (Singhal and Kshemkalyani) has the counts that changed since the last message to the same receiver, but a pair
+// in a large group talks rarely, so most counts have changed. A pruned header leaves out the counts that the sender
+// knows to be delivered, which needs a second matrix. The entries for a receiver that is down cannot be dropped,
+// because it must still deliver in causal order when it returns.
 
 #include <algorithm>
 #include <utility>
